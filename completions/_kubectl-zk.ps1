@@ -268,8 +268,8 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
         }
         'kubectl-zk;exec' {
             [CompletionResult]::new('--id', '--id', [CompletionResultType]::ParameterName, 'Only the server with this id (can be repeated)')
-            [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'json: parsed if the format of the word''s answer is known')
-            [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'json: parsed if the format of the word''s answer is known')
+            [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'json, yaml: parsed if the format of the word''s answer is known')
+            [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'json, yaml: parsed if the format of the word''s answer is known')
             [CompletionResult]::new('--kubeconfig', '--kubeconfig', [CompletionResultType]::ParameterName, 'Path to the kubeconfig file')
             [CompletionResult]::new('--context', '--context', [CompletionResultType]::ParameterName, 'The kubeconfig context to use')
             [CompletionResult]::new('--cluster', '--cluster', [CompletionResultType]::ParameterName, 'The kubeconfig cluster to use')

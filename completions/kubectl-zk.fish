@@ -248,7 +248,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l disable-
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s y -l yes -d 'Answer yes to every question'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l id -d 'Only the server with this id (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s o -l output -d 'json: parsed if the format of the word\'s answer is known' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s o -l output -d 'json, yaml: parsed if the format of the word\'s answer is known' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l cluster -d 'The kubeconfig cluster to use' -r

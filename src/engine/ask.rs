@@ -23,6 +23,7 @@ pub(crate) const PROBE: Duration = Duration::from_secs(2);
 /// One server.
 pub(crate) struct Asker<'a> {
     pub(crate) context: &'a Context<'a>,
+    pub(crate) seen: &'a Observed,
     pub(crate) server: Access<'a>,
     pub(crate) id: ServerId,
 }
@@ -72,7 +73,26 @@ impl Asker<'_> {
             self.id,
             word.as_str()
         );
-        Error::new(Kind::Cluster, text).hint("add the word to 4lw.commands.whitelist in zoo.cfg")
+        Error::new(Kind::Cluster, text).hint(self.how_to_allow())
+    }
+
+    /// Only pods were looked at: the plugin's are known by what makes them.
+    fn how_to_allow(&self) -> String {
+        let name = &self.seen.name;
+        let pod = self
+            .seen
+            .members
+            .get(&self.id)
+            .and_then(|it| it.pod.as_ref());
+        let ours = format!("statefulset/{}", name.stateful_set(self.id));
+        if self.seen.maker.is_some() || pod.and_then(|pod| pod.owner.as_ref()) != Some(&ours) {
+            return "add the word to 4lw.commands.whitelist in zoo.cfg".to_owned();
+        }
+        let update = format!("kubectl zk update {name} --config '4lw.commands.whitelist=*'");
+        format!(
+            "to allow all words, with a rolling restart: {}",
+            self.context.in_namespace(&update)
+        )
     }
 
     fn not_dialled(&self, word: Word, why: &Unreachable) -> Error {
@@ -107,6 +127,7 @@ pub(crate) async fn may_ask(context: &Context<'_>, seen: &Observed) -> Result<()
     };
     let dial = context.cluster.dial(&seen.namespace);
     let asker = Asker {
+        seen,
         context,
         server: Access::seen(&*dial, pod, context.cluster.patience.of(PROBE)),
         id: member.id,

@@ -13,6 +13,7 @@ pub mod render;
 pub(crate) mod sort_by;
 pub mod table;
 pub mod value;
+pub mod wrap;
 pub(crate) mod yaml;
 
 use std::fs;

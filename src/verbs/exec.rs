@@ -51,7 +51,7 @@ pub const VERB: Verb = Verb {
         fails(FORWARD, "create", ASKS),
         BY_HAND,
     ],
-    formats: &["json"],
+    formats: &["json", "yaml"],
 };
 
 /// Send four-letter words to the servers; prints a single answer as received, several under a heading each
@@ -71,7 +71,7 @@ pub struct ExecArgs {
     /// All servers, even for words that reset something
     #[arg(long, conflicts_with = "ids")]
     all: bool,
-    /// json: parsed if the format of the word's answer is known
+    /// json, yaml: parsed if the format of the word's answer is known
     #[arg(
         short = 'o',
         long,
@@ -103,15 +103,15 @@ pub async fn run(context: &Context<'_>, args: ExecArgs) -> Result<Exit, Error> {
     confirm(context, &args, &servers)?;
     let replies = ask_all(context, &seen, &args, &servers).await;
     match args.output {
-        Format::Json => show_json(context, &args, &replies)?,
+        Format::Json | Format::Yaml => show_parsed(context, &args, &replies)?,
         _ => show(context, &replies)?,
     }
     report(context, replies)
 }
 
 fn check(args: &ExecArgs) -> Result<(), Error> {
-    if !matches!(args.output, Format::Table | Format::Json) {
-        return Err(args.output.unfit("json").into());
+    if !matches!(args.output, Format::Table | Format::Json | Format::Yaml) {
+        return Err(args.output.unfit("json,yaml").into());
     }
     let resets = args.words.iter().find(|word| word.changes_state());
     match resets {
@@ -169,6 +169,7 @@ async fn ask_all(
             .unwrap_or_default();
         async move {
             let asker = Asker {
+                seen,
                 context,
                 server: Access::seen(&*dial, &pod, context.cluster.patience.of(SLOWEST)),
                 id,
@@ -204,7 +205,7 @@ fn show(context: &Context<'_>, replies: &[Reply]) -> Result<(), Error> {
     Ok(())
 }
 
-fn show_json(context: &Context<'_>, args: &ExecArgs, replies: &[Reply]) -> Result<(), Error> {
+fn show_parsed(context: &Context<'_>, args: &ExecArgs, replies: &[Reply]) -> Result<(), Error> {
     let item = |reply: &Reply| {
         let said = match &reply.answer {
             Ok(bytes) => Said::Answer(parsed(reply.word, bytes)),
@@ -213,7 +214,11 @@ fn show_json(context: &Context<'_>, args: &ExecArgs, replies: &[Reply]) -> Resul
         AnswerView::new(reply.id, reply.word, said)
     };
     let view = AnswerList::new(&args.name, replies.iter().map(item).collect());
-    Ok(context.ui.data(&value::json(&view)?)?)
+    let text = match args.output {
+        Format::Yaml => value::yaml(&view)?,
+        _ => value::json(&view)?,
+    };
+    Ok(context.ui.data(&text)?)
 }
 
 /// Parsed if the format of the word's answer is known, JSON if it is the AdminServer's, else text.

@@ -192,6 +192,7 @@ impl Report<'_> {
             }
             let asked = WORDS.map(|word| {
                 let asker = Asker {
+                    seen: self.seen,
                     context,
                     server: Access::seen(&*dial, pod, context.cluster.patience.of(SLOWEST)),
                     id: *id,

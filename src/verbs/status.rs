@@ -34,8 +34,8 @@ use crate::rights::verb::Group;
 use crate::rights::verb::Verb;
 use crate::ui::Format;
 use crate::ui::SortBy;
+use crate::ui::format::wrap;
 use crate::ui::render;
-use crate::ui::terminal::escape;
 use crate::verbs::status::wait::Goal;
 use crate::verbs::status::wait::wait;
 use crate::view::status::EnsembleStatus;
@@ -206,12 +206,10 @@ fn head(context: &Context<'_>, args: &StatusArgs, seen: &Observed) -> String {
         return String::new();
     }
     let now = Timestamp::from_second(seen.now).unwrap_or_default();
-    let context = escape::line(&context.cluster.context);
-    let (name, namespace) = (&seen.name, &seen.namespace);
-    format!(
-        "{name} · namespace {namespace} · context {context} · {}\n",
-        now.strftime("%H:%M:%S UTC")
-    )
+    let now = now.strftime("%H:%M:%S UTC");
+    let (name, namespace, cluster) = (&seen.name, &seen.namespace, &context.cluster.context);
+    let head = format!("{name} · namespace {namespace} · context {cluster} · {now}");
+    wrap::prose("", "  ", &head, context.ui.paper().width)
 }
 
 async fn all(

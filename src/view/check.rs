@@ -17,9 +17,10 @@ use crate::ui::Look;
 use crate::ui::Table;
 use crate::ui::Tone;
 use crate::ui::View;
-use crate::ui::terminal::escape;
+use crate::ui::format::wrap;
 use crate::view::API_VERSION;
 use crate::view::log::LastWords;
+use crate::view::log::below;
 
 /// What was checked.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
@@ -123,14 +124,14 @@ pub(crate) fn counts(checks: &[CheckedView]) -> String {
 }
 
 /// A line for each thing that was looked at, below the heading of its group.
-pub(crate) fn sections(checks: &[CheckedView], color: bool) -> String {
+pub(crate) fn sections(checks: &[CheckedView], look: Look) -> String {
     let (mut text, mut last) = (String::new(), "");
     for it in checks {
         if it.group != last {
             last = it.group;
             text.extend(["\n", last, "\n"]);
         }
-        text += &it.lines(color);
+        text += &it.lines(look);
     }
     text
 }
@@ -263,16 +264,13 @@ impl CheckedView {
     }
 
     /// `  warning   …`, and below it what to type.
-    fn lines(&self, color: bool) -> String {
+    fn lines(&self, look: Look) -> String {
         let result = format!("{:<8}", self.result.as_str());
-        let result = self.result.tone().paint(&result, color);
-        let fix = self.fix.as_ref();
-        let fix = fix.map(|fix| format!("            {}\n", escape::line(fix)));
-        let message = escape::line(&self.message);
-        let log = self.log.iter();
-        let log = log.map(|line| format!("            | {}\n", escape::line(line)));
-        let below = fix.into_iter().chain(log).collect::<String>();
-        format!("  {result}  {message}\n{below}")
+        let result = self.result.tone().paint(&result, look.color);
+        let indent = " ".repeat(12);
+        let message = wrap::prose(&indent, &indent, &self.message, look.width);
+        let below = below(&indent, self.fix.as_deref(), &self.log, look.width);
+        format!("  {result}  {}{below}", &message[indent.len()..])
     }
 }
 
@@ -288,7 +286,8 @@ impl View for CheckView {
     /// The verdict, a line for each thing that was looked at below the heading of its group, and how many there are of each
     /// kind.
     fn text(&self, look: Look) -> String {
-        let (sections, counts) = (sections(&self.checks, look.color), counts(&self.checks));
-        format!("{}\n{sections}\n{counts}\n", self.summary)
+        let (sections, counts) = (sections(&self.checks, look), counts(&self.checks));
+        let verdict = wrap::prose("", "  ", &self.summary, look.width);
+        format!("{verdict}{sections}\n{counts}\n")
     }
 }

@@ -6,6 +6,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::ensemble::ServerId;
+use crate::ui::format::wrap;
 use crate::view::API_VERSION;
 
 /// What servers that do not serve warned of last, by their ids.
@@ -56,4 +57,19 @@ impl LogLine {
             text: text.to_owned(),
         }
     }
+}
+
+/// What stands below a finding: the command to type, and what the server logged last.
+pub(crate) fn below(
+    indent: &str,
+    fix: Option<&str>,
+    log: &[String],
+    width: Option<usize>,
+) -> String {
+    let fix = fix.map(|fix| wrap::command(indent, fix, width));
+    let (first, next) = (format!("{indent}| "), format!("{indent}|   "));
+    let log = log
+        .iter()
+        .map(|line| wrap::prose(&first, &next, line, width));
+    fix.into_iter().chain(log).collect()
 }

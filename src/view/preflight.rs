@@ -9,6 +9,7 @@ use crate::ui::Look;
 use crate::ui::Table;
 use crate::ui::Tone;
 use crate::ui::View;
+use crate::ui::format::wrap;
 use crate::view::API_VERSION;
 use crate::view::check::CheckResult;
 use crate::view::check::CheckedView;
@@ -71,11 +72,13 @@ impl View for PreflightView {
             true => (Tone::Good, "nothing was found that would stop"),
             false => (Tone::Bad, "this would stop"),
         };
-        let verdict = tone.paint(verdict, look.color);
-        let (sections, counts) = (sections(&self.checks, look.color), counts(&self.checks));
-        format!(
-            "{verdict} `kubectl zk create {}` in namespace {}\n{sections}\n{counts}\n",
-            self.name, self.namespace
-        )
+        let (name, namespace) = (&self.name, &self.namespace);
+        let verdict = format!("{verdict} `kubectl zk create {name}` in namespace {namespace}");
+        let verdict = tone.paint(
+            wrap::prose("", "  ", &verdict, look.width).trim_end(),
+            look.color,
+        );
+        let (sections, counts) = (sections(&self.checks, look), counts(&self.checks));
+        format!("{verdict}\n{sections}\n{counts}\n")
     }
 }

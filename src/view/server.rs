@@ -71,6 +71,9 @@ pub struct ServerStatus {
     pub uptime_ms: Option<u64>,
     /// Bytes of its data directory.
     pub disk_bytes: Option<u64>,
+    /// The size of its disk, for people.
+    #[serde(skip)]
+    capacity: Option<String>,
 }
 
 impl ServerStatus {
@@ -104,6 +107,7 @@ impl ServerStatus {
                 .map(|version| version.to_string()),
             uptime_ms: monitor.and_then(|monitor| monitor.uptime),
             disk_bytes: monitor.and_then(|monitor| monitor.disk),
+            capacity: member.claim.as_ref().map(|claim| claim.size.clone()),
         }
     }
 
@@ -123,9 +127,6 @@ impl ServerStatus {
             Cell::new(seconds(self.age_seconds)),
         ];
         if wide {
-            let uptime = self
-                .uptime_ms
-                .and_then(|uptime| i64::try_from(uptime / 1000).ok());
             cells.extend([
                 text(self.zxid.clone()),
                 number(self.epoch.map(u64::from)),
@@ -134,11 +135,24 @@ impl ServerStatus {
                 number(self.znodes),
                 text(self.data_bytes.map(age::bytes)),
                 text(self.version.clone()),
-                text(uptime.map(|uptime| seconds(Some(uptime)))),
+                text(self.uptime()),
                 text(self.disk_bytes.map(age::bytes)),
+                text(self.capacity.as_ref()),
             ]);
         }
         cells
+    }
+
+    /// Since when it leads: a server begins to serve anew after each election.
+    pub(crate) fn term(&self) -> Option<String> {
+        let (id, since, epoch) = (self.id, self.uptime()?, self.epoch?);
+        let leads = self.role == Some(Mode::Leader.as_str());
+        leads.then(|| format!("leader {id} was elected {since} ago, for epoch {epoch}"))
+    }
+
+    fn uptime(&self) -> Option<String> {
+        let seconds = i64::try_from(self.uptime_ms? / 1000).ok()?;
+        Some(age::age(Some(SignedDuration::from_secs(seconds))))
     }
 
     fn tone(&self) -> Tone {

@@ -15,10 +15,16 @@ use crate::ui::Look;
 use crate::ui::Table;
 use crate::ui::Tone;
 use crate::ui::View;
-use crate::ui::terminal::escape;
+use crate::ui::format::wrap;
 use crate::view::API_VERSION;
 use crate::view::log::LastWords;
+use crate::view::log::below;
 use crate::view::server::ServerStatus;
+
+/// The columns without `-o wide`.
+const HEADS: [&str; 9] = [
+    "server", "role", "state", "pod", "node", "lag", "clients", "latency", "age",
+];
 
 /// One ensemble.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
@@ -154,6 +160,28 @@ impl EnsembleStatus {
         self
     }
 
+    /// On a terminal the columns of `-o wide` are a second table.
+    fn tables(&self, look: Look) -> String {
+        let (table, render) = (self.table(look.wide), |it: Table| {
+            it.render(look.headers, look.paper())
+        });
+        match look.wide && look.headers && look.width.is_some() {
+            true => table.split_at(HEADS.len()).map(render).join("\n"),
+            false => render(table),
+        }
+    }
+
+    /// What stands below the verdict: whose it is, and on a terminal with `-o wide` the leader's term.
+    fn notes(&self, look: Look) -> impl Iterator<Item = String> {
+        let whose = |maker| format!("made by {maker}: kubectl zk reads it and does not change it");
+        let leader = self.servers.iter().find(|it| Some(it.id) == self.leader);
+        let leader = leader.filter(|_| look.wide && look.width.is_some());
+        self.made_by
+            .iter()
+            .map(whose)
+            .chain(leader.and_then(ServerStatus::term))
+    }
+
     /// The verdict's colour.
     pub(crate) fn verdict_tone(&self) -> Tone {
         match self.verdict {
@@ -178,23 +206,16 @@ impl FindingView {
     }
 
     /// What, what to type, and what the server said itself.
-    fn lines(&self) -> String {
-        let what = format!("{}: {}\n", self.severity, escape::line(&self.message));
-        let fix = self
-            .fix
-            .as_ref()
-            .map(|fix| format!("  {}\n", escape::line(fix)));
-        let log = self.log.iter();
-        let log = log.map(|line| format!("  | {}\n", escape::line(line)));
-        what + &fix.unwrap_or_default() + &log.collect::<String>()
+    fn lines(&self, width: Option<usize>) -> String {
+        let label = format!("{}: ", self.severity);
+        let what = wrap::prose(&label, &" ".repeat(label.len()), &self.message, width);
+        what + &below("  ", self.fix.as_deref(), &self.log, width)
     }
 }
 
 impl View for EnsembleStatus {
     fn table(&self, wide: bool) -> Table {
-        let mut heads = vec![
-            "server", "role", "state", "pod", "node", "lag", "clients", "latency", "age",
-        ];
+        let mut heads = HEADS.to_vec();
         if wide {
             heads.extend([
                 "zxid",
@@ -206,9 +227,10 @@ impl View for EnsembleStatus {
                 "version",
                 "uptime",
                 "disk",
+                "capacity",
             ]);
         }
-        let mut table = Table::new(heads);
+        let mut table = Table::new(heads).keyed(1);
         for server in &self.servers {
             table.row(server.cells(wide));
         }
@@ -223,14 +245,17 @@ impl View for EnsembleStatus {
     }
 
     fn text(&self, look: Look) -> String {
-        let verdict = self.verdict_tone().paint(&self.summary, look.color);
-        let table = self.table(look.wide).render(look.headers, look.paper());
-        let findings: String = self.findings.iter().map(FindingView::lines).collect();
-        let whose = self.made_by.as_ref().map_or_else(String::new, |maker| {
-            let maker = escape::line(maker);
-            format!("made by {maker}: kubectl zk reads it and does not change it\n")
-        });
+        let line = |text: &str| wrap::prose("", "  ", text, look.width);
+        let verdict = self
+            .verdict_tone()
+            .paint(line(&self.summary).trim_end(), look.color);
+        let notes: String = self.notes(look).map(|it| line(&it)).collect();
+        let findings: String = self
+            .findings
+            .iter()
+            .map(|it| it.lines(look.width))
+            .collect();
         let gap = if findings.is_empty() { "" } else { "\n" };
-        format!("{verdict}\n{whose}\n{table}{gap}{findings}")
+        format!("{verdict}\n{notes}\n{}{gap}{findings}", self.tables(look))
     }
 }

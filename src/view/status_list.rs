@@ -5,6 +5,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::ui::Cell;
+use crate::ui::Look;
 use crate::ui::Table;
 use crate::ui::View;
 use crate::ui::format::age;
@@ -59,8 +60,9 @@ fn maker(item: &EnsembleStatus) -> &str {
     item.made_by.as_deref().unwrap_or(ours)
 }
 
-impl View for EnsembleList {
-    fn table(&self, wide: bool) -> Table {
+impl EnsembleList {
+    /// With `mark` behind the verdict of each that has findings.
+    fn rows(&self, wide: bool, mark: &str) -> Table {
         let namespace = self.with_namespace.then_some("namespace");
         let findings = wide.then_some("findings");
         let others = self.items.iter().any(|item| item.made_by.is_some());
@@ -76,9 +78,10 @@ impl View for EnsembleList {
         for item in &self.items {
             let namespace = self.with_namespace.then(|| Cell::new(&item.namespace));
             let findings = wide.then(|| Cell::new(item.findings.len().to_string()));
+            let mark = if item.findings.is_empty() { "" } else { mark };
             let cells = [
                 Cell::new(&item.name),
-                Cell::new(item.verdict).tone(item.verdict_tone()),
+                Cell::new(format!("{}{mark}", item.verdict)).tone(item.verdict_tone()),
                 Cell::new(format!("{}/{}", item.ready, wanted(item))),
                 text(item.leader.map(|id| id.to_string())),
                 text(item.version.clone()),
@@ -93,7 +96,28 @@ impl View for EnsembleList {
                     .chain(made_by),
             );
         }
-        table
+        table.keyed(1 + usize::from(self.with_namespace))
+    }
+}
+
+impl View for EnsembleList {
+    fn table(&self, wide: bool) -> Table {
+        self.rows(wide, "")
+    }
+
+    /// The mark is for terminals: a script compares the verdict.
+    fn text(&self, look: Look) -> String {
+        let any = self.items.iter().any(|it| !it.findings.is_empty());
+        let (mark, note) = match any && look.width.is_some() && look.headers && !look.wide {
+            true => (
+                "*",
+                "\n* has findings: `kubectl zk status NAME` shows them\n",
+            ),
+            false => ("", ""),
+        };
+        self.rows(look.wide, mark)
+            .render(look.headers, look.paper())
+            + note
     }
 
     fn names(&self) -> Vec<String> {

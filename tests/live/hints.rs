@@ -3,10 +3,12 @@
 
 use serde_json::Value;
 
+use crate::bed;
 use crate::causes::typed;
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::await_until;
+use crate::run::run_before;
 
 /// A trouble that somebody makes with kubectl.
 struct Trouble<'a> {
@@ -265,11 +267,25 @@ fn heals(zk: &Ensemble<'_>, trouble: &Trouble<'_>) {
     zk.namespace.kubectl(trouble.made).ok();
     await_until("it is told", || gravest(zk)["id"] == trouble.id);
     assert_ne!(zk.status()["verdict"], "healthy", "{:?}", trouble.made);
+    fits_80_columns(zk);
     let critical = gravest(zk)["severity"] == "critical";
     let fails = ["status", "zk", "--fail-on", "critical"];
     let code = if critical { 3 } else { 0 };
     zk.namespace.zk(&fails).ends_with(code);
     assert_eq!(mend(zk), trouble.steps, "{:?}", trouble.made);
+}
+
+/// `status` on a real terminal.
+#[track_caller]
+fn fits_80_columns(zk: &Ensemble<'_>) {
+    let status = format!(
+        "kubectl zk status zk --color never -n {}",
+        zk.namespace.name
+    );
+    let terminal = format!("script -qec 'stty rows 50 cols 80; {status}' /dev/null");
+    let shown = run_before(bed::shell(&terminal), "").ok();
+    assert!(shown.contains(" · context "), "no terminal: {shown}");
+    assert!(shown.lines().all(|it| it.chars().count() <= 80), "{shown}");
 }
 
 /// Types what the gravest finding hints, until all is well: how many commands that took.

@@ -167,7 +167,7 @@ fn typed(namespace: &Namespace, command: &str) -> Run {
         .env("SHELL", "/bin/sh")
         .env("SCRATCH", scratch.path())
         .args(["--quiet", "--return", "--command"])
-        .arg(format!("stty rows 50 cols 200; {command}"))
+        .arg(format!("stty rows 50 cols 1000; {command}"))
         .arg("/dev/null");
     run_before(terminal, "y\n")
 }

@@ -1,6 +1,7 @@
 //! Every rule finds what it is for, and nothing in a healthy ensemble.
 
 mod by_hand;
+mod screens;
 mod servers;
 
 use crate::ensemble::Member;
@@ -28,6 +29,7 @@ fn line(finding: &Finding) -> String {
 
 /// What one rule finds, as lines.
 pub(super) fn told(rule: &Rule, seen: &Observed) -> Vec<String> {
+    screens::fits_80_columns(seen);
     rule.findings(seen).iter().map(line).collect()
 }
 
@@ -36,6 +38,7 @@ fn found(change: impl Fn(&mut Observed)) -> Vec<String> {
     let mut seen = fixture::ensemble(3, 3);
     seen.sealed = Fact::Known(true);
     change(&mut seen);
+    screens::fits_80_columns(&seen);
     assess(&seen).findings.iter().map(line).collect()
 }
 

@@ -12,14 +12,14 @@ use crate::ui::terminal::escape;
 const NARROWEST: u16 = 6;
 /// … and the gutter is this wide (`padding` 3).
 const GUTTER: u16 = 3;
-/// The gutter where a terminal is too narrow for that.
-const NARROW_GUTTER: u16 = 1;
 
 /// Heads and rows. What is put in is escaped here.
 #[derive(Clone, Debug, Default)]
 pub struct Table {
     heads: Vec<String>,
     rows: Vec<Vec<Cell>>,
+    /// How many of the first columns say whose a row is.
+    keys: usize,
 }
 
 /// One cell: a text that is never empty, and what its colour adds to it where there is colour.
@@ -70,7 +70,31 @@ impl Table {
         let shown = |head: S| escape::cell(head.as_ref());
         Self {
             heads: heads.into_iter().map(shown).collect(),
-            rows: Vec::new(),
+            ..Self::default()
+        }
+    }
+
+    /// Its first columns, so many, say whose a row is: what does not fit on a terminal goes on below, beside them again.
+    #[must_use]
+    pub fn keyed(self, keys: usize) -> Self {
+        Self { keys, ..self }
+    }
+
+    /// The columns before this one, and the others with the keys.
+    pub fn split_at(&self, column: usize) -> [Self; 2] {
+        [
+            self.only(|it| it < column),
+            self.only(|it| it < self.keys || column <= it),
+        ]
+    }
+
+    fn only(&self, is_kept: impl Fn(usize) -> bool) -> Self {
+        let kept = || (0..self.heads.len()).filter(|it| is_kept(*it));
+        let cells = |row: &Vec<Cell>| kept().filter_map(|it| row.get(it).cloned()).collect();
+        Self {
+            heads: kept().map(|it| self.heads[it].clone()).collect(),
+            rows: self.rows.iter().map(cells).collect(),
+            keys: self.keys,
         }
     }
 
@@ -87,12 +111,26 @@ impl Table {
     /// The whole table, each line ended. `headers` is off with `--no-headers`. Where it does not fit on the paper its columns
     /// move together; none is left out.
     pub fn render(&self, headers: bool, paper: impl Into<Paper>) -> String {
-        let Paper { color, width } = paper.into();
-        let mut lines = self.layout(headers, GUTTER);
-        let longest = lines.iter().map(|line| line.chars().count()).max();
-        if width.is_some_and(|width| longest.is_some_and(|longest| width < longest)) {
-            lines = self.layout(headers, NARROW_GUTTER);
+        let paper = paper.into();
+        if let Some(lines) = self.within(headers, paper.width) {
+            return self.painted(&lines, headers, paper.color);
         }
+        let columns = (self.keys + 1..self.heads.len()).filter(|_| headers && 0 < self.keys);
+        let mut halves = columns.rev().map(|column| self.split_at(column));
+        match halves.find(|[first, _]| first.within(headers, paper.width).is_some()) {
+            Some(halves) => halves.map(|it| it.render(headers, paper)).join("\n"),
+            None => self.painted(&self.layout(headers, 1), headers, paper.color),
+        }
+    }
+
+    /// Its lines with the widest gutter that fits.
+    fn within(&self, headers: bool, width: Option<usize>) -> Option<Vec<String>> {
+        let fits = |line: &String| width.is_none_or(|width| line.chars().count() <= width);
+        let mut layouts = (1..=GUTTER).rev().map(|it| self.layout(headers, it));
+        layouts.find(|lines| lines.iter().all(fits))
+    }
+
+    fn painted(&self, lines: &[String], headers: bool, color: bool) -> String {
         let heads = usize::from(headers);
         let mut shown = String::new();
         for (number, line) in lines.iter().enumerate() {
@@ -190,82 +228,4 @@ fn paint(line: &str, cells: &[Cell]) -> String {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn servers() -> Table {
-        let mut table = Table::new(["name", "ID", "role", "node"]);
-        table.row([
-            "zk-server-1".into(),
-            "1".into(),
-            Cell::new("leader").tone(Tone::Good),
-            "".into(),
-        ]);
-        let down = Cell::new("down\n(why)").tone(Tone::Bad);
-        table.row(["zk-\u{1b}[1mé".into(), "12".into(), down, Cell::unknown()]);
-        table
-    }
-
-    #[test]
-    fn on_a_narrow_terminal_the_columns_move_together() {
-        let wide = servers().render(true, false);
-        let columns = |line: &str| line.chars().count();
-        let longest = wide.lines().map(columns).max().unwrap();
-        let on = |width| {
-            servers().render(
-                true,
-                Paper {
-                    color: false,
-                    width: Some(width),
-                },
-            )
-        };
-        assert_eq!(on(longest), wide);
-        let narrow = on(longest - 1);
-        let words = |text: &str| {
-            text.split_whitespace()
-                .map(str::to_owned)
-                .collect::<Vec<_>>()
-        };
-        assert_eq!(words(&narrow), words(&wide));
-        assert!(
-            narrow.lines().all(|line| columns(line) < longest),
-            "{narrow}"
-        );
-    }
-
-    #[test]
-    fn looks_like_kubectl() {
-        insta::assert_snapshot!(servers().render(true, false), @r"
-        NAME          ID    ROLE      NODE
-        zk-server-1   1     leader    <none>
-        zk-^[[1mé     12    down...   -
-        ");
-    }
-
-    #[test]
-    fn colour_changes_nothing_but_colour() {
-        let painted = servers().render(true, true);
-        assert!(painted.contains("\u{1b}[32mleader\u{1b}[0m"), "{painted:?}");
-        assert!(
-            painted.contains("\u{1b}[31mdown...\u{1b}[0m"),
-            "{painted:?}"
-        );
-        let mut bare = painted;
-        for code in ["\u{1b}[32m", "\u{1b}[31m", "\u{1b}[0m"] {
-            bare = bare.replace(code, "");
-        }
-        assert_eq!(bare, servers().render(true, false));
-    }
-
-    #[test]
-    fn no_headers_and_no_rows() {
-        assert!(servers().render(false, false).starts_with("zk-server-1"));
-        assert_eq!(
-            Table::new(["NAME", "AGE"]).render(true, false),
-            "NAME   AGE\n"
-        );
-        assert_eq!(Table::new(["NAME"]).render(false, true), "");
-        assert!(Table::new(["NAME"]).is_empty() && !servers().is_empty());
-    }
-}
+mod tests;

@@ -40,6 +40,7 @@ pub(super) async fn leader(context: &Context<'_>, seen: &Observed) -> Result<Lea
             let server = Access::seen(&*dial, &pod, context.cluster.deadline());
             let answer = Asker {
                 context,
+                seen,
                 server,
                 id,
             }

@@ -19,7 +19,7 @@ async fn formats() {
         ("status -o custom-columns-file=/nonexistent/columns", "error: error reading /nonexistent/columns, No such file or directory (os error 2)"),
         ("status --sort-by '{'", r#"error: invalid argument "{" for "--sort-by" flag: unrecognized character in action: '{'"#),
         ("create zk -o wide", r#"error: unable to match a printer suitable for the output format "wide", allowed formats are: custom-columns,custom-columns-file,json,jsonpath,jsonpath-file,name,yaml"#),
-        ("exec zk ruok -o yaml", r#"error: unable to match a printer suitable for the output format "yaml", allowed formats are: json"#),
+        ("exec zk ruok -o wide", r#"error: unable to match a printer suitable for the output format "wide", allowed formats are: json,yaml"#),
         ("version -o name", r#"error: invalid argument "name" for "--output" flag: must be one of json, yaml"#),
     ])
     .await;

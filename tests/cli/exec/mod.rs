@@ -124,8 +124,7 @@ async fn parsed_answers() {
     }
     "#);
     let outcome = world.zk("exec zk srvr -o yaml").await;
-    assert_eq!(outcome.exit as u8, 2);
-    insta::assert_snapshot!(outcome.stderr, @r#"error: unable to match a printer suitable for the output format "yaml", allowed formats are: json"#);
+    assert!(outcome.stdout.contains("mode: leader"), "{outcome}");
 }
 
 #[tokio::test(start_paused = true)]

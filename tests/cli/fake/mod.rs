@@ -90,6 +90,15 @@ impl World {
             .await
     }
 
+    /// What it prints on a terminal of so many columns, in which every line must fit.
+    pub(crate) async fn on_terminal(&self, width: usize, arguments: &str) -> String {
+        let arguments = format!("{arguments} --color never");
+        let ran = self.run(&arguments, |it| it.pretend_terminal(width)).await;
+        let mut lines = ran.succeeded().stdout.lines();
+        assert!(lines.all(|it| it.chars().count() <= width), "{ran}");
+        ran.stdout
+    }
+
     async fn run(&self, arguments: &str, prepare: impl Fn(&Capture)) -> Outcome {
         self.run_words(&arguments.split_whitespace().collect::<Vec<_>>(), prepare)
             .await

@@ -69,7 +69,7 @@ fn of_exec() {
     Options:
           --id <N>           Only the server with this id (can be repeated)
           --all              All servers, even for words that reset something
-      -o, --output <FORMAT>  json: parsed if the format of the word's answer is known
+      -o, --output <FORMAT>  json, yaml: parsed if the format of the word's answer is known
       -h, --help             Print help
 
     Examples:

@@ -2,6 +2,7 @@
 
 mod hurt;
 mod list;
+mod narrow;
 mod node;
 mod relabelled;
 mod wait;
@@ -46,10 +47,10 @@ async fn wide() {
     insta::assert_snapshot!(world.zk("status zk -o wide").await.succeeded().stdout, @r"
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
 
-    SERVER   ROLE       STATE     POD             NODE     LAG   CLIENTS   LATENCY   AGE    ZXID          EPOCH   OUTSTANDING   WATCHES   ZNODES   DATA   VERSION   UPTIME   DISK
-    1        follower   serving   zk-server-1-0   node-1   0     1         3.7ms     3d1h   0x100000004   1       0             1         7        240    3.9.5     14m      64Mi
-    2        leader     serving   zk-server-2-0   node-2   0     1         11.0ms    3d1h   0x100000004   1       0             1         7        240    3.9.5     14m      64Mi
-    3        follower   serving   zk-server-3-0   node-3   0     1         3.7ms     3d1h   0x100000004   1       0             1         7        240    3.9.5     14m      64Mi
+    SERVER   ROLE       STATE     POD             NODE     LAG   CLIENTS   LATENCY   AGE    ZXID          EPOCH   OUTSTANDING   WATCHES   ZNODES   DATA   VERSION   UPTIME   DISK   CAPACITY
+    1        follower   serving   zk-server-1-0   node-1   0     1         3.7ms     3d1h   0x100000004   1       0             1         7        240    3.9.5     14m      64Mi   8Gi
+    2        leader     serving   zk-server-2-0   node-2   0     1         11.0ms    3d1h   0x100000004   1       0             1         7        240    3.9.5     14m      64Mi   8Gi
+    3        follower   serving   zk-server-3-0   node-3   0     1         3.7ms     3d1h   0x100000004   1       0             1         7        240    3.9.5     14m      64Mi   8Gi
     ");
 }
 

@@ -17,7 +17,8 @@ fn steady<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
 }
 
 fn is_together(line: &str) -> bool {
-    line.starts_with("info: servers ") && line.contains(" are on the same node ")
+    let is_told = line.starts_with("info: servers ") && line.contains(" are on the same node ");
+    is_told || line.starts_with("* has findings: ")
 }
 
 /// `server 1: starting` and `waiting: …`: how many there are depends on how quick the machine is.
@@ -108,6 +109,8 @@ fn masked_word(word: &str, before: &str, after: &str) -> String {
     ];
     let hash = word.split("-config-").nth(1).is_some();
     match word {
+        // Of servers that the scheduler put together.
+        "healthy*" => "healthy".to_owned(),
         "leader" | "follower" => "ROLE".to_owned(),
         _ if is_number && (is_leader(before) || after.starts_with("client")) => "N".to_owned(),
         _ if is_number && before.contains('/') => "N".to_owned(),
@@ -117,10 +120,10 @@ fn masked_word(word: &str, before: &str, after: &str) -> String {
         _ if is_number && counted.contains(&before) => "N".to_owned(),
         // The bytes of all data: the list of members is among it, with addresses of any length.
         _ if is_number && after.split('.').count() == 3 => "BYTES".to_owned(),
-        _ if is_number && before.starts_with("0x") => "EPOCH".to_owned(),
+        _ if is_number && (before.starts_with("0x") || before == "epoch") => "EPOCH".to_owned(),
         _ if is_size(bare) => "SIZE".to_owned(),
-        // The last column of `-o wide`, after how long it has served.
-        _ if is_number && is_time(before) && after.is_empty() => "SIZE".to_owned(),
+        // What its disk holds, after how long it has served.
+        _ if is_number && is_time(before) && after.ends_with("Gi") => "SIZE".to_owned(),
         _ if is_time(bare) || is_moment(word) => "TIME".to_owned(),
         _ if bare.starts_with("0x") || hash => "HEX".to_owned(),
         _ if is_node(bare) || is_node(bare.trim_end_matches("):")) => "NODE".to_owned(),

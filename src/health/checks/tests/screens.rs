@@ -1,0 +1,23 @@
+//! How wide findings are on a terminal.
+
+use crate::ensemble::Observed;
+use crate::health::assess;
+use crate::health::review::review;
+use crate::ui::Look;
+use crate::ui::View as _;
+use crate::view::check::CheckView;
+use crate::view::status::EnsembleStatus;
+
+/// Every trouble that these tests make, as `status` and `check` show it.
+pub(super) fn fits_80_columns(seen: &Observed) {
+    let look = Look {
+        wide: true,
+        headers: true,
+        color: false,
+        width: Some(80),
+    };
+    let health = assess(seen);
+    let status = EnsembleStatus::new(seen, &health).text(look);
+    let both = status + &CheckView::new(seen, &health.summary, &review(seen)).text(look);
+    assert!(both.lines().all(|it| it.chars().count() <= 80), "{both}");
+}

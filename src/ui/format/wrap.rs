@@ -1,0 +1,138 @@
+//! Lines that fit a terminal: sentences break between words, and commands so that a shell reads the same. In a pipe nothing is
+//! broken. Must not know what the lines say.
+
+use crate::ui::terminal::escape;
+
+/// No line is made shorter than this, however narrow the terminal.
+const SHORTEST: usize = 20;
+
+/// A sentence, escaped, each line ended. Its first line begins with `first`, the others with `next`.
+pub fn prose(first: &str, next: &str, text: &str, width: Option<usize>) -> String {
+    let text = escape::line(text);
+    let (mut lines, mut rest, mut lead) = (String::new(), text.as_str(), first);
+    while let Some(end) = overflow(rest, lead, width) {
+        let spaces = rest.match_indices(' ').map(|(at, _)| at);
+        let space = spaces.take_while(|at| *at <= end).last();
+        let (line, after) = rest.split_at(space.filter(|at| 0 < *at).unwrap_or(end));
+        lines.extend([lead, line.trim_end(), "\n"]);
+        (rest, lead) = (after.trim_start(), next);
+    }
+    format!("{lines}{lead}{rest}\n")
+}
+
+/// A command, escaped, each line ended. It is continued as POSIX shells and fish have it; those of Windows do not.
+pub fn command(indent: &str, text: &str, width: Option<usize>) -> String {
+    let width = width.filter(|_| cfg!(unix));
+    let (mut lines, mut rest, mut lead) = (String::new(), escape::line(text), indent.to_owned());
+    while overflow(&rest, &lead, width).is_some() {
+        let cut = Cut::within(&rest, room(&lead, width) - 2);
+        let (line, after) = rest.split_at(cut.at);
+        let quote = cut.quote.map(String::from).unwrap_or_default();
+        lines.extend([&lead, line, &quote, "\\\n"]);
+        // A space before the rest of a word would make two of it.
+        lead = match cut.is_between_words {
+            true => format!("{indent}  "),
+            false => String::new(),
+        };
+        rest = quote + after;
+    }
+    format!("{lines}{lead}{rest}\n")
+}
+
+/// Where a command can be continued on the next line.
+#[derive(Clone, Copy, Default)]
+struct Cut {
+    at: usize,
+    /// The quotation that is open there.
+    quote: Option<char>,
+    is_between_words: bool,
+}
+
+impl Cut {
+    /// The last between words in so many characters, else the last of all.
+    fn within(command: &str, count: usize) -> Self {
+        let (mut best, mut quote, mut is_escaped) = (Self::default(), None, false);
+        for (at, c) in command.char_indices().take(count) {
+            let is_between_words = c == ' ' && quote.is_none() && !is_escaped;
+            match (c, quote) {
+                _ if is_escaped => is_escaped = false,
+                ('\\', None | Some('"')) => is_escaped = true,
+                ('\'' | '"', None) => quote = Some(c),
+                _ if quote == Some(c) => quote = None,
+                _ => {}
+            }
+            if is_between_words || !best.is_between_words && !is_escaped {
+                let at = at + c.len_utf8();
+                best = Self {
+                    at,
+                    quote,
+                    is_between_words,
+                };
+            }
+        }
+        best
+    }
+}
+
+/// Where the first character of a text is that does not fit behind `lead`.
+fn overflow(text: &str, lead: &str, width: Option<usize>) -> Option<usize> {
+    let (at, _) = text.char_indices().nth(room(lead, width))?;
+    Some(at)
+}
+
+fn room(lead: &str, width: Option<usize>) -> usize {
+    let room = width
+        .unwrap_or(usize::MAX)
+        .saturating_sub(lead.chars().count());
+    room.max(SHORTEST)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    fn fits(text: &str, width: usize) -> bool {
+        text.lines().all(|line| line.chars().count() <= width)
+    }
+
+    #[test]
+    fn a_sentence_breaks_between_words_and_not_in_a_pipe() {
+        let text = "server 3 does not answer · at all";
+        let broken = "info: server 3 does not answer\n      · at all\n";
+        assert_eq!(prose("info: ", "      ", text, Some(30)), broken);
+        assert_eq!(prose("", "", text, None), format!("{text}\n"));
+    }
+
+    /// The words that a real shell makes of it.
+    #[cfg(unix)]
+    fn words(text: &str) -> Vec<u8> {
+        let mut shell = std::process::Command::new("sh");
+        let said = shell
+            .args(["-c", &format!("printf '<%s>' {text}")])
+            .output()
+            .unwrap();
+        assert!(said.status.success(), "{text}");
+        said.stdout
+    }
+
+    proptest! {
+        #[test]
+        fn no_letter_of_a_sentence_is_lost(text in "( ?[a-cé]{0,50}){0,9}", width in 30..90_usize) {
+            let lines = prose("", "  ", &text, Some(width));
+            prop_assert!(fits(&lines, width), "{lines}");
+            prop_assert_eq!(lines.replace([' ', '\n'], ""), text.replace(' ', ""));
+        }
+
+        #[cfg(unix)]
+        #[test]
+        fn a_shell_reads_the_same(
+            text in r#"a( ?([a-cé]{1,50}|'[a "\\]{0,50}'|"([a ']|\\"){0,50}"|\\['" ]a)){0,9}"#,
+            width in 30..90_usize,
+        ) {
+            let lines = command("  ", &text, Some(width));
+            prop_assert!(fits(&lines, width), "{lines}");
+            prop_assert_eq!(words(&lines), words(&text), "{}", lines);
+        }
+    }
+}
