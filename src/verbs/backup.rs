@@ -65,7 +65,7 @@ const ELECTION: Duration = Duration::from_secs(60);
 ///
 /// The copy is exact: the data as it was after one transaction, with every write that was acknowledged before the command began. The
 /// leader sends it as to a new observer, while clients go on writing; nothing is written to the servers' disks. The file has the
-/// ensemble's settings too, but no password of the ensemble.
+/// ensemble's settings too, but not the superuser's password.
 #[derive(Args, Debug)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct BackupArgs {

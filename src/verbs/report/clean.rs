@@ -19,27 +19,40 @@ static ASSIGNED: LazyLock<Regex> = LazyLock::new(|| {
     Regex::new(&text).expect("a regular expression")
 });
 
+/// `postgres://user:…@host`, `--password …`.
+static PLACED: LazyLock<Regex> = LazyLock::new(|| {
+    let text =
+        format!(r"(?i)(://[^\s/:@]*:)\S+(@)|((?:^|\s)-[\w.-]*(?:{NAMES})[\w.-]*[ \t]+)[^\n]+");
+    Regex::new(&text).expect("a regular expression")
+});
+
+/// What the variables of ZooKeeper's images, of Java and of the start script begin with. Any other may hold anything.
+const VARIABLES: [&str; 6] = ["ZK_", "ZOO", "JVM", "JMX", "JAVA_", "SERVER_JVM"];
+
 static NAMED: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(&format!("(?i){NAMES}")).expect("a regular expression"));
 
 /// A text without the values of secrets.
 pub(super) fn text(text: &str) -> String {
+    let text = PLACED.replace_all(text, format!("${{1}}${{3}}{LEFT_OUT}${{2}}"));
     ASSIGNED
-        .replace_all(text, format!("${{1}}{LEFT_OUT}"))
+        .replace_all(&text, format!("${{1}}{LEFT_OUT}"))
         .into_owned()
 }
 
 /// An object without them, and without what repeats or only counts its changes.
 pub(super) fn object(value: &mut Value) {
     match value {
-        Value::String(own) => *own = text(own),
-        Value::Array(items) => items.iter_mut().for_each(object),
+        Value::String(own) => *own = document(own).unwrap_or_else(|| text(own)),
+        Value::Array(items) => list(items),
         Value::Object(fields) => {
             fields.retain(|key, _| {
                 key != "managedFields" && !key.ends_with("/last-applied-configuration")
             });
             let name = fields.get("name").and_then(Value::as_str);
-            let is_secret = name.is_some_and(|name| NAMED.is_match(name));
+            let is_secret = name.is_some_and(|name| {
+                NAMED.is_match(name) || !VARIABLES.iter().any(|it| name.starts_with(it))
+            });
             for (key, value) in fields.iter_mut() {
                 // `secretName` and the like say where a secret is, not what.
                 let own = NAMED.is_match(key) && !key.ends_with("Name");
@@ -52,6 +65,25 @@ pub(super) fn object(value: &mut Value) {
             }
         }
         _ => {}
+    }
+}
+
+/// A text that is an object itself, as the intent is in its ConfigMap and on the disks.
+fn document(text: &str) -> Option<String> {
+    let mut value = serde_json::from_str(text).ok().filter(Value::is_object)?;
+    object(&mut value);
+    serde_json::to_string_pretty(&value).ok()
+}
+
+/// In a container's `args`, a value follows its flag.
+fn list(items: &mut [Value]) {
+    let is_flag = |it: &str| it.starts_with('-') && !it.contains('=') && NAMED.is_match(it);
+    let mut is_secret = false;
+    for item in items {
+        match std::mem::replace(&mut is_secret, item.as_str().is_some_and(is_flag)) {
+            true => *item = LEFT_OUT.into(),
+            false => object(item),
+        }
     }
 }
 
@@ -82,6 +114,22 @@ mod tests {
         ] {
             assert_eq!(text(given), wanted);
         }
+    }
+
+    #[test]
+    fn of_a_pod_template_wherever_it_is_kept() {
+        let container = json!({
+            "env": [{"name": "DB_PASSWORD", "value": "canary"}, {"name": "DSN", "value": "canary"}],
+            "args": ["--token", "canary", "postgres://u:canary@db/d", "run --password canary", "stays"],
+        });
+        let mut both = json!({"container": container, "ensemble.json": format!("{container:#}")});
+        object(&mut both);
+        let both = both.to_string();
+        assert!(!both.contains("canary"), "{both}");
+        assert_eq!(
+            ["stays", "@db/d"].map(|it| both.matches(it).count()),
+            [2, 2]
+        );
     }
 
     #[test]
