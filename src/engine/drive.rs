@@ -41,7 +41,10 @@ use crate::plan::step::Next;
 use crate::plan::step::Step;
 use crate::poll;
 use crate::poll::Pace;
+use crate::ui::Format;
 use crate::ui::Progress;
+use crate::ui::render;
+use crate::view::steps::StepsView;
 
 /// How long what may pass is given to pass before it counts: an election, a server that just comes back.
 const GRACE: Duration = Duration::from_secs(10);
@@ -66,6 +69,8 @@ pub(crate) struct Drive<'a, N> {
     /// How objects are applied.
     pub(crate) making: Making<'a>,
     pub(crate) timeout: Duration,
+    /// In this, a program is shown the steps that were done before a failure.
+    pub(crate) output: &'a Format,
 }
 
 /// What was done, and how it is now.
@@ -173,8 +178,20 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
                 seen,
                 steps: memory.steps,
             }),
-            Err(error) => Err(self.explained(error, memory)),
+            Err(error) => Err(self.failed(error, memory)),
         }
+    }
+
+    fn failed(&self, error: Error, memory: Memory) -> Error {
+        let (steps, error) = (memory.steps.clone(), self.explained(error, memory));
+        let namespace = &self.context.cluster.namespace;
+        let view = StepsView::done(self.name, namespace, steps, Some(error.to_string()));
+        let is_wanted = matches!(self.output, Format::Json | Format::Yaml);
+        if is_wanted && let Ok(text) = render(&view, self.output, true, false) {
+            // The failure matters more than that this cannot be written.
+            let _ = self.context.ui.data(&text);
+        }
+        error
     }
 
     /// Once another change is announced nothing is done any more; what is done is done.

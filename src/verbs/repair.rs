@@ -112,6 +112,7 @@ pub async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error>
         wish: &Ensemble::clone,
         making: Making::default(),
         timeout: args.timeout,
+        output: &args.output,
     };
     let aim = Aim::of(Verb::Repair);
     let (seen, plan) = drive.preview(&aim).await?;

@@ -122,6 +122,7 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
         wish: &Ensemble::clone,
         making: Making::default(),
         timeout: args.how.timeout,
+        output: &args.how.output,
     };
     let (seen, plan) = drive.preview(&aim).await?;
     if args.how.is_dry_run() {

@@ -124,6 +124,7 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
         wish: &Ensemble::clone,
         making: Making::default(),
         timeout: args.how.timeout,
+        output: &args.how.output,
     };
     let (seen, plan) = drive.preview(&aim).await?;
     let restarted = whom.ids(&first);

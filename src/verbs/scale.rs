@@ -109,6 +109,7 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
             ..Making::default()
         },
         timeout: args.timeout,
+        output: &args.output,
     };
     let aim = aim(goal);
     let (seen, plan) = drive.preview(&aim).await?;

@@ -79,6 +79,7 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
             ..Making::default()
         },
         timeout: args.how.timeout,
+        output: &args.how.output,
     };
     let (seen, plan) = drive.preview(&aim).await?;
     if args.how.is_dry_run() {

@@ -69,6 +69,9 @@ impl View for PreflightView {
 
     fn text(&self, look: Look) -> String {
         let (tone, verdict) = match self.ready {
+            true if self.has(Severity::Warning) => {
+                (Tone::Warning, "read the warnings before you run")
+            }
             true => (Tone::Good, "nothing was found that would stop"),
             false => (Tone::Bad, "this would stop"),
         };

@@ -3,6 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::plan::step::Step;
 use crate::ui::Cell;
@@ -31,6 +32,9 @@ pub struct StepsView {
     pub dry_run: bool,
     /// The steps, in their order.
     pub steps: Vec<StepView>,
+    /// Why the command failed after these steps, if it did.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub error: Option<String>,
 }
 
 /// One step.
@@ -46,6 +50,19 @@ pub struct StepView {
 impl StepsView {
     /// The view of these steps.
     pub fn new(seen: &Observed, steps: Vec<Step>, dry_run: bool) -> Self {
+        Self {
+            dry_run,
+            ..Self::done(&seen.name, &seen.namespace, steps, None)
+        }
+    }
+
+    /// Those that were done, and the error that came then.
+    pub fn done(
+        name: &EnsembleName,
+        namespace: &str,
+        steps: Vec<Step>,
+        error: Option<String>,
+    ) -> Self {
         let view = |step: Step| StepView {
             what: step.to_string(),
             step,
@@ -53,10 +70,11 @@ impl StepsView {
         Self {
             api_version: API_VERSION,
             kind: "Steps",
-            name: seen.name.to_string(),
-            namespace: seen.namespace.clone(),
-            dry_run,
+            name: name.to_string(),
+            namespace: namespace.to_owned(),
+            dry_run: false,
             steps: steps.into_iter().map(view).collect(),
+            error,
         }
     }
 }

@@ -136,7 +136,7 @@ async fn servers_that_may_not_reach_each_other() {
     close(json!(["Ingress"]));
     let said = world.zk("check zk --pre").await;
     insta::assert_snapshot!(problems(&said.stdout), @r"
-    nothing was found that would stop `kubectl zk create zk` in namespace default
+    read the warnings before you run `kubectl zk create zk` in namespace default
 
     Before create
       warning   no NetworkPolicy lets the servers reach each other at ports 2888 and 3888, so they would find no quorum: closed
@@ -166,4 +166,29 @@ async fn the_flags_of_create_need_it() {
     error: required flag --pre not set
     hint: see kubectl zk check --help
     ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_quota_with_room_for_two_servers() {
+    for (key, hard, used) in [
+        ("limits.memory", "3Gi", "1Mi"),
+        ("requests.storage", "16Gi", "0"),
+        ("pods", "7", "5"),
+    ] {
+        let world = world(3);
+        let status = json!({"hard": {key: hard}, "used": {key: used}});
+        let quota = json!({"metadata": {"name": "q"}, "spec": {}, "status": status});
+        world
+            .api
+            .store(|store| store.put("resourcequotas", "default", quota));
+        let why = format!("ResourceQuota q has no room for 3 servers: {key} is limited to {hard}");
+        let said = world.zk("check zk --pre --exit-code").await;
+        assert!(said.exit as u8 == 3 && said.stdout.contains(&why), "{said}");
+        let said = world.zk("create zk --dry-run=server").await;
+        assert!(said.failed().stderr.contains(&why), "{said}");
+        world
+            .zk("create zk --dry-run=server --replicas 2")
+            .await
+            .succeeded();
+    }
 }

@@ -27,6 +27,9 @@ fn applied_by_kubectl_then_finished_then_unchanged_and_never_another() {
         .says("kubectl zk scale")
         .says("tickTime");
     assert_eq!(zk.status()["voters"], 3);
+    namespace
+        .zk(&["scale", "zk", "--replicas", "1", "--yes"])
+        .ok();
 }
 
 #[test]

@@ -54,6 +54,7 @@ mod logs;
 mod lost_disk;
 mod mended;
 mod others;
+mod pipelines;
 mod plain;
 mod rbac;
 mod releases;

@@ -198,6 +198,9 @@ impl Cluster {
         if taken_back {
             Box::pin(self.forget_who::<K>(&object.name_any(), making.held)).await?;
         }
+        if !making.dry_run {
+            Box::pin(self.take_over::<K>(&after, making.held)).await?;
+        }
         let change = match before.get(&name) {
             _ if created => Change::Created,
             Some(before) if *before == facts::version(&after) => Change::Unchanged,

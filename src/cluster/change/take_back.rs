@@ -9,11 +9,13 @@ use std::collections::BTreeSet;
 
 use http::Request;
 use http::header::CONTENT_TYPE;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ManagedFieldsEntry;
 use kube::Api;
 use kube::ResourceExt as _;
 use kube::api::ApiResource;
 use kube::api::DynamicObject;
 use kube::api::ListParams;
+use kube::core::ObjectMeta;
 use serde_json::Value;
 use serde_json::json;
 
@@ -24,9 +26,13 @@ use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts::foreign::foreign;
 use crate::cluster::observe::facts::foreign::forget;
 use crate::cluster::observe::facts::foreign::restore;
+use crate::ensemble::intent::labels;
 
 /// Who does it, for the API server's books.
 const BY: &str = "kubectl-zk-take-back";
+
+/// The managers of `kubectl apply`, with `--server-side` and without.
+const KUBECTL_APPLY: [&str; 2] = ["kubectl", "kubectl-client-side-apply"];
 
 /// RFC 6902.
 const JSON_PATCH: &str = "application/json-patch+json";
@@ -73,6 +79,31 @@ impl Cluster {
         self.patched(&self.place::<K>(name.to_owned()), held, &steps)
             .await?;
         Ok(())
+    }
+
+    /// Takes over an object of which `kubectl apply` applied what `create --dry-run` printed. It was just `applied` again without
+    /// a conflict, so all values that both name are the same. No value changes: a later one is no conflict any more.
+    ///
+    /// # Errors
+    /// Any fault; a conflict if others go on changing it.
+    pub(crate) async fn take_over<K: Object>(
+        &self,
+        applied: &ObjectMeta,
+        held: Option<Held<'_>>,
+    ) -> Result<(), Fault> {
+        if by_kubectl(applied).is_empty() {
+            return Ok(());
+        }
+        // What was applied since may have other values.
+        let steps = |live: &DynamicObject| match by_kubectl(&live.metadata) {
+            entries if entries != by_kubectl(applied) => Vec::new(),
+            entries => {
+                let managers = entries.iter().filter_map(|it| it.manager.as_deref());
+                forget(&live.metadata, &managers.collect())
+            }
+        };
+        let place = self.place::<K>(applied.name.clone().unwrap_or_default());
+        self.patched(&place, held, &steps).await.map(drop)
     }
 
     /// What an object would be if it was taken back; none if nothing of it is others', or there is none.
@@ -162,6 +193,22 @@ impl Cluster {
             name,
         }
     }
+}
+
+/// What `kubectl apply` manages, if it applied the plugin's own label, too.
+fn by_kubectl(metadata: &ObjectMeta) -> Vec<&ManagedFieldsEntry> {
+    let label = format!("f:{}", labels::MANAGED_BY);
+    let is_whole = |entry: &&ManagedFieldsEntry| {
+        let fields = entry.fields_v1.as_ref();
+        fields.is_some_and(|it| it.0["f:metadata"]["f:labels"][&label].is_object())
+            && KUBECTL_APPLY.contains(&entry.manager.as_deref().unwrap_or_default())
+    };
+    metadata
+        .managed_fields
+        .iter()
+        .flatten()
+        .filter(is_whole)
+        .collect()
 }
 
 /// Whether the API server will not take an object as it is.

@@ -2,6 +2,7 @@
 //! nothing.
 
 pub mod policies;
+mod quotas;
 
 use std::collections::BTreeMap;
 

@@ -25,6 +25,11 @@ impl Quantity {
         self.thousandths / 1000
     }
 
+    /// Thousandths of a unit.
+    pub fn millis(&self) -> i128 {
+        self.thousandths
+    }
+
     /// Mebibytes, rounded down.
     pub fn mebibytes(&self) -> i128 {
         self.units() >> 20

@@ -4,6 +4,7 @@ use crate::cluster::Fault;
 use crate::cluster::observe::preflight::Survey;
 use crate::engine::Context;
 use crate::error::Error;
+use crate::error::Kind;
 
 /// Has the API server judge the first server's pod, and its disk, unless disks are there already. Whoever may not ask is told so.
 ///
@@ -14,9 +15,25 @@ pub(crate) async fn admitted(context: &Context<'_>, survey: &Survey) -> Result<(
         return Ok(());
     };
     told(context, "pods", context.cluster.admit_pod(set).await)?;
-    match survey.ground.claims.is_empty() {
-        true => told(context, "disks", context.cluster.admit_disk(set).await),
-        false => Ok(()),
+    if survey.ground.claims.is_empty() {
+        told(context, "disks", context.cluster.admit_disk(set).await)?;
+    }
+    within_quotas(context, survey).await
+}
+
+/// Holds all servers together against the quotas.
+///
+/// # Errors
+/// One of them is too small.
+pub(super) async fn within_quotas(context: &Context<'_>, survey: &Survey) -> Result<(), Error> {
+    let (sets, new_disks) = (
+        &survey.objects.stateful_sets,
+        survey.ground.claims.is_empty(),
+    );
+    let hint = context.in_namespace("kubectl describe resourcequota");
+    match context.cluster.lack_of_quota(sets, new_disks).await {
+        Some(why) => Err(Error::new(Kind::Refused, why).hint(hint)),
+        None => Ok(()),
     }
 }
 

@@ -26,6 +26,7 @@ use crate::rights::need::Need;
 use crate::rights::need::POLICIES;
 use crate::rights::need::Without;
 use crate::verbs::create::VERB;
+use crate::verbs::create::admitted::within_quotas;
 use crate::verbs::create::begin::decided;
 use crate::verbs::create::begin::exists;
 use crate::verbs::create::begin::turn;
@@ -149,6 +150,11 @@ impl Before<'_> {
             Some(why) => skipped("disk", disk, why),
             None => judged("disk", disk, cluster.admit_disk(set).await),
         };
+        if let Some(survey) = self.survey
+            && let Err(error) = within_quotas(self.context, survey).await
+        {
+            return vec![pod, disk, stops("quota", error)];
+        }
         vec![pod, disk]
     }
 

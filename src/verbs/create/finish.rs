@@ -17,6 +17,7 @@ use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
 use crate::plan::run::Run;
 use crate::plan::step::Next;
+use crate::ui::Format;
 
 /// Continues towards the intent where the members do not match it yet, if nothing is lost by it: this is how `create`
 /// finishes.
@@ -47,6 +48,7 @@ pub(crate) async fn complete(
         wish: &Ensemble::clone,
         making: Making::default(),
         timeout,
+        output: &Format::Table,
     };
     let (now, plan) = drive.preview(&Aim::of(Verb::Create)).await?;
     let steps = plan.steps;

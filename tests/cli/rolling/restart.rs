@@ -250,3 +250,21 @@ async fn the_seal_comes_first() {
     let at = |words: &str| done.find(words).unwrap();
     assert!(at("create configmaps/zk-founded") < at("patch statefulsets/"));
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_program_learns_how_far_a_failed_run_came() {
+    let world = ensemble(3, 0).await;
+    world.api.store(|store| {
+        store
+            .controllers
+            .decide("zk-server-2", Fate::Ended(78, "no"));
+    });
+    let said = world.zk("restart zk -o json").await;
+    let view: serde_json::Value = serde_json::from_str(&said.failed().stdout).unwrap();
+    assert_eq!(view["steps"][1]["what"], "restart server 2");
+    assert!(view["steps"][2].is_null(), "{view}");
+    assert!(
+        said.stderr.contains(view["error"].as_str().unwrap()),
+        "{said}"
+    );
+}

@@ -1,0 +1,77 @@
+//! Whether the namespace's quotas have room for all servers together: the API server judges one pod at a time. Only what is
+//! certain counts: no quota with scopes, and nothing that admission adds to a pod (Kubernetes: "Resource Quotas").
+
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::ResourceQuota;
+use k8s_openapi::apimachinery::pkg::api::resource;
+use kube::ResourceExt as _;
+
+use crate::cluster::Cluster;
+use crate::ensemble::Quantity;
+use crate::manifest::first_pod;
+
+impl Cluster {
+    /// Why not all of these new servers fit, with `new_disks` or with kept ones. Nothing if they do, or quotas cannot be listed.
+    pub async fn lack_of_quota(&self, sets: &[StatefulSet], new_disks: bool) -> Option<String> {
+        let needed = |key: &str| {
+            let disks = sets
+                .iter()
+                .filter(|_| new_disks)
+                .filter_map(|set| of_disk(set, key));
+            sets.iter()
+                .filter_map(|set| of_pod(set, key))
+                .chain(disks)
+                .sum()
+        };
+        let quotas: Vec<ResourceQuota> = self.all().await.ok()?;
+        quotas.iter().find_map(|quota| {
+            let (name, count, what) = (quota.name_any(), sets.len(), exceeded(quota, needed)?);
+            Some(format!(
+                "ResourceQuota {name} has no room for {count} servers: {what}"
+            ))
+        })
+    }
+}
+
+fn exceeded(quota: &ResourceQuota, needed: impl Fn(&str) -> i128) -> Option<String> {
+    let spec = quota.spec.as_ref()?;
+    let is_for_all = spec.scopes.is_none() && spec.scope_selector.is_none();
+    let status = quota.status.as_ref().filter(|_| is_for_all)?;
+    status.hard.as_ref()?.iter().find_map(|(key, hard)| {
+        let (used, needed) = (status.used.as_ref()?.get(key)?, needed(key));
+        let lacks = 0 < needed && millis(hard)? < millis(used)? + needed;
+        lacks.then(|| format!("{key} is limited to {}, and {} is used", hard.0, used.0))
+    })
+}
+
+fn of_pod(set: &StatefulSet, key: &str) -> Option<i128> {
+    if matches!(key, "pods" | "count/pods") {
+        return Some(1_000);
+    }
+    let containers = first_pod::pod(set)?.spec?.containers.into_iter();
+    let each = containers.filter_map(|it| match key.strip_prefix("limits.") {
+        Some(name) => millis(it.resources?.limits?.get(name)?),
+        None => millis(
+            it.resources?
+                .requests?
+                .get(key.trim_start_matches("requests."))?,
+        ),
+    });
+    Some(each.sum())
+}
+
+fn of_disk(set: &StatefulSet, key: &str) -> Option<i128> {
+    let requests = first_pod::disk(set)?.spec?.resources?.requests?;
+    match key.trim_start_matches("count/") {
+        "persistentvolumeclaims" => Some(1_000),
+        "requests.storage" => millis(requests.get("storage")?),
+        _ => None,
+    }
+}
+
+fn millis(quantity: &resource::Quantity) -> Option<i128> {
+    match quantity.0.as_str() {
+        "0" => Some(0),
+        text => Some(text.parse::<Quantity>().ok()?.millis()),
+    }
+}

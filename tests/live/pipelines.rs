@@ -1,0 +1,49 @@
+//! What `create --dry-run` prints, applied by kubectl in each of its ways: only the real API server knows who manages a field.
+
+use std::fs;
+
+use crate::ensemble::create;
+use crate::namespace::Namespace;
+
+#[test]
+fn what_kubectl_applied_is_changed_without_force() {
+    let namespace = Namespace::new("pipelines");
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path().to_str().unwrap();
+    let file = format!("{folder}/zk.yaml");
+    fs::write(
+        format!("{folder}/kustomization.yaml"),
+        "resources: [zk.yaml]",
+    )
+    .unwrap();
+    for (name, apply) in [
+        ("client", &["apply", "-k", folder][..]),
+        ("server", &["apply", "--server-side", "-f", &file]),
+    ] {
+        let flags = [
+            "--replicas",
+            "1",
+            "--pod-label",
+            "team=a",
+            "--dry-run",
+            "-o",
+            "yaml",
+        ];
+        fs::write(&file, namespace.zk(&create(name, &flags)).ok()).unwrap();
+        namespace.kubectl(apply).ok();
+        namespace.zk(&["create", name]).ok();
+        let other = [
+            "--pod-label",
+            "team-",
+            "--config",
+            "snapCount=90000",
+            "--yes",
+        ];
+        namespace.zk(&[&["update", name][..], &other].concat()).ok();
+        let pod = format!("{name}-server-1-0");
+        assert_eq!(namespace.field("pod", &pod, ".metadata.labels.team"), "");
+        namespace
+            .zk(&["scale", name, "--replicas", "2", "--yes"])
+            .ok();
+    }
+}
