@@ -12,12 +12,16 @@ use crate::cluster::observe::logs::Tail;
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::trouble::said::OUT_OF_MEMORY;
 use crate::health::checks::servers::SERVER_DOWN;
 use crate::health::finding::Finding;
 use crate::view::log::LastWords;
 
 /// The words before the message, among which the level is: date, time, `[myid:1]`, a dash (the image's `logback.xml`).
 const WORDS_BEFORE: usize = 6;
+
+/// What the AdminServer's Jetty warns of whenever a server starts.
+const AT_EVERY_START: [&str; 2] = ["contextPath", "has uncovered http methods"];
 
 /// How much of a log is read to find the last warnings and errors.
 const READ: i64 = 100;
@@ -68,7 +72,9 @@ impl Level {
         let words = line.split([' ', '[', ']']).filter(|word| !word.is_empty());
         let mut words = words.take(WORDS_BEFORE);
         let levels = Self::value_variants();
-        words.find_map(|word| levels.iter().copied().find(|it| it.as_str() == word))
+        words
+            .find_map(|word| levels.iter().copied().find(|it| it.as_str() == word))
+            .or_else(|| line.contains(OUT_OF_MEMORY).then_some(Self::Error))
     }
 }
 
@@ -175,12 +181,20 @@ fn warning(line: &str) -> Option<String> {
     let level = Level::of(line).filter(|level| *level <= Level::Warn)?;
     let (_, rest) = line.split_once(level.as_str())?;
     let message = rest.split_once("] - ").map_or(rest, |(_, message)| message);
-    Some(format!("{} {}", level.as_str(), message.trim()))
+    let is_usual = AT_EVERY_START.iter().any(|it| message.contains(it));
+    (!is_usual).then(|| format!("{} {}", level.as_str(), message.trim()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_full_heap_is_an_error_and_a_start_is_no_warning() {
+        let heap = Level::of("# java.lang.OutOfMemoryError: Java heap space");
+        assert_eq!(heap, Some(Level::Error));
+        assert_eq!(warning("12:00 - WARN  [main] - Empty contextPath"), None);
+    }
 
     #[test]
     fn levels_as_the_images_write_them() {

@@ -3,6 +3,7 @@
 use schemars::JsonSchema;
 
 use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 
 /// How grave a finding is, the gravest first.
@@ -58,4 +59,19 @@ pub fn create_again(seen: &Observed) -> String {
 /// A command for the ensemble's namespace: `kubectl scale statefulset zk-server-1 --replicas 1 -n default`.
 pub fn in_namespace(seen: &Observed, command: &str) -> String {
     format!("{command} -n {}", seen.namespace)
+}
+
+/// The command that doubles the servers' memory and heap. None while an update is unfinished, or if the JVM's flags set the heap.
+pub fn more_memory(seen: &Observed) -> Option<String> {
+    let ensemble = seen
+        .ensemble()
+        .filter(|it| !seen.updating && !it.jvm_flags.contains("-Xmx"))?;
+    let twice = |size: &Quantity| Quantity::of_mebibytes(2 * size.mebibytes());
+    let heap = ensemble
+        .heap
+        .as_ref()
+        .map(|it| format!(" --heap {}", twice(it)));
+    let (memory, heap) = (twice(&ensemble.memory), heap.unwrap_or_default());
+    let update = format!("kubectl zk update {} --memory {memory}{heap}", seen.name);
+    Some(in_namespace(seen, &update))
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::cluster::observe::kept::About;
+use crate::cluster::observe::kept::Kept;
 use crate::cluster::observe::kept::Pod;
 use crate::cluster::observe::kept::Service;
 use crate::cluster::observe::lists::World;
@@ -25,16 +26,18 @@ pub(crate) fn of(world: &World, of_it: &dyn Fn(&About) -> bool) -> Fact<BTreeMap
     let pods = pods.filter_map(|pod| Some((pod.about.server?, &pod.fact)));
     let servers: Vec<(ServerId, &Pod)> = pods.collect();
     let ours = world.services.iter().filter(|it| of_it(&it.about));
-    let routes = ours.map(|it| (it.about.name.clone(), route(&it.fact, &servers)));
+    let routes = ours.map(|it| (it.about.name.clone(), route(it, &servers)));
     Fact::Known(routes.collect())
 }
 
-fn route(service: &Service, servers: &[(ServerId, &Pod)]) -> Route {
+fn route(service: &Kept<Service>, servers: &[(ServerId, &Pod)]) -> Route {
+    let (created, service) = (service.about.created, &service.fact);
     let selects = |(_, pod): &&(ServerId, &Pod)| services::selects(&service.selector, &pod.labels);
     Route {
         servers: servers.iter().filter(selects).map(|(id, _)| *id).collect(),
         selector: labels::query(&service.selector),
         ports: service.direct.clone(),
+        created,
     }
 }
 

@@ -106,6 +106,7 @@ fn routes(servers: &BTreeSet<ServerId>) -> BTreeMap<String, Route> {
         servers,
         selector: "name=zookeeper-pod".to_owned(),
         ports: ports.iter().copied().collect(),
+        created: None,
     };
     let own = servers.iter().flat_map(|&id| {
         let peer = (format!("zk-peer-{id}"), [2888, 3888, 2181].as_slice());

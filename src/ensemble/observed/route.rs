@@ -19,9 +19,25 @@ pub struct Route {
     pub selector: String,
     /// Its ports, as numbers, that lead to the container's port of the same number, or of the convention's name for it.
     pub ports: BTreeSet<i32>,
+    /// When it was made, in seconds since 1970.
+    pub created: Option<i64>,
 }
 
+/// For how many seconds DNS may deny a Service that was made again.
+const DENIED: i64 = 60;
+
 impl Observed {
+    /// The leader's Service, if it was made again, and a server that started at this time may have missed it: the start script
+    /// looks addresses up once.
+    pub fn missed_service(&self, started: i64) -> Option<String> {
+        let (Fact::Known(routes), (leader, _)) = (&self.routes, self.leader()?) else {
+            return None;
+        };
+        let name = self.name.peer_service(leader.id);
+        let created = routes.get(&name)?.created?;
+        (leader.pod.as_ref()?.created? < created && started < created + DENIED).then_some(name)
+    }
+
     /// The voters with a pod to which their own Services, by which the others find them, do not lead. None where Services
     /// cannot be seen.
     pub fn misled(&self) -> BTreeSet<ServerId> {

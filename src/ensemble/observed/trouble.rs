@@ -64,13 +64,31 @@ impl Member {
             })
             .or_else(|| match (&self.probe, self.probe.silence()) {
                 (_, Some(why)) if pod.has_started() => Some(self.silent(pod, seen, why)),
-                (Probe::NotServing, _) => Some(Trouble {
-                    what: "it is running and looking for a quorum".to_owned(),
-                    lasting: false,
-                    fix: Some(pod.log()),
-                }),
+                (Probe::NotServing, _) => Some(self.looking(pod, seen)),
                 _ => None,
             })
+    }
+
+    /// One that has no address of the leader looks for ever.
+    fn looking(&self, pod: &Pod, seen: &Observed) -> Trouble {
+        let what = "it is running and looking for a quorum";
+        let started = pod
+            .running_since
+            .filter(|since| since + PATIENCE < seen.now);
+        let (what, fix) = match started.and_then(|since| seen.missed_service(since)) {
+            Some(service) => (
+                format!(
+                    "{what}; the leader's Service {service} was created again, and only a restart tells this server its address"
+                ),
+                format!("kubectl zk restart {} --id {}", seen.name, self.id),
+            ),
+            None => (what.to_owned(), pod.log()),
+        };
+        Trouble {
+            what,
+            lasting: false,
+            fix: Some(fix),
+        }
     }
 
     /// One that its node says is well, and that neither answers nor follows, hangs: only another process mends that.

@@ -7,11 +7,13 @@ use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Version;
+use crate::ensemble::observed::End;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::ensemble::text::servers;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
+use crate::health::finding::more_memory;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -38,7 +40,10 @@ fn not_serving(seen: &Observed) -> Vec<Case> {
             Severity::Warning
         };
         let what = format!("server {}: {}", member.id, trouble.what);
-        let fix = trouble.fix.map(|command| in_namespace(seen, &command));
+        let ended = member.pod.as_ref().filter(|pod| !pod.running);
+        let end = ended.and_then(|pod| pod.last_end.as_ref());
+        let memory = more_memory(seen).filter(|_| end.is_some_and(End::lacked_memory));
+        let fix = memory.or_else(|| Some(in_namespace(seen, &trouble.fix?)));
         let case = Case::new(what).about([member.id]).mended_by(fix);
         Some(case.rated(severity))
     });
@@ -48,7 +53,7 @@ fn not_serving(seen: &Observed) -> Vec<Case> {
 pub(super) const NOT_READY: Rule = Rule {
     id: "not-ready",
     severity: Severity::Warning,
-    fine: "Services send clients to every server that serves",
+    fine: "every server that serves is ready",
     sees: &[],
     check: not_ready,
 };
@@ -245,7 +250,8 @@ fn restarted(seen: &Observed) -> Vec<Case> {
             end.code,
             end.why()
         );
-        let fix = in_namespace(seen, &pod.logs());
+        let fix = more_memory(seen).filter(|_| end.lacked_memory());
+        let fix = fix.unwrap_or_else(|| in_namespace(seen, &pod.logs()));
         Some(Case::new(what).about([member.id]).mended_by(fix))
     });
     ends.collect()

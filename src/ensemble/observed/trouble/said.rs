@@ -30,6 +30,9 @@ const ELSEWHERE: [&str; 9] = [
     "Unsupported Txn with type=",
 ];
 
+/// What Java says before it ends for want of memory, outside of ZooKeeper's log.
+pub(crate) const OUT_OF_MEMORY: &str = "java.lang.OutOfMemoryError";
+
 /// Each snapshot is tried, and what was wrong with it only logged (`FileSnap.deserialize`).
 const SNAPSHOTS: &str = "Not able to find valid snapshots";
 
@@ -97,7 +100,14 @@ fn of_end(message: &str) -> &str {
     let cause = lines
         .clone()
         .find_map(|line| line.strip_prefix("Caused by: "));
-    cause.or_else(|| lines.find(tells)).unwrap_or_default()
+    // zkServer.sh has Java kill itself then, and the last line is the shell's.
+    let memory = lines
+        .clone()
+        .find_map(|line| line.get(line.find(OUT_OF_MEMORY)?..));
+    memory
+        .or(cause)
+        .or_else(|| lines.find(tells))
+        .unwrap_or_default()
 }
 
 impl End {
@@ -114,6 +124,11 @@ impl End {
             None if said.starts_with(SNAPSHOTS) => Unread::Snapshots(said),
             None => Unread::Damaged(said),
         })
+    }
+
+    /// Whether Java's heap was full, or the container's memory.
+    pub fn lacked_memory(&self) -> bool {
+        self.reason == "OOMKilled" || self.why().ends_with("Java heap space")
     }
 
     /// Why it ended, in one line.

@@ -159,3 +159,23 @@ fn servers_that_serve_and_get_no_clients() {
         ],
     );
 }
+
+#[test]
+fn a_full_heap_is_named_and_cured() {
+    let said = "# java.lang.OutOfMemoryError: Java heap space\n#   Executing /bin/sh -c \"kill -9 71\"...\n/zk/start: line 326:    71 Killed";
+    let restarted = |seen: &mut Observed| {
+        let pod = first(seen).pod.as_mut().unwrap();
+        pod.restarts = 1;
+        pod.last_end = Some(End {
+            reason: "Error".to_owned(),
+            code: 137,
+            message: said.to_owned(),
+        });
+    };
+    check(
+        restarted,
+        &[
+            "restarted: server 1 was restarted once, most recently after exit code 137: java.lang.OutOfMemoryError: Java heap space [kubectl zk update zk --memory 2Gi -n default]",
+        ],
+    );
+}

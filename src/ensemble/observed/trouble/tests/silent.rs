@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::ensemble::membership::Role;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Other;
 
 #[test]
@@ -90,4 +91,24 @@ fn another_container_holds_it_up() {
     let fix = trouble(&looking, 1).unwrap().fix;
     let logs = "kubectl logs zk-server-1-0 -c zookeeper-server-1";
     assert_eq!(fix.as_deref(), Some(logs));
+}
+
+#[test]
+fn a_server_that_started_without_the_leaders_service_is_to_be_restarted() {
+    let fix = |service: i64, started: i64| {
+        let mut seen = fixture::ensemble(3, 3);
+        for pod in seen.members.values_mut().filter_map(|it| it.pod.as_mut()) {
+            (pod.created, pod.running_since) = (Some(100), Some(started));
+        }
+        if let Fact::Known(routes) = &mut seen.routes {
+            routes.get_mut("zk-peer-1").unwrap().created = Some(service);
+        }
+        let last = ServerId::any(3);
+        seen.members.get_mut(&last).unwrap().probe = Probe::NotServing;
+        seen.members[&last].trouble(&seen).unwrap().fix.unwrap()
+    };
+    assert_eq!(fix(500, 400), "kubectl zk restart zk --id 3");
+    for (service, started) in [(100, 101), (500, 600), (990, 995)] {
+        assert_eq!(fix(service, started), "kubectl logs zk-server-3-0");
+    }
 }
