@@ -2,6 +2,7 @@
 //! has a bound, and says what it left out. Must not know what is wrong with what it finds.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::collections::VecDeque;
 use std::time::Duration;
 
@@ -18,10 +19,12 @@ use crate::engine::Context;
 use crate::engine::session::with_any;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Maker;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
+use crate::manifest::pod::pod_labels;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::record::Acl;
@@ -42,16 +45,33 @@ const SYSTEM: &str = "/zookeeper";
 
 /// The ensemble, with its data and clients.
 pub(crate) async fn inspected(context: &Context<'_>, seen: Observed) -> Observed {
-    let (znodes, admins, maker) = join!(
+    let (znodes, admins, maker, zones, barriers) = join!(
         znodes(context, &seen),
         of_each(context, &seen, report),
-        maker(context, &seen)
+        maker(context, &seen),
+        context.cluster.zones(&seen),
+        barriers(context, &seen)
     );
     Observed {
         znodes,
         admins: Fact::Known(admins),
         maker,
+        zones,
+        barriers,
         ..seen
+    }
+}
+
+/// Policies may name ports, and only of the plugin's own pods are those names known.
+async fn barriers(context: &Context<'_>, seen: &Observed) -> Fact<BTreeSet<String>> {
+    match seen.ensemble().zip(seen.members.keys().next()) {
+        Some((ensemble, id)) => {
+            context
+                .cluster
+                .barriers_now(&pod_labels(ensemble, *id))
+                .await
+        }
+        None => Fact::Unknown,
     }
 }
 
@@ -143,7 +163,7 @@ async fn maker(context: &Context<'_>, seen: &Observed) -> Option<Maker> {
     let maker = seen.maker.clone()?;
     let (budgets, properties) = join!(
         context.cluster.budgets_of(&maker),
-        of_each(context, seen, properties)
+        of_each(context, seen, async |server, _| properties(server).await)
     );
     Some(Maker {
         budgets,
@@ -156,15 +176,15 @@ async fn maker(context: &Context<'_>, seen: &Observed) -> Option<Maker> {
 async fn of_each<T>(
     context: &Context<'_>,
     seen: &Observed,
-    ask: impl AsyncFn(&Access<'_>) -> Option<T>,
+    ask: impl AsyncFn(&Access<'_>, &Answer) -> Option<T>,
 ) -> BTreeMap<ServerId, T> {
     let (dial, deadline) = (
         context.cluster.dial(&seen.namespace),
         context.cluster.deadline(),
     );
-    let answers = seen.serving().map(|(member, _)| async {
+    let answers = seen.serving().map(|(member, answer)| async {
         let server = Access::seen(&*dial, member.pod.as_ref()?, deadline);
-        Some((member.id, ask(&server).await?))
+        Some((member.id, ask(&server, answer).await?))
     });
     join_all(answers).await.into_iter().flatten().collect()
 }

@@ -219,6 +219,11 @@ impl Ensemble {
         }
     }
 
+    /// The same, or what the JVM's flags put in its place.
+    pub fn real_heap_mebibytes(&self) -> i128 {
+        heap::given(&self.jvm_flags).unwrap_or_else(|| self.heap_mebibytes())
+    }
+
     /// Whether the data outlives the pods.
     pub fn is_ephemeral(&self) -> bool {
         self.storage == Storage::Ephemeral

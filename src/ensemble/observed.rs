@@ -78,6 +78,10 @@ pub struct Observed {
     pub znodes: Fact<Znodes>,
     /// What the AdminServers tell; only those that answered are there.
     pub admins: Fact<BTreeMap<ServerId, AdminReport>>,
+    /// The zones of its servers' nodes, as far as they are in one. Only `check` looks at them.
+    pub zones: Fact<BTreeMap<ServerId, String>>,
+    /// The NetworkPolicies that keep its servers from each other. Only `check` looks at them.
+    pub barriers: Fact<BTreeSet<String>>,
     /// The fields of its objects that others set.
     pub foreign: Vec<Foreign>,
     /// Pods with its labels that are none of its servers.
@@ -194,6 +198,8 @@ pub struct Pod {
     pub version: String,
     /// Whether no volume outlives it: its data is gone when it is.
     pub has_no_disk: bool,
+    /// Whether its server has no readiness probe.
+    pub has_no_probe: bool,
     /// Its container with the server.
     pub container: String,
     /// Where that serves clients, if another tool made it: not all do so at 2181.

@@ -5,6 +5,7 @@ use schemars::JsonSchema;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
+use crate::ensemble::intent::heap;
 
 /// How grave a finding is, the gravest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, JsonSchema)]
@@ -65,7 +66,7 @@ pub fn in_namespace(seen: &Observed, command: &str) -> String {
 pub fn more_memory(seen: &Observed) -> Option<String> {
     let ensemble = seen
         .ensemble()
-        .filter(|it| !seen.updating && !it.jvm_flags.contains("-Xmx"))?;
+        .filter(|it| !seen.updating && heap::given(&it.jvm_flags).is_none())?;
     let twice = |size: &Quantity| Quantity::of_mebibytes(2 * size.mebibytes());
     let heap = ensemble
         .heap

@@ -1,5 +1,7 @@
 //! Every rule and what it says, also where it finds nothing: then whether that means anything. Pure.
 
+use std::collections::BTreeMap;
+
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::Right;
@@ -70,6 +72,9 @@ fn outcome(group: &Group, rule: &Rule, seen: &Observed) -> Outcome {
     if rule.sees.contains(&Source::Backups) && seen.backups.is(&None) {
         return Outcome::Skipped("`kubectl zk backup schedule` was not used");
     }
+    if rule.sees.contains(&Source::Zones) && seen.zones.is(&BTreeMap::new()) {
+        return Outcome::Skipped("the servers' nodes are in no zone");
+    }
     hidden(rule, seen).map_or(Outcome::Fine, Outcome::Unknown)
 }
 
@@ -86,10 +91,9 @@ fn hidden(rule: &Rule, seen: &Observed) -> Option<String> {
 }
 
 fn unseen(source: Source, seen: &Observed) -> Option<String> {
-    let tells = |id: ServerId| matches!(&seen.admins, Fact::Known(all) if all.contains_key(&id));
-    let tells_time = |id: ServerId| match &seen.admins {
-        Fact::Known(all) => all.get(&id).is_some_and(|it| it.ahead.is_some()),
-        Fact::Unknown => false,
+    let report = |it: &Member| match &seen.admins {
+        Fact::Known(all) => all.get(&it.id),
+        Fact::Unknown => None,
     };
     let silent = |is_silent: &dyn Fn(&Member) -> bool, how: &str| {
         let ids = seen.members.values().filter(|it| is_silent(it));
@@ -115,13 +119,27 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
             Fact::Known(_) => None,
         },
         Source::Admins => silent(
-            &|it| it.answer().is_some() && !tells(it.id),
+            &|it| it.answer().is_some() && report(it).is_none(),
             "did not report it",
         ),
         Source::Clocks => silent(
-            &|it| it.answer().is_some() && !tells_time(it.id),
+            &|it| it.answer().is_some() && report(it).is_none_or(|it| it.ahead.is_none()),
             "did not tell the time",
         ),
+        Source::Counts => silent(
+            &|it| it.answer().is_some_and(|it| it.monitor.is_none()),
+            "did not answer mntr",
+        ),
+        Source::Snapshots => silent(
+            &|it| report(it).is_none_or(|it| it.snapshot.is_none()),
+            "did not report it",
+        ),
+        Source::Zones if seen.zones == Fact::Unknown => {
+            Some("the nodes could not be looked at (get nodes)".to_owned())
+        }
+        Source::Policies if seen.barriers == Fact::Unknown => {
+            Some("they could not be looked at (list networkpolicies)".to_owned())
+        }
         Source::TheirBudgets if seen.maker.as_ref()?.budgets.is_none() => Some(
             "the PodDisruptionBudgets could not be listed, or one has no current status".to_owned(),
         ),
@@ -137,11 +155,15 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
         }
         Source::Identity if seen.identity == Fact::Unknown => {
             let name = seen.name.identity();
-            Some(format!("Secret {name} could not be looked at"))
+            Some(format!(
+                "Secret {name} could not be looked at (get secrets)"
+            ))
         }
         Source::Backups if seen.backups == Fact::Unknown => {
             let name = seen.name.backup_job();
-            Some(format!("CronJob {name} could not be looked at"))
+            Some(format!(
+                "CronJob {name} could not be looked at (get cronjobs)"
+            ))
         }
         _ => None,
     }

@@ -38,6 +38,14 @@ pub enum Source {
     Admins,
     /// The AdminServers' clocks.
     Clocks,
+    /// The numbers of `mntr`, which not every server may tell.
+    Counts,
+    /// The last snapshots, which AdminServers tell from 3.6 on.
+    Snapshots,
+    /// The zones of the nodes.
+    Zones,
+    /// The NetworkPolicies.
+    Policies,
     /// The StatefulSets and pods that another tool made.
     Maker,
     /// The disruption budgets over those pods.
@@ -58,7 +66,11 @@ impl Source {
             | Self::Znodes
             | Self::Admins
             | Self::Properties
+            | Self::Counts
+            | Self::Snapshots
             | Self::Clocks => Some("pods/portforward"),
+            Self::Zones => Some("nodes"),
+            Self::Policies => Some("networkpolicies.networking.k8s.io"),
             Self::Intent => Some("configmaps"),
             Self::Sets | Self::Maker => Some("statefulsets.apps"),
             Self::Disks => Some("persistentvolumeclaims"),
@@ -80,6 +92,9 @@ impl Source {
                 | Self::Znodes
                 | Self::Admins
                 | Self::Clocks
+                | Self::Counts
+                | Self::Snapshots
+                | Self::Zones
                 | Self::Services
                 | Self::Maker
                 | Self::TheirBudgets

@@ -24,7 +24,7 @@ async fn a_healthy_ensemble() {
 
     Servers
       ok        every server serves
-      ok        Services send clients to every server that serves
+      ok        every server that serves is ready
       ok        no server is read-only
       ok        no server is far behind the leader
       ok        all followers are in sync
@@ -77,7 +77,7 @@ async fn a_healthy_ensemble() {
       ok        no server is near its limit of open files
       ok        no server has many requests waiting
       unknown   recent writes were fast: servers 1, 2 and 3 did not report it
-      ok        no server was without a leader in the last hour
+      ok        no server that kept running lost its leader in the last hour
       unknown   no client's address is near its limit of connections: servers 1, 2 and 3 did not report it
       unknown   the servers' clocks agree: servers 1, 2 and 3 did not report it
       ok        no znode near the root is too large for its clients
@@ -90,7 +90,17 @@ async fn a_healthy_ensemble() {
       ok        the data outlives the pods
       skipped   no scheduled backup is late: `kubectl zk backup schedule` was not used
 
-    59 ok, 3 unknown, 4 skipped
+    Load and surroundings
+      ok        the data fits well into the heap
+      unknown   the disks synced recent writes fast: servers 1, 2 and 3 did not report it
+      unknown   no server's last snapshot is far behind: servers 1, 2 and 3 did not report it
+      unknown   no session has very many watches or ephemeral znodes: servers 1, 2 and 3 did not report it
+      unknown   no session was seen to miss its pings: servers 1, 2 and 3 did not report it
+      skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
+      ok        no NetworkPolicy keeps the servers from each other
+      ok        every server has a readiness probe
+
+    62 ok, 7 unknown, 5 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -153,7 +163,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no server is near its limit of open files: server 2 could not be asked
       unknown   no server has many requests waiting: server 2 could not be asked
       unknown   recent writes were fast: server 2 could not be asked
-      unknown   no server was without a leader in the last hour: server 2 could not be asked
+      unknown   no server that kept running lost its leader in the last hour: server 2 could not be asked
       unknown   no client's address is near its limit of connections: server 2 could not be asked
       unknown   the servers' clocks agree: server 2 could not be asked
       unknown   no znode near the root is too large for its clients: the znodes could not be looked at
@@ -161,7 +171,15 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no server runs a release that is known to lose data: server 2 could not be asked
       skipped   no scheduled backup is late: `kubectl zk backup schedule` was not used
 
-    30 ok, 1 warning, 1 info, 30 unknown, 4 skipped
+    Load and surroundings
+      unknown   the data fits well into the heap: server 2 could not be asked
+      unknown   the disks synced recent writes fast: server 2 could not be asked
+      unknown   no server's last snapshot is far behind: server 2 could not be asked
+      unknown   no session has very many watches or ephemeral znodes: server 2 could not be asked
+      unknown   no session was seen to miss its pings: server 2 could not be asked
+      skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
+
+    32 ok, 1 warning, 1 info, 35 unknown, 5 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

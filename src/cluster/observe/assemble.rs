@@ -91,6 +91,8 @@ pub(crate) fn join_one(
         backups: Fact::Unknown,
         znodes: Fact::Unknown,
         admins: Fact::Unknown,
+        zones: Fact::Unknown,
+        barriers: Fact::Unknown,
         foreign: foreign::of(world, &of_it),
         strangers: foreign::strangers(world, &name, &of_it),
         relabelled: relabelled::of(world, &of_it),

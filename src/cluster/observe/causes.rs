@@ -1,6 +1,8 @@
 //! Asks for what is only looked at where something is missing: the events of what does not come up, and nodes that are
 //! silent. Knows where Kubernetes tells a cause; what may not be seen is left out.
 
+use std::collections::BTreeMap;
+
 use k8s_openapi::api::core;
 use k8s_openapi::api::core::v1::Event;
 use k8s_openapi::api::core::v1::Node;
@@ -14,9 +16,11 @@ use crate::cluster::observe::lists;
 use crate::cluster::observe::lists::Subject;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::Claim;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Workload;
 
@@ -25,6 +29,9 @@ const SCALING: [&str; 3] = ["TriggeredScaleUp", "NotTriggerScaleUp", "Nominated"
 
 /// For so many seconds nothing is said against a volume that is not there: whoever provides it has just been asked.
 const NEW: i64 = 2;
+
+/// Kubernetes' well-known label of a node.
+const ZONE: &str = "topology.kubernetes.io/zone";
 
 impl Cluster {
     /// Adds to each server that does not serve what is known of the cause.
@@ -96,6 +103,19 @@ impl Cluster {
             let node = nodes.get(node).await.ok();
             pod.node_trouble = node.as_ref().and_then(facts::node_trouble);
         }
+    }
+
+    /// The zone of each server whose node is in one; unknown without the right to get nodes.
+    pub async fn zones(&self, seen: &Observed) -> Fact<BTreeMap<ServerId, String>> {
+        let (nodes, mut zones) = (Api::<Node>::all(self.client.clone()), BTreeMap::new());
+        let members = seen.members.values();
+        for (id, node) in members.filter_map(|it| Some((it.id, it.pod.as_ref()?.node.as_ref()?))) {
+            let Ok(node) = nodes.get_metadata_opt(node).await else {
+                return Fact::Unknown;
+            };
+            zones.extend(node.and_then(|it| Some((id, it.metadata.labels?.remove(ZONE)?))));
+        }
+        Fact::Known(zones)
     }
 
     /// Whether an autoscaler said last that it adds a node for a pod.

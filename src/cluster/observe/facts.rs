@@ -115,6 +115,7 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
             .unwrap_or_default(),
         container: name,
         has_no_disk: !spec.volumes.iter().flatten().any(containers::outlives),
+        has_no_probe: container.is_some_and(|it| it.readiness_probe.is_none()),
         client_port: None,
         node: spec.node_name.clone(),
         phase: status.phase.clone().unwrap_or_default(),

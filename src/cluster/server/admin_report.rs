@@ -2,28 +2,41 @@
 
 use std::time::Duration;
 
-use futures::future::join;
+use futures::future::join3;
 use jiff::Timestamp;
+use serde_json::Value;
 use tokio::time::Instant;
 
 use crate::cluster::server::access::Access;
 use crate::cluster::server::used_up::most;
+use crate::ensemble::Mode;
+use crate::ensemble::Zxid;
 use crate::ensemble::addresses::is_loopback;
+use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::inspection::AdminReport;
+use crate::ensemble::observed::inspection::Share;
 use crate::ensemble::observed::maker::Properties;
+use crate::ensemble::zxid::hexadecimal;
 use crate::zookeeper::admin::command;
 use crate::zookeeper::admin::dated;
 
 /// The connections by port: that of TLS has a list, and a limit, of its own.
 const CONNECTIONS: [&str; 2] = ["connections", "secure_connections"];
 
+/// The commands that list paths by session, and where in their answers (ZooKeeper: `Commands`).
+const WATCHES: [&str; 2] = ["watches", "session_id_to_watched_paths"];
+const EPHEMERALS: [&str; 2] = ["dump", "session_id_to_ephemeral_paths"];
+
+/// From so many on they are not listed: the server copies them under a lock that writes need.
+const LISTED: u64 = 50_000;
+
 /// The time in an answer that took longer is too old.
 const FRESH: Duration = Duration::from_secs(3);
 
 /// Nothing where it does not answer.
-pub(crate) async fn report(server: &Access<'_>) -> Option<AdminReport> {
+pub(crate) async fn report(server: &Access<'_>, said: &Answer) -> Option<AdminReport> {
     let deadline = server.deadline();
-    let [connections, configuration] = server.admins().await.ok()?;
+    let [connections, configuration, snapshot] = server.admins().await.ok()?;
     let asked = Instant::now();
     let configuration = async {
         let answer = dated(configuration, "configuration", deadline).await;
@@ -32,11 +45,62 @@ pub(crate) async fn report(server: &Access<'_>) -> Option<AdminReport> {
         answer.map(|(configuration, date)| (configuration, date.filter(|_| is_fresh).map(ahead)))
     };
     let connections = command(connections, "connections", deadline);
-    let (connections, configuration) = join(connections, configuration).await;
+    let snapshot = command(snapshot, "last_snapshot", deadline);
+    let (connections, configuration, snapshot) = join3(connections, configuration, snapshot).await;
+    let (connections, counted) = (connections.ok()?, said.monitor.clone().unwrap_or_default());
+    let ephemerals = counted
+        .ephemerals
+        .filter(|_| matches!(said.mode, Mode::Leader | Mode::Standalone));
     let (configuration, ahead) = configuration.ok()?;
     Some(AdminReport {
-        crowd: most(&connections.ok()?, &CONNECTIONS, &configuration, |_| true)?,
+        crowd: most(&connections, &CONNECTIONS, &configuration, |_| true)?,
         ahead,
+        snapshot: snapshot
+            .ok()
+            .and_then(|it| hexadecimal(it["zxid"].as_str()?))
+            .map(Zxid),
+        silent: silent(&connections),
+        watches: share(server, counted.watches, WATCHES).await,
+        ephemerals: share(server, ephemerals, EPHEMERALS).await,
+    })
+}
+
+/// Clients ping after a third of their timeout. The times are by a clock of the server's own, so the latest stands for now.
+fn silent(connections: &Value) -> Vec<String> {
+    let all = CONNECTIONS
+        .iter()
+        .filter_map(|it| connections[it].as_array())
+        .flatten();
+    let heard = |it: &Value| it["last_response_time"].as_i64().filter(|time| 0 < *time);
+    let now = all.clone().filter_map(heard).max().unwrap_or(0);
+    let silent = all.filter_map(|it| {
+        let timeout = it["session_timeout"].as_i64().filter(|it| 0 < *it)?;
+        let address = it["remote_socket_address"].as_str()?;
+        (timeout / 3 * 2 < now - heard(it)?).then(|| address.to_owned())
+    });
+    silent.collect()
+}
+
+/// Lists them by session only if there are enough to matter, and few enough to do no harm.
+async fn share(server: &Access<'_>, all: Option<u64>, [name, field]: [&str; 2]) -> Share {
+    let listed = async {
+        let admin = server.admin().await.ok()?;
+        largest(&command(admin, name, server.deadline()).await.ok()?[field])
+    };
+    match all.unwrap_or(0) {
+        ..Share::MANY => Share::Few,
+        all @ LISTED.. => Share::Unlisted(all),
+        all => listed.await.unwrap_or(Share::Unlisted(all)),
+    }
+}
+
+fn largest(by_session: &Value) -> Option<Share> {
+    let sessions = by_session.as_object()?.iter();
+    let counts =
+        sessions.filter_map(|(id, paths)| Some((paths.as_array()?.len() as u64, id.parse().ok()?)));
+    Some(match counts.max() {
+        Some((count @ Share::MANY.., id)) => Share::Of(id, count),
+        _ => Share::Few,
     })
 }
 
@@ -55,4 +119,30 @@ pub(crate) async fn properties(server: &Access<'_>) -> Option<Properties> {
         skips_acl: all["zookeeper.skipACL"] == "yes",
         opens_admin: !address.is_some_and(is_loopback),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn who_does_not_ping() {
+        let one = |name: &str, heard: i64| json!({"remote_socket_address": name, "last_response_time": heard, "session_timeout": 30_000});
+        let all = [
+            one("busy", 90_000),
+            one("idle", 79_000),
+            one("mute", 65_000),
+            one("reset", 0),
+        ];
+        assert_eq!(silent(&json!({"connections": all})), ["mute"]);
+    }
+
+    #[test]
+    fn the_session_with_the_most() {
+        let with = |count| largest(&json!({"-7": vec!["/a"; count], "8": ["/b"]}));
+        assert_eq!(with(10_000), Some(Share::Of(-7, 10_000)));
+        assert_eq!(with(9_999), Some(Share::Few));
+        assert_eq!(largest(&Value::Null), None);
+    }
 }

@@ -60,6 +60,11 @@ pub fn check(flags: &str, heap: i128, limit: i128) -> Result<(), Unfit> {
     Ok(())
 }
 
+/// The most that these flags let the heap be, in MiB, if they say.
+pub fn given(flags: &str) -> Option<i128> {
+    last(flags, MOST)?.1
+}
+
 /// The flags that change nothing.
 pub fn without_effect(flags: &str) -> impl Iterator<Item = &str> {
     let has_none = |flag: &&str| OF_MEMORY.iter().any(|known| flag.starts_with(known));

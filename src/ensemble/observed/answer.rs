@@ -98,6 +98,10 @@ pub struct Monitor {
     pub most_files: Option<u64>,
     /// Milliseconds that one in a hundred of the latest writes took at least.
     pub slow_write: Option<u64>,
+    /// Milliseconds that half of the latest syncs of its transaction log took at least.
+    pub slow_sync: Option<u64>,
+    /// Znodes that end with their sessions.
+    pub ephemerals: Option<u64>,
     /// Transactions whose digest differed from the leader's: must stay 0.
     pub digest_mismatches: Option<u64>,
 }

@@ -51,6 +51,7 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
     };
     let told = AdminReport {
         ahead: Some(0),
+        snapshot: Some(Zxid(0)),
         ..AdminReport::default()
     };
     Observed {
@@ -76,6 +77,8 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
         )),
         disks: (1..=size).map(id).collect(),
         identity: Fact::Unknown,
+        zones: Fact::Known((1..=size).map(|n| (id(n), format!("z{n}"))).collect()),
+        barriers: Fact::Known(BTreeSet::new()),
         backups: Fact::Known(None),
         znodes: Fact::Known(Znodes::default()),
         admins: Fact::Known(

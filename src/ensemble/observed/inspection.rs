@@ -1,6 +1,8 @@
 //! What is known of an ensemble only if one looks closer: the znodes near the root, and what the AdminServers tell. Knows nothing
 //! of how that is seen.
 
+use crate::ensemble::Zxid;
+
 /// The znodes near the root: the root, its children, and theirs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Znodes {
@@ -30,6 +32,31 @@ pub struct AdminReport {
     pub crowd: Crowd,
     /// By how many seconds its clock is ahead of this machine's; none: it does not tell the time.
     pub ahead: Option<i64>,
+    /// The transaction at which it wrote its last snapshot, or read it.
+    pub snapshot: Option<Zxid>,
+    /// The addresses of clients that have not pinged for most of their sessions' timeouts.
+    pub silent: Vec<String>,
+    /// Who has its watches.
+    pub watches: Share,
+    /// Who has the ephemeral znodes; only a leader is asked.
+    pub ephemerals: Share,
+}
+
+/// How many of a server's watches, or ephemeral znodes, one session has at most.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Share {
+    /// Fewer than [`Share::MANY`].
+    #[default]
+    Few,
+    /// The session with this id has so many.
+    Of(i64, u64),
+    /// There are so many in all, and they were not listed: that would hold the server up, or it did not answer.
+    Unlisted(u64),
+}
+
+impl Share {
+    /// With paths of 100 bytes, so many fill a packet (ZooKeeper: `jute.maxbuffer`).
+    pub const MANY: u64 = 10_000;
 }
 
 /// The address with the most connections to a server.

@@ -13,7 +13,7 @@ use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
 /// The reports of the servers, by id.
-fn reports(seen: &Observed) -> impl Iterator<Item = (ServerId, &AdminReport)> {
+pub(super) fn reports(seen: &Observed) -> impl Iterator<Item = (ServerId, &AdminReport)> {
     let known = match &seen.admins {
         Fact::Known(reports) => Some(reports),
         Fact::Unknown => None,

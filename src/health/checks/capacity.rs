@@ -46,7 +46,7 @@ pub(super) const OPEN_FILES: Rule = Rule {
     id: "open-files",
     severity: Severity::Warning,
     fine: "no server is near its limit of open files",
-    sees: &[Source::Answers],
+    sees: &[Source::Answers, Source::Counts],
     check: open_files,
 };
 
@@ -126,8 +126,8 @@ fn slow_writes(seen: &Observed) -> Vec<Case> {
 pub(super) const RECENT_ELECTION: Rule = Rule {
     id: "recent-election",
     severity: Severity::Info,
-    fine: "no server was without a leader in the last hour",
-    sees: &[Source::Answers],
+    fine: "no server that kept running lost its leader in the last hour",
+    sees: &[Source::Answers, Source::Counts],
     check: recent_election,
 };
 
@@ -157,7 +157,7 @@ fn recent_election(seen: &Observed) -> Vec<Case> {
     monitored(seen).filter_map(anew).map(case).collect()
 }
 
-fn monitored(seen: &Observed) -> impl Iterator<Item = (&Member, &Monitor)> {
+pub(super) fn monitored(seen: &Observed) -> impl Iterator<Item = (&Member, &Monitor)> {
     let serving = seen.serving();
     serving.filter_map(|(member, answer)| Some((member, answer.monitor.as_ref()?)))
 }

@@ -210,13 +210,16 @@ fn co_located(seen: &Observed) -> Vec<Case> {
 }
 
 /// Whether a majority of the voters is left without these servers.
-fn has_majority_without(seen: &Observed, ids: &[ServerId]) -> bool {
+pub(super) fn has_majority_without(seen: &Observed, ids: &[ServerId]) -> bool {
     let voters: BTreeSet<ServerId> = match seen.committed() {
         Some(list) => list.voters().map(|(id, _)| id).collect(),
         None => seen.members.keys().copied().collect(),
     };
-    let left = voters.iter().filter(|id| !ids.contains(id)).count();
-    quorum(voters.len()) <= left
+    let left = &voters - &ids.iter().copied().collect();
+    match seen.committed().filter(|list| !list.votes.are_equal()) {
+        Some(list) => list.votes.survive(&left).is_some(),
+        None => quorum(voters.len()) <= left.len(),
+    }
 }
 
 pub(super) const RIGHTS: Rule = Rule {

@@ -11,12 +11,14 @@ mod hands;
 mod identity;
 mod kubernetes;
 mod leftovers;
+mod load;
 mod membership;
 pub(crate) mod objects;
 mod others;
 mod scaling;
 pub(crate) mod servers;
 mod settings;
+mod surroundings;
 #[cfg(test)]
 mod tests;
 mod volumes;
@@ -133,6 +135,21 @@ pub const GROUPS: &[Group] = &[
             settings::UNWISE_SETTINGS,
             volumes::DATA_IN_PODS,
             backups::LATE_BACKUP,
+        ],
+    },
+    Group {
+        title: "Load and surroundings",
+        is_of_status: false,
+        is_of_hand_made: false,
+        rules: &[
+            load::FILLING_HEAP,
+            load::SLOW_DISK,
+            load::OLD_SNAPSHOT,
+            load::LARGE_SESSION,
+            load::SILENT_SESSION,
+            surroundings::ONE_ZONE,
+            surroundings::BLOCKED_PEERS,
+            surroundings::NO_PROBE,
         ],
     },
     Group {

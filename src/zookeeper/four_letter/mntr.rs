@@ -200,9 +200,14 @@ pub fn is_all(bytes: &[u8]) -> bool {
 /// Whether it holds what `check` looks at, too: of either provider of metrics, whose lines come in different orders.
 pub fn is_whole(bytes: &[u8]) -> bool {
     let mntr = so_far(bytes);
-    let files = ["open_file_descriptor_count", "max_file_descriptor_count"];
-    let writes = ["updatelatency_count", "p99_updatelatency"];
-    is_all(bytes) && mntr.has(&files) && writes.iter().any(|key| mntr.has(&[key]))
+    let counts = [
+        "open_file_descriptor_count",
+        "max_file_descriptor_count",
+        "ephemerals_count",
+    ];
+    let writes =
+        mntr.has(&["updatelatency_count", "fsynctime_count"]) || mntr.has(&["p99_updatelatency"]);
+    mntr.holds_enough() && mntr.has(OF_ALL_SINCE_3_6) && mntr.has(&counts) && writes
 }
 
 fn so_far(bytes: &[u8]) -> Mntr {

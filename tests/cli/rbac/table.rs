@@ -18,9 +18,13 @@ use crate::rbac::cases::cases;
 /// that failed is made again at once.
 const FOR_MORE: [&str; 2] = ["get nodes", "delete pods"];
 
-/// Two more only `check` speaks of: whether the identity is there, and the last scheduled backup. A Role to look need not give them.
+/// Three more only `check` speaks of: the identity, the last scheduled backup, the policies. A Role to look need not give them.
 fn is_for_more(verb: &str, right: &str) -> bool {
-    let of_check = ["get secrets", "get cronjobs.batch"];
+    let of_check = [
+        "get secrets",
+        "get cronjobs.batch",
+        "list networkpolicies.networking.k8s.io",
+    ];
     FOR_MORE.contains(&right) || verb == "check" && of_check.contains(&right)
 }
 

@@ -1,6 +1,8 @@
 //! Whether NetworkPolicies keep the servers of an ensemble from each other. What several allow adds up, and pods that none selects
 //! are open (Kubernetes: "Network Policies"). A rule about addresses or namespaces may let them through, and counts as if it did.
 
+use std::collections::BTreeSet;
+
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::api::networking::v1::NetworkPolicyPeer;
 use k8s_openapi::api::networking::v1::NetworkPolicyPort;
@@ -14,6 +16,7 @@ use kube::core::SelectorExt as _;
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::observed::Fact;
 use crate::manifest::Objects;
 use crate::manifest::services::ELECTION;
 use crate::manifest::services::PEER;
@@ -34,6 +37,17 @@ type Rule<'a> = (
 );
 
 impl Cluster {
+    /// Those that stand between pods with these labels now; unknown if they cannot be listed.
+    pub async fn barriers_now(&self, labels: &Labels) -> Fact<BTreeSet<String>> {
+        self.all().await.map_or(Fact::Unknown, |policies| {
+            let ways = ["Ingress", "Egress"].into_iter();
+            Fact::Known(
+                ways.flat_map(|way| barriers(&policies, labels, way))
+                    .collect(),
+            )
+        })
+    }
+
     /// Those of the namespace that would stand between the servers with these objects.
     ///
     /// # Errors

@@ -11,6 +11,9 @@ use crate::zookeeper::four_letter::srvr::Srvr;
 /// What one in a hundred of the writes of the last minutes took at least, as `PrometheusMetricsProvider` has it.
 const RECENT_WRITES: &str = "updatelatency{quantile=\"0.99\"}";
 
+/// What half of the syncs of the last minutes took at least.
+const RECENT_SYNCS: &str = "fsynctime{quantile=\"0.5\"}";
+
 /// What `srvr` tells. So many of its connections are ours.
 ///
 /// # Errors
@@ -52,7 +55,9 @@ pub(super) fn from_mntr(mntr: &Mntr) -> Monitor {
         disk: None,
         open_files: number("open_file_descriptor_count"),
         most_files: number("max_file_descriptor_count"),
-        slow_write: slow_write(mntr),
+        slow_write: recent(mntr, RECENT_WRITES, "updatelatency_count"),
+        slow_sync: recent(mntr, RECENT_SYNCS, "fsynctime_count"),
+        ephemerals: number("ephemerals_count"),
         digest_mismatches: number("digest_mismatches_count"),
     }
 }
@@ -61,11 +66,11 @@ pub(super) fn from_mntr(mntr: &Mntr) -> Monitor {
 const ENOUGH: i64 = 100;
 
 /// 0 where there were too few writes. `ZooKeeper`'s other provider of metrics does not tell it: its numbers are of all writes ever.
-fn slow_write(mntr: &Mntr) -> Option<u64> {
-    mntr.text(RECENT_WRITES)?;
-    let writes = mntr.i64("updatelatency_count").unwrap_or(0);
+fn recent(mntr: &Mntr, quantile: &str, count: &str) -> Option<u64> {
+    mntr.text(quantile)?;
+    let writes = mntr.i64(count).unwrap_or(0);
     // Without a recent write it is not a number.
-    let took = mntr.i64(RECENT_WRITES).filter(|_| ENOUGH <= writes);
+    let took = mntr.i64(quantile).filter(|_| ENOUGH <= writes);
     Some(took.and_then(|took| u64::try_from(took).ok()).unwrap_or(0))
 }
 

@@ -1,0 +1,156 @@
+//! What the data and the sessions ask of the servers. Only `check` looks at it. Must not know how that was asked.
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::observed::Monitor;
+use crate::ensemble::observed::inspection::AdminReport;
+use crate::ensemble::observed::inspection::Share;
+use crate::health::checks::admins::reports;
+use crate::health::checks::capacity::monitored;
+use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
+use crate::health::finding::more_memory;
+use crate::health::rule::Case;
+use crate::health::rule::Rule;
+use crate::health::rule::Source;
+
+pub(super) const FILLING_HEAP: Rule = Rule {
+    id: "filling-heap",
+    severity: Severity::Warning,
+    fine: "the data fits well into the heap",
+    sees: &[Source::Answers, Source::Counts, Source::Intent],
+    check: filling_heap,
+};
+
+/// What Java needs for a znode beside its path and data, in bytes, roughly.
+const OF_A_ZNODE: u64 = 250;
+
+/// A server needs the room for its data more than once: it keeps the latest transactions, too. Snapshots are as large as the data.
+fn filling_heap(seen: &Observed) -> Vec<Case> {
+    let sizes = seen.serving().filter_map(|(_, it)| {
+        let data = it.monitor.as_ref()?.data_size?;
+        Some(data.saturating_add(it.znodes.saturating_mul(OF_A_ZNODE)) >> 20)
+    });
+    match sizes
+        .max()
+        .zip(seen.ensemble().map(Ensemble::real_heap_mebibytes))
+    {
+        Some((data, heap)) if heap <= 3 * i128::from(data) => {
+            let what = format!(
+                "the data takes about {data}Mi of a heap of {heap}Mi: when the heap is full, all servers stop"
+            );
+            vec![Case::new(what).mended_by(more_memory(seen))]
+        }
+        _ => Vec::new(),
+    }
+}
+
+pub(super) const SLOW_DISK: Rule = Rule {
+    id: "slow-disk",
+    severity: Severity::Warning,
+    fine: "the disks synced recent writes fast",
+    sees: &[Source::Answers, Source::Latencies],
+    check: slow_disk,
+};
+
+/// From how many milliseconds on a sync is slow: each write waits for one on a majority of the disks.
+const SLOW: u64 = 100;
+
+fn slow_disk(seen: &Observed) -> Vec<Case> {
+    let case = |(member, monitor): (&Member, &Monitor)| {
+        let (id, took) = (member.id, monitor.slow_sync.filter(|took| SLOW <= *took)?);
+        let what = format!(
+            "the disk of server {id} took {took} ms or longer for half of its recent syncs"
+        );
+        Some(Case::new(what).about([id]))
+    };
+    monitored(seen).filter_map(case).collect()
+}
+
+pub(super) const OLD_SNAPSHOT: Rule = Rule {
+    id: "old-snapshot",
+    severity: Severity::Warning,
+    fine: "no server's last snapshot is far behind",
+    sees: &[Source::Answers, Source::Snapshots],
+    check: old_snapshot,
+};
+
+/// Ten times ZooKeeper's default `snapCount`.
+const BEHIND: u32 = 1_000_000;
+
+/// The age is in transactions: a server that is not written to needs no snapshot. Those of earlier epochs cannot be counted.
+fn old_snapshot(seen: &Observed) -> Vec<Case> {
+    let case = |(id, report): (ServerId, &AdminReport)| {
+        let (now, last) = (seen.answer_of(id)?.zxid, report.snapshot?);
+        let since = now.0.checked_sub(last.0)?.min(now.counter().into());
+        let what = format!(
+            "server {id} has written no snapshot for at least {since} transactions: its logs are not purged, and it starts slowly"
+        );
+        let logs = format!("kubectl zk logs {} --id {id} --grep napshot", seen.name);
+        (u64::from(BEHIND) <= since).then(|| {
+            Case::new(what)
+                .about([id])
+                .mended_by(in_namespace(seen, &logs))
+        })
+    };
+    reports(seen).filter_map(case).collect()
+}
+
+pub(super) const LARGE_SESSION: Rule = Rule {
+    id: "large-session",
+    severity: Severity::Warning,
+    fine: "no session has very many watches or ephemeral znodes",
+    sees: &[Source::Answers, Source::Counts, Source::Admins],
+    check: large_session,
+};
+
+fn large_session(seen: &Observed) -> Vec<Case> {
+    let cons = in_namespace(seen, &format!("kubectl zk exec {} cons", seen.name));
+    let case = |id: ServerId, share: Share, things: &str| match share {
+        Share::Few => None,
+        Share::Of(session, count) => {
+            let what = format!("session {session:#x} has {count} {things}");
+            Some(Case::new(what).about([id]).mended_by(cons.clone()))
+        }
+        Share::Unlisted(count) => {
+            let what = format!("server {id} has {count} {things}; they were not listed by session");
+            Some(Case::new(what).about([id]).rated(Severity::Info))
+        }
+    };
+    let both = reports(seen).flat_map(|(id, it)| {
+        [
+            case(id, it.watches, "watches"),
+            case(id, it.ephemerals, "ephemeral znodes"),
+        ]
+    });
+    both.flatten().collect()
+}
+
+pub(super) const SILENT_SESSION: Rule = Rule {
+    id: "silent-session",
+    severity: Severity::Info,
+    fine: "no session was seen to miss its pings",
+    sees: &[Source::Answers, Source::Admins],
+    check: silent_session,
+};
+
+fn silent_session(seen: &Observed) -> Vec<Case> {
+    let case = |(id, report): (ServerId, &AdminReport)| {
+        let (first, count) = (report.silent.first()?, report.silent.len());
+        let what = format!(
+            "sessions at server {id} that do not ping, and will expire: {count}, the first from {first}"
+        );
+        let cons = format!("kubectl zk exec {} cons --id {id}", seen.name);
+        Some(
+            Case::new(what)
+                .about([id])
+                .mended_by(in_namespace(seen, &cons)),
+        )
+    };
+    reports(seen).filter_map(case).collect()
+}
+
+#[cfg(test)]
+mod tests;
