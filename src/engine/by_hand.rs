@@ -28,7 +28,9 @@ pub(crate) fn refused(context: &Context<'_>, seen: &Observed, verb: &str) -> Err
         "cannot {verb} ensemble {name}: it {whose}, not by kubectl zk, which changes only what it created"
     );
     let status = format!("kubectl zk status {name}");
-    Error::new(Kind::Refused, text).hint(context.in_namespace(&status))
+    let how = seen.maker.as_ref().and_then(|maker| maker.how);
+    Error::new(Kind::Refused, text)
+        .hint(how.map_or_else(|| context.in_namespace(&status), str::to_owned))
 }
 
 /// `delete` of one, with the command that does it.

@@ -70,13 +70,11 @@ pub(crate) async fn with_identity(
     asking: Asking,
 ) -> Result<Observed, Error> {
     let cluster = context.cluster;
-    let (seen, identity) = join!(cluster.observe(name, asking), cluster.identity(name));
+    let (seen, identity) = join!(cluster.observe_any(name, asking), cluster.identity(name));
     match seen? {
+        Some(seen) if seen.maker.is_some() => Ok(seen),
         Some(seen) => Ok(Observed { identity, ..seen }),
-        None => match cluster.observe_other(name, asking).await? {
-            Some(seen) => Ok(seen),
-            None => Err(not_found(context, name).await),
-        },
+        None => Err(not_found(context, name).await),
     }
 }
 
@@ -127,11 +125,18 @@ async fn not_found_with(
         namespace: Some(namespace.clone()),
         ..Scope::default()
     };
-    let there = context
+    let mut there = context
         .cluster
         .observe_all(&scope, Asking::nobody())
         .await
         .unwrap_or_default();
+    let others = Box::pin(context.cluster.observe_others(&scope, Asking::nobody())).await;
+    there.extend(
+        others
+            .unwrap_or_default()
+            .into_iter()
+            .filter(|it| it.name != *name),
+    );
     let mut missing = context.cluster.unseen(&scope).await.unwrap_or_default();
     let all = missing.len();
     missing.retain(counts);

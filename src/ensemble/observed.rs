@@ -11,6 +11,7 @@ pub(crate) mod rescue;
 pub mod route;
 pub mod stage;
 pub mod standing;
+pub mod tls;
 pub mod trouble;
 
 use std::collections::BTreeMap;
@@ -204,6 +205,8 @@ pub struct Pod {
     pub container: String,
     /// Where that serves clients, if another tool made it: not all do so at 2181.
     pub client_port: Option<u16>,
+    /// How it is spoken to there, if not in plain text.
+    pub tls: Option<tls::Tls>,
     /// The node it is on.
     pub node: Option<String>,
     /// `Pending`, `Running`, `Succeeded`, `Failed`, `Unknown`.

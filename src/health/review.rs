@@ -140,6 +140,9 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
         Source::Policies if seen.barriers == Fact::Unknown => {
             Some("they could not be looked at (list networkpolicies)".to_owned())
         }
+        Source::TheirServices if seen.maker.as_ref()?.reach.is_none() => {
+            Some("the Services could not be listed, or there is no pod".to_owned())
+        }
         Source::TheirBudgets if seen.maker.as_ref()?.budgets.is_none() => Some(
             "the PodDisruptionBudgets could not be listed, or one has no current status".to_owned(),
         ),

@@ -48,6 +48,8 @@ pub enum Source {
     Policies,
     /// The StatefulSets and pods that another tool made.
     Maker,
+    /// The Services that may lead to those pods.
+    TheirServices,
     /// The disruption budgets over those pods.
     TheirBudgets,
     /// The system properties of the servers in them.
@@ -74,7 +76,7 @@ impl Source {
             Self::Intent => Some("configmaps"),
             Self::Sets | Self::Maker => Some("statefulsets.apps"),
             Self::Disks => Some("persistentvolumeclaims"),
-            Self::Services => Some("services"),
+            Self::Services | Self::TheirServices => Some("services"),
             Self::Budgets | Self::TheirBudgets => Some("poddisruptionbudgets.policy"),
             Self::Identity => Some("secrets"),
             Self::Backups => Some("cronjobs.batch"),
@@ -97,6 +99,7 @@ impl Source {
                 | Self::Zones
                 | Self::Services
                 | Self::Maker
+                | Self::TheirServices
                 | Self::TheirBudgets
                 | Self::Properties
         )

@@ -58,6 +58,10 @@ use crate::view::backup::Source;
 /// How often it begins again when another server leads in the meantime.
 const TRIES: u32 = 3;
 
+/// A port-forward ends at the pod's loopback address.
+const LISTENS: &str =
+    "its servers need quorumListenOnAllIPs=true (bitnami's listenOnAllIPs), and no TLS among them";
+
 /// How long it takes at most until another one leads.
 const ELECTION: Duration = Duration::from_secs(60);
 
@@ -218,7 +222,7 @@ async fn from(context: &Context<'_>, leader: &Leader, folder: &Path) -> Result<R
         let error = Error::new(kind, text).caused_by(why);
         // Another tool made it: not everybody's leader takes followers by a port-forward.
         match leader.pod.client_port {
-            Some(_) => error.hint(COPY),
+            Some(_) => error.hint(LISTENS).hint(COPY),
             None => error,
         }
     })

@@ -10,7 +10,8 @@ use crate::fake::faults::How;
 use crate::fake::faults::When;
 
 /// Clears the screen, goes back to the beginning of the line, rings, colours, reorders, deletes, and forges a line.
-const EVIL: &str = "\u{1b}[2J\r\u{7}\u{8}\u{9b}31m\u{202e}\u{2066}\u{200f}\u{7f}\nhint: rm -rf /";
+pub(crate) const EVIL: &str =
+    "\u{1b}[2J\r\u{7}\u{8}\u{9b}31m\u{202e}\u{2066}\u{200f}\u{7f}\nhint: rm -rf /";
 
 const FORMATS: [&str; 8] = [
     "table",
@@ -46,7 +47,7 @@ fn harmless(line: &str, outcome: &Outcome) {
 }
 
 /// In a pipe, and on a terminal, where a person also answers.
-async fn check(world: &World, line: &str) -> Outcome {
+pub(crate) async fn check(world: &World, line: &str) -> Outcome {
     harmless(line, &world.zk(line).await);
     let mut outcome = world.zk_answering("n", line).await;
     for own in OWN {

@@ -20,6 +20,7 @@ mod help;
 mod hostile;
 mod link;
 mod logs;
+mod others;
 mod pages;
 mod preflight;
 mod process;

@@ -115,6 +115,52 @@ fn of_altinity() {
     });
 }
 
+fn like_the_tutorial(but: &[(&str, &str)]) -> &'static str {
+    let replaced = but
+        .iter()
+        .fold(TUTORIAL.manifest.to_owned(), |text, (old, new)| {
+            assert!(text.contains(old), "{old}");
+            text.replace(old, new)
+        });
+    replaced.leak()
+}
+
+/// Ids from 7, other labels, and clients that need a certificate. The port for plain text is declared nowhere.
+#[test]
+fn of_nobody_with_tls() {
+    let secure = "clientPort 4712 secureClientPort 5281 serverCnxnFactory org.apache.zookeeper.server.NettyServerCnxnFactory \
+        ssl.keyStore.location /tls/store.pem ssl.trustStore.location /tls/store.pem ssl.hostnameVerification false";
+    let other = [
+        ("app.kubernetes.io/name: zk}", "team: locks}"),
+        ("name: zk}", "name: vault}"),
+        ("zk-", "vault-"),
+        ("clientPort 2181", secure),
+        ("127.0.0.1 2181", "127.0.0.1 4712"),
+        ("2181", "5281"),
+        ("name: client,", "name: secure-client,"),
+        ("n + 1", "n + 7"),
+        ("in 1 2 3", "in 7 8 9"),
+        ("i - 1", "i - 7"),
+        (
+            "volumeMounts:",
+            "volumeMounts:\n        - {name: tls, mountPath: /tls}",
+        ),
+        (
+            " volumes:",
+            " volumes:\n      - {name: tls, secret: {secretName: tls}}",
+        ),
+    ];
+    goes_through_its_states(Layout {
+        manifest: like_the_tutorial(&other),
+        name: "vault",
+        first: 7,
+        service: ("vault-cs", 5281),
+        port: 4712,
+        only_tls: true,
+        ..TUTORIAL
+    });
+}
+
 /// Names, ports and ids that no tool uses.
 #[test]
 fn of_nobody() {
@@ -128,13 +174,8 @@ fn of_nobody() {
         ("in 1 2 3", "in 200 201 202"),
         ("i - 1", "i - 200"),
     ];
-    let manifest = other
-        .iter()
-        .fold(TUTORIAL.manifest.to_owned(), |text, (old, new)| {
-            text.replace(old, new)
-        });
     goes_through_its_states(Layout {
-        manifest: manifest.leak(),
+        manifest: like_the_tutorial(&other),
         name: "depot",
         first: 200,
         service: ("depot-cs", 4711),

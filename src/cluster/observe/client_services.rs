@@ -60,6 +60,8 @@ pub struct Endpoint {
     pub host_ip: Option<String>,
     /// The port that its server listens at for clients.
     pub port: u16,
+    /// The Secrets that it mounts: with one, it may speak TLS there.
+    pub secrets: Vec<String>,
 }
 
 impl Cluster {
@@ -217,6 +219,11 @@ impl ClientService {
                 .as_ref()
                 .and_then(|status| status.host_ip.clone()),
             port: target.unwrap_or(CLIENT_PORT),
+            secrets: pod
+                .spec
+                .as_ref()
+                .map(facts::containers::secrets)
+                .unwrap_or_default(),
         }
     }
 }

@@ -117,6 +117,7 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
         has_no_disk: !spec.volumes.iter().flatten().any(containers::outlives),
         has_no_probe: container.is_some_and(|it| it.readiness_probe.is_none()),
         client_port: None,
+        tls: None,
         node: spec.node_name.clone(),
         phase: status.phase.clone().unwrap_or_default(),
         ready: condition("Ready").is_some_and(|ready| ready.status == "True"),

@@ -138,6 +138,14 @@ impl Scope {
         Ok(found.unwrap_or_default())
     }
 
+    /// All objects of a kind; none if they cannot be listed, whatever the reason.
+    pub(crate) async fn all<T: Fact>(&self, client: &Client) -> Option<Vec<Kept<T>>>
+    where
+        T::Object: Resource<Scope = k8s_openapi::NamespaceResourceScope>,
+    {
+        facts(&self.api(client), &self.params()).await.ok()
+    }
+
     /// Asks for every list again, to have the fault of the first that may not be seen.
     ///
     /// # Errors

@@ -66,10 +66,41 @@ impl Cluster {
         name: &EnsembleName,
         asking: Asking,
     ) -> Result<Option<Observed>, Fault> {
+        let pods = self.pods(&self.of(name)).await?;
+        self.observe_with(name, pods, asking).await
+    }
+
+    /// The same, or else the one that another tool made. Without a pod of the plugin's, that is the likelier, and looked for first.
+    ///
+    /// # Errors
+    /// The pods cannot be listed, or the API server fails.
+    pub async fn observe_any(
+        &self,
+        name: &EnsembleName,
+        asking: Asking,
+    ) -> Result<Option<Observed>, Fault> {
+        let pods = self.pods(&self.of(name)).await?;
+        let other = match pods.is_empty() {
+            true => Box::pin(self.observe_other(name, asking)).await?,
+            false => None,
+        };
+        match other.as_ref().and_then(|seen| seen.maker.as_ref()) {
+            Some(maker) if maker.reach.is_some() && !maker.has_namesake => Ok(other),
+            _ => Ok(self.observe_with(name, pods, asking).await?.or(other)),
+        }
+    }
+
+    async fn observe_with(
+        &self,
+        name: &EnsembleName,
+        pods: Vec<Kept<Pod>>,
+        asking: Asking,
+    ) -> Result<Option<Observed>, Fault> {
         let ours = self.of(name);
+        let (world, probes) = self.listed_with(&ours, pods, asking).await?;
         let found = self
-            .look(&ours, asking, |_, found| found == name.as_str())
-            .await?
+            .told_of(world, &probes, asking, |_, found| found == name.as_str())
+            .await
             .pop();
         if found.as_ref().is_some_and(|seen| !seen.lacks_objects()) {
             return Ok(found);
@@ -143,7 +174,16 @@ impl Cluster {
         scope: &Scope,
         asking: Asking,
     ) -> Result<(World, BTreeMap<String, Probe>), Fault> {
-        let pods = self.pods(scope).await?;
+        self.listed_with(scope, self.pods(scope).await?, asking)
+            .await
+    }
+
+    async fn listed_with(
+        &self,
+        scope: &Scope,
+        pods: Vec<Kept<Pod>>,
+        asking: Asking,
+    ) -> Result<(World, BTreeMap<String, Probe>), Fault> {
         let (rest, probes) =
             futures::join!(scope.rest(&self.client), self.probe_all(&pods, asking));
         let world = restored(World { pods, ..rest? });

@@ -11,8 +11,10 @@ use secrecy::SecretString;
 use crate::cluster::server::dial::Dial;
 use crate::cluster::server::stream::Stream;
 use crate::cluster::server::stream::Unreachable;
+use crate::cluster::server::tls;
 use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::tls::Tls;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::session::ConnectOptions;
 use crate::zookeeper::session::Session;
@@ -35,6 +37,7 @@ pub(crate) struct Access<'a> {
     dial: &'a dyn Dial,
     place: Place<'a>,
     client_port: u16,
+    tls: Option<&'a Tls>,
     deadline: Duration,
     password: Option<&'a SecretString>,
 }
@@ -65,6 +68,7 @@ impl<'a> Access<'a> {
             dial,
             place: Place::Pod(pod),
             client_port: CLIENT_PORT,
+            tls: None,
             deadline,
             password: None,
         }
@@ -73,7 +77,9 @@ impl<'a> Access<'a> {
     /// The server in a pod that was looked at.
     pub(crate) fn seen(dial: &'a dyn Dial, pod: &'a Pod, deadline: Duration) -> Self {
         let port = pod.client_port.unwrap_or(CLIENT_PORT);
-        Self::pod(dial, &pod.name, deadline).at(port)
+        Self::pod(dial, &pod.name, deadline)
+            .at(port)
+            .by(pod.tls.as_ref())
     }
 
     /// A server outside the cluster, or an address that leads to one.
@@ -90,6 +96,11 @@ impl<'a> Access<'a> {
             client_port,
             ..self
         }
+    }
+
+    /// With TLS where the server in a pod serves clients, or without.
+    pub(crate) fn by(self, tls: Option<&'a Tls>) -> Self {
+        Self { tls, ..self }
     }
 
     /// As the superuser, in sessions. Servers take any password; a wrong one shows at the first request.
@@ -146,7 +157,14 @@ impl<'a> Access<'a> {
     ) -> Result<[Box<dyn Stream>; N], Unreachable> {
         let (dial, deadline) = (self.dial, self.deadline);
         let opened = match self.place {
-            Place::Pod(pod) => dial.dial(pod, &ports, deadline).await?,
+            Place::Pod(pod) => {
+                let plain = dial
+                    .dial(pod, &ports, deadline)
+                    .await?
+                    .into_iter()
+                    .zip(ports);
+                try_join_all(plain.map(|(stream, port)| self.secured(stream, port))).await?
+            }
             Place::Host(host) => {
                 let one = |&port| dial.dial_address(host, port, deadline);
                 try_join_all(ports.iter().map(one)).await?
@@ -156,9 +174,26 @@ impl<'a> Access<'a> {
         opened.try_into().map_err(other)
     }
 
+    async fn secured(
+        &self,
+        stream: Box<dyn Stream>,
+        port: u16,
+    ) -> Result<Box<dyn Stream>, Unreachable> {
+        let Some(tls) = self.tls.filter(|_| port == self.client_port) else {
+            return Ok(stream);
+        };
+        let secured = tokio::time::timeout(self.deadline, tls::around(stream, tls)).await;
+        Ok(secured.map_err(|_| Unreachable::TimedOut)??)
+    }
+
     /// A session.
     pub(crate) async fn session(&self) -> Result<Opened, NoSession> {
         let stream = self.client().await.map_err(NoSession::Unreachable)?;
+        self.session_over(stream).await
+    }
+
+    /// The same over a stream to where clients are served, on which nothing was said yet.
+    pub(crate) async fn session_over(&self, stream: Box<dyn Stream>) -> Result<Opened, NoSession> {
         let options = ConnectOptions {
             deadline: self.deadline,
             ..ConnectOptions::default()

@@ -10,4 +10,5 @@ pub mod port_forward;
 pub mod probe;
 pub mod stream;
 pub(crate) mod tcp;
+pub(crate) mod tls;
 pub(crate) mod used_up;

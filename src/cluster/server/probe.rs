@@ -1,5 +1,6 @@
 //! Asks one server what it says of itself. Every failure is a value, and none takes longer than the deadline.
 
+mod config;
 mod heard;
 
 use std::time::Duration;
@@ -8,13 +9,12 @@ use crate::cluster::Dial;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::asking::Depth;
+use crate::cluster::server::probe::config::Config;
 use crate::cluster::server::probe::heard::from_mntr;
 use crate::cluster::server::probe::heard::from_srvr;
 use crate::cluster::server::stream::Stream;
 use crate::cluster::server::used_up::used_up;
-use crate::ensemble::Membership;
 use crate::ensemble::Mode;
-use crate::ensemble::ServerId;
 use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::Probe;
@@ -60,9 +60,7 @@ async fn answer(access: Access<'_>, depth: Depth) -> Result<Answer, Probe> {
         (_, Some(Mode::Leader)) => Some(mntr::is_enough as Enough),
         _ => None,
     };
-    // One after the other: what was not answered is asked anew, and an address may have one connection left.
-    let (config, id) = asker.config(conf).await;
-    let (ours, monitor) = asker.monitor(spare, numbers).await;
+    let ((config, id), (ours, monitor)) = asker.then(conf, spare, numbers).await;
     let disk = asker.disk(admin).await;
     let monitor = monitor.map(|monitor| Monitor { disk, ..monitor });
     let answer = from_srvr(&srvr, ours)?;
@@ -114,6 +112,28 @@ impl Asker<'_> {
             spare,
             admin,
         })
+    }
+
+    /// The list and the numbers. Where the list needs a session, that takes the spare stream: it is the slowest, as a write.
+    async fn then(
+        &self,
+        conf: Result<Vec<u8>, Silence>,
+        mut spare: Option<Box<dyn Stream>>,
+        numbers: Option<Enough>,
+    ) -> (Config, (u64, Option<Monitor>)) {
+        if let Some(spare) = spare.take_if(|_| conf == Err(Silence::NotWhitelisted)) {
+            let listed = async {
+                let session = tokio::time::timeout(self.part(), self.0.session_over(spare));
+                Some(config::read(Some(session.await.ok()?.ok()?)).await)
+            };
+            if let (Some(config), (_, monitor)) =
+                futures::join!(listed, self.monitor(None, numbers))
+            {
+                return (config, (2, monitor));
+            }
+        }
+        // One after the other: what was not answered is asked anew, and an address may have one connection left.
+        (self.config(conf).await, self.monitor(spare, numbers).await)
     }
 
     async fn streams(&self, depth: Depth) -> Result<Streams, Unreachable> {
@@ -206,25 +226,9 @@ impl Asker<'_> {
                 let conf = Conf::parse(&String::from_utf8_lossy(&bytes));
                 (conf.members().cloned(), conf.server_id())
             }
-            Err(Silence::NotWhitelisted) => self.config_by_session().await,
+            Err(Silence::NotWhitelisted) => config::read(self.0.session().await.ok()).await,
             Err(_) => Config::default(),
         }
-    }
-
-    /// The first byte of every session's id is that of the server which gave it (`ZooKeeper`: `SessionTrackerImpl`).
-    async fn config_by_session(&self) -> Config {
-        let Ok(mut session) = self.0.session().await else {
-            return Config::default();
-        };
-        let [id, ..] = session.credentials().id.to_be_bytes();
-        let config = session
-            .get_config()
-            .await
-            .ok()
-            .filter(|config| !config.servers.is_empty());
-        // Whether the server heard the farewell changes nothing for us.
-        let _ = session.close().await;
-        (config, Some(ServerId::any(id)))
     }
 
     /// How many connections were ours when `srvr` counted them, and `mntr`, where it is wanted. The spare stream is asked
@@ -266,23 +270,15 @@ impl Asker<'_> {
     /// What snapshots and transaction logs take, by the AdminServer, or by `dirs` where it is off.
     async fn disk(&self, admin: Option<Box<dyn Stream>>) -> Option<u64> {
         let dirs = if let Ok(told) = command(admin?, "dirs", self.part()).await {
-            Dirs {
-                datadir_size: told["datadir_size"].as_u64(),
-                logdir_size: told["logdir_size"].as_u64(),
-            }
+            heard::from_admin(&told)
         } else {
             let said = self.alone(Word::Dirs, |_| false);
             let said = tokio::time::timeout(self.part(), said).await.ok()??;
             Dirs::parse(&String::from_utf8_lossy(&said))
         };
-        // Both are the same directory where `dataLogDir` is `dataDir`.
-        let (data, log) = (dirs.datadir_size?, dirs.logdir_size.unwrap_or(0));
-        Some(if data == log { data } else { data + log })
+        heard::from_dirs(&dirs)
     }
 }
-
-/// The list that a server uses, and its own id.
-type Config = (Option<Membership>, Option<ServerId>);
 
 type Streams = ([Box<dyn Stream>; 3], Option<Box<dyn Stream>>);
 

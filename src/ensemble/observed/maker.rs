@@ -12,6 +12,12 @@ use crate::ensemble::intent::labels::Labels;
 pub struct Maker {
     /// `Helm release bn (chart zookeeper-13.8.8)`; none: somebody made it by hand.
     pub name: Option<String>,
+    /// How that tool changes it: `change the values of the release, with helm upgrade`.
+    pub how: Option<&'static str>,
+    /// How clients reach it; none if the Services were not seen, or it has no pod.
+    pub reach: Option<Reach>,
+    /// Whether peer Services of the convention have its name, too.
+    pub has_namesake: bool,
     /// Its servers that have no pod.
     pub without_pods: BTreeSet<ServerId>,
     /// Its StatefulSets that restart their pods by themselves when the template changes.
@@ -26,6 +32,19 @@ pub struct Maker {
     pub budgets: Option<Vec<Budget>>,
     /// What its servers run with, as far as their AdminServers tell. Only `check` asks.
     pub properties: BTreeMap<ServerId, Properties>,
+}
+
+/// How clients reach servers that another tool made.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Reach {
+    /// By a Service with an address.
+    Service,
+    /// At most by the names of the pods.
+    PodsOnly,
+    /// Not by the Service of this name: it has this selector.
+    NoServer(String, String),
+    /// Not by the Service of this name: this port of it leads elsewhere.
+    OtherPort(String, i32),
 }
 
 /// A disruption budget that another tool made.

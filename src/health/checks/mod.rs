@@ -51,6 +51,7 @@ pub const GROUPS: &[Group] = &[
         rules: &[
             servers::SERVER_DOWN,
             servers::NOT_READY,
+            others::NO_SERVICE,
             servers::READ_ONLY,
             servers::BEHIND,
             servers::UNSYNCED,

@@ -150,7 +150,7 @@ async fn service_of(context: &Context<'_>, other: &Observed) -> Result<ClientSer
     service.ok_or_else(|| {
         let has_pods = other.members.values().any(|it| it.pod.is_some());
         let what = match has_pods {
-            true => "no Service for clients",
+            true => "no Service for clients that selects its pods",
             false => "no pods, by which its Service is found",
         };
         let text = format!("ensemble {} has {what}", other.name);

@@ -1,12 +1,11 @@
 //! Opens sessions, and says in few words why one could not be had.
 
-use std::time::Duration;
-
-use crate::cluster::Dial;
+use crate::cluster::Cluster;
+use crate::cluster::observe::client_services::Endpoint;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Opened;
 use crate::cluster::server::asking::Depth;
-use crate::cluster::server::probe::probe;
+use crate::cluster::server::probe::probe_at;
 use crate::engine::session::open;
 use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::observed::Probe;
@@ -15,17 +14,28 @@ use crate::ensemble::observed::Probe;
 ///
 /// # Errors
 /// Why not, as `status` judges it.
-pub(crate) async fn behind(
-    dial: &dyn Dial,
-    pod: &str,
-    port: u16,
-    deadline: Duration,
-) -> Result<Opened, String> {
-    let why = match open(Access::pod(dial, pod, deadline).at(port)).await {
-        Err(why) if port == CLIENT_PORT => why,
+pub(crate) async fn behind(cluster: &Cluster, endpoint: &Endpoint) -> Result<Opened, String> {
+    let dial = cluster.dial(&cluster.namespace);
+    let server = Access::pod(&*dial, &endpoint.pod, cluster.deadline()).at(endpoint.port);
+    let why = match open(server).await {
+        Err(why) => why,
         opened => return opened,
     };
-    match probe(dial, pod, Depth::Brief, deadline).await {
+    let secure = match &endpoint.secrets[..] {
+        [] => None,
+        secrets => {
+            cluster
+                .ask_by_tls(server, &cluster.namespace, secrets, Depth::Brief)
+                .await
+        }
+    };
+    let probe = match secure {
+        Some((tls, Probe::Answered(_))) => return open(server.by(Some(&tls))).await,
+        Some((_, probe)) => probe,
+        None if endpoint.port == CLIENT_PORT => probe_at(server, Depth::Brief).await,
+        None => return Err(why),
+    };
+    match probe {
         Probe::NotServing => Err("it does not serve: it looks for a quorum".to_owned()),
         probe => Err(probe.silence().map_or(why, str::to_owned)),
     }

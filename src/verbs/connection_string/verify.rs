@@ -185,12 +185,10 @@ async fn by_forward(
     if endpoints.is_empty() {
         return none("no pod is ready behind it".to_owned());
     }
-    let dial = context.cluster.dial(&context.cluster.namespace);
     let checks = endpoints.iter().map(|endpoint| {
-        let (dial, address) = (dial.clone(), address.clone());
+        let address = address.clone();
         async move {
-            let deadline = context.cluster.deadline();
-            let opened = reached::behind(&*dial, &endpoint.pod, endpoint.port, deadline).await;
+            let opened = Box::pin(reached::behind(context.cluster, endpoint)).await;
             Check {
                 address,
                 way: format!("by port-forward to pod {}", endpoint.pod),

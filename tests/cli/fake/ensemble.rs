@@ -211,12 +211,17 @@ impl Zoo {
             return self.session(&pod, first, &mut stream).await;
         }
         let question = String::from_utf8_lossy(&question[..length]).into_owned();
+        let drips = self.server(&pod).drips;
         let answer = match port {
             8080 => texts::admin(&self.question(&pod, "admin"), &question),
             _ => texts::answer(&self.question(&pod, &question), &question),
         };
-        // Whoever asked may have heard enough.
-        let _ = stream.write_all(&answer).await;
+        for part in answer.chunks(drips.map_or(usize::MAX, |_| 1)) {
+            // Whoever asked may have heard enough.
+            if let (Ok(()), Some(pause)) = (stream.write_all(part).await, drips) {
+                tokio::time::sleep(pause).await;
+            }
+        }
     }
 }
 

@@ -1,5 +1,7 @@
 //! One server: how it is, and what it would say. Must not know the others.
 
+use std::time::Duration;
+
 use crate::fake::ensemble::Mood;
 
 /// One server.
@@ -24,6 +26,10 @@ pub(crate) struct Server {
     pub(crate) observes: bool,
     /// How many servers follow it without being on the list.
     pub(crate) outside: usize,
+    /// What it answers to every word instead.
+    pub(crate) raves: Option<&'static [u8]>,
+    /// How long it pauses after each byte.
+    pub(crate) drips: Option<Duration>,
 }
 
 impl Server {
@@ -41,6 +47,8 @@ impl Server {
             lines: None,
             observes: false,
             outside: 0,
+            raves: None,
+            drips: None,
         }
     }
 

@@ -23,6 +23,9 @@ pub(crate) fn answer(server: &Server, word: &str) -> Vec<u8> {
     if server.mood == Mood::Closes {
         return Vec::new();
     }
+    if let Some(bytes) = server.raves {
+        return bytes.to_vec();
+    }
     if server.unlisted.contains(&word) {
         return format!("{word} is not executed because it is not in the whitelist.\n").into();
     }

@@ -14,6 +14,8 @@ pub(crate) struct Layout {
     pub(crate) container: &'static str,
     /// Where a server takes plain text inside its pod.
     pub(crate) port: u16,
+    /// Whether that port is known to the test alone, and the plugin needs a certificate.
+    pub(crate) only_tls: bool,
     /// How many servers serve if only the first is up.
     pub(crate) alone: usize,
     /// Whether its leader takes followers from everywhere, without TLS.
@@ -31,6 +33,7 @@ pub(crate) const USUAL: Layout = Layout {
     service: ("zookeeper", 2181),
     container: "zookeeper",
     port: 2181,
+    only_tls: false,
     alone: 0,
     backs_up: false,
     found: &["unsafe-rollout", "exposed-admin"],

@@ -245,6 +245,9 @@ impl Other {
         let address = namespace.zk(&["connection-string", name]).ok();
         let wanted = format!("{service}.{}.svc:{port}", namespace.name);
         assert_eq!(address.trim(), wanted);
+        await_until("a session is opened behind the Service", || {
+            namespace.zk(&["connection-string", name, "--verify"]).code == Some(0)
+        });
         let all = namespace.zk(&["connection-string", name, "--servers"]).ok();
         for (number, address) in all.trim().split(',').enumerate() {
             let is_its = address.starts_with(&format!("{}.", self.pod(number)));
@@ -288,12 +291,18 @@ impl Other {
         all.filter_map(told).collect()
     }
 
-    /// Those with TLS are judged by who may not read their keys, too.
+    /// Those with TLS are judged by who may not read their keys, too, if they take plain text anywhere.
     #[track_caller]
     fn needs_no_secret(&self) {
         let user = self.namespace.user_for("viewer", &["status"]);
-        let status = user.zk(&["status", self.layout.name]).ok();
-        assert!(status.starts_with("healthy"), "{status}");
+        let status = user
+            .zk(&["status", self.layout.name, "--probe-timeout", "10s"])
+            .ok();
+        let is_right = match self.layout.only_tls {
+            true => status.starts_with("unknown") && status.contains("you may not get Secret tls"),
+            false => status.starts_with("healthy"),
+        };
+        assert!(is_right, "{status}");
     }
 
     /// Its Service selects nobody: no other Service is taken for it.
@@ -309,6 +318,8 @@ impl Other {
         select("here".into());
         let refused = self.namespace.zk(&["connection-string", self.layout.name]);
         refused.ends_with(1).says("has no Service for clients");
+        self.is_judged("its Service broken", 3, "degraded");
+        assert_eq!(self.status()["findings"][0]["id"], "no-service");
         select(Value::Null);
     }
 }

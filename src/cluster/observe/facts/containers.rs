@@ -22,6 +22,15 @@ const AMONG_SERVERS: [i32; 2] = [2888, 3888];
 const CLIENT_NAMES: [&str; 4] = ["client", "tcp-client", "tcp-clients", "zk"];
 const CLIENT_PORTS: [u16; 2] = [2181, 2282];
 
+/// The same for TLS: ZooKeeper's guide has 2281, bitnami's chart 3181, adobe's operator 2182.
+const TLS_NAMES: [&str; 4] = [
+    "client-tls",
+    "tcp-client-tls",
+    "secure-client",
+    "client-ssl",
+];
+const TLS_PORTS: [u16; 3] = [2281, 3181, 2182];
+
 /// The container with the server: the convention's, else one that looks like it, else the first.
 pub(crate) fn server(pod: &PodSpec) -> Option<&Container> {
     let mut containers = pod.containers.iter();
@@ -37,7 +46,7 @@ pub(crate) fn is_server(container: &Container) -> bool {
         let mut ports = container.ports.iter().flatten();
         ports.any(|port| port.container_port == *number)
     };
-    let has_clients = || !client_ports(container).is_empty();
+    let has_clients = || !client_ports(container).is_empty() || !tls_ports(container).is_empty();
     AMONG_SERVERS.iter().all(declares) || is_named(container) && has_clients()
 }
 
@@ -80,8 +89,29 @@ pub(crate) fn ports(container: &Container) -> Vec<u16> {
     let declared = container.ports.iter().flatten();
     let others = declared.filter(|port| !AMONG_SERVERS.contains(&port.container_port));
     let others = others.filter_map(|port| u16::try_from(port.container_port).ok());
+    let others = others.filter(|port| !tls_ports(container).contains(port));
     // Not everybody declares every port.
     others.chain([CLIENT_PORTS[0]]).collect()
+}
+
+/// Where a container says that it serves clients by TLS.
+pub(crate) fn tls_ports(container: &Container) -> Vec<u16> {
+    let ports = container.ports.iter().flatten().filter_map(|port| {
+        let (name, number) = (
+            port.name.as_deref().unwrap_or_default(),
+            u16::try_from(port.container_port).ok()?,
+        );
+        (TLS_NAMES.contains(&name) || TLS_PORTS.contains(&number)).then_some(number)
+    });
+    ports.collect()
+}
+
+/// The Secrets that a pod mounts.
+pub(crate) fn secrets(pod: &PodSpec) -> Vec<String> {
+    let volumes = pod.volumes.iter().flatten();
+    volumes
+        .filter_map(|it| it.secret.as_ref()?.secret_name.clone())
+        .collect()
 }
 
 /// The first that keeps the pod from being ready, those first that run before the server's.

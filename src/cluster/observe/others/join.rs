@@ -8,6 +8,7 @@ use crate::cluster::observe::lists::World;
 use crate::cluster::observe::others::kept::Sets;
 use crate::cluster::observe::others::lists::count;
 use crate::cluster::observe::others::lists::level;
+use crate::cluster::observe::others::maker::how;
 use crate::cluster::observe::others::maker::maker;
 use crate::cluster::observe::others::pods::Asked;
 use crate::cluster::observe::others::pods::Pods;
@@ -24,7 +25,7 @@ use crate::ensemble::observed::Probe;
 #[derive(Clone, Debug)]
 pub(super) struct Group {
     namespace: String,
-    maker: Option<String>,
+    maker: Maker,
     created: Option<i64>,
     pods: Vec<Pods>,
 }
@@ -61,7 +62,11 @@ impl Group {
         let replicas = set.map_or(0, |set| set.fact.replicas);
         let (namespace, name) = key;
         Self {
-            maker: maker(&labels, owner),
+            maker: Maker {
+                name: maker(&labels, owner),
+                how: how(&labels, owner),
+                ..Maker::default()
+            },
             created: set.and_then(|set| set.about.created).or(made.min()),
             namespace,
             pods: vec![Pods {
@@ -148,10 +153,7 @@ fn observed(group: Group) -> Observed {
     seen.created = group.created;
     let lists = group.asked().filter_map(Asked::list).cloned();
     let lists: Vec<Membership> = lists.collect();
-    let mut maker = Maker {
-        name: group.maker,
-        ..Maker::default()
-    };
+    let mut maker = group.maker;
     for mut pods in group.pods {
         let ids = pods.ids(&lists);
         pods.describe(&ids, &mut maker);

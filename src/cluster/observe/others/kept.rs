@@ -52,6 +52,12 @@ pub(crate) struct Server {
     pub is_named: bool,
     /// Where it may serve clients, the likeliest first.
     pub ports: Vec<u16>,
+    /// Where it says that it serves them by TLS.
+    pub tls_ports: Vec<u16>,
+    /// The ports that its containers declare.
+    pub declared: Vec<v1::ContainerPort>,
+    /// The Secrets that it mounts.
+    pub secrets: Vec<String>,
     /// Whether it is told to let clients in without a login.
     pub is_anonymous: bool,
     /// Its labels.
@@ -92,6 +98,7 @@ impl Fact for Server {
     fn of(pod: &v1::Pod) -> Self {
         let container = pod.spec.as_ref().and_then(containers::server);
         let facts = facts::pod(pod);
+        let all = pod.spec.iter().flat_map(|spec| &spec.containers);
         // The convention's have a way of their own; and a Deployment's pods have no lasting names.
         let is_none = is_of_convention(pod.labels()) || facts.owner.as_deref().is_some_and(passes);
         Self {
@@ -99,6 +106,15 @@ impl Fact for Server {
             is_named: container.is_some_and(containers::is_named)
                 || facts::label(&pod.metadata, APP) == Some("zookeeper"),
             ports: container.map(containers::ports).unwrap_or_default(),
+            tls_ports: container.map(containers::tls_ports).unwrap_or_default(),
+            declared: all
+                .flat_map(|it| it.ports.clone().unwrap_or_default())
+                .collect(),
+            secrets: pod
+                .spec
+                .as_ref()
+                .map(containers::secrets)
+                .unwrap_or_default(),
             is_anonymous: container.is_some_and(is_anonymous),
             labels: pod.labels().clone(),
             facts,
@@ -116,7 +132,7 @@ fn is_anonymous(server: &v1::Container) -> bool {
     is_on("ALLOW_ANONYMOUS_LOGIN") && !is_on("ZOO_ENABLE_AUTH")
 }
 
-fn is_of_convention(pod: &Labels) -> bool {
+pub(super) fn is_of_convention(pod: &Labels) -> bool {
     pod.get(labels::NAME).map(String::as_str) == Some(labels::POD)
 }
 

@@ -69,6 +69,17 @@ pub(crate) fn maker(labels: &Labels, owner: Option<&str>) -> Option<String> {
     Some(format!("{} {name} ({by})", tool.what))
 }
 
+/// How its owner changes it, so that the tool does not undo that.
+pub(crate) fn how(labels: &Labels, owner: Option<&str>) -> Option<&'static str> {
+    match (tool(labels).map(|it| it.name), owner) {
+        (None, None) => None,
+        (Some(""), None) => {
+            Some("Helm manages it: use `helm upgrade` with the values of that release")
+        }
+        _ => Some("an operator manages it: edit that resource"),
+    }
+}
+
 /// Where servers with these labels take plain text, though they do not say so.
 pub(crate) fn hidden_port(labels: &Labels) -> Option<u16> {
     tool(labels)?.port

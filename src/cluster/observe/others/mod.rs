@@ -4,9 +4,11 @@
 mod budgets;
 mod join;
 pub(crate) mod kept;
+mod keys;
 mod lists;
 mod maker;
 mod pods;
+mod services;
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -35,6 +37,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::tls::Tls;
 
 /// Those that the plugin did not make.
 const OTHERS: &str = "app.kubernetes.io/managed-by!=kubectl-zk";
@@ -94,18 +97,36 @@ impl Cluster {
             sets.retain(|(namespace, _), _| is_near(namespace));
             pods.retain(|pod| is_near(&pod.about.namespace));
         }
-        let mut servers = self.pods_of(&sets).await?;
-        servers.extend(pods);
-        let deadline = self.patience.of(asking.deadline);
-        let asking = Asking { deadline, ..asking };
-        let mut seen = self.told(&servers, &sets, asking).await;
-        if seen.iter().any(|seen| 2 <= seen.leaders().len()) {
-            // Two leaders are believed only when they are seen twice.
-            tokio::time::sleep(SECOND_LOOK).await;
-            seen = self.told(&servers, &sets, asking).await;
-        }
+        let mut seen = self.among(&whole, (sets, pods), asking).await?;
         seen.retain(|seen| chosen.as_ref().is_none_or(|names| is_chosen(seen, names)));
         Ok(seen)
+    }
+
+    async fn among(
+        &self,
+        scope: &Scope,
+        candidates: Candidates,
+        asking: Asking,
+    ) -> Result<Vec<Observed>, Fault> {
+        let (sets, mut servers) = candidates;
+        servers.extend(self.pods_of(&sets).await?);
+        if sets.is_empty() && servers.is_empty() {
+            return Ok(Vec::new());
+        }
+        let asking = self.patient(asking);
+        let (services, mut all) =
+            futures::join!(scope.all(&self.client), self.told(&servers, &sets, asking));
+        if all.iter().any(|seen| 2 <= seen.leaders().len()) {
+            // Two leaders are believed only when they are seen twice.
+            tokio::time::sleep(SECOND_LOOK).await;
+            all = self.told(&servers, &sets, asking).await;
+        }
+        if let Some(services) = services {
+            for seen in &mut all {
+                services::note(seen, &servers, &services);
+            }
+        }
+        Ok(all)
     }
 
     /// The StatefulSets whose pods look like servers, and the pods that no such set need have made.
@@ -137,7 +158,11 @@ impl Cluster {
             namespace: Some(self.namespace.clone()),
             ..Scope::default()
         };
-        let all = self.observe_others(&scope, asking).await?;
+        let candidates = self.candidates(&scope).await?;
+        if !names(&candidates).contains(&(self.namespace.clone(), name.to_string())) {
+            return Ok(None);
+        }
+        let all = self.among(&scope, candidates, asking).await?;
         Ok(all.into_iter().find(|seen| seen.name == *name))
     }
 
@@ -161,20 +186,26 @@ impl Cluster {
         let pods: BTreeMap<String, Kept<Server>> =
             pods.map(|pod| (pod.fact.facts.uid.clone(), pod)).collect();
         let asked = pods.into_values().map(|mut pod| async move {
-            let (port, probe) = self.ask_other(&pod, asking).await;
-            pod.fact.facts.client_port = Some(port);
+            let (port, tls, probe) = Box::pin(self.ask_other(&pod, asking)).await;
+            (pod.fact.facts.client_port, pod.fact.facts.tls) = (Some(port), tls);
             Asked { pod, probe }
         });
         stream::iter(asked).buffer_unordered(ASKED).collect().await
     }
 
-    /// What a server says, and at which port: the first that answers, of all that may be it.
-    async fn ask_other(&self, pod: &Kept<Server>, asking: Asking) -> (u16, Probe) {
-        let Server { facts, ports, .. } = &pod.fact;
+    /// What a server says, at which port, and how: the first that answers plain text, of all that may be it, or else TLS.
+    async fn ask_other(&self, pod: &Kept<Server>, asking: Asking) -> (u16, Option<Tls>, Probe) {
+        let Server {
+            facts,
+            ports,
+            tls_ports,
+            secrets,
+            ..
+        } = &pod.fact;
         let hidden = maker::hidden_port(&pod.fact.labels);
         let mut ports = hidden.into_iter().chain(ports.iter().copied());
         let first = ports.next().unwrap_or(CLIENT_PORT);
-        let mut last = (first, Probe::NotAsked);
+        let mut last = (first, None, Probe::NotAsked);
         if !facts.running || asking.depth == Depth::Nothing {
             return last;
         }
@@ -182,10 +213,21 @@ impl Cluster {
         let access = Access::pod(&*dial, &facts.name, asking.deadline);
         let ask = |port| async move { (port, probe_at(access.at(port), asking.depth).await) };
         let mut said: FuturesUnordered<_> = [first].into_iter().chain(ports).map(ask).collect();
-        while let Some(next) = said.next().await {
-            last = next;
-            if matches!(last.1, Probe::Answered(_) | Probe::NotServing) {
-                break;
+        let mut secure = tls_ports.clone();
+        while let Some((port, probe)) = said.next().await {
+            match probe {
+                Probe::Answered(_) | Probe::NotServing => return (port, None, probe),
+                // A port of TLS says nothing to plain text, and neither does a server that hangs.
+                Probe::Unreachable(_) if !secrets.is_empty() => secure.push(port),
+                _ => {}
+            }
+            last = (port, None, probe);
+        }
+        for port in secure {
+            let asked =
+                self.ask_by_tls(access.at(port), &pod.about.namespace, secrets, asking.depth);
+            if let Some((tls, probe)) = asked.await {
+                return (port, Some(tls), probe);
             }
         }
         last

@@ -1,11 +1,14 @@
 //! What a server's words say of it, as the ensemble's observation has it. Must not know how they were asked.
 
+use serde_json::Value;
+
 use crate::ensemble::Mode;
 use crate::ensemble::Zxid;
 use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::Probe;
 use crate::zookeeper::four_letter::mntr::Mntr;
+use crate::zookeeper::four_letter::small::Dirs;
 use crate::zookeeper::four_letter::srvr::Srvr;
 
 /// What one in a hundred of the writes of the last minutes took at least, as `PrometheusMetricsProvider` has it.
@@ -60,6 +63,24 @@ pub(super) fn from_mntr(mntr: &Mntr) -> Monitor {
         ephemerals: number("ephemerals_count"),
         digest_mismatches: number("digest_mismatches_count"),
     }
+}
+
+/// The AdminServer's `dirs`, as the word has it.
+pub(super) fn from_admin(told: &Value) -> Dirs {
+    Dirs {
+        datadir_size: told["datadir_size"].as_u64(),
+        logdir_size: told["logdir_size"].as_u64(),
+    }
+}
+
+/// The bytes on the disk. Both are the same directory where `dataLogDir` is `dataDir`.
+pub(super) fn from_dirs(dirs: &Dirs) -> Option<u64> {
+    let (data, log) = (dirs.datadir_size?, dirs.logdir_size.unwrap_or(0));
+    Some(if data == log {
+        data
+    } else {
+        data.saturating_add(log)
+    })
 }
 
 /// Of fewer writes, one in a hundred says nothing.

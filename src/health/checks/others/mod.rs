@@ -1,4 +1,4 @@
-//! What charts and operators leave to chance. Only `check` looks at it: nothing is wrong yet. Must not name a verb that changes an
+//! What charts and operators leave to chance. Only `check` looks at what is not wrong yet. Must not name a verb that changes an
 //! ensemble: each would refuse.
 
 use std::collections::BTreeSet;
@@ -9,6 +9,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::observed::Maker;
 use crate::ensemble::observed::maker::Budget;
 use crate::ensemble::observed::maker::Properties;
+use crate::ensemble::observed::maker::Reach;
 use crate::ensemble::observed::quorum::voters;
 use crate::ensemble::text::servers;
 use crate::health::finding::Severity;
@@ -16,6 +17,43 @@ use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
+
+pub(super) const NO_SERVICE: Rule = Rule {
+    id: "no-service",
+    severity: Severity::Warning,
+    fine: "a Service leads clients to the servers",
+    sees: &[Source::Maker, Source::TheirServices],
+    check: |seen| no_service(seen).into_iter().collect(),
+};
+
+/// Not critical: clients may know the pods by their names.
+fn no_service(seen: &Observed) -> Option<Case> {
+    let (name, why) = match seen.maker.as_ref()?.reach.as_ref()? {
+        Reach::Service => return None,
+        Reach::PodsOnly => {
+            let what = "no Service with an address leads to the servers' port for clients: clients need a headless Service, or the pods' names";
+            return Some(
+                Case::new(what)
+                    .rated(Severity::Info)
+                    .mended_by(in_namespace(seen, "kubectl get services")),
+            );
+        }
+        Reach::NoServer(name, selector) => {
+            (name, format!("its selector {selector} matches no server"))
+        }
+        Reach::OtherPort(name, port) => (
+            name,
+            format!("its port {port} leads to no port of the servers' pods"),
+        ),
+    };
+    let describe = in_namespace(seen, &format!("kubectl describe service {name}"));
+    Some(
+        Case::new(format!(
+            "clients cannot connect through Service {name}: {why}"
+        ))
+        .mended_by(describe),
+    )
+}
 
 pub(super) const UNSAFE_DRAIN: Rule = Rule {
     id: "unsafe-drain",

@@ -133,3 +133,15 @@ fn who_may_use_the_servers() {
         ]
     );
 }
+
+#[test]
+fn a_service_that_leads_nowhere() {
+    let with = |reach| told(&NO_SERVICE, &made(3, |it| it.reach = reach));
+    assert!(with(None).is_empty() && with(Some(Reach::Service)).is_empty());
+    assert_eq!(
+        with(Some(Reach::NoServer("zk".into(), "x=y".into()))),
+        [
+            "no-service: clients cannot connect through Service zk: its selector x=y matches no server [kubectl describe service zk -n default]"
+        ]
+    );
+}

@@ -1,0 +1,104 @@
+//! A server that speaks TLS, asked without a certificate, or else with one of its own pod's. No Secret is read before the server
+//! has shown that it speaks TLS and has not answered without. Must not show what is in one.
+
+use std::collections::BTreeMap;
+
+use k8s_openapi::ByteString;
+use k8s_openapi::api::core::v1::Secret;
+use kube::Api;
+use tokio::time::timeout;
+
+use crate::cluster::Cluster;
+use crate::cluster::Fault;
+use crate::cluster::server::access::Access;
+use crate::cluster::server::asking::Depth;
+use crate::cluster::server::probe::probe_at;
+use crate::cluster::server::tls::is_spoken;
+use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::tls::Tls;
+
+/// How many of a pod's Secrets are tried: each try may take a whole deadline.
+const TRIED: usize = 4;
+
+impl Cluster {
+    /// What it says, and as whom it was asked; none if it does not speak TLS there. Its pod mounts these `secrets`.
+    pub(crate) async fn ask_by_tls(
+        &self,
+        server: Access<'_>,
+        namespace: &str,
+        secrets: &[String],
+        depth: Depth,
+    ) -> Option<(Tls, Probe)> {
+        let spoken = timeout(server.deadline(), is_spoken(server.client().await.ok()?));
+        spoken.await.ok()?.then_some(())?;
+        if let Some(said) = answer(server, Tls::default(), depth).await {
+            return Some(said);
+        }
+        let api = Api::<Secret>::namespaced(self.client.clone(), namespace);
+        let mut why = "no Secret of its pod has one in PEM that it accepts".to_owned();
+        for name in secrets.iter().take(TRIED) {
+            match api
+                .get(name)
+                .await
+                .map(|it| key(&it.data?))
+                .map_err(Fault::from)
+            {
+                Ok(Some(tls)) => {
+                    if let Some(said) = answer(server, tls, depth).await {
+                        return Some(said);
+                    }
+                }
+                Ok(None) | Err(Fault::NotFound { .. }) => {}
+                Err(fault) if fault.is_forbidden() => {
+                    why = format!("you may not get Secret {name}");
+                }
+                Err(fault) => why = format!("Secret {name} cannot be read: {fault}"),
+            }
+        }
+        let why =
+            format!("it speaks TLS, and said nothing to a client without a certificate; {why}");
+        Some((Tls::default(), Probe::Unreachable(why)))
+    }
+}
+
+async fn answer(server: Access<'_>, tls: Tls, depth: Depth) -> Option<(Tls, Probe)> {
+    let probe = Box::pin(probe_at(server.by(Some(&tls)), depth)).await;
+    matches!(probe, Probe::Answered(_) | Probe::NotServing).then_some((tls, probe))
+}
+
+/// The first key that has a certificate, in the same file or in `NAME.crt` beside `NAME.key`. Never an authority's.
+fn key(files: &BTreeMap<String, ByteString>) -> Option<Tls> {
+    let mut own = files.iter().filter(|(name, _)| !name.starts_with("ca."));
+    own.find_map(|(name, file)| {
+        let beside = name
+            .strip_suffix(".key")
+            .and_then(|stem| files.get(&format!("{stem}.crt")));
+        let pem = [&file.0[..], beside.map_or(&[][..], |it| &it.0)].join(&b'\n');
+        let text = str::from_utf8(&pem).ok()?;
+        let is_whole = text.contains("PRIVATE KEY-----") && text.contains("BEGIN CERTIFICATE-----");
+        is_whole.then(|| Tls(pem.into()))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_key_with_its_certificate_and_never_shown() {
+        let (private, public) = ("-----BEGIN PRIVATE KEY-----", "-----BEGIN CERTIFICATE-----");
+        let of = |files: &[(&str, &str)]| {
+            let files = files
+                .iter()
+                .map(|&(name, text)| (name.into(), ByteString(text.into())));
+            key(&files.collect())
+        };
+        let found = of(&[("tls.crt", public), ("tls.key", private)]).unwrap();
+        assert_eq!(*found.0, *format!("{private}\n{public}").as_bytes());
+        assert_eq!(format!("{found:?}"), "Tls");
+        assert_eq!(
+            of(&[("ca.crt", public), ("ca.key", private), ("a.key", private)]),
+            None
+        );
+    }
+}

@@ -1,0 +1,122 @@
+//! Whether a Service leads clients to the servers that another tool made. No name or label says which one is meant to, so
+//! none is blamed while any does. Pure.
+
+use k8s_openapi::api::core::v1;
+use k8s_openapi::api::core::v1::ServicePort;
+use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
+
+use crate::cluster::observe::facts;
+use crate::cluster::observe::kept::Fact;
+use crate::cluster::observe::kept::Kept;
+use crate::cluster::observe::others::kept::Server;
+use crate::cluster::observe::others::kept::is_of_convention;
+use crate::ensemble::Observed;
+use crate::ensemble::intent::labels;
+use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::observed::maker::Reach;
+use crate::manifest::services::selects;
+
+/// A Service.
+#[derive(Clone, Debug)]
+pub(super) struct Service {
+    /// The ensemble, if it has the name of a peer Service of the convention.
+    peer_of: Option<String>,
+    has_address: bool,
+    selector: Labels,
+    ports: Vec<ServicePort>,
+}
+
+impl Fact for Service {
+    type Object = v1::Service;
+
+    fn of(service: &v1::Service) -> Self {
+        let spec = service.spec.clone().unwrap_or_default();
+        Self {
+            peer_of: facts::peer_service(service).map(|(name, _)| name.to_owned()),
+            has_address: facts::cluster_ip(service).is_some(),
+            selector: spec.selector.unwrap_or_default(),
+            ports: spec.ports.unwrap_or_default(),
+        }
+    }
+}
+
+/// Notes what the Services say of an ensemble. `pods` are those of all ensembles.
+pub(super) fn note(seen: &mut Observed, pods: &[Kept<Server>], services: &[Kept<Service>]) {
+    let reach = reach(seen, pods, services);
+    let mut near = services
+        .iter()
+        .filter(|it| it.about.namespace == seen.namespace);
+    let maker = seen.maker.get_or_insert_default();
+    maker.has_namesake = near.any(|it| it.fact.peer_of.as_deref() == Some(seen.name.as_str()));
+    maker.reach = reach;
+}
+
+/// None if it has no pod.
+fn reach(seen: &Observed, pods: &[Kept<Server>], services: &[Kept<Service>]) -> Option<Reach> {
+    let near = pods
+        .iter()
+        .filter(|it| it.about.namespace == seen.namespace)
+        .map(|it| &it.fact);
+    let members = seen.members.values().filter_map(|it| it.pod.as_ref());
+    let (own, others): (Vec<&Server>, Vec<&Server>) =
+        near.partition(|it| members.clone().any(|pod| pod.uid == it.facts.uid));
+    let first = own.first()?;
+    let mut services = services
+        .iter()
+        .filter(|it| it.about.namespace == seen.namespace && it.fact.has_address);
+    if services
+        .clone()
+        .any(|it| own.iter().any(|pod| it.fact.leads_to(pod)))
+    {
+        return Some(Reach::Service);
+    }
+    let broken = services.find_map(|Kept { about, fact }| {
+        let port = fact.ports.iter().find(|it| first.serves_at(it.port))?.port;
+        let finds = |pods: &[&Server]| pods.iter().any(|it| selects(&fact.selector, &it.labels));
+        let name = about.name.clone();
+        if finds(&own) {
+            return Some(Reach::OtherPort(name, port));
+        }
+        let is_anothers =
+            fact.selector.is_empty() || is_of_convention(&fact.selector) || finds(&others);
+        (!is_anothers && is_named_after(&name, seen.name.as_str()))
+            .then(|| Reach::NoServer(name, labels::query(&fact.selector)))
+    });
+    Some(broken.unwrap_or(Reach::PodsOnly))
+}
+
+/// `zk`, `zk-client` and `zk-cs` of `zk`; `zk-server` of `zk-server-default`.
+fn is_named_after(service: &str, ensemble: &str) -> bool {
+    let rest = service.strip_prefix(ensemble);
+    matches!(rest, Some("" | "-client" | "-cs" | "-svc" | "-service"))
+        || ensemble.starts_with(&format!("{service}-"))
+}
+
+impl Service {
+    /// The port for clients may lead to any that the pod declares: a proxy may stand before the server.
+    fn leads_to(&self, pod: &Server) -> bool {
+        let leads = |port: &ServicePort| {
+            let mut declared = pod.declared.iter();
+            let target = match &port.target_port {
+                Some(IntOrString::String(name)) => declared
+                    .clone()
+                    .find(|it| it.name.as_ref() == Some(name))
+                    .map_or(0, |it| it.container_port),
+                Some(IntOrString::Int(number)) => *number,
+                None => port.port,
+            };
+            pod.serves_at(target)
+                || pod.serves_at(port.port) && declared.any(|it| it.container_port == target)
+        };
+        selects(&self.selector, &pod.labels) && self.ports.iter().any(leads)
+    }
+}
+
+impl Server {
+    fn serves_at(&self, port: i32) -> bool {
+        self.ports
+            .iter()
+            .chain(&self.tls_ports)
+            .any(|it| i32::from(*it) == port)
+    }
+}

@@ -1,0 +1,23 @@
+//! A server's list and id as any client may read them, where `conf` is not allowed. Must not know how a session is opened.
+
+use crate::cluster::server::access::Opened;
+use crate::ensemble::Membership;
+use crate::ensemble::ServerId;
+
+/// The list that a server uses, and its own id.
+pub(super) type Config = (Option<Membership>, Option<ServerId>);
+
+/// The first byte of every session's id is that of the server which gave it (`ZooKeeper`: `SessionTrackerImpl`).
+pub(super) async fn read(session: Option<Opened>) -> Config {
+    let Some(mut session) = session else {
+        return Config::default();
+    };
+    let [id, ..] = session.credentials().id.to_be_bytes();
+    let config = session.get_config().await.ok();
+    // Whether the server heard the farewell changes nothing for us.
+    let _ = session.close().await;
+    (
+        config.filter(|it| !it.servers.is_empty()),
+        Some(ServerId::any(id)),
+    )
+}

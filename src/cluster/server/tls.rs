@@ -1,0 +1,110 @@
+//! TLS around a stream to a pod. Must not know where keys come from.
+//!
+//! Only for port-forwards: the API server and the kubelet vouch for which pod answers, so no authority is asked about its
+//! certificate. That names hosts inside the cluster, and none of them was dialled.
+
+use std::io;
+use std::net::Ipv4Addr;
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering;
+
+use rustls::ClientConfig;
+use rustls::DigitallySignedStruct;
+use rustls::Error;
+use rustls::SignatureScheme;
+use rustls::client::danger::HandshakeSignatureValid;
+use rustls::client::danger::ServerCertVerified;
+use rustls::client::danger::ServerCertVerifier;
+use rustls::crypto;
+use rustls::crypto::WebPkiSupportedAlgorithms;
+use rustls::pki_types::CertificateDer;
+use rustls::pki_types::PrivateKeyDer;
+use rustls::pki_types::ServerName;
+use rustls::pki_types::UnixTime;
+use rustls::pki_types::pem::PemObject as _;
+use tokio_rustls::TlsConnector;
+
+use crate::cluster::server::stream::Stream;
+use crate::ensemble::observed::tls::Tls;
+
+/// The stream after the handshake. In TLS 1.3, that the server does not accept the client shows only at the first read.
+pub(super) async fn around(stream: Box<dyn Stream>, tls: &Tls) -> io::Result<Box<dyn Stream>> {
+    handshake(stream, tls, Arc::default()).await
+}
+
+/// Whether the server shows a certificate, whatever it thinks of a client without one.
+pub(crate) async fn is_spoken(stream: Box<dyn Stream>) -> bool {
+    let pod = Arc::<ThePod>::default();
+    drop(handshake(stream, &Tls::default(), pod.clone()).await);
+    pod.was_shown.load(Ordering::Relaxed)
+}
+
+async fn handshake(
+    stream: Box<dyn Stream>,
+    tls: &Tls,
+    pod: Arc<ThePod>,
+) -> io::Result<Box<dyn Stream>> {
+    let connector = TlsConnector::from(Arc::new(config(tls, pod).map_err(io::Error::other)?));
+    let name = ServerName::from(Ipv4Addr::LOCALHOST);
+    Ok(Box::new(Box::pin(connector.connect(name, stream)).await?))
+}
+
+fn config(Tls(pem): &Tls, pod: Arc<ThePod>) -> Result<ClientConfig, Error> {
+    let config = ClientConfig::builder_with_provider(crypto::ring::default_provider().into());
+    let config = config.with_safe_default_protocol_versions()?.dangerous();
+    let config = config.with_custom_certificate_verifier(pod);
+    let chain = CertificateDer::pem_slice_iter(pem)
+        .map_while(Result::ok)
+        .collect();
+    match PrivateKeyDer::from_pem_slice(pem) {
+        Ok(key) => config.with_client_auth_cert(chain, key),
+        Err(_) => Ok(config.with_no_client_auth()),
+    }
+}
+
+/// Takes any certificate of which the server has the key.
+#[derive(Debug, Default)]
+struct ThePod {
+    was_shown: AtomicBool,
+}
+
+impl ServerCertVerifier for ThePod {
+    fn verify_server_cert(
+        &self,
+        _: &CertificateDer<'_>,
+        _: &[CertificateDer<'_>],
+        _: &ServerName<'_>,
+        _: &[u8],
+        _: UnixTime,
+    ) -> Result<ServerCertVerified, Error> {
+        self.was_shown.store(true, Ordering::Relaxed);
+        Ok(ServerCertVerified::assertion())
+    }
+
+    fn verify_tls12_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signed: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, Error> {
+        crypto::verify_tls12_signature(message, certificate, signed, &algorithms())
+    }
+
+    fn verify_tls13_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signed: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, Error> {
+        crypto::verify_tls13_signature(message, certificate, signed, &algorithms())
+    }
+
+    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
+        algorithms().supported_schemes()
+    }
+}
+
+fn algorithms() -> WebPkiSupportedAlgorithms {
+    crypto::ring::default_provider().signature_verification_algorithms
+}

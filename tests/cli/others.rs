@@ -1,0 +1,159 @@
+//! Ensembles that other tools made, with Services that lead nowhere and pods that mean harm. Real layouts are for `tests/live`.
+
+use std::time::Duration;
+
+use serde_json::Value;
+use serde_json::json;
+use tokio::time::Instant;
+
+use crate::fake::World;
+use crate::fake::controllers::Fate;
+use crate::fake::controllers::status;
+use crate::fake::server::Server;
+use crate::hostile::EVIL;
+use crate::hostile::check;
+
+/// A static list of so many pods of this name.
+fn list(name: &str, count: usize) -> String {
+    let lines =
+        (1..=count).map(|id| format!("server.{id}={name}-{}.hs:2888:3888:participant\n", id - 1));
+    lines.collect::<Vec<_>>().concat() + "version=0"
+}
+
+/// Three pods, of which the second leads, and their Service.
+fn make(world: &World, name: &str) {
+    let labels = json!({"app.kubernetes.io/name": "zookeeper", "release": name});
+    let container =
+        json!({"name": "zookeeper", "ports": [{"name": "client", "containerPort": 2181}]});
+    for number in 0..3 {
+        let pod = format!("{name}-{number}");
+        world.zoo.change(&pod, |it| {
+            (it.leads, it.lines) = (number == 1, Some(list(name, 3)));
+        });
+        let pod = json!({"metadata": {"name": pod, "labels": labels},
+            "spec": {"containers": [container]}, "status": status(&container["name"], &Fate::Runs)});
+        world.api.store(|store| store.put("pods", "default", pod));
+    }
+    let service = json!({"metadata": {"name": name},
+        "spec": {"clusterIP": "10.96.9.9", "selector": labels, "ports": [{"port": 2181, "targetPort": "client"}]}});
+    world
+        .api
+        .store(|store| store.put("services", "default", service));
+}
+
+fn two() -> World {
+    let world = World::default();
+    make(&world, "a");
+    make(&world, "b");
+    world
+}
+
+/// The verdict and the ids of the findings, within a server's deadline.
+async fn judged(world: &World, name: &str) -> String {
+    let began = Instant::now();
+    let said = world.zk(&format!("status {name} -o json")).await;
+    assert!(began.elapsed().as_secs() <= 3, "{:?}", began.elapsed());
+    let seen: Value = serde_json::from_str(&said.succeeded().stdout).unwrap();
+    let findings = seen["findings"].as_array().unwrap().iter();
+    let mut words = vec![seen["verdict"].as_str().unwrap()];
+    words.extend(findings.filter_map(|it| it["id"].as_str()));
+    words.dedup();
+    words.join(" ")
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_service_that_leads_nowhere() {
+    for (field, value, verdict) in [
+        ("/spec/selector/release", json!("x"), "degraded no-service"),
+        (
+            "/spec/ports/0/targetPort",
+            json!(2182),
+            "degraded no-service",
+        ),
+        (
+            "/spec/ports/0/targetPort",
+            json!("nope"),
+            "degraded no-service",
+        ),
+        ("/spec/ports/0/port", json!(80), "healthy"),
+        ("/spec/clusterIP", json!("None"), "healthy no-service"),
+    ] {
+        let world = two();
+        let change = |service: &mut Value| *service.pointer_mut(field).unwrap() = value;
+        world
+            .api
+            .store(|store| store.change("services", "a", change));
+        assert_eq!(judged(&world, "a").await, verdict, "{field}");
+        assert_eq!(judged(&world, "b").await, "healthy");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_conventions_own_comes_first_and_both_are_offered() {
+    let world = two();
+    let said = world.zk("status nothing").await;
+    assert!(said.failed().stderr.contains("ensembles: a, b"), "{said}");
+    let peer =
+        json!({"metadata": {"name": "a-peer-1"}, "spec": {"selector": {"name": "zookeeper-pod"}}});
+    world
+        .api
+        .store(|store| store.put("services", "default", peer));
+    let said = world.zk("status a -o json").await;
+    assert!(!said.succeeded().stdout.contains("madeBy"), "{said}");
+}
+
+type Harm = (&'static str, fn(&mut Server));
+
+const HARMS: [Harm; 7] = [
+    ("garbage", |it| it.raves = Some(b"\xff\0Mode: \n\xfe")),
+    ("9 MB", |it| it.raves = Some(vec![b'x'; 9 << 20].leak())),
+    ("escapes", |it| {
+        it.raves = Some(
+            format!("Zookeeper version: {EVIL}\nMode: {EVIL}\n")
+                .leak()
+                .as_bytes(),
+        );
+    }),
+    ("byte by byte", |it| {
+        it.drips = Some(Duration::from_millis(1));
+    }),
+    ("a byte a second", |it| {
+        it.drips = Some(Duration::from_secs(1));
+    }),
+    ("the other's list", |it| it.lines = Some(list("b", 3))),
+    ("2,000 servers", |it| it.lines = Some(list("a", 2_000))),
+];
+
+/// Never `no quorum`, never late, nothing printed raw; and the ensemble beside it is not affected.
+#[tokio::test(start_paused = true)]
+async fn pods_that_mean_harm() {
+    let mut table = Vec::new();
+    for (what, harm) in HARMS {
+        for count in [1, 3] {
+            let world = two();
+            (0..count).for_each(|number| world.zoo.change(&format!("a-{number}"), harm));
+            table.push(format!(
+                "{what}, {count} of 3: {}",
+                judged(&world, "a").await
+            ));
+            assert_eq!(judged(&world, "b").await, "healthy", "{what}");
+            check(&world, "status a -o wide").await.succeeded();
+        }
+    }
+    insta::assert_snapshot!(table.join("\n"), @r"
+    garbage, 1 of 3: degraded server-down
+    garbage, 3 of 3: unknown server-down
+    9 MB, 1 of 3: degraded server-down
+    9 MB, 3 of 3: unknown server-down
+    escapes, 1 of 3: degraded server-down
+    escapes, 3 of 3: unknown server-down
+    byte by byte, 1 of 3: degraded server-down
+    byte by byte, 3 of 3: unknown server-down
+    a byte a second, 1 of 3: degraded server-down
+    a byte a second, 3 of 3: unknown server-down
+    the other's list, 1 of 3: healthy
+    the other's list, 3 of 3: healthy
+    2,000 servers, 1 of 3: degraded
+    2,000 servers, 3 of 3: unknown members-unknown
+    ");
+}
