@@ -24,7 +24,7 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Maker;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
-use crate::manifest::pod::pod_labels;
+use crate::manifest;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::record::Acl;
@@ -64,11 +64,11 @@ pub(crate) async fn inspected(context: &Context<'_>, seen: Observed) -> Observed
 
 /// Policies may name ports, and only of the plugin's own pods are those names known.
 async fn barriers(context: &Context<'_>, seen: &Observed) -> Fact<BTreeSet<String>> {
-    match seen.ensemble().zip(seen.members.keys().next()) {
-        Some((ensemble, id)) => {
+    match seen.ensemble() {
+        Some(ensemble) => {
             context
                 .cluster
-                .barriers_now(&pod_labels(ensemble, *id))
+                .barriers_now(&manifest::build(ensemble))
                 .await
         }
         None => Fact::Unknown,

@@ -179,7 +179,9 @@ fn last_warnings(log: &str) -> Vec<String> {
 /// The level and the message, without the time, the thread and the class.
 fn warning(line: &str) -> Option<String> {
     let level = Level::of(line).filter(|level| *level <= Level::Warn)?;
-    let (_, rest) = line.split_once(level.as_str())?;
+    let rest = line
+        .split_once(level.as_str())
+        .map_or(line, |(_, rest)| rest);
     let message = rest.split_once("] - ").map_or(rest, |(_, message)| message);
     let is_usual = AT_EVERY_START.iter().any(|it| message.contains(it));
     (!is_usual).then(|| format!("{} {}", level.as_str(), message.trim()))

@@ -90,7 +90,7 @@ pub const VERB: Verb = Verb {
 
 /// Collect everything that others need to help, in one file
 ///
-/// The ensemble's objects and events, the servers' logs and answers, and what `status` and `check` say. No Secret's data is read, and
+/// The ensemble's objects and events, the servers' logs and answers, and what `status` and `check` say. No Secret is included, and
 /// values that are named like passwords are left out. Look through the file before you send it.
 #[derive(Args, Debug)]
 pub struct ReportArgs {

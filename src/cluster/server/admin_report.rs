@@ -85,7 +85,10 @@ fn silent(connections: &Value) -> Vec<String> {
 async fn share(server: &Access<'_>, all: Option<u64>, [name, field]: [&str; 2]) -> Share {
     let listed = async {
         let admin = server.admin().await.ok()?;
-        largest(&command(admin, name, server.deadline()).await.ok()?[field])
+        largest(
+            &command(admin, name, server.deadline()).await.ok()?[field],
+            all?,
+        )
     };
     match all.unwrap_or(0) {
         ..Share::MANY => Share::Few,
@@ -94,12 +97,15 @@ async fn share(server: &Access<'_>, all: Option<u64>, [name, field]: [&str; 2]) 
     }
 }
 
-fn largest(by_session: &Value) -> Option<Share> {
+/// Watches of children are among `all`, and in no list.
+fn largest(by_session: &Value, all: u64) -> Option<Share> {
     let sessions = by_session.as_object()?.iter();
     let counts =
         sessions.filter_map(|(id, paths)| Some((paths.as_array()?.len() as u64, id.parse().ok()?)));
+    let unlisted = all.saturating_sub(counts.clone().map(|(count, _)| count).sum());
     Some(match counts.max() {
         Some((count @ Share::MANY.., id)) => Share::Of(id, count),
+        _ if Share::MANY <= unlisted => Share::Unlisted(unlisted),
         _ => Share::Few,
     })
 }
@@ -140,9 +146,10 @@ mod tests {
 
     #[test]
     fn the_session_with_the_most() {
-        let with = |count| largest(&json!({"-7": vec!["/a"; count], "8": ["/b"]}));
+        let with = |count| largest(&json!({"-7": vec!["/a"; count], "8": ["/b"]}), 12_000);
         assert_eq!(with(10_000), Some(Share::Of(-7, 10_000)));
         assert_eq!(with(9_999), Some(Share::Few));
-        assert_eq!(largest(&Value::Null), None);
+        assert_eq!(largest(&Value::Null, 0), None);
+        assert_eq!(with(1_999), Some(Share::Unlisted(10_000)));
     }
 }

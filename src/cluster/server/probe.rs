@@ -122,15 +122,9 @@ impl Asker<'_> {
         numbers: Option<Enough>,
     ) -> (Config, (u64, Option<Monitor>)) {
         if let Some(spare) = spare.take_if(|_| conf == Err(Silence::NotWhitelisted)) {
-            let listed = async {
-                let session = tokio::time::timeout(self.part(), self.0.session_over(spare));
-                Some(config::read(Some(session.await.ok()?.ok()?)).await)
-            };
-            if let (Some(config), (_, monitor)) =
-                futures::join!(listed, self.monitor(None, numbers))
-            {
-                return (config, (2, monitor));
-            }
+            let listed = Box::pin(config::over(self.0, spare, self.part()));
+            let (config, (_, monitor)) = futures::join!(listed, self.monitor(None, numbers));
+            return (config, (2, monitor));
         }
         // One after the other: what was not answered is asked anew, and an address may have one connection left.
         (self.config(conf).await, self.monitor(spare, numbers).await)

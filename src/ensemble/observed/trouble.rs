@@ -75,10 +75,11 @@ impl Member {
         let started = pod
             .running_since
             .filter(|since| since + PATIENCE < seen.now);
+        let started = started.filter(|_| seen.is_ours() && !seen.is_altered(self.id));
         let (what, fix) = match started.and_then(|since| seen.missed_service(since)) {
             Some(service) => (
                 format!(
-                    "{what}; the leader's Service {service} was created again, and only a restart tells this server its address"
+                    "{what}; the leader's Service {service} was created again, and this server may not know its address until it is restarted"
                 ),
                 format!("kubectl zk restart {} --id {}", seen.name, self.id),
             ),

@@ -40,7 +40,10 @@ fn not_serving(seen: &Observed) -> Vec<Case> {
             Severity::Warning
         };
         let what = format!("server {}: {}", member.id, trouble.what);
-        let ended = member.pod.as_ref().filter(|pod| !pod.running);
+        let ended = member
+            .pod
+            .as_ref()
+            .filter(|pod| !pod.running && trouble.fix == Some(pod.logs()));
         let end = ended.and_then(|pod| pod.last_end.as_ref());
         let memory = more_memory(seen).filter(|_| end.is_some_and(End::lacked_memory));
         let fix = memory.or_else(|| Some(in_namespace(seen, &trouble.fix?)));

@@ -2,6 +2,7 @@
 
 use std::sync::LazyLock;
 
+use regex::Match;
 use regex::Regex;
 use serde_json::Value;
 
@@ -15,14 +16,13 @@ const NAMES: &str = "passw|secret|token|credential|superdigest|apikey|api_key|pr
 static ASSIGNED: LazyLock<Regex> = LazyLock::new(|| {
     // Where no quotes say where it ends, it may have spaces.
     let value = r#""(?:[^"\\]|\\.)*"|'[^']*'|[^\n]+"#;
-    let text = format!(r#"(?i)([\w.-]*(?:{NAMES})[\w.-]*\\?["']?[ \t]*[=:][ \t]*)(?:{value})"#);
+    let text = format!(r#"(?i)(?:{NAMES})[\w.-]*\\?["']?[ \t]*[=:][ \t]*({value})"#);
     Regex::new(&text).expect("a regular expression")
 });
 
 /// `postgres://user:…@host`, `--password …`.
 static PLACED: LazyLock<Regex> = LazyLock::new(|| {
-    let text =
-        format!(r"(?i)(://[^\s/:@]*:)\S+(@)|((?:^|\s)-[\w.-]*(?:{NAMES})[\w.-]*[ \t]+)[^\n]+");
+    let text = format!(r"(?i)://[^\s/:@]*:(\S+)@|(?:^|\s)-[\w.-]*(?:{NAMES})[\w.-]*[ \t]+([^\n]+)");
     Regex::new(&text).expect("a regular expression")
 });
 
@@ -34,10 +34,20 @@ static NAMED: LazyLock<Regex> =
 
 /// A text without the values of secrets.
 pub(super) fn text(text: &str) -> String {
-    let text = PLACED.replace_all(text, format!("${{1}}${{3}}{LEFT_OUT}${{2}}"));
-    ASSIGNED
-        .replace_all(&text, format!("${{1}}{LEFT_OUT}"))
-        .into_owned()
+    let found = ASSIGNED
+        .captures_iter(text)
+        .chain(PLACED.captures_iter(text));
+    let mut values: Vec<_> = found.filter_map(|it| it.get(1).or(it.get(2))).collect();
+    values.sort_by_key(Match::start);
+    let (mut clean, mut end) = (String::new(), 0);
+    for value in values {
+        // Two may overlap.
+        if let Some(before) = text.get(end..value.start()) {
+            clean.extend([before, LEFT_OUT]);
+        }
+        end = end.max(value.end());
+    }
+    clean + &text[end..]
 }
 
 /// An object without them, and without what repeats or only counts its changes.
@@ -72,7 +82,23 @@ pub(super) fn object(value: &mut Value) {
 fn document(text: &str) -> Option<String> {
     let mut value = serde_json::from_str(text).ok().filter(Value::is_object)?;
     object(&mut value);
+    without_named(&mut value);
     serde_json::to_string_pretty(&value).ok()
+}
+
+/// In anybody's document a secret may be a number or a list, too.
+fn without_named(value: &mut Value) {
+    value
+        .as_array_mut()
+        .into_iter()
+        .flatten()
+        .for_each(without_named);
+    for (key, value) in value.as_object_mut().into_iter().flatten() {
+        match NAMED.is_match(key) {
+            true => *value = LEFT_OUT.into(),
+            false => without_named(value),
+        }
+    }
 }
 
 /// In a container's `args`, a value follows its flag.
@@ -121,6 +147,7 @@ mod tests {
         let container = json!({
             "env": [{"name": "DB_PASSWORD", "value": "canary"}, {"name": "DSN", "value": "canary"}],
             "args": ["--token", "canary", "postgres://u:canary@db/d", "run --password canary", "stays"],
+            "more": ["sql://db:1433;password=P@canary", "x://u:canary.token=1@h", r#"{"tokens": ["canary"]}"#],
         });
         let mut both = json!({"container": container, "ensemble.json": format!("{container:#}")});
         object(&mut both);

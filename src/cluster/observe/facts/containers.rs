@@ -88,8 +88,9 @@ pub(crate) fn ports(container: &Container) -> Vec<u16> {
     }
     let declared = container.ports.iter().flatten();
     let others = declared.filter(|port| !AMONG_SERVERS.contains(&port.container_port));
+    let others =
+        others.filter(|port| !TLS_NAMES.contains(&port.name.as_deref().unwrap_or_default()));
     let others = others.filter_map(|port| u16::try_from(port.container_port).ok());
-    let others = others.filter(|port| !tls_ports(container).contains(port));
     // Not everybody declares every port.
     others.chain([CLIENT_PORTS[0]]).collect()
 }

@@ -72,6 +72,17 @@ fn is_chosen(seen: &Observed, chosen: &Names) -> bool {
     is_there(seen.name.as_str()) || names.any(is_there)
 }
 
+/// Who asks about one ensemble does not expect the keys of another to be read.
+fn only_secrets_of(name: &EnsembleName, servers: &mut [Kept<Server>]) {
+    let own = servers
+        .iter()
+        .filter(|it| join::numbered(&it.about.name).0 == name.as_str());
+    let own: BTreeSet<String> = own.flat_map(|it| it.fact.secrets.clone()).collect();
+    for server in servers {
+        server.fact.secrets.retain(|it| own.contains(it));
+    }
+}
+
 impl Cluster {
     /// The ensembles of the scope that neither the plugin nor somebody by the convention made, by namespace and name.
     ///
@@ -97,7 +108,7 @@ impl Cluster {
             sets.retain(|(namespace, _), _| is_near(namespace));
             pods.retain(|pod| is_near(&pod.about.namespace));
         }
-        let mut seen = self.among(&whole, (sets, pods), asking).await?;
+        let mut seen = self.among(&whole, (sets, pods), None, asking).await?;
         seen.retain(|seen| chosen.as_ref().is_none_or(|names| is_chosen(seen, names)));
         Ok(seen)
     }
@@ -106,12 +117,16 @@ impl Cluster {
         &self,
         scope: &Scope,
         candidates: Candidates,
+        wanted: Option<&EnsembleName>,
         asking: Asking,
     ) -> Result<Vec<Observed>, Fault> {
         let (sets, mut servers) = candidates;
         servers.extend(self.pods_of(&sets).await?);
         if sets.is_empty() && servers.is_empty() {
             return Ok(Vec::new());
+        }
+        if let Some(name) = wanted {
+            only_secrets_of(name, &mut servers);
         }
         let asking = self.patient(asking);
         let (services, mut all) =
@@ -162,7 +177,7 @@ impl Cluster {
         if !names(&candidates).contains(&(self.namespace.clone(), name.to_string())) {
             return Ok(None);
         }
-        let all = self.among(&scope, candidates, asking).await?;
+        let all = self.among(&scope, candidates, Some(name), asking).await?;
         Ok(all.into_iter().find(|seen| seen.name == *name))
     }
 
@@ -218,7 +233,9 @@ impl Cluster {
             match probe {
                 Probe::Answered(_) | Probe::NotServing => return (port, None, probe),
                 // A port of TLS says nothing to plain text, and neither does a server that hangs.
-                Probe::Unreachable(_) if !secrets.is_empty() => secure.push(port),
+                Probe::Unreachable(_) if !secrets.is_empty() && !secure.contains(&port) => {
+                    secure.push(port)
+                }
                 _ => {}
             }
             last = (port, None, probe);

@@ -37,8 +37,9 @@ type Rule<'a> = (
 );
 
 impl Cluster {
-    /// Those that stand between pods with these labels now; unknown if they cannot be listed.
-    pub async fn barriers_now(&self, labels: &Labels) -> Fact<BTreeSet<String>> {
+    /// Those that stand between the servers with these objects now; unknown if they cannot be listed.
+    pub async fn barriers_now(&self, objects: &Objects) -> Fact<BTreeSet<String>> {
+        let labels = &of_pods(objects);
         self.all().await.map_or(Fact::Unknown, |policies| {
             let ways = ["Ingress", "Egress"].into_iter();
             Fact::Known(
@@ -55,16 +56,20 @@ impl Cluster {
     pub async fn barriers(&self, objects: &Objects) -> Result<Barriers, Fault> {
         let mut policies: Vec<NetworkPolicy> = self.all().await?;
         policies.extend(objects.network_policy.clone());
-        let template = objects.stateful_sets.first().and_then(|set| {
-            let template = &set.spec.as_ref()?.template;
-            template.metadata.as_ref()?.labels.clone()
-        });
-        let labels = template.unwrap_or_default();
+        let labels = of_pods(objects);
         Ok(Barriers {
             inwards: barriers(&policies, &labels, "Ingress"),
             outwards: barriers(&policies, &labels, "Egress"),
         })
     }
+}
+
+fn of_pods(objects: &Objects) -> Labels {
+    let template = objects.stateful_sets.first().and_then(|set| {
+        let template = &set.spec.as_ref()?.template;
+        template.metadata.as_ref()?.labels.clone()
+    });
+    template.unwrap_or_default()
 }
 
 fn barriers(policies: &[NetworkPolicy], labels: &Labels, way: &str) -> Vec<String> {

@@ -1,11 +1,30 @@
-//! A server's list and id as any client may read them, where `conf` is not allowed. Must not know how a session is opened.
+//! A server's list and id as any client may read them, where `conf` is not allowed. Must not know the words.
 
+use std::time::Duration;
+
+use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Opened;
+use crate::cluster::server::stream::Stream;
 use crate::ensemble::Membership;
 use crate::ensemble::ServerId;
 
 /// The list that a server uses, and its own id.
 pub(super) type Config = (Option<Membership>, Option<ServerId>);
+
+/// By a session over this stream. The server may not have taken it, which a port-forward does not tell: after `patience`, another
+/// is tried beside it.
+pub(super) async fn over(server: Access<'_>, spare: Box<dyn Stream>, patience: Duration) -> Config {
+    let another = async {
+        tokio::time::sleep(patience).await;
+        server.session().await
+    };
+    let session = tokio::select! {
+        Ok(session) = server.session_over(spare) => Some(session),
+        Ok(session) = another => Some(session),
+        else => None,
+    };
+    read(session).await
+}
 
 /// The first byte of every session's id is that of the server which gave it (`ZooKeeper`: `SessionTrackerImpl`).
 pub(super) async fn read(session: Option<Opened>) -> Config {
