@@ -105,6 +105,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-ann
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-template -d 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l network-policy -d 'Let only members reach the peer and election ports' -r -f -a "true\t''
 false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Start with the data of this backup, and with its settings unless flags say otherwise; - for standard input. Needs the rights of `restore`, too' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l dry-run -d 'Only show what would be created: client (the default without a value) prints it, server has the API server check it' -r -f -a "none\t'Everything is changed'
 client\t'Nothing is sent to be changed'
 server\t'The server checks everything and keeps nothing'"
@@ -341,6 +342,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s y -l ye
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -s o -l file -d 'The file, a gzipped tar archive, or a folder for it; NAME-backup-TIME.tgz if not given, - for standard output' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l from -d 'Take what a server has on its disk, not what the leader sends: its folder version-2, or a gzipped tar archive of it, - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l keep -d 'In the folder of -o, keep only so many backups of the ensemble, the newest' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l keep-days -d 'There, keep only those of the last days; with --keep, those in addition' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l timeout -d 'How long the leader may take to send the data; until then, it keeps what clients write in its memory' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l context -d 'The kubeconfig context to use' -r

@@ -46,22 +46,33 @@ impl Wish {
     /// # Errors
     /// The first flag that makes no sense, or two that do not go together.
     pub fn intent(self, name: EnsembleName) -> Result<Ensemble, Error> {
-        let mut usual = Ensemble::new(name);
-        usual.replicas = self.replicas.unwrap_or(usual.replicas);
-        usual.observers = self.observers.unwrap_or_default();
-        let kept = usual.placement.run_as_user;
-        usual.placement.run_as_user = self.run_as_user.map_or(kept, |user| user.0);
-        usual.storage = match self.ephemeral {
-            true => Storage::Ephemeral,
-            false => Storage::Claim {
-                size: intent::default_storage(),
-                class: self.storage_class,
-            },
-        };
         if let Some(key) = self.change.removed() {
             let text = format!("{key}- removes {key}, but there is nothing to remove yet");
             return Err(Error::new(Kind::Usage, text));
         }
+        self.over(Ensemble::new(name))
+    }
+
+    /// The same with other defaults: the settings in a backup. Its disks are new, so they may be smaller.
+    ///
+    /// # Errors
+    /// The first flag that makes no sense, or two that do not go together.
+    pub fn over(self, mut usual: Ensemble) -> Result<Ensemble, Error> {
+        usual.replicas = self.replicas.unwrap_or(usual.replicas);
+        usual.observers = self.observers.unwrap_or(usual.observers);
+        let kept = usual.placement.run_as_user;
+        usual.placement.run_as_user = self.run_as_user.map_or(kept, |user| user.0);
+        usual.storage = match usual.storage {
+            _ if self.ephemeral => Storage::Ephemeral,
+            Storage::Claim { size, class } => Storage::Claim {
+                size,
+                class: self.storage_class.or(class),
+            },
+            Storage::Ephemeral => Storage::Claim {
+                size: intent::default_storage(),
+                class: self.storage_class,
+            },
+        };
         if let Some(image) = &self.change.image {
             check_release(image).map_err(|error| Error {
                 kind: Kind::Usage,

@@ -5,9 +5,12 @@ pub(crate) mod before;
 pub(crate) mod begin;
 pub mod discard;
 pub(crate) mod finish;
+mod made;
 pub(crate) mod options;
 mod verb;
 
+use std::path::Path;
+use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
@@ -15,7 +18,6 @@ use k8s_openapi::api::core::v1::Secret;
 
 use crate::cluster::Cluster;
 use crate::cluster::Fault;
-use crate::cluster::change::making::Change;
 use crate::cluster::change::making::Made;
 use crate::cluster::change::making::Making;
 use crate::cluster::observe::preflight::Survey;
@@ -45,6 +47,8 @@ use crate::ui::render;
 use crate::verbs::create::begin::Settled;
 use crate::verbs::create::begin::settle;
 use crate::verbs::create::finish::complete;
+use crate::verbs::create::finish::stop;
+use crate::verbs::create::made::say_made;
 use crate::verbs::create::options::Options;
 pub use crate::verbs::create::verb::VERB;
 use crate::view::status::EnsembleStatus;
@@ -60,6 +64,10 @@ pub struct CreateArgs {
     pub name: EnsembleName,
     #[command(flatten)]
     wish: Wish,
+    /// Start with the data of this backup, and with its settings unless flags say otherwise; - for standard input. Needs the
+    /// rights of `restore`, too
+    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with_all = ["discard_data", "dry_run", "ephemeral", "no_wait", "with_identity"])]
+    from: Option<PathBuf>,
     /// Throw away the data of a deleted ensemble of this name, and start over
     #[arg(long)]
     discard_data: bool,
@@ -98,6 +106,7 @@ impl CreateArgs {
         let Self {
             name,
             wish,
+            from: _,
             discard_data,
             dry_run,
             with_identity,
@@ -155,12 +164,37 @@ pub fn print(ui: &Ui, args: CreateArgs, namespace: Option<&str>) -> Result<Exit,
     Ok(Exit::Success)
 }
 
-/// Runs it.
+/// Runs it. `restore` puts a backup on the first disk, in so much time, and gives the ensemble that is meant.
 ///
 /// # Errors
 /// A refusal, before anything is touched; a fault; a server that cannot come up; the deadline.
-pub async fn run(context: &Context<'_>, args: CreateArgs) -> Result<Exit, Error> {
-    let (ensemble, options) = args.into_intent(context.ui)?;
+pub async fn run(
+    context: &Context<'_>,
+    mut args: CreateArgs,
+    restore: impl AsyncFnOnce(
+        &Context<'_>,
+        &EnsembleName,
+        &Path,
+        Wish,
+        Duration,
+    ) -> Result<Ensemble, Error>,
+) -> Result<Exit, Error> {
+    let from = args
+        .from
+        .take()
+        .map(|file| (file, std::mem::take(&mut args.wish)));
+    let (mut ensemble, mut options) = args.into_intent(context.ui)?;
+    if let Some((file, wish)) = from {
+        ensemble = Box::pin(restore(
+            context,
+            &ensemble.name,
+            &file,
+            wish,
+            options.timeout,
+        ))
+        .await?;
+        options.says_nothing = false;
+    }
     let making = Making {
         force: options.force_conflicts,
         dry_run: options.dry_run == DryRun::Server,
@@ -215,21 +249,6 @@ async fn make(
     Ok(since)
 }
 
-/// Does not wait: running it again continues.
-async fn stop(context: &Context<'_>, survey: &Survey, taken: &Taken<'_>) -> Result<Exit, Error> {
-    if survey.ground.sealed {
-        taken.ends().await?;
-        return Ok(Exit::Success);
-    }
-    taken.leave().await;
-    let name = &survey.ensemble.name;
-    let again = context.in_namespace(&format!("kubectl zk create {name}"));
-    context.ui.hint(&format!(
-        "it will be sealed when its quorum is verified: {again}"
-    ));
-    Ok(Exit::Success)
-}
-
 /// All but the intent, in the order of their dependencies; and when the servers' turn came.
 async fn make_rest(
     cluster: &Cluster,
@@ -252,30 +271,6 @@ async fn make_rest(
     let since = cluster.now();
     made.extend(cluster.apply_servers(objects, versions, making).await?);
     Ok((made, since))
-}
-
-fn say_made(context: &Context<'_>, name: &EnsembleName, made: &[Made], dry_run: DryRun) {
-    let count = |change| made.iter().filter(|made| made.change == change).count();
-    let counts = [
-        (count(Change::Created), "created"),
-        (count(Change::Configured), "configured"),
-        (count(Change::Unchanged), "unchanged"),
-    ];
-    let some = counts.iter().filter(|(count, _)| 0 < *count);
-    let part = |(count, word): &(usize, &str)| match (count, *word) {
-        (count, "unchanged") => format!("{count} unchanged"),
-        (1, word) => format!("1 object {word}"),
-        (count, word) => format!("{count} objects {word}"),
-    };
-    let parts: Vec<String> = some.map(part).collect();
-    let untouched = counts[0].0 + counts[1].0 == 0;
-    let text = if untouched {
-        " unchanged".to_owned()
-    } else {
-        format!(": {}", parts.join(", "))
-    };
-    let text = format!("ensemble/{name}{text}{}", dry_run.suffix());
-    context.ui.status(&text);
 }
 
 /// Waits for the quorum and shows it. An existing one is verified at the first look.

@@ -122,7 +122,7 @@ impl Command {
     /// The verb's own.
     pub(crate) async fn run(self, context: &Context<'_>) -> Result<Exit, Error> {
         match self {
-            Self::Create(args) => Box::pin(create::run(context, *args)).await,
+            Self::Create(args) => Box::pin(create::run(context, *args, restore::for_create)).await,
             Self::Status(args) => status::run(context, args).await,
             Self::Check(args) => Box::pin(check::run(context, *args, create::before::look)).await,
             Self::Exec(args) => exec::run(context, args).await,

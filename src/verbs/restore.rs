@@ -5,36 +5,27 @@ mod disk;
 mod fill;
 mod subtree;
 mod there;
+mod whole;
 
-use std::fs::File;
-use std::io::Seek as _;
+use std::path::Path;
 use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
-use tokio::time::Instant;
 
 use crate::engine::Context;
-use crate::engine::archive;
-use crate::engine::archive::Summed;
-use crate::engine::archive::given::Given;
-use crate::engine::archive::no_backup::Unfit;
 use crate::engine::archive::parts::given;
-use crate::engine::identity::new_uuid;
 use crate::ensemble::Chroot;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::Size;
 use crate::ensemble::intent::Storage;
-use crate::ensemble::intent::service::Exposure;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::error::Kind;
+use crate::flags::ensemble::Wish;
 use crate::flags::parse;
 use crate::flags::parse::duration;
-use crate::manifest::restore::Filling;
-use crate::poll;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
 use crate::rights::need::FORWARD;
@@ -43,20 +34,7 @@ use crate::rights::need::SETS;
 use crate::rights::need::fails;
 use crate::rights::verb::Group;
 use crate::rights::verb::Verb;
-use crate::verbs::restore::disk::disk;
-use crate::verbs::restore::disk::is_free;
-use crate::verbs::restore::fill::Fill;
-use crate::verbs::restore::fill::again;
-use crate::verbs::restore::fill::taken_over;
-use crate::view::backup::BackupView;
-use crate::view::backup::FileView;
-use crate::zookeeper::copy::exact::Exact;
-use crate::zookeeper::copy::file::BadSnapshot;
-use crate::zookeeper::copy::parted;
-
-/// Said of a backup whose digest was not the leader's.
-const MAY_LACK: &str =
-    "data may be missing: digests differ, or the server's logs are not all there";
+use crate::verbs::restore::whole::Unpacked;
 
 const FREE: &str = "whether the name is free";
 const SENDS: &str = "sends the data over a port-forward";
@@ -143,14 +121,6 @@ pub struct RestoreArgs {
     timeout: Duration,
 }
 
-/// What is written to the disk.
-struct Unpacked {
-    manifest: BackupView,
-    exact: Exact,
-    snapshot: File,
-    file: FileView,
-}
-
 /// Runs it.
 ///
 /// # Errors
@@ -160,85 +130,57 @@ pub async fn run(context: &Context<'_>, args: RestoreArgs) -> Result<Exit, Error
     if let Some(path) = &args.path {
         return subtree::run(context, &args, &from, path).await;
     }
-    let mut unpacked = unpacked(&from)?;
-    if unpacked.manifest.verified == Some(false) {
-        context.ui.warning(MAY_LACK);
-    }
-    if unpacked.manifest.ensemble.is_none() && !args.default_settings {
-        context.ui.warning(
-            "the settings of the former ensemble are not in the backup: those of `create` are taken",
-        );
-    }
-    let ensemble = wished(&args, &unpacked.manifest)?;
-    let fill = Fill {
-        context,
-        ensemble: &ensemble,
-        until: Instant::now() + args.timeout,
+    let unpacked = Unpacked::new(context.ui, &from)?;
+    let former = match args.default_settings {
+        true => Ensemble::new(args.name.clone()),
+        false => unpacked.former(context.ui, &args.name)?,
     };
-    let uuid = new_uuid()?;
-    let claim = disk(&fill, &uuid).await?;
-    let filling = Filling {
-        uuid: &uuid,
-        zxid: unpacked.exact.zxid,
-        now: context.cluster.now(),
-        size: unpacked.file.size,
-        sha256: &unpacked.file.sha256,
-    };
-    fill.run(&filling, &claim, &mut unpacked.snapshot).await?;
-    // A `create` that began before the disk was there did not see it.
-    is_free(context, &ensemble.name, &claim).await?;
-    let mark = || async {
-        let marked = context.cluster.mark_filled(&claim, &ensemble, &uuid);
-        Ok::<_, Error>(marked.await?)
-    };
-    if !poll::until(fill.left(), mark).await.map_err(again)? {
-        return Err(taken_over(&claim));
-    }
-    say(context, &ensemble, &unpacked);
+    unpacked
+        .write(context, &wished(&args, former), args.timeout)
+        .await?;
+    let create = context.in_namespace(&format!("kubectl zk create {}", args.name));
+    context
+        .ui
+        .hint(&format!("create the ensemble from it: {create}"));
     Ok(Exit::Success)
 }
 
-/// The data without its clients, in a file that has no name.
-fn unpacked(from: &Given<'_>) -> Result<Unpacked, Error> {
-    let folder = std::env::temp_dir();
-    let unpacked = archive::read(from, |manifest, snapshot| {
-        let mut output = Summed::new(tempfile::tempfile_in(&folder).map_err(BadSnapshot::Io)?);
-        let (exact, read) = parted::write(snapshot, &mut output)?;
-        if !read.is_some_and(|digest| digest.holds) {
-            return Err(Unfit::Digest);
+/// The first half of `create --from`, unless an earlier run has done it. Gives the ensemble that is meant.
+///
+/// # Errors
+/// As [`run`]; a flag that makes no sense.
+pub(crate) async fn for_create(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    file: &Path,
+    wish: Wish,
+    timeout: Duration,
+) -> Result<Ensemble, Error> {
+    let ui = context.ui;
+    let unpacked = Unpacked::new(ui, &given(file)?)?;
+    let ensemble = wish.over(unpacked.former(ui, name)?)?.founded_by_one();
+    ensemble.advice().iter().for_each(|it| ui.warning(it));
+    let restored = async {
+        if context
+            .cluster
+            .awaits_create(name, &unpacked.file.sha256)
+            .await?
+        {
+            ui.status("an earlier run restored this backup to the disk of server 1: continuing with that disk");
+            return Ok(());
         }
-        let (mut snapshot, file) = output.into_file(manifest.snapshot.name.clone());
-        snapshot.rewind().map_err(BadSnapshot::Io)?;
-        Ok(Unpacked {
-            manifest: manifest.clone(),
-            exact,
-            snapshot,
-            file,
-        })
-    });
-    unpacked.map_err(|why: Unfit| {
-        let text = format!("cannot restore from {}", from.name());
-        Error::new(Kind::Usage, text).caused_by(why)
-    })
+        unpacked.write(context, &ensemble, timeout).await
+    };
+    // The Role of `create` would not help.
+    restored.await.map_err(|error| Error {
+        lacks: None,
+        ..error.with_role_for(&VERB)
+    })?;
+    Ok(ensemble)
 }
 
-/// As the former one was; but clients of that one are not to reach it by the same names and addresses.
-fn wished(args: &RestoreArgs, manifest: &BackupView) -> Result<Ensemble, Error> {
-    let known = manifest.ensemble.clone().filter(|_| !args.default_settings);
-    let known: Option<Ensemble> =
-        known
-            .map(serde_json::from_value)
-            .transpose()
-            .map_err(|error| {
-                let text = format!("cannot read the settings in {}", args.from.display());
-                let error = Error::new(Kind::Usage, text).caused_by(error);
-                error.hint("leave them out: --default-settings")
-            })?;
-    let mut ensemble = Ensemble {
-        name: args.name.clone(),
-        service: Exposure::default(),
-        ..known.unwrap_or_else(|| Ensemble::new(args.name.clone()))
-    };
+/// The former ensemble with the flags over it.
+fn wished(args: &RestoreArgs, mut ensemble: Ensemble) -> Ensemble {
     if let Some(image) = &args.image {
         ensemble.image.clone_from(image);
     }
@@ -252,18 +194,5 @@ fn wished(args: &RestoreArgs, manifest: &BackupView) -> Result<Ensemble, Error> 
         None => Storage::Ephemeral,
     };
     ensemble.replicas = args.replicas.unwrap_or(ensemble.replicas);
-    Ok(ensemble.founded_by_one())
-}
-
-/// What to type next.
-fn say(context: &Context<'_>, ensemble: &Ensemble, unpacked: &Unpacked) {
-    let (name, exact) = (&ensemble.name, &unpacked.exact);
-    context.ui.status(&format!(
-        "the disk of server 1 has {} nodes of {}, as after transaction {}",
-        exact.contents.nodes, unpacked.manifest.name, unpacked.manifest.zxid
-    ));
-    let create = context.in_namespace(&format!("kubectl zk create {name}"));
-    context
-        .ui
-        .hint(&format!("create the ensemble from it: {create}"));
+    ensemble.founded_by_one()
 }

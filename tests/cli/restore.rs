@@ -1,5 +1,6 @@
 //! `restore`: what it makes, what it leaves, and what it refuses.
 
+mod create;
 mod subtree;
 
 use std::path::PathBuf;

@@ -65,7 +65,8 @@ fn exact_while_clients_write() {
     let writing = zk.start_writing(&["--pause", "5"]);
     writing.await_more(200);
     let folder = tempfile::tempdir().unwrap();
-    for round in 0..6 {
+    // `make soak` takes 200.
+    for round in 0..std::env::var("BACKUPS").map_or(6, |it| it.parse().unwrap()) {
         let before = acknowledged(&writing.written);
         let file = folder.path().join(format!("{round}.tgz"));
         namespace
@@ -83,12 +84,7 @@ fn exact_while_clients_write() {
     namespace
         .zk(&["delete", "zk", "--delete-data", "--yes"])
         .ok();
-    let restored = namespace
-        .zk(&["restore", "zk", "--from", file])
-        .ends_with(0);
-    for hint in restored.hinted() {
-        typed(&hint);
-    }
+    namespace.zk(&["create", "zk", "--from", file]).ok();
     zk.await_healthy();
     assert_eq!(zk.status()["voters"], 3);
     (1..=3).for_each(|id| zk.verify_at(id, &written));

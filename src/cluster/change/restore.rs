@@ -15,9 +15,13 @@ use crate::cluster::Cluster;
 use crate::cluster::change::pods::exactly;
 use crate::cluster::fault::Fault;
 use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
+use crate::ensemble::ServerId;
+use crate::ensemble::change::Verb;
 use crate::ensemble::intent::labels;
 use crate::manifest::restore::CONTAINER;
+use crate::manifest::restore::Filling;
 use crate::manifest::restore::pod_name;
 
 /// What there is in the place of the disk.
@@ -145,6 +149,24 @@ impl Cluster {
         }
     }
 
+    /// Whether the first disk was filled with the snapshot of this SHA-256, and `create` has not begun with it, or not finished.
+    ///
+    /// # Errors
+    /// Any fault.
+    pub async fn awaits_create(&self, name: &EnsembleName, sha256: &str) -> Result<bool, Fault> {
+        let disk: Option<PersistentVolumeClaim> = self.get(&name.claim(ServerId::any(1))).await?;
+        let lasting = disk.filter(|it| it.metadata.deletion_timestamp.is_none());
+        let sum = lasting.and_then(|it| it.metadata.annotations?.remove(labels::RESTORED));
+        if sum.as_deref() != Some(sha256) {
+            return Ok(false);
+        }
+        match self.announced(name).await {
+            // The disks of a deleted ensemble have their identity beside them.
+            Err(fault) if fault.is_not_found() => Ok(self.things(name).await?.len() == 1),
+            change => Ok(change?.is_some_and(|it| it.aim.verb == Verb::Create)),
+        }
+    }
+
     /// Whether the disk is still that of the run with this UUID.
     ///
     /// # Errors
@@ -175,15 +197,16 @@ impl Cluster {
         &self,
         claim: &str,
         ensemble: &Ensemble,
-        uuid: &str,
+        filling: &Filling<'_>,
     ) -> Result<Option<bool>, Fault> {
-        let Some(there) = self.taken_disk(claim, uuid).await? else {
+        let Some(there) = self.taken_disk(claim, filling.uuid).await? else {
             return Ok(Some(false));
         };
         let intent = serde_json::to_string(ensemble);
         let intent = intent.map_err(|error| Fault::Answer(error.to_string()))?;
         let marks = json!({
-            labels::FOUNDED: uuid,
+            labels::FOUNDED: filling.uuid,
+            labels::RESTORED: filling.sha256,
             labels::VOTERS: "1",
             labels::INTENT: intent,
             labels::RESTORING: Value::Null,

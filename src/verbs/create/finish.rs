@@ -1,8 +1,9 @@
-//! `create`'s last part: members that the intent has and the servers' list has not yet, such as observers.
+//! `create`'s last part: members that the intent has and the servers' list has not yet, such as observers; or no waiting at all.
 
 use std::time::Duration;
 
 use crate::cluster::change::making::Making;
+use crate::cluster::observe::preflight::Survey;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
 use crate::engine::quorum;
@@ -13,6 +14,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::change::Aim;
 use crate::ensemble::change::Verb;
 use crate::error::Error;
+use crate::error::Exit;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
 use crate::plan::run::Run;
@@ -58,4 +60,23 @@ pub(crate) async fn complete(
     let driven = drive.run(taken).await?;
     quorum::seal(context, &driven.seen).await?;
     Ok(driven.seen)
+}
+
+/// Does not wait: running it again continues.
+pub(super) async fn stop(
+    context: &Context<'_>,
+    survey: &Survey,
+    taken: &Taken<'_>,
+) -> Result<Exit, Error> {
+    if survey.ground.sealed {
+        taken.ends().await?;
+        return Ok(Exit::Success);
+    }
+    taken.leave().await;
+    let name = &survey.ensemble.name;
+    let again = context.in_namespace(&format!("kubectl zk create {name}"));
+    context.ui.hint(&format!(
+        "it will be sealed when its quorum is verified: {again}"
+    ));
+    Ok(Exit::Success)
 }

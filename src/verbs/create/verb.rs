@@ -23,6 +23,10 @@ pub const VERB: Verb = Verb {
             "create zk --replicas 5 --memory 2Gi --storage 20Gi --storage-class fast",
         ),
         (
+            "With the data and the settings of a backup",
+            "create zk2 --from zk.tgz",
+        ),
+        (
             "The manifests, without creating anything",
             "create zk --dry-run=client -o yaml",
         ),

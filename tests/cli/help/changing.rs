@@ -85,6 +85,9 @@ fn of_create() {
               input
           --network-policy[=<true|false>]
               Let only members reach the peer and election ports [possible values: true, false]
+          --from <FILE>
+              Start with the data of this backup, and with its settings unless flags say otherwise; -
+              for standard input. Needs the rights of `restore`, too
           --discard-data
               Throw away the data of a deleted ensemble of this name, and start over
           --dry-run[=<none|client|server>]
@@ -112,6 +115,9 @@ fn of_create() {
 
       # Five servers with 2 GiB each, on disks of a class
       kubectl zk create zk --replicas 5 --memory 2Gi --storage 20Gi --storage-class fast
+
+      # With the data and the settings of a backup
+      kubectl zk create zk2 --from zk.tgz
 
       # The manifests, without creating anything
       kubectl zk create zk --dry-run=client -o yaml

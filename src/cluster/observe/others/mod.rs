@@ -234,7 +234,7 @@ impl Cluster {
                 Probe::Answered(_) | Probe::NotServing => return (port, None, probe),
                 // A port of TLS says nothing to plain text, and neither does a server that hangs.
                 Probe::Unreachable(_) if !secrets.is_empty() && !secure.contains(&port) => {
-                    secure.push(port)
+                    secure.push(port);
                 }
                 _ => {}
             }

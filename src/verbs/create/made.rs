@@ -1,0 +1,32 @@
+//! What became of the objects, in one line. Must not know which they are.
+
+use crate::cluster::change::making::Change;
+use crate::cluster::change::making::Made;
+use crate::engine::Context;
+use crate::ensemble::EnsembleName;
+use crate::flags::common::DryRun;
+
+/// `ensemble/zk: 1 object created, 13 unchanged`
+pub(super) fn say_made(context: &Context<'_>, name: &EnsembleName, made: &[Made], dry_run: DryRun) {
+    let count = |change| made.iter().filter(|made| made.change == change).count();
+    let counts = [
+        (count(Change::Created), "created"),
+        (count(Change::Configured), "configured"),
+        (count(Change::Unchanged), "unchanged"),
+    ];
+    let some = counts.iter().filter(|(count, _)| 0 < *count);
+    let part = |(count, word): &(usize, &str)| match (count, *word) {
+        (count, "unchanged") => format!("{count} unchanged"),
+        (1, word) => format!("1 object {word}"),
+        (count, word) => format!("{count} objects {word}"),
+    };
+    let parts: Vec<String> = some.map(part).collect();
+    let untouched = counts[0].0 + counts[1].0 == 0;
+    let text = if untouched {
+        " unchanged".to_owned()
+    } else {
+        format!(": {}", parts.join(", "))
+    };
+    let text = format!("ensemble/{name}{text}{}", dry_run.suffix());
+    context.ui.status(&text);
+}

@@ -1,0 +1,136 @@
+//! All data of a backup, from its file to the first disk of a new ensemble. Must not know the flags, nor what comes then.
+
+use std::fs::File;
+use std::io::Seek as _;
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use crate::engine::Context;
+use crate::engine::archive;
+use crate::engine::archive::Summed;
+use crate::engine::archive::given::Given;
+use crate::engine::archive::no_backup::Unfit;
+use crate::engine::identity::new_uuid;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::intent::service::Exposure;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::manifest::restore::Filling;
+use crate::poll;
+use crate::ui::Ui;
+use crate::verbs::restore::disk::disk;
+use crate::verbs::restore::disk::is_free;
+use crate::verbs::restore::fill::Fill;
+use crate::verbs::restore::fill::again;
+use crate::verbs::restore::fill::taken_over;
+use crate::view::backup::BackupView;
+use crate::view::backup::FileView;
+use crate::zookeeper::copy::exact::Exact;
+use crate::zookeeper::copy::file::BadSnapshot;
+use crate::zookeeper::copy::parted;
+
+/// Said of a backup whose digest was not the leader's.
+pub(super) const MAY_LACK: &str =
+    "data may be missing: digests differ, or the server's logs are not all there";
+
+/// What is written to the disk.
+pub(super) struct Unpacked {
+    manifest: BackupView,
+    exact: Exact,
+    snapshot: File,
+    pub(super) file: FileView,
+}
+
+impl Unpacked {
+    /// Reads and checks it.
+    pub(super) fn new(ui: &Ui, from: &Given<'_>) -> Result<Self, Error> {
+        let unpacked = unpacked(from)?;
+        if unpacked.manifest.verified == Some(false) {
+            ui.warning(MAY_LACK);
+        }
+        Ok(unpacked)
+    }
+
+    /// As the former ensemble was; but clients of that one are not to reach it by the same names and addresses.
+    pub(super) fn former(&self, ui: &Ui, name: &EnsembleName) -> Result<Ensemble, Error> {
+        let Some(known) = self.manifest.ensemble.clone() else {
+            ui.warning("the settings of the former ensemble are not in the backup: those of `create` are taken");
+            return Ok(Ensemble::new(name.clone()));
+        };
+        let known = serde_json::from_value(known).map_err(|why| {
+            let error = Error::new(Kind::Usage, "cannot read the settings in the backup");
+            error
+                .caused_by(why)
+                .hint("leave them out: `restore` with --default-settings")
+        })?;
+        Ok(Ensemble {
+            name: name.clone(),
+            service: Exposure::default(),
+            ..known
+        })
+    }
+
+    /// Makes the disk, fills it, and marks it.
+    pub(super) async fn write(
+        mut self,
+        context: &Context<'_>,
+        ensemble: &Ensemble,
+        timeout: Duration,
+    ) -> Result<(), Error> {
+        let fill = Fill {
+            context,
+            ensemble,
+            until: Instant::now() + timeout,
+        };
+        let uuid = new_uuid()?;
+        let claim = disk(&fill, &uuid).await?;
+        let filling = Filling {
+            uuid: &uuid,
+            zxid: self.exact.zxid,
+            now: context.cluster.now(),
+            size: self.file.size,
+            sha256: &self.file.sha256,
+        };
+        fill.run(&filling, &claim, &mut self.snapshot).await?;
+        // A `create` that began before the disk was there did not see it.
+        is_free(context, &ensemble.name, &claim).await?;
+        let mark = || async {
+            let marked = context.cluster.mark_filled(&claim, ensemble, &filling);
+            Ok::<_, Error>(marked.await?)
+        };
+        if !poll::until(fill.left(), mark).await.map_err(again)? {
+            return Err(taken_over(&claim));
+        }
+        context.ui.status(&format!(
+            "the disk of server 1 has {} nodes of {}, as after transaction {}",
+            self.exact.contents.nodes, self.manifest.name, self.manifest.zxid
+        ));
+        Ok(())
+    }
+}
+
+/// The data without its clients, in a file that has no name.
+fn unpacked(from: &Given<'_>) -> Result<Unpacked, Error> {
+    let folder = std::env::temp_dir();
+    let unpacked = archive::read(from, |manifest, snapshot| {
+        let mut output = Summed::new(tempfile::tempfile_in(&folder).map_err(BadSnapshot::Io)?);
+        let (exact, read) = parted::write(snapshot, &mut output)?;
+        if !read.is_some_and(|digest| digest.holds) {
+            return Err(Unfit::Digest);
+        }
+        let (mut snapshot, file) = output.into_file(manifest.snapshot.name.clone());
+        snapshot.rewind().map_err(BadSnapshot::Io)?;
+        Ok(Unpacked {
+            manifest: manifest.clone(),
+            exact,
+            snapshot,
+            file,
+        })
+    });
+    unpacked.map_err(|why: Unfit| {
+        let text = format!("cannot restore from {}", from.name());
+        Error::new(Kind::Usage, text).caused_by(why)
+    })
+}

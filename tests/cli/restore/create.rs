@@ -1,0 +1,79 @@
+//! `create --from`: `restore` and `create` in one command, which continues, and never replaces data.
+
+use crate::fake::World;
+use crate::fake::faults::How;
+use crate::fake::faults::When;
+use crate::fake::members::Members;
+
+const LINE: &str = "create new --from tests/cli/restore/zk.tgz --replicas 3 --memory 3Gi";
+
+/// The first server has the data and votes; the others join it.
+fn empty() -> World {
+    let world = World::default();
+    world.zoo.goes_by(Members::new(1, 0, 1));
+    world
+}
+
+#[tokio::test(start_paused = true)]
+async fn flags_go_before_the_settings_in_the_backup() {
+    let old = World::default();
+    old.zk("create zk --memory 2Gi --config snapCount=777")
+        .await
+        .succeeded();
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let file = file.path().display();
+    old.zk(&format!("backup zk -o {file}")).await.succeeded();
+    let world = empty();
+    let said = world
+        .zk(&format!("create new --from {file} --memory 3Gi"))
+        .await;
+    assert!(said.succeeded().stdout.contains("3 of 3 voters"), "{said}");
+    let intent = world.api.object("configmaps", "new").unwrap()["data"].to_string();
+    assert!(intent.contains("3Gi") && intent.contains("777"), "{intent}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn cut_off_anywhere_it_continues_and_fills_the_disk_once() {
+    for request in [
+        "create pods",
+        "create configmaps",
+        "patch services",
+        "create secrets",
+        "patch statefulsets",
+    ] {
+        let world = empty();
+        world.api.fault(When::Always(request), How::Drop);
+        world.zk(LINE).await.failed();
+        world.api.forget();
+        let said = world.zk(LINE).await;
+        assert!(said.succeeded().stdout.contains("3 of 3 voters"), "{said}");
+        assert_eq!(world.zoo.times_asked("new-restore filled"), 1, "{request}");
+    }
+}
+
+/// Success would say that the ensemble has the data of the backup again.
+#[tokio::test(start_paused = true)]
+async fn an_ensemble_that_was_finished_is_refused_and_so_are_its_kept_disks() {
+    let world = empty();
+    for before in [LINE, "delete new --yes"] {
+        world.zk(before).await.succeeded();
+        world.api.forget();
+        let said = world.zk(LINE).await;
+        assert!(
+            said.failed()
+                .stderr
+                .contains("no existing data is replaced"),
+            "{said}"
+        );
+        assert_eq!(world.api.changes().trim(), "");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_role_that_helps_is_named() {
+    let world = empty();
+    world.api.lacks("create persistentvolumeclaims");
+    let said = world.zk(LINE).await;
+    let names = |role| said.failed().stderr.contains(role);
+    assert!(names("rbac restore") && !names("rbac create"), "{said}");
+}
