@@ -10,7 +10,6 @@ mod schedule;
 mod verb;
 
 use std::io;
-use std::num::NonZeroU32;
 use std::path::Path;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -36,7 +35,6 @@ use crate::error::Kind;
 use crate::flags::file;
 use crate::flags::file::unwritten;
 use crate::flags::parse;
-use crate::flags::parse::at_least_one;
 use crate::flags::parse::duration;
 use crate::poll;
 use crate::poll::signal;
@@ -47,6 +45,7 @@ use crate::verbs::backup::leader::COPY;
 use crate::verbs::backup::leader::Leader;
 use crate::verbs::backup::leader::leader;
 use crate::verbs::backup::output::Place;
+use crate::verbs::backup::prune::Keep;
 use crate::verbs::backup::prune::prune;
 use crate::verbs::backup::receive::NotReceived;
 use crate::verbs::backup::receive::Received;
@@ -86,9 +85,8 @@ pub struct BackupArgs {
     /// standard input
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
     from: Option<PathBuf>,
-    /// In the folder of -o, keep only so many backups of the ensemble, the newest
-    #[arg(long, value_name = "N", requires = "file", value_parser = at_least_one)]
-    keep: Option<NonZeroU32>,
+    #[command(flatten)]
+    keep: Keep,
     /// How long the leader may take to send the data; until then, it keeps what clients write in its memory
     #[arg(long, default_value = "10m", value_name = "DURATION", value_parser = duration)]
     timeout: Duration,
@@ -142,18 +140,18 @@ pub async fn run(context: &Context<'_>, args: BackupArgs) -> Result<Exit, Error>
     let is_there = written.map_err(|error| lost(&place.path, error))?;
     say(context, &manifest, is_there.then_some(&place.path));
     exact(&manifest, args.from.is_some())?;
-    if let Some(keep) = args.keep {
-        prune(context.ui, &place.path, &manifest, keep)?;
+    if args.keep.flag().is_some() {
+        prune(context.ui, &place.path, &manifest, args.keep)?;
     }
     Ok(Exit::Success)
 }
 
 /// Only in a folder can some be kept.
-fn may_keep(file: Option<&Path>, keep: Option<NonZeroU32>) -> Result<(), Error> {
-    match file.filter(|file| keep.is_some() && !file.is_dir()) {
+fn may_keep(file: Option<&Path>, keep: Keep) -> Result<(), Error> {
+    match file.filter(|file| !file.is_dir()).zip(keep.flag()) {
         None => Ok(()),
-        Some(file) => {
-            let text = format!("--keep needs an existing folder: -o {}", file.display());
+        Some((file, flag)) => {
+            let text = format!("{flag} needs an existing folder: -o {}", file.display());
             Err(Error::new(Kind::Usage, text))
         }
     }

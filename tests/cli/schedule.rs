@@ -140,6 +140,10 @@ async fn the_newest_are_kept() {
     let said = &outcome.succeeded().stderr;
     assert_eq!(said.matches("deleted ").count(), 1, "{said}");
     assert_eq!(names(folder.path()).len(), 6);
+    let young = world
+        .zk(&format!("backup zk -o {place} --keep 1 --keep-days 1"))
+        .await;
+    assert!(!young.succeeded().stderr.contains("deleted "), "{young}");
     let outcome = world.zk(&format!("backup zk -o {place} --keep 1")).await;
     outcome.succeeded();
     let left = names(folder.path());
