@@ -1,0 +1,82 @@
+# shellcheck shell=bash disable=SC2154
+# Sourced by bench: many lines of logs, and much data. Each part leaves no ensemble behind.
+
+# chatter ID: 400 lines a second for 20 s, into the log of a server's container.
+chatter() {
+    # shellcheck disable=SC2016
+    kubectl exec "bench-server-$1-0" --namespace "$space" -- bash -c 'due=${EPOCHREALTIME/./}
+        for ((i = 0; i < 200; i++)); do
+            printf "2026-01-01 00:00:00,000 [myid:] - INFO  [main:o.a.z.Bench@1] - chatter $i %050d\n" {1..40}
+            ((due += 100000, left = due - ${EPOCHREALTIME/./}, left <= 0)) || sleep "${left}e-6"
+        done >/proc/1/fd/1'
+}
+
+bench_logs() {
+    local id work count disorder delay memory
+    say "logs of five servers, 2,000 lines a second"
+    took scale 5 >/dev/null
+    work=$(mktemp -d)
+    /usr/bin/time --quiet --format %M --output "$work/memory" timeout 30 \
+        "$plugin" logs bench --namespace "$space" --follow --grep chatter --output json | hack/bench-data.py logs >"$work/seen" &
+    for id in 1 2 3 4 5; do chatter "$id" & done
+    wait
+    read -r count disorder delay <"$work/seen"
+    memory=$(scaled "$(<"$work/memory")" 976.5625 0)
+    row "\`logs -f\` of five servers, 2,000 lines a second" "$count lines, at most $delay s late" "written: 40000" "" "all" "$count" ">=" 40000
+    row "of these, older than a line before them" "$disorder" "" "" "0" "$disorder" "<=" 0
+    row "its peak memory" "$memory MB" "" "" "≤ 32 MB" "$memory" "<=" 32
+    rm -r "$work"
+    took remove >/dev/null
+}
+
+# inside WHAT ARGUMENT...: bench-data.py at server 1, from the cluster's network.
+inside() { testbed/testbed in hack/bench-data.py "$1" "$(of_peers | cut -d : -f 1)" 2181 "${@:2}"; }
+backup() { "$plugin" backup bench --namespace "$space" --file "$1" --quiet; }
+upload() { kubectl exec --stdin bench-server-1-0 --namespace "$space" -- sh -c 'cat >/data/upload && sync /data/upload' <"$1"; }
+seconds() { echo "$(scaled "$1" 1000000 2) s"; }
+
+# bench_copy FILE: 100,000 nodes of 50 bytes.
+bench_copy() {
+    local i forward said ports=() ours=() raws=() walk ratio calm during what="\`backup\` of 100,000 nodes"
+    exec {said}< <(exec timeout 900 kubectl port-forward "bench-server-$(leader_of)-0" --namespace "$space" --address 127.0.0.1 :2181 :2888 2>/dev/null)
+    forward=$!
+    while ((${#ports[@]} < 2)) && IFS=': ' read -r -u "$said" _ _ _ i _; do ports+=("$i"); done
+    walk=$(took hack/bench-data.py walk 127.0.0.1 "${ports[0]}")
+    for ((i = 0; i < 5; i++)); do
+        ours+=("$(took backup "$1")")
+        raws+=("$(took hack/bench-data.py raw 127.0.0.1 "${ports[1]}")")
+    done
+    kill "$forward"
+    ours=("$(median "${ours[@]}")") raws=("$(median "${raws[@]}")")
+    ratio=$(scaled "${ours[0]}" "${raws[0]}" 2)
+    row "$what" "$(seconds "${ours[0]}")" "the same bytes, raw, by \`kubectl port-forward\`: $(seconds "${raws[0]}")" "$ratio times it" "≤ 2" "$ratio" "<=" 2
+    ratio=$(scaled "$walk" "${ours[0]}" 1)
+    row "$what" "$(seconds "${ours[0]}")" "a walk with 64 requests in flight: $(seconds "$walk")" "$ratio times faster" "≥ 20" "$ratio" ">=" 20
+    inside write 10 >/dev/null
+    calm=$(inside write 10)
+    inside write 10 >"$1.p99" &
+    while kill -0 $! 2>/dev/null; do backup "$1"; done
+    during=$(<"$1.p99")
+    ratio=$(scaled "$during" "$calm" 2)
+    row "a writer's 99th percentile, during one backup after another" "$during ms" "without: $calm ms" "$ratio times it" "≤ 1.1" "$ratio" "<=" 1.1
+}
+
+bench_backup() {
+    local work plain ours ratio
+    say "backups"
+    work=$(mktemp -d)
+    inside fill /small 100000 50
+    bench_copy "$work/zk.tgz"
+    inside fill /large 43000 2000
+    backup "$work/zk.tgz"
+    took remove >/dev/null
+    ours=$(took create --from "$work/zk.tgz")
+    took remove >/dev/null
+    gunzip "$work/zk.tgz"
+    plain=$(($(took create) + $(took upload "$work/zk.tar")))
+    ratio=$(scaled "$ours" "$plain" 2)
+    row "\`create --from\` of $(scaled "$(stat --format %s "$work/zk.tar")" 1000000 0) MB" "$(seconds "$ours")" \
+        "\`create\`, and the upload by \`kubectl exec\`: $(seconds "$plain")" "$ratio times it" "≤ 2" "$ratio" "<=" 2
+    rm -r "$work"
+    took remove >/dev/null
+}
