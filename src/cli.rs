@@ -125,8 +125,10 @@ impl Cli {
         let patience = Patience::told(globals.probe_timeout);
         let command = match command {
             Command::Create(args) if args.dry_run == DryRun::Client => {
-                let namespace = globals.connection().namespace;
-                return create::print(ui, *args, namespace.as_deref());
+                let connection = globals.connection();
+                let namespace = connection.namespace.clone();
+                let reach = async || reach(connection).await;
+                return create::print(ui, *args, namespace.as_deref(), reach).await;
             }
             Command::Options => {
                 ui.data(&options(&Self::command()))?;

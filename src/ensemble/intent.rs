@@ -84,6 +84,12 @@ pub struct Ensemble {
     /// Where its pods may run, and as which user.
     #[serde(default)]
     pub placement: Placement,
+    /// More labels for the StatefulSets, the Services, the budget and the policy,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub labels: BTreeMap<String, String>,
+    /// and annotations for them.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub annotations: BTreeMap<String, String>,
     /// More labels for the pods.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub pod_labels: BTreeMap<String, String>,
@@ -204,6 +210,8 @@ impl Ensemble {
             config: BTreeMap::new(),
             service: Exposure::default(),
             placement: Placement::default(),
+            labels: BTreeMap::new(),
+            annotations: BTreeMap::new(),
             pod_labels: BTreeMap::new(),
             pod_annotations: BTreeMap::new(),
             pod_template: None,
@@ -263,6 +271,7 @@ impl Ensemble {
             key.starts_with("app.kubernetes.io/") || ["name", "server"].contains(&key.as_str())
         };
         let more = self.pod_template.iter().flat_map(PodTemplate::labels);
+        let more = more.chain(self.labels.keys());
         match self.pod_labels.keys().chain(more).find(ours) {
             Some(key) => Err(InvalidIntent::Label(key.clone())),
             None => Ok(()),

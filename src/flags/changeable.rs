@@ -11,6 +11,7 @@ use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Toleration;
 use crate::ensemble::intent::service::ServiceType;
 use crate::flags::parse::Edit;
+use crate::flags::parse::annotation;
 use crate::flags::parse::cidr;
 use crate::flags::parse::keyed;
 use crate::flags::parse::label;
@@ -81,6 +82,12 @@ pub struct Change {
     /// PriorityClass of the pods
     #[arg(long, value_name = "NAME", value_parser = object_name)]
     pub priority_class: Option<String>,
+    /// Label of the StatefulSets, Services, budget and policy, KEY=VALUE (can be repeated)
+    #[arg(long = "label", value_name = "KEY=VALUE", value_parser = label)]
+    pub labels: Vec<Edit>,
+    /// Annotation of the same objects, KEY=VALUE (can be repeated)
+    #[arg(long = "annotation", value_name = "KEY=VALUE", value_parser = annotation)]
+    pub annotations: Vec<Edit>,
     /// Label of the pods, KEY=VALUE (can be repeated)
     #[arg(long = "pod-label", value_name = "KEY=VALUE", value_parser = label)]
     pub pod_labels: Vec<Edit>,

@@ -61,6 +61,8 @@ impl Change {
         edit(&mut placement.node_selector, self.node_selector);
         set_list(&mut placement.tolerations, self.tolerations);
         set_some(&mut placement.priority_class, self.priority_class);
+        edit(&mut wish.labels, self.labels);
+        edit(&mut wish.annotations, self.annotations);
         edit(&mut wish.pod_labels, self.pod_labels);
         edit(&mut wish.pod_annotations, self.pod_annotations);
         set(&mut wish.network_policy, self.network_policy);
@@ -81,6 +83,8 @@ impl Change {
         let edits = [
             &self.service_annotations,
             &self.node_selector,
+            &self.labels,
+            &self.annotations,
             &self.pod_labels,
             &self.pod_annotations,
         ];

@@ -96,6 +96,16 @@ pub(crate) fn label(text: &str) -> Result<Edit, String> {
     }
 }
 
+/// An annotation of an object on which the plugin keeps marks of its own.
+pub(crate) fn annotation(text: &str) -> Result<Edit, String> {
+    match text.starts_with("kubectl-zk/") {
+        true => {
+            Err("annotations that begin with kubectl-zk/ are reserved for the plugin".to_owned())
+        }
+        false => keyed(text),
+    }
+}
+
 /// The name of an object.
 pub(crate) fn object_name(text: &str) -> Result<String, String> {
     match labels::is_object_name(text) {

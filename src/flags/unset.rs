@@ -44,6 +44,10 @@ pub enum Unset {
     /// None
     PriorityClass,
     /// None
+    Label,
+    /// None
+    Annotation,
+    /// None
     PodLabel,
     /// None
     PodAnnotation,
@@ -75,6 +79,8 @@ impl Unset {
             Self::NodeSelector => placement.node_selector.clear(),
             Self::Toleration => placement.tolerations.clear(),
             Self::PriorityClass => placement.priority_class = None,
+            Self::Label => wish.labels.clear(),
+            Self::Annotation => wish.annotations.clear(),
             Self::PodLabel => wish.pod_labels.clear(),
             Self::PodAnnotation => wish.pod_annotations.clear(),
             Self::PodTemplate => wish.pod_template = None,

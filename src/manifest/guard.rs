@@ -17,7 +17,11 @@ use crate::manifest::services;
 pub fn budget(ensemble: &Ensemble, servers: usize) -> PodDisruptionBudget {
     let kept = i32::try_from(servers).unwrap_or(i32::MAX) - 1;
     PodDisruptionBudget {
-        metadata: labels::metadata(ensemble.name.intent(), labels::versioned(ensemble)),
+        metadata: labels::with_owners(
+            ensemble,
+            ensemble.name.intent(),
+            labels::versioned(ensemble),
+        ),
         spec: Some(PodDisruptionBudgetSpec {
             min_available: Some(IntOrString::Int(kept)),
             selector: Some(labels::matching(labels::selector(&ensemble.name))),
@@ -36,7 +40,11 @@ pub fn network_policy(ensemble: &Ensemble) -> Option<NetworkPolicy> {
     let open = rule(None, &[services::CLIENT, services::METRICS]);
     let closed = rule(Some(members), &[services::PEER, services::ELECTION]);
     ensemble.network_policy.then(|| NetworkPolicy {
-        metadata: labels::metadata(ensemble.name.intent(), labels::versioned(ensemble)),
+        metadata: labels::with_owners(
+            ensemble,
+            ensemble.name.intent(),
+            labels::versioned(ensemble),
+        ),
         spec: Some(NetworkPolicySpec {
             pod_selector: Some(labels::matching(labels::selector(&ensemble.name))),
             policy_types: Some(vec!["Ingress".to_owned()]),

@@ -49,6 +49,7 @@ pub fn election(ensemble: &Ensemble, id: ServerId) -> Service {
 pub fn client(ensemble: &Ensemble) -> Service {
     let exposure = &ensemble.service;
     let mut service = service(
+        ensemble,
         ensemble.name.client_service(),
         labels::versioned(ensemble),
         ServiceSpec {
@@ -59,8 +60,13 @@ pub fn client(ensemble: &Ensemble) -> Service {
             ..ServiceSpec::default()
         },
     );
-    service.metadata.annotations =
-        Some(exposure.annotations.clone()).filter(|annotations| !annotations.is_empty());
+    if !exposure.annotations.is_empty() {
+        service
+            .metadata
+            .annotations
+            .get_or_insert_default()
+            .extend(exposure.annotations.clone());
+    }
     service
 }
 
@@ -69,6 +75,7 @@ fn own(ensemble: &Ensemble, id: ServerId, name: String, ports: &[(&str, i32)]) -
     let mut labels = labels::versioned(ensemble);
     labels.insert(labels::SERVER.to_owned(), id.to_string());
     service(
+        ensemble,
         name,
         labels,
         ServiceSpec {
@@ -81,9 +88,9 @@ fn own(ensemble: &Ensemble, id: ServerId, name: String, ports: &[(&str, i32)]) -
     )
 }
 
-fn service(name: String, labels: Labels, spec: ServiceSpec) -> Service {
+fn service(ensemble: &Ensemble, name: String, labels: Labels, spec: ServiceSpec) -> Service {
     Service {
-        metadata: labels::metadata(name, labels),
+        metadata: labels::with_owners(ensemble, name, labels),
         spec: Some(spec),
         status: None,
     }

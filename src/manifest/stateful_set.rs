@@ -24,7 +24,7 @@ pub fn build(ensemble: &Ensemble, role: &Role<'_>) -> StatefulSet {
     let mut labels = labels::versioned(ensemble);
     labels.insert(labels::SERVER.to_owned(), id.to_string());
     StatefulSet {
-        metadata: labels::metadata(name.stateful_set(id), labels),
+        metadata: labels::with_owners(ensemble, name.stateful_set(id), labels),
         spec: Some(StatefulSetSpec {
             replicas: Some(1),
             service_name: Some(name.peer_service(id)),

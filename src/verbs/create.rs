@@ -7,6 +7,7 @@ pub mod discard;
 pub(crate) mod finish;
 mod made;
 pub(crate) mod options;
+mod print;
 mod verb;
 
 use std::path::Path;
@@ -23,7 +24,6 @@ use crate::cluster::change::making::Making;
 use crate::cluster::observe::preflight::Survey;
 use crate::engine::Context;
 use crate::engine::address::client_address;
-use crate::engine::identity::new_identity;
 use crate::engine::identity::wanted_identity;
 use crate::engine::manifests;
 use crate::engine::quorum;
@@ -40,7 +40,6 @@ use crate::flags::common::DryRun;
 use crate::flags::ensemble::Wish;
 use crate::flags::parse::duration;
 use crate::health;
-use crate::manifest;
 use crate::ui::Format;
 use crate::ui::Ui;
 use crate::ui::render;
@@ -50,6 +49,7 @@ use crate::verbs::create::finish::complete;
 use crate::verbs::create::finish::stop;
 use crate::verbs::create::made::say_made;
 use crate::verbs::create::options::Options;
+pub use crate::verbs::create::print::print;
 pub use crate::verbs::create::verb::VERB;
 use crate::view::status::EnsembleStatus;
 
@@ -142,26 +142,6 @@ impl CreateArgs {
             },
         ))
     }
-}
-
-/// Prints the manifests: `--dry-run=client`. No cluster is needed.
-///
-/// # Errors
-/// The flags are invalid, or the output cannot be printed.
-pub fn print(ui: &Ui, args: CreateArgs, namespace: Option<&str>) -> Result<Exit, Error> {
-    let (ensemble, options) = args.into_intent(ui)?;
-    let objects = manifest::build(&ensemble);
-    let secret = options
-        .with_identity
-        .then(|| new_identity(&ensemble, None))
-        .transpose()?;
-    let text = manifests::text(&objects, secret.as_ref(), namespace, &options.output)?;
-    ui.data(&text)?;
-    if secret.is_none() {
-        let there = namespace.map_or(String::new(), |namespace| format!(" -n {namespace}"));
-        ui.hint(&format!("the Secret {} is not printed: --with-identity prints a fresh one, and `kubectl zk create {}{there}` creates one", ensemble.name.identity(), ensemble.name));
-    }
-    Ok(Exit::Success)
 }
 
 /// Runs it. `restore` puts a backup on the first disk, in so much time, and gives the ensemble that is meant.

@@ -91,7 +91,7 @@ async fn a_healthy_ensemble() {
       skipped   no scheduled backup is late: `kubectl zk backup schedule` was not used
 
     Load and surroundings
-      ok        the data fits well into the heap
+      ok        the data takes less than a third of the heap
       unknown   the disks synced recent writes fast: servers 1, 2 and 3 did not report it
       unknown   no server's last snapshot is far behind: servers 1, 2 and 3 did not report it
       unknown   no session has very many watches or ephemeral znodes: servers 1, 2 and 3 did not report it
@@ -172,7 +172,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       skipped   no scheduled backup is late: `kubectl zk backup schedule` was not used
 
     Load and surroundings
-      unknown   the data fits well into the heap: server 2 could not be asked
+      unknown   the data takes less than a third of the heap: server 2 could not be asked
       unknown   the disks synced recent writes fast: server 2 could not be asked
       unknown   no server's last snapshot is far behind: server 2 could not be asked
       unknown   no session has very many watches or ephemeral znodes: server 2 could not be asked

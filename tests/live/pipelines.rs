@@ -25,6 +25,8 @@ fn what_kubectl_applied_is_changed_without_force() {
             "1",
             "--pod-label",
             "team=a",
+            "--label",
+            "team=b",
             "--dry-run",
             "-o",
             "yaml",
@@ -35,11 +37,18 @@ fn what_kubectl_applied_is_changed_without_force() {
         let other = [
             "--pod-label",
             "team-",
+            "--label",
+            "team=c",
             "--config",
             "snapCount=90000",
             "--yes",
         ];
         namespace.zk(&[&["update", name][..], &other].concat()).ok();
+        let service = format!("{name}-client");
+        assert_eq!(
+            namespace.field("service", &service, ".metadata.labels.team"),
+            "c"
+        );
         let pod = format!("{name}-server-1-0");
         assert_eq!(namespace.field("pod", &pod, ".metadata.labels.team"), "");
         namespace

@@ -99,6 +99,17 @@ pub fn matching(labels: Labels) -> LabelSelector {
     }
 }
 
+/// The metadata of an object that is applied: these labels, and what the owner adds.
+pub fn with_owners(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta {
+    ObjectMeta {
+        annotations: Some(ensemble.annotations.clone()).filter(|it| !it.is_empty()),
+        ..metadata(
+            name,
+            ensemble.labels.clone().into_iter().chain(own).collect(),
+        )
+    }
+}
+
 /// The metadata of an object.
 pub fn metadata(name: String, labels: Labels) -> ObjectMeta {
     ObjectMeta {

@@ -41,6 +41,10 @@ pub(crate) async fn create(
         let message = format!("cannot create the node {path}: {why}");
         Error::new(Kind::Cluster, message).hint(context.in_namespace(&status))
     };
+    if path.starts_with("/zookeeper/") {
+        let text = format!("cannot create the node {path}: /zookeeper is ZooKeeper's own");
+        return Err(Error::new(Kind::Usage, text).hint("choose another --chroot"));
+    }
     let mut session = connect(context, seen).await.map_err(failed)?;
     let made = make(&mut session, chroot).await;
     // Whether the server heard the farewell changes nothing for us.
@@ -103,6 +107,12 @@ async fn create_node(session: &mut Opened, node: &str) -> Result<bool, String> {
     {
         Ok(_) => Ok(true),
         Err(SessionError::Server(Code::NodeExists)) => Ok(false),
+        Err(SessionError::Server(Code::NoAuth)) => {
+            let above = &node[..node.rfind('/').unwrap_or(0).max(1)];
+            Err(format!(
+                "the access list of {above} does not let everyone create nodes (NoAuth)"
+            ))
+        }
         Err(error) => Err(format!("{node}: {}", session::why(error))),
     }
 }

@@ -1,5 +1,6 @@
 //! All data of a backup, from its file to the first disk of a new ensemble. Must not know the flags, nor what comes then.
 
+use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::Seek as _;
 use std::time::Duration;
@@ -68,6 +69,7 @@ impl Unpacked {
         Ok(Ensemble {
             name: name.clone(),
             service: Exposure::default(),
+            annotations: BTreeMap::new(),
             ..known
         })
     }

@@ -54,7 +54,7 @@ async fn a_node_that_exists_where_none_may_be_made() {
     exit 1
     --- stdout
     --- stderr
-    error: cannot create the node /a/b: /a/b: the server answered NoAuth (-102): the node's access list does not allow it
+    error: cannot create the node /a/b: the access list of /a does not let everyone create nodes (NoAuth)
     hint: kubectl zk status zk -n default
     ");
 }
@@ -90,4 +90,12 @@ async fn by_whoever_serves() {
     error: cannot create the node /a/b: no server serves
     hint: kubectl zk status zk -n default
     ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn not_among_zookeepers_own_nodes() {
+    let world = World::with_zk().await;
+    let said = world.zk(&LINE.replace("/a/", "/zookeeper/")).await;
+    assert_eq!(said.exit as u8, 2, "{said}");
+    assert!(world.zoo.tree(|tree| tree.nodes.is_empty()));
 }

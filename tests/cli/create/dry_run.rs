@@ -28,7 +28,7 @@ async fn a_dry_run_of_the_client_needs_no_server() {
     statefulset.apps/zk-server-2
     statefulset.apps/zk-server-3
     ");
-    let yaml = world.zk("create zk --dry-run -o yaml").await;
+    let yaml = world.zk("create zk --replicas 3 --dry-run -o yaml").await;
     insta::assert_snapshot!(yaml.succeeded().stderr, @"hint: the Secret zk-identity is not printed: --with-identity prints a fresh one, and `kubectl zk create zk` creates one");
     assert_eq!(yaml.stdout.matches("\n---\n").count(), 12);
     assert!(!yaml.stdout.contains("kind: Secret"));
@@ -168,4 +168,20 @@ async fn what_is_printed_can_be_applied_anywhere() {
     let objects = there.split("---\n").count();
     assert_eq!(count(there, "namespace: demo"), objects);
     assert_eq!(count(there, "status:"), 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn with_only_a_name_an_existing_ensemble_is_printed_as_it_is() {
+    let world = World::default();
+    world.zk("create zk --memory 3Gi -q").await.succeeded();
+    world.api.forget();
+    let said = world.zk("create zk --dry-run -o yaml").await;
+    assert!(said.succeeded().stdout.contains("memory: 3Gi"), "{said}");
+    assert_eq!(world.api.changes(), "");
+    world.api.lacks("get configmaps");
+    let said = world.zk("create zk --dry-run -o yaml").await;
+    assert!(
+        said.succeeded().stderr.contains("these are the defaults"),
+        "{said}"
+    );
 }

@@ -76,6 +76,10 @@ fn of_create() {
               Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)
           --priority-class <NAME>
               PriorityClass of the pods
+          --label <KEY=VALUE>
+              Label of the StatefulSets, Services, budget and policy, KEY=VALUE (can be repeated)
+          --annotation <KEY=VALUE>
+              Annotation of the same objects, KEY=VALUE (can be repeated)
           --pod-label <KEY=VALUE>
               Label of the pods, KEY=VALUE (can be repeated)
           --pod-annotation <KEY=VALUE>

@@ -235,3 +235,29 @@ async fn while_a_server_is_down() {
     ");
     assert_eq!(restarted(&world, &before), [1, 2, 3]);
 }
+
+#[tokio::test(start_paused = true)]
+async fn labels_of_objects_restart_nobody_and_reach_new_servers() {
+    let world = ensemble(3, 0).await;
+    let before = pods(&world);
+    updated(&world, "--label team=a --annotation note=b")
+        .await
+        .succeeded();
+    assert!(restarted(&world, &before).is_empty());
+    world.zk("scale zk --replicas 5 --yes").await.succeeded();
+    for (kind, name) in [
+        ("statefulsets", "zk-server-1"),
+        ("services", "zk-client"),
+        ("services", "zk-peer-5"),
+        ("poddisruptionbudgets", "zk"),
+    ] {
+        let about = &world.api.object(kind, name).unwrap()["metadata"];
+        assert!(
+            about["labels"]["team"] == "a" && about["annotations"]["note"] == "b",
+            "{about}"
+        );
+    }
+    for reserved in ["--label server=1", "--annotation kubectl-zk/change=1"] {
+        assert_eq!(updated(&world, reserved).await.exit as u8, 2);
+    }
+}

@@ -19,7 +19,7 @@ use crate::health::rule::Source;
 pub(super) const FILLING_HEAP: Rule = Rule {
     id: "filling-heap",
     severity: Severity::Warning,
-    fine: "the data fits well into the heap",
+    fine: "the data takes less than a third of the heap",
     sees: &[Source::Answers, Source::Counts, Source::Intent],
     check: filling_heap,
 };
