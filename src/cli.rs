@@ -56,6 +56,12 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> Exit {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build();
+    // It needs no cluster, so nobody is asked to log in to one.
+    let prints = matches!(&cli.command, Command::Create(it) if it.dry_run == DryRun::Client);
+    let reach = async |connection| match prints {
+        true => reach_alone(connection).await,
+        false => reach(connection).await,
+    };
     match runtime {
         Ok(runtime) => runtime.block_on(cli.run(&ui, reach)),
         Err(error) => failed(

@@ -77,4 +77,6 @@ pub struct KeptDisk {
     pub voters: BTreeSet<ServerId>,
     /// Whether `restore` has begun to fill it, and has not finished.
     pub restoring: bool,
+    /// Whether it was filled with a backup, and no `create` has finished since.
+    pub restored: bool,
 }

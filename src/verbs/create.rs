@@ -65,7 +65,7 @@ pub struct CreateArgs {
     #[command(flatten)]
     wish: Wish,
     /// Start with the data of this backup, and with its settings unless flags say otherwise; - for standard input. Needs the
-    /// rights of `restore`, too
+    /// rights of `restore`, too, and refuses an ensemble that is complete
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with_all = ["discard_data", "dry_run", "ephemeral", "no_wait", "with_identity"])]
     from: Option<PathBuf>,
     /// Throw away the data of a deleted ensemble of this name, and start over
@@ -132,6 +132,7 @@ impl CreateArgs {
             ensemble,
             Options {
                 says_nothing,
+                restored: None,
                 discard_data,
                 dry_run,
                 with_identity,
@@ -144,7 +145,7 @@ impl CreateArgs {
     }
 }
 
-/// Runs it. `restore` puts a backup on the first disk, in so much time, and gives the ensemble that is meant.
+/// Runs it. `restore` puts a backup on the first disk, in so much time, and gives the ensemble that is meant, with its UUID.
 ///
 /// # Errors
 /// A refusal, before anything is touched; a fault; a server that cannot come up; the deadline.
@@ -157,7 +158,7 @@ pub async fn run(
         &Path,
         Wish,
         Duration,
-    ) -> Result<Ensemble, Error>,
+    ) -> Result<(Ensemble, String), Error>,
 ) -> Result<Exit, Error> {
     let from = args
         .from
@@ -165,7 +166,7 @@ pub async fn run(
         .map(|file| (file, std::mem::take(&mut args.wish)));
     let (mut ensemble, mut options) = args.into_intent(context.ui)?;
     if let Some((file, wish)) = from {
-        ensemble = Box::pin(restore(
+        let (meant, uuid) = Box::pin(restore(
             context,
             &ensemble.name,
             &file,
@@ -173,7 +174,7 @@ pub async fn run(
             options.timeout,
         ))
         .await?;
-        options.says_nothing = false;
+        (ensemble, options.says_nothing, options.restored) = (meant, false, Some(uuid));
     }
     let making = Making {
         force: options.force_conflicts,
@@ -195,7 +196,7 @@ pub async fn run(
         if !options.wait {
             return stop(context, &settled.survey, taken).await;
         }
-        Box::pin(finish(context, &ensemble, since, &options, taken)).await
+        Box::pin(finish(context, &settled.survey, since, &options, taken)).await
     };
     taken.leaving_on_error(Box::pin(work)).await
 }
@@ -256,13 +257,17 @@ async fn make_rest(
 /// Waits for the quorum and shows it. An existing one is verified at the first look.
 async fn finish(
     context: &Context<'_>,
-    ensemble: &Ensemble,
+    survey: &Survey,
     since: i64,
     options: &Options,
     taken: &Taken<'_>,
 ) -> Result<Exit, Error> {
+    let ensemble = &survey.ensemble;
     let seen = quorum::wait(context, taken, &ensemble.name, since, options.timeout).await?;
     let mut seen = Box::pin(complete(context, taken, seen, options.timeout)).await?;
+    if survey.ground.claims.values().any(|disk| disk.restored) {
+        context.cluster.forget_backup(&ensemble.name).await?;
+    }
     taken.end(&mut seen).await?;
     if options.output.is_for_people() {
         let view = EnsembleStatus::new(&seen, &health::assess(&seen));

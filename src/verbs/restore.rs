@@ -15,6 +15,7 @@ use clap::Args;
 
 use crate::engine::Context;
 use crate::engine::archive::parts::given;
+use crate::engine::refused::create::refused;
 use crate::ensemble::Chroot;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -23,9 +24,12 @@ use crate::ensemble::Size;
 use crate::ensemble::intent::Storage;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::error::Kind;
 use crate::flags::ensemble::Wish;
+use crate::flags::file::is_standard_input;
 use crate::flags::parse;
 use crate::flags::parse::duration;
+use crate::plan::create::begin::in_the_way;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
 use crate::rights::need::FORWARD;
@@ -145,7 +149,7 @@ pub async fn run(context: &Context<'_>, args: RestoreArgs) -> Result<Exit, Error
     Ok(Exit::Success)
 }
 
-/// The first half of `create --from`, unless an earlier run has done it. Gives the ensemble that is meant.
+/// The first half of `create --from`, unless an earlier run has done it. Gives the ensemble that is meant, and the UUID on its disk.
 ///
 /// # Errors
 /// As [`run`]; a flag that makes no sense.
@@ -155,28 +159,38 @@ pub(crate) async fn for_create(
     file: &Path,
     wish: Wish,
     timeout: Duration,
-) -> Result<Ensemble, Error> {
+) -> Result<(Ensemble, String), Error> {
     let ui = context.ui;
+    let texts = [&wish.change.config_file, &wish.change.pod_template];
+    if is_standard_input(file) && texts.into_iter().flatten().any(|it| is_standard_input(it)) {
+        return Err(Error::new(
+            Kind::Usage,
+            "only one flag can read standard input",
+        ));
+    }
     let unpacked = Unpacked::new(ui, &given(file)?)?;
     let ensemble = wish.over(unpacked.former(ui, name)?)?.founded_by_one();
     ensemble.advice().iter().for_each(|it| ui.warning(it));
+    let survey = context.cluster.survey(name, |_| ensemble.clone()).await?;
+    if let Some(refusal) = in_the_way(&ensemble, &survey.ground) {
+        return Err(refused(context, &ensemble, false, refusal));
+    }
     let restored = async {
-        if context
+        let earlier = context
             .cluster
-            .awaits_create(name, &unpacked.file.sha256)
-            .await?
-        {
+            .awaits_create(&ensemble, &unpacked.file.sha256);
+        if let Some(uuid) = earlier.await? {
             ui.status("an earlier run restored this backup to the disk of server 1: continuing with that disk");
-            return Ok(());
+            return Ok(uuid);
         }
         unpacked.write(context, &ensemble, timeout).await
     };
     // The Role of `create` would not help.
-    restored.await.map_err(|error| Error {
+    let uuid = restored.await.map_err(|error| Error {
         lacks: None,
         ..error.with_role_for(&VERB)
     })?;
-    Ok(ensemble)
+    Ok((ensemble, uuid))
 }
 
 /// The former ensemble with the flags over it.

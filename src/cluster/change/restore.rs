@@ -1,6 +1,7 @@
 //! A disk that is filled with a backup before its ensemble exists. Knows the objects, not what is written.
 
-use k8s_openapi::api::core::v1::ContainerState;
+mod filler;
+
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::PersistentVolumeClaimSpec;
 use k8s_openapi::api::core::v1::Pod;
@@ -13,6 +14,8 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::change::pods::exactly;
+pub use crate::cluster::change::restore::filler::Filler;
+use crate::cluster::change::restore::filler::filler;
 use crate::cluster::fault::Fault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -20,8 +23,8 @@ use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::change::Verb;
 use crate::ensemble::intent::labels;
-use crate::manifest::restore::CONTAINER;
 use crate::manifest::restore::Filling;
+use crate::manifest::restore::claim;
 use crate::manifest::restore::pod_name;
 
 /// What there is in the place of the disk.
@@ -37,19 +40,6 @@ pub enum Prepared {
     Filled,
     /// One of which nothing is known.
     Other,
-}
-
-/// How far the pod is that fills a disk.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Filler {
-    /// It does not run yet, for this reason.
-    Waits(String),
-    /// It runs.
-    Runs,
-    /// The disk is filled.
-    Done,
-    /// It failed, with these last words.
-    Failed(String),
 }
 
 impl Cluster {
@@ -149,22 +139,52 @@ impl Cluster {
         }
     }
 
-    /// Whether the first disk was filled with the snapshot of this SHA-256, and `create` has not begun with it, or not finished.
+    /// The UUID on the first disk, if that is as wished, was filled with the snapshot of this SHA-256, and `create` has not begun
+    /// with it, or not finished.
     ///
     /// # Errors
     /// Any fault.
-    pub async fn awaits_create(&self, name: &EnsembleName, sha256: &str) -> Result<bool, Fault> {
-        let disk: Option<PersistentVolumeClaim> = self.get(&name.claim(ServerId::any(1))).await?;
-        let lasting = disk.filter(|it| it.metadata.deletion_timestamp.is_none());
-        let sum = lasting.and_then(|it| it.metadata.annotations?.remove(labels::RESTORED));
-        if sum.as_deref() != Some(sha256) {
-            return Ok(false);
-        }
-        match self.announced(name).await {
+    pub async fn awaits_create(
+        &self,
+        wish: &Ensemble,
+        sha256: &str,
+    ) -> Result<Option<String>, Fault> {
+        let name = &wish.name;
+        let is_it = |it: &PersistentVolumeClaim| {
+            it.annotations()
+                .get(labels::RESTORED)
+                .is_some_and(|sum| sum == sha256)
+                && claim(wish, "").is_some_and(|wanted| fits(it, &wanted))
+        };
+        let Some(disk) = self.get(&name.claim(ServerId::any(1))).await?.filter(is_it) else {
+            return Ok(None);
+        };
+        let awaits = match self.announced(name).await {
             // The disks of a deleted ensemble have their identity beside them.
-            Err(fault) if fault.is_not_found() => Ok(self.things(name).await?.len() == 1),
-            change => Ok(change?.is_some_and(|it| it.aim.verb == Verb::Create)),
-        }
+            Err(fault) if fault.is_not_found() => self.things(name).await?.len() == 1,
+            change => change?.is_some_and(|it| it.aim.verb == Verb::Create),
+        };
+        Ok(disk
+            .annotations()
+            .get(labels::FOUNDED)
+            .filter(|_| awaits)
+            .cloned())
+    }
+
+    /// Takes the backup's mark off the first disk: from now on, clients change its data.
+    ///
+    /// # Errors
+    /// Any fault.
+    pub async fn forget_backup(&self, name: &EnsembleName) -> Result<(), Fault> {
+        let patch = Patch::Merge(json!({"metadata": {"annotations": {labels::RESTORED: null}}}));
+        let api = self.api::<PersistentVolumeClaim>();
+        api.patch(
+            &name.claim(ServerId::any(1)),
+            &PatchParams::default(),
+            &patch,
+        )
+        .await?;
+        Ok(())
     }
 
     /// Whether the disk is still that of the run with this UUID.
@@ -241,43 +261,4 @@ fn size(claim: &PersistentVolumeClaimSpec) -> Option<i128> {
     let requests = claim.resources.as_ref()?.requests.as_ref()?;
     let size: Quantity = requests.get("storage")?.0.parse().ok()?;
     Some(size.units())
-}
-
-/// By its own container: one that others put beside it may run on.
-fn filler(pod: &Pod) -> Filler {
-    let status = pod.status.clone().unwrap_or_default();
-    let mut containers = status.container_statuses.iter().flatten();
-    let own = containers.find(|it| it.name == CONTAINER);
-    let state = own.and_then(|it| it.state.clone());
-    let unscheduled = || {
-        let mut conditions = status.conditions.iter().flatten();
-        conditions.find_map(|it| it.message.clone())
-    };
-    match state.unwrap_or_default() {
-        ContainerState {
-            terminated: Some(end),
-            ..
-        } if end.exit_code == 0 => Filler::Done,
-        ContainerState {
-            terminated: Some(end),
-            ..
-        } => {
-            let reason = end.message.or(end.reason);
-            Filler::Failed(reason.unwrap_or_else(|| format!("exit code {}", end.exit_code)))
-        }
-        ContainerState {
-            running: Some(_), ..
-        } => Filler::Runs,
-        _ if status.phase.as_deref() == Some("Failed") => {
-            Filler::Failed(status.message.or(status.reason).unwrap_or_default())
-        }
-        ContainerState { waiting, .. } => {
-            let waits = waiting.and_then(|it| it.message.or(it.reason));
-            Filler::Waits(
-                waits
-                    .or_else(unscheduled)
-                    .unwrap_or_else(|| "starting".to_owned()),
-            )
-        }
-    }
 }

@@ -284,6 +284,7 @@ fn kept(claim: &PersistentVolumeClaim) -> KeptDisk {
         founded: claim.annotations().get(labels::FOUNDED).cloned(),
         voters: facts::ids(&claim.metadata, labels::VOTERS),
         // One that a server uses for good is filled.
+        restored: claim.annotations().contains_key(labels::RESTORED),
         restoring: has(labels::RESTORING) && !has(labels::FOUNDED),
     }
 }

@@ -44,7 +44,7 @@ pub const INTENT: &str = "kubectl-zk/intent";
 /// The annotation of a disk that is being filled with a backup, until it is: the UUID that the ensemble will have.
 pub const RESTORING: &str = "kubectl-zk/restoring";
 
-/// The annotation of a disk that was filled with a backup: the SHA-256 of the snapshot.
+/// The annotation of a disk that was filled with a backup, until `create` has finished: the SHA-256 of the snapshot.
 pub const RESTORED: &str = "kubectl-zk/restored";
 
 /// The annotation of the intent: the ids of servers that go for good, `4,5`, from before they are stopped until nothing is

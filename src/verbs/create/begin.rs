@@ -236,6 +236,7 @@ async fn survey(
         let meant = |there: &Intent| begin::meant(wish, options.says_nothing, there);
         let survey = context.cluster.survey(&wish.name, meant).await?;
         if survey.going.is_empty() {
+            has_the_backup(&survey, options)?;
             return Ok(Some(survey));
         }
         if going.replace(survey.going.clone()) != survey.going {
@@ -254,6 +255,16 @@ async fn survey(
         }
         _ => error,
     })
+}
+
+/// Without the disk that was filled, an empty ensemble would be founded, and pass for the backup.
+fn has_the_backup(survey: &Survey, options: &Options) -> Result<(), Error> {
+    let mut disks = survey.ground.claims.values();
+    if options.restored.is_none() || disks.any(|disk| disk.founded == options.restored) {
+        return Ok(());
+    }
+    let text = "someone deleted or replaced the disk that the backup was restored to";
+    Err(Error::new(Kind::Refused, text).hint("run the same command again"))
 }
 
 fn say_begin(context: &Context<'_>, begin: &Begin) {

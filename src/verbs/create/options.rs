@@ -9,6 +9,8 @@ use crate::ui::Format;
 pub(crate) struct Options {
     /// Only the name was given.
     pub(crate) says_nothing: bool,
+    /// With --from, the UUID that the disk with the backup has.
+    pub(crate) restored: Option<String>,
     pub(crate) discard_data: bool,
     pub(crate) dry_run: DryRun,
     pub(crate) with_identity: bool,

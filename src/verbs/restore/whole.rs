@@ -74,13 +74,13 @@ impl Unpacked {
         })
     }
 
-    /// Makes the disk, fills it, and marks it.
+    /// Makes the disk, fills it, and marks it. Gives the new ensemble's UUID.
     pub(super) async fn write(
         mut self,
         context: &Context<'_>,
         ensemble: &Ensemble,
         timeout: Duration,
-    ) -> Result<(), Error> {
+    ) -> Result<String, Error> {
         let fill = Fill {
             context,
             ensemble,
@@ -109,7 +109,7 @@ impl Unpacked {
             "the disk of server 1 has {} nodes of {}, as after transaction {}",
             self.exact.contents.nodes, self.manifest.name, self.manifest.zxid
         ));
-        Ok(())
+        Ok(uuid)
     }
 }
 

@@ -91,7 +91,8 @@ fn of_create() {
               Let only members reach the peer and election ports [possible values: true, false]
           --from <FILE>
               Start with the data of this backup, and with its settings unless flags say otherwise; -
-              for standard input. Needs the rights of `restore`, too
+              for standard input. Needs the rights of `restore`, too, and refuses an ensemble that is
+              complete
           --discard-data
               Throw away the data of a deleted ensemble of this name, and start over
           --dry-run[=<none|client|server>]

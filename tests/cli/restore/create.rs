@@ -77,3 +77,41 @@ async fn the_role_that_helps_is_named() {
     let names = |role| said.failed().stderr.contains(role);
     assert!(names("rbac restore") && !names("rbac create"), "{said}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_later_create_that_was_cut_off_does_not_pass_for_the_first() {
+    let world = empty();
+    world.zk(LINE).await.succeeded();
+    world.zk("delete new --yes").await.succeeded();
+    world
+        .api
+        .fault(When::Always("patch statefulsets"), How::Drop);
+    world.zk("create new").await.failed();
+    world.api.forget();
+    let said = world.zk(LINE).await;
+    assert!(
+        said.failed()
+            .stderr
+            .contains("no existing data is replaced"),
+        "{said}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_filled_disk_of_another_size_or_that_goes_starts_no_server() {
+    let world = empty();
+    world
+        .api
+        .fault(When::Always("create configmaps"), How::Drop);
+    world.zk(LINE).await.failed();
+    world.api.forget();
+    let said = world.zk(&format!("{LINE} --storage 99Gi")).await;
+    assert!(said.failed().stderr.contains("has data already"), "{said}");
+    // The last request of the first half.
+    let gone =
+        How::Meanwhile(|store| store.remove("persistentvolumeclaims", "data-new-server-1-0"));
+    world.api.fault(When::Once("list configmaps"), gone);
+    let said = world.zk(LINE).await;
+    assert!(said.failed().stderr.contains("someone deleted"), "{said}");
+    assert!(world.api.names().is_empty());
+}

@@ -14,14 +14,15 @@ pub(super) type Config = (Option<Membership>, Option<ServerId>);
 /// By a session over this stream. The server may not have taken it, which a port-forward does not tell: after `patience`, another
 /// is tried beside it.
 pub(super) async fn over(server: Access<'_>, spare: Box<dyn Stream>, patience: Duration) -> Config {
-    let another = async {
-        tokio::time::sleep(patience).await;
-        server.session().await
-    };
-    let session = tokio::select! {
-        Ok(session) = server.session_over(spare) => Some(session),
-        Ok(session) = another => Some(session),
-        else => None,
+    let mut first = Box::pin(server.session_over(spare));
+    let session = match tokio::time::timeout(patience, &mut first).await {
+        Ok(Ok(session)) => Some(session),
+        Ok(Err(_)) => server.session().await.ok(),
+        Err(_) => tokio::select! {
+            Ok(session) = first => Some(session),
+            Ok(session) = server.session() => Some(session),
+            else => None,
+        },
     };
     read(session).await
 }

@@ -36,7 +36,7 @@ fn remains(voters: u8, left: &[u8], founded: bool) -> Ground {
     let disk = KeptDisk {
         founded: founded.then(|| "u".to_owned()),
         voters: if founded { ids(1..=voters) } else { ids([]) },
-        restoring: false,
+        ..KeptDisk::default()
     };
     Ground {
         identity: Some(ground::Identity {
@@ -155,7 +155,7 @@ fn a_mark_on_a_single_disk_seals_even_if_the_intent_is_there() {
         KeptDisk {
             founded: Some("u".to_owned()),
             voters: ids(1..=3),
-            restoring: false,
+            ..KeptDisk::default()
         },
     );
     assert!(begin(&wish(3), &ground).unwrap().seal_first);

@@ -1,0 +1,58 @@
+//! How far the pod is that fills a disk, by its status. Pure.
+
+use k8s_openapi::api::core::v1::ContainerState;
+use k8s_openapi::api::core::v1::Pod;
+
+use crate::manifest::restore::CONTAINER;
+
+/// How far the pod is that fills a disk.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Filler {
+    /// It does not run yet, for this reason.
+    Waits(String),
+    /// It runs.
+    Runs,
+    /// The disk is filled.
+    Done,
+    /// It failed, with these last words.
+    Failed(String),
+}
+
+/// By its own container: one that others put beside it may run on.
+pub(super) fn filler(pod: &Pod) -> Filler {
+    let status = pod.status.clone().unwrap_or_default();
+    let mut containers = status.container_statuses.iter().flatten();
+    let own = containers.find(|it| it.name == CONTAINER);
+    let state = own.and_then(|it| it.state.clone());
+    let unscheduled = || {
+        let mut conditions = status.conditions.iter().flatten();
+        conditions.find_map(|it| it.message.clone())
+    };
+    match state.unwrap_or_default() {
+        ContainerState {
+            terminated: Some(end),
+            ..
+        } if end.exit_code == 0 => Filler::Done,
+        ContainerState {
+            terminated: Some(end),
+            ..
+        } => {
+            let reason = end.message.or(end.reason);
+            Filler::Failed(reason.unwrap_or_else(|| format!("exit code {}", end.exit_code)))
+        }
+        ContainerState {
+            running: Some(_), ..
+        } => Filler::Runs,
+        _ if status.phase.as_deref() == Some("Failed") => {
+            Filler::Failed(status.message.or(status.reason).unwrap_or_default())
+        }
+        ContainerState { waiting, .. } => {
+            let waits = waiting.and_then(|it| it.message.or(it.reason));
+            Filler::Waits(
+                waits
+                    .or_else(unscheduled)
+                    .unwrap_or_else(|| "starting".to_owned()),
+            )
+        }
+    }
+}
