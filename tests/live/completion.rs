@@ -88,7 +88,7 @@ const SITUATIONS: &[(&str, &str)] = &[
     ("exec -n NS zk ruok w", "wchs wchc wchp :4"),
     ("exec -n NS zk ruok --id ", "1=ready :4"),
     ("exec -n NS big srvr --id ", "1=ready 2=ready 3=ready :4"),
-    ("exec -n NS zk srvr -o ", "json :4"),
+    ("exec -n NS zk srvr -o ", "json yaml :4"),
     ("restart -n NS big --id ", "1=ready 2=ready 3=ready :4"),
     ("replace -n NS zk --id ", "1=ready :4"),
     ("update zk --und", "--undo :4"),

@@ -42,8 +42,9 @@ pub(crate) async fn create(
         Error::new(Kind::Cluster, message).hint(context.in_namespace(&status))
     };
     if path.starts_with("/zookeeper/") {
-        let text = format!("cannot create the node {path}: /zookeeper is ZooKeeper's own");
-        return Err(Error::new(Kind::Usage, text).hint("choose another --chroot"));
+        context
+            .ui
+            .warning("/zookeeper is reserved for ZooKeeper itself: better choose another --chroot");
     }
     let mut session = connect(context, seen).await.map_err(failed)?;
     let made = make(&mut session, chroot).await;

@@ -93,9 +93,11 @@ async fn by_whoever_serves() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn not_among_zookeepers_own_nodes() {
+async fn among_zookeepers_own_nodes_with_a_warning() {
     let world = World::with_zk().await;
     let said = world.zk(&LINE.replace("/a/", "/zookeeper/")).await;
-    assert_eq!(said.exit as u8, 2, "{said}");
-    assert!(world.zoo.tree(|tree| tree.nodes.is_empty()));
+    assert!(
+        said.stderr.starts_with("Warning: /zookeeper is reserved"),
+        "{said}"
+    );
 }

@@ -9,6 +9,7 @@ use crate::causes::typed;
 use crate::ensemble::write_to;
 use crate::namespace::Namespace;
 use crate::others::layout::Layout;
+use crate::run::Run;
 use crate::run::await_until;
 use crate::run::run;
 
@@ -188,10 +189,15 @@ impl Other {
         }
     }
 
+    /// On a busy machine a server needs seconds for its first handshakes.
+    fn zk(&self, args: &[&str]) -> Run {
+        self.namespace
+            .zk(&[args, &["--probe-timeout", "10s"]].concat())
+    }
+
     fn status(&self) -> Value {
         let name = self.layout.name;
-        let patient = ["status", name, "-o", "json", "--probe-timeout", "10s"];
-        let status = self.namespace.zk(&patient).ok();
+        let status = self.zk(&["status", name, "-o", "json"]).ok();
         serde_json::from_str(&status).unwrap()
     }
 
@@ -239,16 +245,16 @@ impl Other {
             tab.args(["__completeNoDesc", "status", "-n", &namespace.name, ""]);
             run(tab, None).stdout == format!("{name}\n:4\n")
         });
-        let said = namespace.zk(&["exec", name, "srvr"]).ok();
+        let said = self.zk(&["exec", name, "srvr"]).ok();
         assert_eq!(said.matches("Mode: leader").count(), 1, "{said}");
         let (service, port) = self.layout.service;
-        let address = namespace.zk(&["connection-string", name]).ok();
+        let address = self.zk(&["connection-string", name]).ok();
         let wanted = format!("{service}.{}.svc:{port}", namespace.name);
         assert_eq!(address.trim(), wanted);
         await_until("a session is opened behind the Service", || {
             namespace.zk(&["connection-string", name, "--verify"]).code == Some(0)
         });
-        let all = namespace.zk(&["connection-string", name, "--servers"]).ok();
+        let all = self.zk(&["connection-string", name, "--servers"]).ok();
         for (number, address) in all.trim().split(',').enumerate() {
             let is_its = address.starts_with(&format!("{}.", self.pod(number)));
             assert!(is_its && address.ends_with(&format!(":{port}")), "{all}");
