@@ -1,4 +1,5 @@
-//! One ensemble: how it is, what is on its disks, and data written to it and read back.
+//! One ensemble: how it is, what is on its disks, and data written to it and read back. Longer than 300 lines, as it is
+//! the one handle by which tests reach an ensemble.
 
 use std::collections::BTreeSet;
 use std::process::Child;

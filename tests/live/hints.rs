@@ -1,5 +1,5 @@
 //! The table of hints: a trouble, what `status` says of it, and the ensemble after its commands were typed, in the order in
-//! which it prints them. Nothing else is done to mend it.
+//! which it prints them. Nothing else is done to mend it. Longer than 300 lines, as half of it is that table.
 
 use serde_json::Value;
 

@@ -95,9 +95,11 @@ async fn by_whoever_serves() {
 #[tokio::test(start_paused = true)]
 async fn among_zookeepers_own_nodes_with_a_warning() {
     let world = World::with_zk().await;
-    let said = world.zk(&LINE.replace("/a/", "/zookeeper/")).await;
-    assert!(
-        said.stderr.starts_with("Warning: /zookeeper is reserved"),
-        "{said}"
-    );
+    // In memory, a new child of /zookeeper is taken for the barrier's, and is gone at once.
+    world
+        .zoo
+        .tree(|tree| tree.nodes.insert("/zookeeper/a".to_owned()));
+    let said = world.zk(&LINE.replace("/a/", "/zookeeper/a/")).await;
+    let warning = "Warning: /zookeeper is reserved";
+    assert!(said.succeeded().stderr.starts_with(warning), "{said}");
 }

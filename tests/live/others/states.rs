@@ -1,4 +1,5 @@
-//! What a tool makes, on the test bed: started, stopped in part, asked by hand, and looked at by the plugin.
+//! What a tool makes, on the test bed: started, stopped in part, asked by hand, and looked at by the plugin. Longer than 300
+//! lines, as it is one type, with a method for each state.
 
 use serde_json::Value;
 use serde_json::json;
