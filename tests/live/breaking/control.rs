@@ -70,13 +70,14 @@ fn went_on_or_told(run: &Run, what: &str) {
     );
 }
 
-/// Waits until the API server answers, and has what it needs to make objects.
+/// Waits until the API server answers, has what it needs to make objects, and has heard from the nodes.
 #[track_caller]
 fn is_back(namespace: &Namespace) {
     await_until("the API server answers", || {
         let probe = ["create", "configmap", "probe", "--dry-run=server"];
         namespace.kubectl(&probe).code == Some(0)
     });
+    namespace.await_nodes();
 }
 
 /// Waits until DNS has heard that the Services of the ensemble before are gone: a server would believe their addresses
