@@ -70,6 +70,8 @@ pub struct Session<S> {
     last_zxid_seen: Zxid,
     next_xid: i32,
     usable: bool,
+    /// Whether the next request is the last.
+    closes: bool,
 }
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
@@ -87,6 +89,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
             last_zxid_seen: options.last_zxid_seen,
             next_xid: 1,
             usable: true,
+            closes: false,
         })
     }
 
@@ -116,7 +119,11 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
     /// Sends, and passes over what the server says of its own accord until a reply comes.
     async fn exchange(&mut self, request: &Request<'_>) -> Result<Vec<u8>, SessionError> {
         let (name, expected) = (request.name(), self.xid_for(request));
-        send(&mut self.stream, &request.frame(expected), name).await?;
+        let mut frames = request.frame(expected);
+        if self.closes {
+            frames.extend(Request::CloseSession.frame(self.next_xid));
+        }
+        send(&mut self.stream, &frames, name).await?;
         loop {
             let body = read_frame(&mut self.stream, name).await?;
             let xid = Header::decode(&mut Decoder::new(&body))

@@ -135,6 +135,12 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         membership(&data, "getData")
     }
 
+    /// The same, and ends the session. The end is a write, and is not waited for: it goes out with the question.
+    pub(crate) async fn get_config_and_close(mut self) -> Result<Membership, SessionError> {
+        self.closes = true;
+        self.get_config().await
+    }
+
     /// Changes the ensemble's members and returns the new membership.
     ///
     /// Success means committed, not that a joiner lives. An error that

@@ -17,7 +17,7 @@ use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed;
 
 /// The label with which many tools say what a pod is (Kubernetes' recommended labels).
-const APP: &str = "app.kubernetes.io/name";
+pub(super) const APP: &str = "app.kubernetes.io/name";
 
 /// StatefulSets by namespace and name.
 pub(crate) type Sets = BTreeMap<(String, String), Kept<Set>>;

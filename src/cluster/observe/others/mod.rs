@@ -24,6 +24,7 @@ use crate::cluster::observe::SECOND_LOOK;
 use crate::cluster::observe::kept::Kept;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::observe::others::join::Group;
+use crate::cluster::observe::others::kept::APP;
 use crate::cluster::observe::others::kept::Server;
 use crate::cluster::observe::others::kept::Set;
 use crate::cluster::observe::others::kept::Sets;
@@ -121,7 +122,7 @@ impl Cluster {
         asking: Asking,
     ) -> Result<Vec<Observed>, Fault> {
         let (sets, mut servers) = candidates;
-        servers.extend(self.pods_of(&sets).await?);
+        servers.extend(self.pods_of(&sets, &servers).await?);
         if sets.is_empty() && servers.is_empty() {
             return Ok(Vec::new());
         }
@@ -181,8 +182,24 @@ impl Cluster {
         Ok(all.into_iter().find(|seen| seen.name == *name))
     }
 
-    async fn pods_of(&self, sets: &Sets) -> Result<Vec<Kept<Server>>, Fault> {
-        let lists = sets.values().map(|set| async {
+    /// Of those sets whose pods are not all among those that were `found` by their labels.
+    async fn pods_of(
+        &self,
+        sets: &Sets,
+        found: &[Kept<Server>],
+    ) -> Result<Vec<Kept<Server>>, Fault> {
+        let is_found = |set: &Kept<Set>| {
+            let is_its = |pod: &Kept<Server>| {
+                pod.about.namespace == set.about.namespace
+                    && join::numbered(&pod.about.name).0 == set.about.name
+            };
+            set.fact
+                .selector
+                .get(APP)
+                .is_some_and(|it| it == "zookeeper")
+                && found.iter().any(is_its)
+        };
+        let lists = sets.values().filter(|set| !is_found(set)).map(|set| async {
             let scope = Scope {
                 namespace: Some(set.about.namespace.clone()),
                 ..Scope::default()

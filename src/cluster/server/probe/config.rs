@@ -29,13 +29,11 @@ pub(super) async fn over(server: Access<'_>, spare: Box<dyn Stream>, patience: D
 
 /// The first byte of every session's id is that of the server which gave it (`ZooKeeper`: `SessionTrackerImpl`).
 pub(super) async fn read(session: Option<Opened>) -> Config {
-    let Some(mut session) = session else {
+    let Some(session) = session else {
         return Config::default();
     };
     let [id, ..] = session.credentials().id.to_be_bytes();
-    let config = session.get_config().await.ok();
-    // Whether the server heard the farewell changes nothing for us.
-    let _ = session.close().await;
+    let config = session.get_config_and_close().await.ok();
     (
         config.filter(|it| !it.servers.is_empty()),
         Some(ServerId::any(id)),
