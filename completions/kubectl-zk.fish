@@ -100,7 +100,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l topolog
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l label -d 'Label of the StatefulSets, Services, budget and policy, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l annotation -d 'Annotation of the same objects, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
@@ -214,7 +214,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l topology
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l label -d 'Label of the StatefulSets, Services, budget and policy, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l annotation -d 'Annotation of the same objects, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
@@ -245,6 +245,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l cache-di
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l color -d 'Colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pre -d 'Check what would stop `create`, and create nothing; takes the flags of `create` that describe an ensemble'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l df -d 'Run df and du in each server\'s pod, even if its data takes less than half of its disk; needs pods/exec'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l ephemeral -d 'Keep the data in the pods only: it is lost with them'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l exit-code -d 'Exit with 3 if an ensemble is not healthy'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s h -l help -d 'Print help'
@@ -575,7 +576,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l topolog
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l label -d 'Label of the StatefulSets, Services, budget and policy, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l annotation -d 'Annotation of the same objects, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
@@ -663,7 +664,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l topology-
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l label -d 'Label of the StatefulSets, Services, budget and policy, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l annotation -d 'Annotation of the same objects, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r

@@ -50,9 +50,8 @@ pub(crate) fn new_identity(ensemble: &Ensemble, uuid: Option<&str>) -> Result<Se
     getrandom::fill(&mut password).map_err(no_chance)?;
     let uuid = uuid.map_or_else(new_uuid, |known| Ok(known.to_owned()))?;
     Ok(identity::secret(
-        &ensemble.name,
+        ensemble,
         &uuid,
         &identity::password(password),
-        ensemble.founding(),
     ))
 }

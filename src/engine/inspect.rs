@@ -17,7 +17,9 @@ use crate::cluster::server::admin_report::properties;
 use crate::cluster::server::admin_report::report;
 use crate::engine::Context;
 use crate::engine::session::with_any;
+use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Fact;
@@ -47,7 +49,12 @@ const SYSTEM: &str = "/zookeeper";
 pub(crate) async fn inspected(context: &Context<'_>, seen: Observed) -> Observed {
     let (znodes, admins, maker, zones, barriers) = join!(
         znodes(context, &seen),
-        of_each(context, &seen, report),
+        of_each(context, &seen, async |server, said| report(
+            server,
+            said,
+            seen.counts_mismatches()
+        )
+        .await),
         maker(context, &seen),
         context.cluster.zones(&seen),
         barriers(context, &seen)
@@ -60,6 +67,33 @@ pub(crate) async fn inspected(context: &Context<'_>, seen: Observed) -> Observed
         barriers,
         ..seen
     }
+}
+
+/// The same with how full its volumes are: `always`, or if the lengths of the files suggest that it matters.
+pub(crate) async fn measured(context: &Context<'_>, seen: Observed, always: bool) -> Observed {
+    if !always && !seen.members.values().any(looks_half_full) {
+        return seen;
+    }
+    let all = seen.members.values().map(async |member| {
+        let volumes = match member.pod.as_ref().filter(|pod| pod.running) {
+            Some(pod) if pod.mounts.is_empty() => Err("it mounts no claim".to_owned()),
+            Some(pod) => context.cluster.volumes(pod).await,
+            None => Err("it does not run".to_owned()),
+        };
+        (member.id, volumes)
+    });
+    let volumes = Some(join_all(all).await.into_iter().collect());
+    Observed { volumes, ..seen }
+}
+
+fn looks_half_full(member: &Member) -> bool {
+    let size = member
+        .claim
+        .as_ref()
+        .and_then(|it| it.size.parse::<Quantity>().ok());
+    let lengths = member.answer().and_then(|it| it.monitor.as_ref()?.disk);
+    size.zip(lengths)
+        .is_some_and(|(size, lengths)| size.units() <= 2 * i128::from(lengths))
 }
 
 /// Policies may name ports, and only of the plugin's own pods are those names known.

@@ -134,7 +134,7 @@ pub(crate) async fn perform(
             let Outcome::Done = gone else {
                 return Ok(gone);
             };
-            let written = of(cluster.write_addresses(name, making).await.map(drop))?;
+            let written = of(cluster.write_addresses(wish, making).await.map(drop))?;
             let Outcome::Done = written else {
                 return Ok(written);
             };
@@ -160,8 +160,10 @@ async fn rewrite_addresses(
     seen: &Observed,
     making: Making<'_>,
 ) -> Result<(), Fault> {
-    match &seen.addresses {
-        Fact::Known(Some(_)) => cluster.write_addresses(&seen.name, making).await.map(drop),
+    match (&seen.addresses, seen.ensemble()) {
+        (Fact::Known(Some(_)), Some(ensemble)) => {
+            cluster.write_addresses(ensemble, making).await.map(drop)
+        }
         _ => Ok(()),
     }
 }

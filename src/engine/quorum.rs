@@ -154,7 +154,9 @@ pub(crate) async fn seal(context: &Context<'_>, seen: &Observed) -> Result<(), E
 
 pub(crate) async fn sealed(context: &Context<'_>, seen: &Observed) -> Result<(), Fault> {
     if !seen.sealed.is(&true) {
-        context.cluster.seal(&seen.name, Making::default()).await?;
+        let unknown = Ensemble::new(seen.name.clone());
+        let ensemble = seen.ensemble().unwrap_or(&unknown);
+        context.cluster.seal(ensemble, Making::default()).await?;
     }
     mark(context, seen).await
 }

@@ -82,7 +82,7 @@ pub struct Change {
     /// PriorityClass of the pods
     #[arg(long, value_name = "NAME", value_parser = object_name)]
     pub priority_class: Option<String>,
-    /// Label of the StatefulSets, Services, budget and policy, KEY=VALUE (can be repeated)
+    /// Label of all objects except the pods, KEY=VALUE (can be repeated)
     #[arg(long = "label", value_name = "KEY=VALUE", value_parser = label)]
     pub labels: Vec<Edit>,
     /// Annotation of the same objects, KEY=VALUE (can be repeated)

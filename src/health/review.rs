@@ -12,6 +12,7 @@ use crate::ensemble::right::each_once;
 use crate::ensemble::right::listed;
 use crate::ensemble::text::servers;
 use crate::health::checks::GROUPS;
+use crate::health::checks::admins::shared_transaction;
 use crate::health::checks::objects::is_settled;
 use crate::health::finding::Finding;
 use crate::health::rule::Group;
@@ -75,6 +76,9 @@ fn outcome(group: &Group, rule: &Rule, seen: &Observed) -> Outcome {
     if rule.sees.contains(&Source::Zones) && seen.zones.is(&BTreeMap::new()) {
         return Outcome::Skipped("the servers' nodes are in no zone");
     }
+    if rule.sees.contains(&Source::Volumes) && seen.volumes.is_none() {
+        return Outcome::Skipped("add --df to measure it");
+    }
     hidden(rule, seen).map_or(Outcome::Fine, Outcome::Unknown)
 }
 
@@ -134,6 +138,14 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
             &|it| report(it).is_none_or(|it| it.snapshot.is_none()),
             "did not report it",
         ),
+        Source::Volumes => seen
+            .volumes
+            .iter()
+            .flatten()
+            .find_map(|(id, it)| Some(format!("server {id}: {}", it.as_ref().err()?))),
+        Source::Digests if seen.counts_mismatches() && shared_transaction(seen).is_none() => {
+            Some("they tell no digest of the same transaction yet".to_owned())
+        }
         Source::Zones if seen.zones == Fact::Unknown => {
             Some("the nodes could not be looked at (get nodes)".to_owned())
         }
@@ -221,7 +233,7 @@ mod tests {
     fn all_is_well() {
         let [fine, found, unknown, skipped] = counts(&whole());
         assert!(
-            50 < fine && (found, unknown, skipped) == (0, 0, 4),
+            50 < fine && (found, unknown, skipped) == (0, 0, 5),
             "{:?}",
             counts(&whole())
         );

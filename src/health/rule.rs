@@ -42,6 +42,10 @@ pub enum Source {
     Counts,
     /// The last snapshots, which AdminServers tell from 3.6 on.
     Snapshots,
+    /// The digests at a transaction that the servers share.
+    Digests,
+    /// What `df` says.
+    Volumes,
     /// The zones of the nodes.
     Zones,
     /// The NetworkPolicies.
@@ -70,7 +74,9 @@ impl Source {
             | Self::Properties
             | Self::Counts
             | Self::Snapshots
+            | Self::Digests
             | Self::Clocks => Some("pods/portforward"),
+            Self::Volumes => Some("pods/exec"),
             Self::Zones => Some("nodes"),
             Self::Policies => Some("networkpolicies.networking.k8s.io"),
             Self::Intent => Some("configmaps"),
@@ -96,6 +102,8 @@ impl Source {
                 | Self::Clocks
                 | Self::Counts
                 | Self::Snapshots
+                | Self::Digests
+                | Self::Volumes
                 | Self::Zones
                 | Self::Services
                 | Self::Maker

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 
 use k8s_openapi::api::core::v1::ConfigMap;
 
-use crate::ensemble::EnsembleName;
+use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::manifest::services;
@@ -22,7 +22,8 @@ const NAMESPACE: &str = "ZK_NAMESPACE=";
 pub type Addresses = BTreeMap<ServerId, String>;
 
 /// The namespace, and the convention's variables, a line each.
-pub fn config_map(name: &EnsembleName, namespace: &str, addresses: &Addresses) -> ConfigMap {
+pub fn config_map(ensemble: &Ensemble, namespace: &str, addresses: &Addresses) -> ConfigMap {
+    let name = &ensemble.name;
     let ((_, peer), (_, election)) = (services::PEER, services::ELECTION);
     let mut text = format!("{NAMESPACE}{namespace}\n");
     for (id, host) in addresses {
@@ -31,7 +32,7 @@ pub fn config_map(name: &EnsembleName, namespace: &str, addresses: &Addresses) -
         let _ = writeln!(text, "ZK_ELECTION_{id}_SERVICE_PORT={election}");
     }
     ConfigMap {
-        metadata: labels::metadata(name.addresses(), labels::common(name)),
+        metadata: labels::with_record(ensemble, name.addresses(), labels::common(name)),
         data: Some([(ADDRESSES.to_owned(), text)].into()),
         ..ConfigMap::default()
     }
@@ -70,7 +71,7 @@ mod tests {
             (id(11), "fd00::b".to_owned()),
         ]
         .into();
-        let map = config_map(&"my-zk".parse().unwrap(), "demo", &addresses);
+        let map = config_map(&Ensemble::new("my-zk".parse().unwrap()), "demo", &addresses);
         assert_eq!(map.metadata.name.as_deref(), Some("my-zk-addresses"));
         assert_eq!(
             map.data.as_ref().unwrap()[ADDRESSES],

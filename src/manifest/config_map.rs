@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use sha2::Digest as _;
 use sha2::Sha256;
 
 use crate::ensemble::Ensemble;
-use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::setting;
 use crate::ensemble::text::hex;
@@ -34,8 +34,11 @@ pub fn intent(ensemble: &Ensemble, before: Option<&Ensemble>) -> ConfigMap {
     let before = before.map(|before| (BEFORE.to_owned(), text(before)));
     let now = (INTENT.to_owned(), text(ensemble));
     config_map(
-        ensemble.name.intent(),
-        labels::versioned(ensemble),
+        labels::with_record(
+            ensemble,
+            ensemble.name.intent(),
+            labels::versioned(ensemble),
+        ),
         [now].into_iter().chain(before).collect(),
     )
 }
@@ -59,16 +62,19 @@ pub fn config(ensemble: &Ensemble) -> ConfigMap {
     let name = ensemble.name.config_prefix() + &hash(&data);
     ConfigMap {
         immutable: Some(true),
-        ..config_map(name, labels::common(&ensemble.name), data)
+        ..config_map(
+            labels::with_owners(ensemble, name, labels::common(&ensemble.name)),
+            data,
+        )
     }
 }
 
 /// The seal: once it is there, servers join and never found (design: "The seal").
-pub fn seal(name: &EnsembleName) -> ConfigMap {
+pub fn seal(ensemble: &Ensemble) -> ConfigMap {
+    let name = &ensemble.name;
     let text = "This ensemble has had a quorum. Never delete this: without it a server that lost its disk would vote with an empty memory.\n";
     config_map(
-        name.seal(),
-        labels::common(name),
+        labels::with_record(ensemble, name.seal(), labels::common(name)),
         [("founded".to_owned(), text.to_owned())].into(),
     )
 }
@@ -91,9 +97,9 @@ fn hash(data: &BTreeMap<String, String>) -> String {
     hex(&hasher.finalize())[..HASH_DIGITS].to_owned()
 }
 
-fn config_map(name: String, labels: labels::Labels, data: BTreeMap<String, String>) -> ConfigMap {
+fn config_map(metadata: ObjectMeta, data: BTreeMap<String, String>) -> ConfigMap {
     ConfigMap {
-        metadata: labels::metadata(name, labels),
+        metadata,
         data: Some(data),
         ..ConfigMap::default()
     }

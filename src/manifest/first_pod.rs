@@ -5,6 +5,7 @@ use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::PersistentVolumeClaimVolumeSource;
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::Volume;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::OwnerReference;
 
 use crate::ensemble::intent::labels;
@@ -22,7 +23,10 @@ pub fn disk(set: &StatefulSet) -> Option<PersistentVolumeClaim> {
     let mut all = template.metadata.labels.clone().unwrap_or_default();
     all.extend(spec.selector.match_labels.clone().unwrap_or_default());
     Some(PersistentVolumeClaim {
-        metadata: labels::metadata(name, all),
+        metadata: ObjectMeta {
+            annotations: template.metadata.annotations.clone(),
+            ..labels::metadata(name, all)
+        },
         spec: template.spec.clone(),
         status: None,
     })

@@ -11,7 +11,7 @@ use k8s_openapi::api::core::v1::Secret;
 use sha1::Digest as _;
 use sha1::Sha1;
 
-use crate::ensemble::EnsembleName;
+use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 
@@ -36,13 +36,9 @@ pub fn password(random: [u8; 24]) -> String {
     base64::prelude::BASE64_URL_SAFE_NO_PAD.encode(random)
 }
 
-/// The Secret. `founders` are the ids that are to found the ensemble: a partial one keeps them.
-pub fn secret(
-    name: &EnsembleName,
-    uuid: &str,
-    password: &str,
-    founders: impl Iterator<Item = ServerId>,
-) -> Secret {
+/// The Secret. It names the ids that are to found the ensemble: a partial one keeps them.
+pub fn secret(ensemble: &Ensemble, uuid: &str, password: &str) -> Secret {
+    let name = &ensemble.name;
     let data = [
         (ENSEMBLE, uuid.to_owned()),
         (PASSWORD, password.to_owned()),
@@ -51,10 +47,10 @@ pub fn secret(
     let mut metadata = labels::metadata(name.identity(), labels::common(name));
     metadata.annotations = Some(BTreeMap::from([(
         labels::VOTERS.to_owned(),
-        id_list(founders),
+        id_list(ensemble.founding()),
     )]));
     Secret {
-        metadata,
+        metadata: labels::with_added(ensemble, metadata),
         data: Some(
             data.map(|(key, text)| (key.to_owned(), ByteString(text.into_bytes())))
                 .into(),
@@ -93,9 +89,7 @@ mod tests {
 
     #[test]
     fn the_password_is_in_the_secret_alone_and_the_founders_beside_it() {
-        let name: EnsembleName = "zk".parse().unwrap();
-        let ids = crate::ensemble::Size::default().ids();
-        let secret = secret(&name, "u", "p", ids);
+        let secret = secret(&Ensemble::new("zk".parse().unwrap()), "u", "p");
         assert_eq!(
             secret.metadata.annotations.unwrap()[labels::VOTERS],
             "1,2,3"

@@ -69,7 +69,10 @@ pub fn claim(ensemble: &Ensemble, uuid: &str) -> Option<PersistentVolumeClaim> {
     let set = manifest::build(ensemble).stateful_sets.into_iter().next()?;
     let mut disk = first_pod::disk(&set)?;
     let uuid = (labels::RESTORING.to_owned(), uuid.to_owned());
-    disk.metadata.annotations = Some([uuid].into());
+    disk.metadata
+        .annotations
+        .get_or_insert_default()
+        .extend([uuid]);
     Some(disk)
 }
 

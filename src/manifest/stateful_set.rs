@@ -52,7 +52,7 @@ fn claim(ensemble: &Ensemble, id: ServerId) -> Option<PersistentVolumeClaim> {
     let mut labels = labels::common(&ensemble.name);
     labels.insert(labels::SERVER.to_owned(), id.to_string());
     Some(PersistentVolumeClaim {
-        metadata: labels::metadata(pod::DATA.to_owned(), labels),
+        metadata: labels::with_record(ensemble, pod::DATA.to_owned(), labels),
         spec: Some(PersistentVolumeClaimSpec {
             access_modes: Some(vec!["ReadWriteOnce".to_owned()]),
             storage_class_name: class.clone(),

@@ -15,6 +15,7 @@ use std::sync::MutexGuard;
 use std::sync::PoisonError;
 
 use crate::ui::format::table::Paper;
+use crate::ui::format::wrap;
 use crate::ui::terminal::capture::Capture;
 use crate::ui::terminal::color::ColorChoice;
 use crate::ui::terminal::color::Environment;
@@ -158,12 +159,15 @@ impl Ui {
         if self.options.yes {
             return Ok(true);
         }
+        let prompt = format!(
+            "{} ",
+            self.fitted("", &format!("{question} (y/N):")).trim_end()
+        );
         let mut screen = self.screen();
         if !screen.console.is_terminal(Stream::In) || !screen.console.is_terminal(Stream::Err) {
             return Err(PromptError::NotATerminal);
         }
         screen.erase();
-        let prompt = format!("{} (y/N): ", escape::text(question));
         screen.console.write_err(&prompt);
         let answer = screen.console.read_line().map_err(PromptError::Read)?;
         Ok(matches!(answer.trim().to_lowercase().as_str(), "y" | "yes"))
@@ -221,11 +225,26 @@ impl Ui {
     }
 
     fn say(&self, label: &str, text: &str) {
-        let label = voice::label(label, self.stderr_color());
-        let line = format!("{label}{}\n", escape::text(text.trim_end()));
+        let plain = voice::label(label, false);
+        let line = self.fitted(&plain, text).replacen(
+            label,
+            voice::label(label, self.stderr_color()).trim_end(),
+            1,
+        );
         let mut screen = self.screen();
         screen.erase();
         screen.console.write_err(&line);
+    }
+
+    /// Escaped, each line ended, and on a terminal none too long.
+    fn fitted(&self, label: &str, text: &str) -> String {
+        let width = self.stderr_is_terminal().then(|| self.width());
+        let labels = std::iter::once(label).chain(std::iter::repeat(""));
+        let text = escape::text(text.trim_end());
+        text.split('\n')
+            .zip(labels)
+            .map(|(line, label)| wrap::message(label, line, width))
+            .collect()
     }
 
     fn screen(&self) -> MutexGuard<'_, Screen> {

@@ -3,6 +3,7 @@
 use clap::Args;
 
 use crate::engine::Context;
+use crate::engine::inspect::measured;
 use crate::engine::log::last_words;
 use crate::engine::target::whole;
 use crate::ensemble::EnsembleName;
@@ -55,6 +56,9 @@ pub struct CheckArgs {
     /// Check what would stop `create`, and create nothing; takes the flags of `create` that describe an ensemble
     #[arg(long)]
     pre: bool,
+    /// Run df and du in each server's pod, even if its data takes less than half of its disk; needs pods/exec
+    #[arg(long, conflicts_with = "pre")]
+    df: bool,
     #[command(flatten)]
     planned: Planned,
     /// Output format: table, json, yaml, jsonpath=…, custom-columns=…
@@ -84,6 +88,7 @@ pub async fn run(
         return show(context, &view, &args.output, args.fails.before(&view));
     }
     let seen = whole(context, &args.name).await?;
+    let seen = measured(context, seen, args.df).await;
     let (reviewed, mut health) = (review(&seen), assess(&seen));
     let found = reviewed.iter().filter_map(|it| match &it.outcome {
         Outcome::Found(findings) => Some(findings.clone()),

@@ -239,15 +239,16 @@ async fn make_rest(
     making: Making<'_>,
 ) -> Result<(Vec<Made>, i64), Fault> {
     let (objects, versions) = (&survey.objects, &survey.versions);
-    let name = &survey.ensemble.name;
-    let mut made = cluster.apply(name, objects, versions, making).await?;
+    let mut made = cluster
+        .apply(&survey.ensemble, objects, versions, making)
+        .await?;
     let next = made.last().map_or(making, |last| making.after(last));
     cluster.hold_before(next).await?;
     if let Some(secret) = secret {
         made.push(cluster.make_identity(&secret, making).await?);
     }
     if seal_first {
-        made.push(cluster.seal(name, making).await?);
+        made.push(cluster.seal(&survey.ensemble, making).await?);
     }
     let since = cluster.now();
     made.extend(cluster.apply_servers(objects, versions, making).await?);

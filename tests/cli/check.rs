@@ -73,12 +73,14 @@ async fn a_healthy_ensemble() {
       skipped   everything about it is known: kubectl zk created the ensemble
 
     Capacity and settings
-      ok        every disk has room
+      ok        no server's data nearly fills its claim
+      skipped   every file system has room: add --df to measure it
       ok        no server is near its limit of open files
       ok        no server has many requests waiting
       unknown   recent writes were fast: servers 1, 2 and 3 did not report it
       ok        no server that kept running lost its leader in the last hour
       unknown   no client's address is near its limit of connections: servers 1, 2 and 3 did not report it
+      unknown   no digests differ at the same transaction: servers 1, 2 and 3 did not report it
       unknown   the servers' clocks agree: servers 1, 2 and 3 did not report it
       ok        no znode near the root is too large for its clients
       ok        not everyone may change the top-level znodes
@@ -100,7 +102,7 @@ async fn a_healthy_ensemble() {
       ok        no NetworkPolicy keeps the servers from each other
       ok        every server has a readiness probe
 
-    62 ok, 7 unknown, 5 skipped
+    62 ok, 8 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -159,12 +161,14 @@ async fn what_is_wrong_and_what_is_unknown() {
       skipped   everything about it is known: kubectl zk created the ensemble
 
     Capacity and settings
-      unknown   every disk has room: server 2 could not be asked
+      unknown   no server's data nearly fills its claim: server 2 could not be asked
+      skipped   every file system has room: add --df to measure it
       unknown   no server is near its limit of open files: server 2 could not be asked
       unknown   no server has many requests waiting: server 2 could not be asked
       unknown   recent writes were fast: server 2 could not be asked
       unknown   no server that kept running lost its leader in the last hour: server 2 could not be asked
       unknown   no client's address is near its limit of connections: server 2 could not be asked
+      unknown   no digests differ at the same transaction: server 2 could not be asked
       unknown   the servers' clocks agree: server 2 could not be asked
       unknown   no znode near the root is too large for its clients: the znodes could not be looked at
       unknown   not everyone may change the top-level znodes: the znodes could not be looked at
@@ -179,7 +183,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    32 ok, 1 warning, 1 info, 35 unknown, 5 skipped
+    32 ok, 1 warning, 1 info, 36 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

@@ -13,7 +13,7 @@ async fn asks_and_keeps_the_data() {
     let world = World::with_zk().await;
     insta::assert_snapshot!(
         crate::fake::without_hash(&world.zk_answering("y", "delete zk").await.to_string()),
-        @"
+        @r"
     exit 0
     --- stdout
     statefulset.apps/zk-server-1 deleted
@@ -53,7 +53,11 @@ async fn asks_and_keeps_the_data() {
       persistentvolumeclaim/data-zk-server-2-0
       persistentvolumeclaim/data-zk-server-3-0
       secret/zk-identity
-    Delete ensemble zk in namespace default, context test? 3 clients are connected. (y/N): hint: the disks and the identity are kept: `kubectl zk create zk -n default` reuses them, `kubectl zk delete zk --delete-data -n default` deletes them and all data
+    Delete ensemble zk in namespace default, context test? 3 clients are connected. (y/N): hint: the disks and the identity are kept:
+        kubectl zk create zk -n default
+      reuses them,
+        kubectl zk delete zk --delete-data -n default
+      deletes them and all data
     "
     );
     insta::assert_snapshot!(world.api.changes(), @"

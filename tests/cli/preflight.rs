@@ -8,7 +8,7 @@ use crate::fake::faults::How;
 use crate::fake::faults::When;
 
 /// With a default StorageClass, and so many nodes with 4 GiB each.
-fn world(nodes: usize) -> World {
+pub(crate) fn world(nodes: usize) -> World {
     let world = World::default();
     let class = json!({"metadata": {"name": "standard", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}, "provisioner": "p"});
     world.api.store(|store| {
@@ -191,4 +191,34 @@ async fn a_quota_with_room_for_two_servers() {
             .await
             .succeeded();
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_dry_run_says_no_without_a_node_or_a_volume() {
+    let world = world(2);
+    for (flags, why) in [
+        ("--memory 5Gi", "error: no node can run a server"),
+        (
+            "--anti-affinity required",
+            "error: 3 servers must be kept apart",
+        ),
+        (
+            "--storage-class fast --replicas 1",
+            "error: there is no StorageClass fast",
+        ),
+    ] {
+        let said = world
+            .zk(&format!("create zk --dry-run=server {flags}"))
+            .await;
+        assert!(said.exit as u8 == 1 && said.stderr.contains(why), "{said}");
+    }
+    let volume = json!({"metadata": {"name": "a"}, "spec": {"storageClassName": "fast"}, "status": {"phase": "Available"}});
+    world
+        .api
+        .store(|store| store.put("persistentvolumes", "", volume));
+    world
+        .zk("create zk --dry-run=server --storage-class fast --replicas 1")
+        .await
+        .succeeded();
+    assert!(world.api.was_dry(), "{}", world.api.changes());
 }

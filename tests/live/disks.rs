@@ -101,6 +101,26 @@ fn a_disk_that_fills_up() {
     let disk = Disk::new(&namespace, "size=64m");
     let zk = namespace.create("zk", &["--replicas", "1", "--storage-class", &disk.name]);
     let written = zk.write(200);
+    let volume = || {
+        let result = r#"jsonpath={.checks[?(@.id=="filling-volume")].result}"#;
+        namespace
+            .zk(&[
+                "check",
+                "zk",
+                "--df",
+                "--probe-timeout",
+                "10s",
+                "-o",
+                result,
+            ])
+            .ok()
+    };
+    assert_eq!(volume(), "ok");
+    on_node(
+        NODE,
+        &format!("head -c 56M /dev/zero >{}/filled", disk.path),
+    );
+    assert_eq!(volume(), "warning");
     on_node(
         NODE,
         &format!(

@@ -5,6 +5,21 @@ use std::fs;
 use crate::ensemble::create;
 use crate::namespace::Namespace;
 
+/// The ensemble's objects that are not of this team.
+fn without(namespace: &Namespace, name: &str, team: &str) -> String {
+    let labels = format!("app.kubernetes.io/instance={name},team!={team}");
+    namespace
+        .kubectl(&[
+            "get",
+            "sts,svc,pdb,cm,secret,pvc",
+            "-l",
+            &labels,
+            "-o",
+            "name",
+        ])
+        .ok()
+}
+
 #[test]
 fn what_kubectl_applied_is_changed_without_force() {
     let namespace = Namespace::new("pipelines");
@@ -34,6 +49,7 @@ fn what_kubectl_applied_is_changed_without_force() {
         fs::write(&file, namespace.zk(&create(name, &flags)).ok()).unwrap();
         namespace.kubectl(apply).ok();
         namespace.zk(&["create", name]).ok();
+        assert_eq!(without(&namespace, name, "b"), "");
         let other = [
             "--pod-label",
             "team-",
@@ -44,15 +60,12 @@ fn what_kubectl_applied_is_changed_without_force() {
             "--yes",
         ];
         namespace.zk(&[&["update", name][..], &other].concat()).ok();
-        let service = format!("{name}-client");
-        assert_eq!(
-            namespace.field("service", &service, ".metadata.labels.team"),
-            "c"
-        );
+        assert_eq!(without(&namespace, name, "c"), "");
         let pod = format!("{name}-server-1-0");
         assert_eq!(namespace.field("pod", &pod, ".metadata.labels.team"), "");
         namespace
             .zk(&["scale", name, "--replicas", "2", "--yes"])
             .ok();
+        assert_eq!(without(&namespace, name, "c"), "");
     }
 }

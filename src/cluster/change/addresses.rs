@@ -15,7 +15,8 @@ use crate::cluster::observe::facts;
 use crate::cluster::observe::facts::described;
 use crate::cluster::observe::lists;
 use crate::cluster::observe::preflight::is_anothers;
-use crate::ensemble::EnsembleName;
+use crate::ensemble::Ensemble;
+use crate::ensemble::intent::labels::added;
 use crate::manifest::addresses;
 use crate::manifest::addresses::Addresses;
 
@@ -52,7 +53,8 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault; that the ConfigMap is another ensemble's.
-    pub(crate) async fn written(&self, name: &EnsembleName) -> Result<Written, Fault> {
+    pub(crate) async fn written(&self, ensemble: &Ensemble) -> Result<Written, Fault> {
+        let name = &ensemble.name;
         // First: what is written after it must not rest on older Services.
         let there: Option<ConfigMap> = self.get(&name.addresses()).await?;
         if there.as_ref().is_some_and(|there| is_anothers(there, name)) {
@@ -70,7 +72,7 @@ impl Cluster {
         };
         let have: Addresses = services.iter().filter_map(address).collect();
         let wanted =
-            (!have.is_empty()).then(|| addresses::config_map(name, &self.namespace, &have));
+            (!have.is_empty()).then(|| addresses::config_map(ensemble, &self.namespace, &have));
         Ok(Written { there, wanted })
     }
 
@@ -81,10 +83,10 @@ impl Cluster {
     /// Any fault; a conflict where another was quicker.
     pub(crate) async fn write_addresses(
         &self,
-        name: &EnsembleName,
+        ensemble: &Ensemble,
         making: Making<'_>,
     ) -> Result<Option<Made>, Fault> {
-        let written = self.written(name).await?;
+        let written = self.written(ensemble).await?;
         let Some((mut change, mut wanted)) = written.change().zip(written.wanted) else {
             return Ok(None);
         };
@@ -113,7 +115,7 @@ pub(crate) fn is_same(there: &ConfigMap, wanted: &ConfigMap) -> bool {
     let (have, want) = (there.metadata.labels.as_ref(), &wanted.metadata.labels);
     let mut labels = want.iter().flatten();
     let labelled = labels.all(|(key, value)| have.and_then(|all| all.get(key)) == Some(value));
-    labelled && text(there) == text(wanted)
+    labelled && added(&there.metadata) == added(&wanted.metadata) && text(there) == text(wanted)
 }
 
 /// Makes a Service. One that is made again gets the address that it had and that the member list has, if that is still free.

@@ -22,7 +22,7 @@ use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
 use crate::cluster::observe::facts::Versions;
 use crate::cluster::observe::facts::described;
-use crate::ensemble::EnsembleName;
+use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels;
 use crate::manifest::Objects;
 use crate::manifest::addresses::Addresses;
@@ -55,8 +55,8 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault but that it is there.
-    pub async fn seal(&self, name: &EnsembleName, making: Making<'_>) -> Result<Made, Fault> {
-        let seal = config_map::seal(name);
+    pub async fn seal(&self, ensemble: &Ensemble, making: Making<'_>) -> Result<Made, Fault> {
+        let seal = config_map::seal(ensemble);
         match self.post(&seal, making).await {
             Err(fault) if fault.is_already_exists() => Ok(Made {
                 object: described(&seal),
@@ -73,7 +73,7 @@ impl Cluster {
     /// The first fault; what was made stays.
     pub async fn apply(
         &self,
-        name: &EnsembleName,
+        ensemble: &Ensemble,
         objects: &Objects,
         before: &Versions,
         making: Making<'_>,
@@ -89,7 +89,7 @@ impl Cluster {
         } = objects;
         let former = match before.is_empty() {
             true => Addresses::new(),
-            false => self.written(name).await?.former(),
+            false => self.written(ensemble).await?.former(),
         };
         let mut made = vec![self.made(budget, before, making).await?];
         if let Some(policy) = network_policy {
@@ -103,10 +103,10 @@ impl Cluster {
             made.push(one);
         }
         made.push(self.made(config, before, next).await?);
-        let addresses = self.write_addresses(name, making).await?;
+        let addresses = self.write_addresses(ensemble, making).await?;
         // A Service that is not kept has no address.
         let foretold = making.dry_run.then(|| Made {
-            object: format!("configmap/{}", name.addresses()),
+            object: format!("configmap/{}", ensemble.name.addresses()),
             change: Change::Created,
         });
         made.extend(addresses.or(foretold));

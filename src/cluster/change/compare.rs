@@ -3,7 +3,6 @@
 
 use k8s_openapi::api::apps::v1::ControllerRevision;
 use k8s_openapi::api::apps::v1::StatefulSet;
-use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::PodTemplateSpec;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::apimachinery::pkg::runtime::RawExtension;
@@ -17,6 +16,8 @@ use crate::cluster::Object;
 use crate::cluster::change::addresses::Written;
 use crate::cluster::change::addresses::is_same;
 use crate::cluster::change::take_back::is_refusal;
+use crate::cluster::change::unapplied::Unapplied;
+use crate::cluster::change::unapplied::claim_differences;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
 use crate::cluster::observe::facts::applied::applied_over;
@@ -91,7 +92,10 @@ impl Cluster {
             compared.push(self.compare_one(service, by).await?);
         }
         compared.push(self.compare_one(&config, by).await?);
-        compared.push(self.compare_addresses(&wish.name).await?);
+        compared.push(self.compare_addresses(wish).await?);
+        let with_secret = matches!(by, By::DryRun { .. });
+        let unapplied = Box::pin(self.unapplied(wish, with_secret)).await?;
+        compared.extend(unapplied.into_iter().map(|it| relabelled(it, wish)));
         for set in stateful_sets {
             compared.push(self.compare_set(set, by).await?);
         }
@@ -107,13 +111,14 @@ impl Cluster {
         Ok(differs(object, &live, &wished, taken))
     }
 
-    async fn compare_addresses(&self, name: &EnsembleName) -> Result<Option<Compared>, Fault> {
-        let Written { there, wanted } = self.written(name).await?;
+    async fn compare_addresses(&self, wish: &Ensemble) -> Result<Option<Compared>, Fault> {
+        let Written { there, wanted } = self.written(wish).await?;
         Ok(wanted.and_then(|wanted| match there {
             None => Some(missing(&wanted)),
             Some(there) if is_same(&there, &wanted) => None,
             Some(there) => {
                 let mut wished = there.clone();
+                wished.metadata = labels::with_added(wish, wished.metadata);
                 wished
                     .metadata
                     .labels
@@ -125,7 +130,7 @@ impl Cluster {
         }))
     }
 
-    /// A StatefulSet's claim templates cannot be changed, so they are compared by what they ask for alone.
+    /// A StatefulSet's claim templates cannot be changed, so they are compared apart.
     async fn compare_set(&self, mut set: StatefulSet, by: By) -> Result<Option<Compared>, Fault> {
         let live: Option<StatefulSet> = self.get(&set.name_any()).await?;
         let live = live.filter(|live| live.metadata.deletion_timestamp.is_none());
@@ -133,7 +138,7 @@ impl Cluster {
         let Some(live) = live else {
             return Ok(Some(missing(&set)));
         };
-        let [have, want] = [&live, &set].map(template_size);
+        let of_claims = claim_differences(&live, &set);
         if let (Some(to), Some(from)) = (&mut set.spec, &live.spec) {
             to.volume_claim_templates
                 .clone_from(&from.volume_claim_templates);
@@ -141,18 +146,13 @@ impl Cluster {
         let (wished, taken) = self.wished(&set, &live, by).await?;
         let template = |set: &StatefulSet| set.spec.as_ref().map(|spec| spec.template.clone());
         let renewed = template(&wished).filter(|wished| template(&live).as_ref() != Some(wished));
-        let grown = (have != want).then(|| Difference {
-            field: "spec.volumeClaimTemplates[0].spec.resources.requests.storage".to_owned(),
-            have: have.unwrap_or_default(),
-            want: want.unwrap_or_default(),
-        });
         let mut compared = differs(&set, &live, &wished, taken);
-        if let Some(grown) = grown {
+        if !of_claims.is_empty() {
             let unchanged = Compared {
                 state: State::Differs,
                 ..missing(&set)
             };
-            compared.get_or_insert(unchanged).fields.push(grown);
+            compared.get_or_insert(unchanged).fields.extend(of_claims);
         }
         Ok(compared.map(|compared| Compared {
             template: id.zip(renewed.map(Box::new)),
@@ -268,13 +268,12 @@ fn compared<K: Object>(object: &K) -> Value {
     value
 }
 
-pub(crate) fn requested(claim: &PersistentVolumeClaim) -> Option<String> {
-    let resources = claim.spec.as_ref()?.resources.as_ref()?;
-    Some(resources.requests.as_ref()?.get("storage")?.0.clone())
-}
-
-/// What a StatefulSet's claims ask for.
-pub(crate) fn template_size(set: &StatefulSet) -> Option<String> {
-    let templates = set.spec.as_ref()?.volume_claim_templates.as_ref()?;
-    requested(templates.first()?)
+fn relabelled(unapplied: Unapplied, wish: &Ensemble) -> Option<Compared> {
+    let fields = unapplied.differences(wish);
+    (!fields.is_empty()).then_some(Compared {
+        object: unapplied.object,
+        state: State::Differs,
+        fields,
+        template: None,
+    })
 }

@@ -90,7 +90,7 @@ impl Cluster {
             "metadata": {
                 "resourceVersion": now.resource_version(),
                 "annotations": annotations,
-                "labels": wanted.metadata.labels,
+                "labels": labels::versioned(wish),
             },
             "data": wanted.data,
         });

@@ -17,3 +17,4 @@ pub mod restore;
 pub mod retry;
 pub mod servers;
 pub(crate) mod take_back;
+mod unapplied;

@@ -18,10 +18,10 @@ use serde_json::json;
 use crate::cluster::Cluster;
 use crate::cluster::change::addresses::at_former_address;
 use crate::cluster::change::announce::Held;
-use crate::cluster::change::compare::requested;
-use crate::cluster::change::compare::template_size;
 use crate::cluster::change::making::Making;
 use crate::cluster::change::remove::Kind;
+use crate::cluster::change::unapplied::claim_differences;
+use crate::cluster::change::unapplied::requested;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
 use crate::cluster::observe::facts::described;
@@ -72,7 +72,7 @@ impl Cluster {
             Some(_) => {}
             None => self.remove_policy(&wish.name, objects, making).await?,
         }
-        let former = self.written(&wish.name).await?.former();
+        let former = self.written(wish).await?.former();
         for service in changed.services.iter().filter(|it| wanted(described(*it))) {
             let make = async |service: &Service| self.apply_to(service, making).await;
             at_former_address(service, &former, make).await?;
@@ -80,7 +80,8 @@ impl Cluster {
         if wanted(described(&changed.config)) {
             self.apply_to(&changed.config, making).await?;
         }
-        self.write_addresses(&wish.name, making).await?;
+        self.write_addresses(wish, making).await?;
+        Box::pin(self.relabel(wish, objects, making.held)).await?;
         changed.stateful_sets.retain(|set| wanted(described(set)));
         let (mut going, mut gone) = (Vec::new(), BTreeSet::new());
         for set in &changed.stateful_sets {
@@ -225,13 +226,13 @@ impl Cluster {
         Ok(())
     }
 
-    /// A StatefulSet whose claims must be larger is recreated; its pod stays, and the new StatefulSet adopts it.
+    /// A StatefulSet whose claims must be larger, or have other labels, is recreated; its pod stays, and the new StatefulSet adopts it.
     async fn room(&self, set: &StatefulSet, making: Making<'_>) -> Result<Room, Fault> {
         let name = set.name_any();
         let live: Option<StatefulSet> = self.get(&name).await?;
         let goes = |live: &StatefulSet| {
             let ends = live.metadata.deletion_timestamp.is_some();
-            ends || template_size(live) != template_size(set)
+            ends || !claim_differences(live, set).is_empty()
         };
         let live = match live {
             None => return Ok(Room::Free),

@@ -52,7 +52,7 @@ impl Cluster {
         for service in &objects.services {
             self.apply_one(service, making).await?;
         }
-        self.write_addresses(&ensemble.name, making).await?;
+        self.write_addresses(ensemble, making).await?;
         for set in &objects.stateful_sets {
             self.apply_one(set, making).await?;
         }

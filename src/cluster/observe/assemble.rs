@@ -91,6 +91,7 @@ pub(crate) fn join_one(
         backups: Fact::Unknown,
         znodes: Fact::Unknown,
         admins: Fact::Unknown,
+        volumes: None,
         zones: Fact::Unknown,
         barriers: Fact::Unknown,
         foreign: foreign::of(world, &of_it),

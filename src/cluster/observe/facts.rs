@@ -115,6 +115,9 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
             .unwrap_or_default(),
         container: name,
         has_no_disk: !spec.volumes.iter().flatten().any(containers::outlives),
+        mounts: container
+            .map(|it| containers::mounts(spec, it))
+            .unwrap_or_default(),
         has_no_probe: container.is_some_and(|it| it.readiness_probe.is_none()),
         client_port: None,
         tls: None,

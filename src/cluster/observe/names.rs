@@ -8,6 +8,8 @@ use k8s_openapi::api::core::v1::Namespace;
 use k8s_openapi::api::storage::v1::StorageClass;
 use kube::Api;
 use kube::ResourceExt;
+use kube::api::ApiResource;
+use kube::api::DynamicObject;
 use kube::api::ListParams;
 
 use crate::cluster::Cluster;
@@ -78,6 +80,25 @@ impl Cluster {
             (class.name_any(), marked.is_some_and(|it| it == "true"))
         };
         Ok(listed.iter().map(class).collect())
+    }
+
+    /// How many volumes of this class, or of none, wait for a claim.
+    ///
+    /// # Errors
+    /// Any fault.
+    pub(crate) async fn free_volumes(&self, class: Option<&str>) -> Result<usize, Fault> {
+        let kind = ApiResource::erase::<v1::PersistentVolume>(&());
+        let api = Api::<DynamicObject>::all_with(self.client.clone(), &kind);
+        let is_free = |it: &&DynamicObject| {
+            it.data["status"]["phase"] == "Available"
+                && it.data["spec"]["storageClassName"].as_str() == class
+        };
+        Ok(api
+            .list(&ListParams::default())
+            .await?
+            .iter()
+            .filter(is_free)
+            .count())
     }
 
     /// The nodes of the cluster.

@@ -1,5 +1,6 @@
 //! What a server's AdminServer tells of its clients, its clock and its properties. Must not know what of it is wrong.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use futures::future::join3;
@@ -34,7 +35,11 @@ const LISTED: u64 = 50_000;
 const FRESH: Duration = Duration::from_secs(3);
 
 /// Nothing where it does not answer.
-pub(crate) async fn report(server: &Access<'_>, said: &Answer) -> Option<AdminReport> {
+pub(crate) async fn report(
+    server: &Access<'_>,
+    said: &Answer,
+    with_digests: bool,
+) -> Option<AdminReport> {
     let deadline = server.deadline();
     let [connections, configuration, snapshot] = server.admins().await.ok()?;
     let asked = Instant::now();
@@ -60,9 +65,22 @@ pub(crate) async fn report(server: &Access<'_>, said: &Answer) -> Option<AdminRe
             .and_then(|it| hexadecimal(it["zxid"].as_str()?))
             .map(Zxid),
         silent: silent(&connections),
+        digests: match with_digests {
+            true => digests(server).await.unwrap_or_default(),
+            false => BTreeMap::new(),
+        },
         watches: share(server, counted.watches, WATCHES).await,
         ephemerals: share(server, ephemerals, EPHEMERALS).await,
     })
+}
+
+/// ZooKeeper: `DataTree.getDigestLog`.
+async fn digests(server: &Access<'_>) -> Option<BTreeMap<Zxid, i64>> {
+    let told = command(server.admin().await.ok()?, "hash", server.deadline())
+        .await
+        .ok()?;
+    let digest = |it: &Value| Some((Zxid(it["zxid"].as_u64()?), it["digest"].as_i64()?));
+    told["digests"].as_array()?.iter().map(digest).collect()
 }
 
 /// Clients ping after a third of their timeout. The times are by a clock of the server's own, so the latest stands for now.

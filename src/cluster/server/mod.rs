@@ -4,6 +4,7 @@ pub(crate) mod access;
 pub(crate) mod admin_report;
 pub mod asking;
 pub(crate) mod channels;
+mod df;
 pub mod dial;
 pub mod patience;
 pub mod port_forward;

@@ -61,6 +61,9 @@ pub const CHANGE: &str = "kubectl-zk/change";
 /// The annotation of a StatefulSet that was touched so that its controller tries again: when, in seconds since 1970.
 pub const RETRIED: &str = "kubectl-zk/retried";
 
+/// The annotation of an object that is not applied: the owner's labels and annotations on it, as JSON. It tells which to take off.
+pub const ADDED: &str = "kubectl-zk/added";
+
 /// What every object of the ensemble carries.
 pub fn common(name: &EnsembleName) -> Labels {
     labels(&[
@@ -108,6 +111,42 @@ pub fn with_owners(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta
             ensemble.labels.clone().into_iter().chain(own).collect(),
         )
     }
+}
+
+/// The same of an object of which the API server does not record who wrote what: with [`ADDED`].
+pub fn with_record(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta {
+    with_added(ensemble, metadata(name, own))
+}
+
+/// These metadata with what the owner adds now, instead of what was added before.
+pub fn with_added(ensemble: &Ensemble, mut metadata: ObjectMeta) -> ObjectMeta {
+    let record = metadata
+        .annotations
+        .as_mut()
+        .and_then(|it| it.remove(ADDED));
+    let before: [Labels; 2] = record
+        .and_then(|it| serde_json::from_str(&it).ok())
+        .unwrap_or_default();
+    let mut now = [ensemble.labels.clone(), ensemble.annotations.clone()];
+    if now.iter().any(|it| !it.is_empty()) {
+        let record = serde_json::to_string(&now).unwrap_or_default();
+        now[1].insert(ADDED.to_owned(), record);
+    }
+    let fields = [&mut metadata.labels, &mut metadata.annotations];
+    for ((field, before), now) in fields.into_iter().zip(before).zip(now) {
+        let kept = field
+            .take()
+            .into_iter()
+            .flatten()
+            .filter(|(key, _)| !before.contains_key(key));
+        *field = Some(kept.chain(now).collect()).filter(|all: &Labels| !all.is_empty());
+    }
+    metadata
+}
+
+/// The value of [`ADDED`].
+pub fn added(metadata: &ObjectMeta) -> Option<&String> {
+    metadata.annotations.as_ref()?.get(ADDED)
 }
 
 /// The metadata of an object.
@@ -186,6 +225,21 @@ mod tests {
             image.clone_into(&mut ensemble.image);
             assert_eq!(versioned(&ensemble), common(&ensemble.name), "{image}");
         }
+    }
+
+    #[test]
+    fn only_what_was_added_is_taken_off() {
+        let plain = Ensemble::new("zk".parse().unwrap());
+        let mut more = plain.clone();
+        (more.labels, more.annotations) = (labels(&[("team", "a")]), labels(&[("note", "b")]));
+        let theirs = metadata("zk".to_owned(), labels(&[("note", "theirs")]));
+        let both = with_added(&more, theirs.clone());
+        assert_eq!(
+            both.labels,
+            Some(labels(&[("note", "theirs"), ("team", "a")]))
+        );
+        assert_eq!(with_added(&more, both.clone()), both);
+        assert_eq!(with_added(&plain, both), theirs);
     }
 
     #[test]

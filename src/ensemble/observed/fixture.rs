@@ -77,6 +77,7 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
         )),
         disks: (1..=size).map(id).collect(),
         identity: Fact::Unknown,
+        volumes: None,
         zones: Fact::Known((1..=size).map(|n| (id(n), format!("z{n}"))).collect()),
         barriers: Fact::Known(BTreeSet::new()),
         backups: Fact::Known(None),

@@ -1,6 +1,8 @@
 //! What is known of an ensemble only if one looks closer: the znodes near the root, and what the AdminServers tell. Knows nothing
 //! of how that is seen.
 
+use std::collections::BTreeMap;
+
 use crate::ensemble::Zxid;
 
 /// The znodes near the root: the root, its children, and theirs.
@@ -25,6 +27,22 @@ pub struct Znode {
     pub is_open: bool,
 }
 
+/// The volumes of a server, or why they could not be measured.
+pub type Volumes = Result<Vec<Volume>, String>;
+
+/// A mounted claim. Sizes are in bytes, of allocated blocks.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Volume {
+    /// Where it is mounted.
+    pub path: String,
+    /// What its own files take (`du`).
+    pub files: u64,
+    /// What is used of its file system, which other volumes may share (`df`).
+    pub used: u64,
+    /// What the server may still write there.
+    pub available: u64,
+}
+
 /// What a server's AdminServer tells.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AdminReport {
@@ -36,6 +54,8 @@ pub struct AdminReport {
     pub snapshot: Option<Zxid>,
     /// The addresses of clients that have not pinged for most of their sessions' timeouts.
     pub silent: Vec<String>,
+    /// The digests of its data after every 128th of the latest transactions; asked only if a server counted a mismatch.
+    pub digests: BTreeMap<Zxid, i64>,
     /// Who has its watches.
     pub watches: Share,
     /// Who has the ephemeral znodes; only a leader is asked.

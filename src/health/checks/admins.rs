@@ -1,10 +1,12 @@
-//! What the AdminServers tell: addresses with many connections, and clocks that differ. Only `check` asks them.
+//! What the AdminServers tell: addresses with many connections, and digests or clocks that differ. Only `check` asks them.
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::Zxid;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Crowd;
+use crate::ensemble::text::servers;
 use crate::health::checks::capacity::part;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -52,6 +54,49 @@ fn crowded_address(seen: &Observed) -> Vec<Case> {
     reports(seen).filter_map(case).collect()
 }
 
+pub(super) const DIFFERENT_DIGESTS: Rule = Rule {
+    id: "different-digests",
+    severity: Severity::Warning,
+    fine: "no digests differ at the same transaction",
+    sees: &[
+        Source::Answers,
+        Source::Counts,
+        Source::Admins,
+        Source::Digests,
+    ],
+    check: different_digests,
+};
+
+/// The newest transaction of which all tell the digest.
+pub(crate) fn shared_transaction(seen: &Observed) -> Option<Zxid> {
+    let (_, any) = reports(seen).next()?;
+    let is_shared = |zxid: &&Zxid| reports(seen).all(|(_, it)| it.digests.contains_key(zxid));
+    any.digests.keys().rev().find(is_shared).copied()
+}
+
+/// The leader may be the one that differs: it names those whose digest is not that of most servers.
+fn different_digests(seen: &Observed) -> Vec<Case> {
+    let case = |zxid: Zxid| {
+        let digests = || reports(seen).map(|(id, it)| (id, it.digests.get(&zxid)));
+        let is_rare =
+            |digest| 2 * digests().filter(|(_, it)| *it == digest).count() <= digests().count();
+        let odd: Vec<ServerId> = digests()
+            .filter(|(_, it)| is_rare(*it))
+            .map(|(id, _)| id)
+            .collect();
+        let what = format!(
+            "after transaction {zxid}, the data of {} differs from that of other servers",
+            servers(odd.iter().copied())
+        );
+        let hash = in_namespace(seen, &format!("kubectl zk exec {} hash", seen.name));
+        (!odd.is_empty()).then(|| Case::new(what).about(odd).mended_by(hash))
+    };
+    shared_transaction(seen)
+        .and_then(case)
+        .into_iter()
+        .collect()
+}
+
 pub(super) const CLOCK_SKEW: Rule = Rule {
     id: "clock-skew",
     severity: Severity::Warning,
@@ -95,10 +140,10 @@ mod tests {
     use crate::ensemble::observed::fixture;
     use crate::health::checks::tests::told;
 
-    /// An ensemble whose first two servers report this.
-    fn reporting(reports: [AdminReport; 2]) -> Observed {
+    /// An ensemble whose first servers report this.
+    fn reporting<const N: usize>(reports: [AdminReport; N]) -> Observed {
         let mut seen = fixture::ensemble(3, 3);
-        let ids = [1, 2].map(ServerId::any);
+        let ids = [1, 2, 3].map(ServerId::any);
         seen.admins = Fact::Known(ids.into_iter().zip(reports).collect());
         seen
     }
@@ -126,6 +171,28 @@ mod tests {
             [
                 "crowded-address: 10.0.0.9 has 48 connections to server 1, of at most 60 for one address (maxClientCnxns); at the limit, the server closes new ones [kubectl zk update zk --config maxClientCnxns=120 -n default]"
             ]
+        );
+    }
+
+    #[test]
+    fn digests_at_the_newest_shared_transaction() {
+        let with = |all: [&[i64]; 3]| {
+            let reports = all.map(|digests| AdminReport {
+                digests: (1..)
+                    .map(|n| Zxid(128 * n))
+                    .zip(digests.iter().copied())
+                    .collect(),
+                ..AdminReport::default()
+            });
+            told(&DIFFERENT_DIGESTS, &reporting(reports)).concat()
+        };
+        assert_eq!(
+            with([&[1, 2, 3], &[9, 2], &[1, 2]]) + &with([&[1], &[], &[2]]),
+            ""
+        );
+        assert_eq!(
+            with([&[1, 7, 3], &[1, 2], &[1, 2]]),
+            "different-digests: after transaction 0x100, the data of server 1 differs from that of other servers [kubectl zk exec zk hash -n default]"
         );
     }
 

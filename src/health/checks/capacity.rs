@@ -17,7 +17,7 @@ const NEAR: u128 = 80;
 pub(super) const FILLING_DISK: Rule = Rule {
     id: "filling-disk",
     severity: Severity::Warning,
-    fine: "every disk has room",
+    fine: "no server's data nearly fills its claim",
     sees: &[Source::Answers, Source::Disks],
     check: filling_disk,
 };
@@ -29,7 +29,7 @@ fn filling_disk(seen: &Observed) -> Vec<Case> {
         let quantity = size.parse::<Quantity>().ok()?;
         let bytes = u128::try_from(quantity.units()).ok()?;
         let twice = Quantity::of_mebibytes(2 * quantity.mebibytes());
-        let part = part(monitor.disk?.into(), bytes)?;
+        let part = part(allocated(seen, member.id).or(monitor.disk)?.into(), bytes)?;
         let id = member.id;
         let what = format!("the data of server {id} takes {part} % of its disk of {size}");
         let fix = format!("kubectl zk update {} --storage {twice}", seen.name);
@@ -40,6 +40,15 @@ fn filling_disk(seen: &Observed) -> Vec<Case> {
         )
     };
     monitored(seen).filter_map(case).collect()
+}
+
+/// Transaction logs are longer than the blocks that they take.
+fn allocated(seen: &Observed, id: ServerId) -> Option<u64> {
+    let volumes = seen.volumes.as_ref()?.get(&id)?.as_ref().ok()?;
+    volumes
+        .iter()
+        .find(|it| it.path == "/data")
+        .map(|it| it.files)
 }
 
 pub(super) const OPEN_FILES: Rule = Rule {

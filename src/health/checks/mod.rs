@@ -1,7 +1,7 @@
 //! The rules. Each is declared beside its check, a function from what was seen to cases; none knows of another.
 
 mod addresses;
-mod admins;
+pub(crate) mod admins;
 mod backups;
 mod budget;
 mod by_hand;
@@ -121,11 +121,13 @@ pub const GROUPS: &[Group] = &[
         is_of_hand_made: false,
         rules: &[
             capacity::FILLING_DISK,
+            volumes::FILLING_VOLUME,
             capacity::OPEN_FILES,
             capacity::WAITING_REQUESTS,
             capacity::SLOW_WRITES,
             capacity::RECENT_ELECTION,
             admins::CROWDED_ADDRESS,
+            admins::DIFFERENT_DIGESTS,
             admins::CLOCK_SKEW,
             znodes::LARGE_ZNODE,
             znodes::OPEN_ZNODES,

@@ -1,13 +1,16 @@
-//! Where the servers keep their data, as far as their pods tell. Only `check` looks at it: nothing is wrong yet.
+//! Where the servers keep their data, and how full it is there. Only `check` looks at it: nothing is wrong yet.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::inspection::Volume;
 use crate::ensemble::text::servers;
+use crate::health::checks::capacity::part;
 use crate::health::finding::Severity;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
+use crate::health::rule::Source;
 
 pub(super) const DATA_IN_PODS: Rule = Rule {
     id: "data-in-pods",
@@ -42,6 +45,32 @@ fn data_in_pods(seen: &Observed) -> Vec<Case> {
     }]
 }
 
+pub(super) const FILLING_VOLUME: Rule = Rule {
+    id: "filling-volume",
+    severity: Severity::Warning,
+    fine: "every file system has room",
+    sees: &[Source::Volumes],
+    check: filling_volume,
+};
+
+/// A file system may be smaller than its claim, or shared with others.
+fn filling_volume(seen: &Observed) -> Vec<Case> {
+    let case = |id: ServerId, it: &Volume| {
+        let part = part(
+            it.used.into(),
+            u128::from(it.used) + u128::from(it.available),
+        )?;
+        let (path, left, files) = (&it.path, it.available >> 20, it.files >> 20);
+        let what = format!(
+            "the file system of {path} of server {id} is {part} % full: {left}Mi are left, and the files in {path} take {files}Mi"
+        );
+        Some(Case::new(what).about([id]))
+    };
+    let all = seen.volumes.iter().flatten();
+    all.flat_map(|(id, volumes)| volumes.iter().flatten().filter_map(|it| case(*id, it)))
+        .collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -49,6 +78,26 @@ mod tests {
     use crate::ensemble::observed::Intent;
     use crate::ensemble::observed::fixture;
     use crate::health::checks::tests::told;
+
+    #[test]
+    fn file_systems() {
+        let with = |used: u64| {
+            let mut seen = fixture::ensemble(3, 3);
+            let volume = Volume {
+                path: "/data".to_owned(),
+                files: 3 << 20,
+                used: used << 20,
+                available: 20 << 20,
+            };
+            seen.volumes = Some([(ServerId::any(2), Ok(vec![volume]))].into());
+            told(&FILLING_VOLUME, &seen).concat()
+        };
+        assert_eq!(with(79), "");
+        assert_eq!(
+            with(80),
+            "filling-volume: the file system of /data of server 2 is 80 % full: 20Mi are left, and the files in /data take 3Mi [-]"
+        );
+    }
 
     #[test]
     fn pods_without_disks() {

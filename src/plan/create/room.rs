@@ -1,9 +1,12 @@
-//! Which nodes could run a server, by their labels, taints and size. What else runs there is not known.
+//! Which nodes could run a server, by their labels, taints and size, and whether it would get a disk. What else runs there is not
+//! known.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
+use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Toleration;
 
 /// The effect of a taint that only asks pods to stay away.
@@ -51,6 +54,52 @@ impl Node {
             && fits(&ensemble.memory, &self.memory)
             && ensemble.cpu.as_ref().is_none_or(|cpu| fits(cpu, &self.cpu))
     }
+}
+
+/// In how many places servers can be kept apart: on each node that takes one, or in each zone, if that is required.
+pub fn places(ensemble: &Ensemble, nodes: &[Node]) -> usize {
+    let fit = nodes.iter().filter(|it| it.takes(ensemble));
+    match ensemble
+        .placement
+        .topology_keys
+        .first()
+        .filter(|_| is_apart(ensemble))
+    {
+        Some(key) => fit
+            .filter_map(|node| node.labels.get(key))
+            .collect::<BTreeSet<_>>()
+            .len(),
+        None => fit.count(),
+    }
+}
+
+fn is_apart(ensemble: &Ensemble) -> bool {
+    ensemble.placement.anti_affinity == AntiAffinity::Required
+}
+
+/// Why some server would find no place among these nodes.
+pub fn lack_of_nodes(ensemble: &Ensemble, nodes: &[Node]) -> Option<String> {
+    let (places, servers) = (places(ensemble, nodes), ensemble.roles().len());
+    if !nodes.iter().any(|it| it.takes(ensemble)) {
+        return Some("no node can run a server: each is cordoned, too small, lacks a label, or has a taint that is not tolerated".to_owned());
+    }
+    // Nodes without the label are not kept apart.
+    let key = ensemble.placement.topology_keys.first();
+    let is_free =
+        |node: &Node| node.takes(ensemble) && key.is_some_and(|key| !node.labels.contains_key(key));
+    (is_apart(ensemble) && places < servers && !nodes.iter().any(is_free)).then(|| {
+        format!("{servers} servers must be kept apart, and there are only {places} places for them")
+    })
+}
+
+/// Why none of these classes, each with whether it is the default, would make the volumes.
+pub fn lack_of_class(wanted: Option<&str>, classes: &[(String, bool)]) -> Option<String> {
+    let is_meant =
+        |(name, is_default): &(String, bool)| wanted.map_or(*is_default, |it| it == name);
+    (!classes.iter().any(is_meant)).then(|| match wanted {
+        Some(class) => format!("there is no StorageClass {class}: the servers wait until there are volumes of that class"),
+        None => "the cluster has no default StorageClass: name one with --storage-class, or the servers wait for volumes".to_owned(),
+    })
 }
 
 fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {

@@ -39,6 +39,39 @@ pub fn command(indent: &str, text: &str, width: Option<usize>) -> String {
     format!("{lines}{lead}{rest}\n")
 }
 
+/// A line of a message behind its label. If it is too long, each command in it gets lines of its own: one that was broken like a
+/// sentence would be pasted without its last flags.
+pub fn message(label: &str, line: &str, width: Option<usize>) -> String {
+    if overflow(line, label, width).is_none() {
+        return format!("{label}{line}\n");
+    }
+    let (mut lines, mut lead, mut rest) = (String::new(), label, line);
+    while let Some((before, typed, after)) = first_command(rest) {
+        lines += prose(lead, "  ", before, width).trim_end();
+        lines += "\n";
+        lines += &command("    ", typed, width);
+        (lead, rest) = ("  ", after.trim_start_matches([' ', ',', ';']));
+    }
+    if !rest.is_empty() {
+        lines += &prose(lead, "  ", rest, width);
+    }
+    lines
+}
+
+/// What stands before it, it, and what follows. Without a bracket or a backquote, it ends with the line.
+fn first_command(line: &str) -> Option<(&str, &str, &str)> {
+    line.match_indices("kubectl ").find_map(|(at, _)| {
+        let (before, rest) = line.split_at(at);
+        let mut marks = [('`', '`'), ('(', ')')].into_iter();
+        match marks.find_map(|(opens, closes)| {
+            Some((before.strip_suffix(opens)?, rest.split_once(closes)?))
+        }) {
+            Some((before, (typed, after))) => Some((before, typed, after)),
+            None => (before.is_empty() || before.ends_with(": ")).then_some((before, rest, "")),
+        }
+    })
+}
+
 /// Where a command can be continued on the next line.
 #[derive(Clone, Copy, Default)]
 struct Cut {
@@ -102,6 +135,14 @@ mod tests {
         let broken = "info: server 3 does not answer\n      · at all\n";
         assert_eq!(prose("info: ", "      ", text, Some(30)), broken);
         assert_eq!(prose("", "", text, None), format!("{text}\n"));
+    }
+
+    #[test]
+    fn a_command_in_a_message_stays_one() {
+        let text = "it is kept: `kubectl zk delete zk --delete-data -n demo` deletes it, or: kubectl zk create zk";
+        let broken = "hint: it is kept:\n    kubectl zk delete zk \\\n      --delete-data -n demo\n  deletes it, or:\n    kubectl zk create zk\n";
+        assert_eq!(message("hint: ", text, Some(30)), broken);
+        assert_eq!(message("hint: ", text, None), format!("hint: {text}\n"));
     }
 
     /// The words that a real shell makes of it.

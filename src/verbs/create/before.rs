@@ -13,14 +13,13 @@ use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::Storage;
-use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::ensemble::Wish;
 use crate::manifest;
 use crate::plan::create::begin::meant;
-use crate::plan::create::room::Node;
+use crate::plan::create::room;
 use crate::rights::first_object;
 use crate::rights::need::Need;
 use crate::rights::need::POLICIES;
@@ -176,15 +175,15 @@ impl Before<'_> {
             Storage::Claim { class, .. } => class.as_deref(),
             Storage::Ephemeral => None,
         };
-        let is_meant =
-            |(name, is_default): &(String, bool)| class.map_or(*is_default, |class| class == name);
-        let what = match (self.context.cluster.storage_classes().await, class) {
-            (Err(fault), _) => return judged(id, fine, Err(fault)),
-            (Ok(classes), _) if classes.iter().any(is_meant) => return judged(id, fine, Ok(())),
-            (_, Some(class)) => format!(
-                "there is no StorageClass {class}: the servers wait until there are volumes of that class"
-            ),
-            (_, None) => "the cluster has no default StorageClass: name one with --storage-class, or the servers wait for volumes".to_owned(),
+        let what = match self
+            .context
+            .cluster
+            .storage_classes()
+            .await
+            .map(|all| room::lack_of_class(class, &all))
+        {
+            Ok(Some(what)) => what,
+            answer => return judged(id, fine, answer.map(drop)),
         };
         let fix = "kubectl get storageclass".to_owned();
         CheckedView::before(id, CheckResult::Warning, what, Some(fix))
@@ -197,30 +196,19 @@ impl Before<'_> {
             Ok(nodes) => nodes,
             Err(fault) => return judged(id, fine, Err(fault)),
         };
-        let fit: Vec<&Node> = nodes.iter().filter(|it| it.takes(self.ensemble)).collect();
-        let (places, servers) = (self.places(&fit), self.ensemble.roles().len());
-        let apart = self.ensemble.placement.anti_affinity == AntiAffinity::Required;
-        let what = match places {
-            0 => "no node can run a server: each is cordoned, too small, lacks a label, or has a taint that is not tolerated".to_owned(),
-            _ if servers <= places => return judged(id, fine, Ok(())),
-            _ if apart => format!("{servers} servers must be kept apart, and there are only {places} places for them"),
-            _ => format!("only {places} of the nodes can run a server: some of the {servers} servers would fail together"),
+        let (places, servers) = (
+            room::places(self.ensemble, &nodes),
+            self.ensemble.roles().len(),
+        );
+        let what = match room::lack_of_nodes(self.ensemble, &nodes) {
+            Some(what) => what,
+            None if servers <= places => return judged(id, fine, Ok(())),
+            None => format!(
+                "there are only {places} places to keep servers apart: some of the {servers} servers would fail together"
+            ),
         };
         let fix = "kubectl describe nodes".to_owned();
         CheckedView::before(id, CheckResult::Warning, what, Some(fix))
-    }
-
-    /// In how many places servers can be kept apart: on each node, or in each zone, if that was asked for.
-    fn places(&self, nodes: &[&Node]) -> usize {
-        let placement = &self.ensemble.placement;
-        let key = placement.topology_keys.first();
-        match key.filter(|_| placement.anti_affinity == AntiAffinity::Required) {
-            Some(key) => {
-                let places = nodes.iter().filter_map(|node| node.labels.get(key));
-                places.collect::<BTreeSet<_>>().len()
-            }
-            None => nodes.len(),
-        }
     }
 
     /// Not every cluster's network heeds policies.

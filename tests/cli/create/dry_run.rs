@@ -4,6 +4,7 @@ use crate::fake::World;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
 use crate::fake::without_hash;
+use crate::preflight::world;
 
 #[tokio::test(start_paused = true)]
 async fn a_dry_run_of_the_client_needs_no_server() {
@@ -49,7 +50,8 @@ async fn what_is_unwise_is_said() {
 
 #[tokio::test(start_paused = true)]
 async fn a_dry_run_of_the_server_keeps_nothing() {
-    let world = World::default();
+    let world = world(3);
+    let before = world.api.names();
     let outcome = world.zk("create zk --dry-run=server").await;
     insta::assert_snapshot!(outcome, @r"
     exit 0
@@ -63,13 +65,13 @@ async fn a_dry_run_of_the_server_keeps_nothing() {
         "{}",
         world.api.changes()
     );
-    assert_eq!(world.api.names(), [""; 0]);
+    assert_eq!(world.api.names(), before);
 }
 
 /// Quotas and the namespace's security standard are held against pods, not against what makes them.
 #[tokio::test(start_paused = true)]
 async fn a_dry_run_of_the_server_has_it_judge_a_pod() {
-    let world = World::default();
+    let world = world(3);
     let quota = How::Says(
         403,
         "pods \"zk-server-1-0\" is forbidden: exceeded quota: small",

@@ -116,7 +116,8 @@ async fn data_is_discarded_when_someone_says_yes() {
     exit 1
     --- stdout
     --- stderr
-    Permanently delete the data of ensemble zk (persistentvolumeclaim/data-zk-server-2-0, secret/zk-identity) in namespace default, context test? (y/N): error: nothing was changed
+    Permanently delete the data of ensemble zk (persistentvolumeclaim/data-zk-server-2-0, secret/zk-identity) in namespace
+      default, context test? (y/N): error: nothing was changed
     ");
     assert_eq!(world.api.changes(), "");
     let old = world.api.object("secrets", "zk-identity");

@@ -70,7 +70,7 @@ async fn rivals() {
 /// A Helm release of the ensemble's name: its Service would send the old ensemble's clients to the new one.
 #[tokio::test(start_paused = true)]
 async fn a_release_of_the_same_name() {
-    let world = World::default();
+    let world = crate::preflight::world(3);
     let pods = json!({"app.kubernetes.io/name": "zookeeper", "app.kubernetes.io/instance": "zk"});
     let service = json!({"metadata": {"name": "zk-zookeeper"}, "spec": {"selector": pods}});
     world

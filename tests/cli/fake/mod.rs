@@ -149,6 +149,9 @@ impl Outcome {
     fn new(exit: Exit, capture: &Capture) -> Self {
         let stdout = capture.stdout();
         schema::hold(&stdout);
+        if exit != Exit::Success {
+            fits_80_columns(&capture.stderr());
+        }
         Self {
             exit,
             stdout,
@@ -168,6 +171,15 @@ impl Outcome {
         assert_eq!(self.exit, Exit::Failure, "{self}");
         self
     }
+}
+
+/// What a command says of any trouble, said again on a terminal.
+fn fits_80_columns(said: &str) {
+    let (ui, terminal) = Ui::capture();
+    terminal.pretend_terminal(80);
+    ui.status(said);
+    let shown = terminal.stderr();
+    assert!(shown.lines().all(|it| it.chars().count() <= 80), "{shown}");
 }
 
 impl fmt::Display for Outcome {

@@ -77,7 +77,7 @@ fn of_create() {
           --priority-class <NAME>
               PriorityClass of the pods
           --label <KEY=VALUE>
-              Label of the StatefulSets, Services, budget and policy, KEY=VALUE (can be repeated)
+              Label of all objects except the pods, KEY=VALUE (can be repeated)
           --annotation <KEY=VALUE>
               Annotation of the same objects, KEY=VALUE (can be repeated)
           --pod-label <KEY=VALUE>

@@ -82,7 +82,8 @@ const RESTART: [Case; 4] = [
     after("", silent, "restart zk"),
     after("", denied, "restart zk --timeout 40s"),
 ];
-const UPDATE: [Case; 15] = [
+const UPDATE: [Case; 16] = [
+    on("", "update zk --label team=a"),
     on(ALL_OF_IT, "update zk --memory 2Gi --force-conflicts"),
     on("", "update zk"),
     after("", unsealed, "update zk"),

@@ -47,7 +47,7 @@ fn for_all_verbs() {
       verbs: - get - create
     - apiGroups: - ""
       resources: - secrets
-      verbs: - get - create - delete
+      verbs: - get - create - patch - delete
     - apiGroups: - apps
       resources: - controllerrevisions
       verbs: - get

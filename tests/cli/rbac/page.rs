@@ -29,7 +29,7 @@ Below, a verb fails without a right that is *needed*. Without any other right it
 const NOTES: &str = "
 ## Notes
 
-- `pods/portforward` needs both `get` and `create`: the API server requires `get` when a WebSocket is opened, and `create` as well from Kubernetes 1.35 on. No verb needs `pods/exec`.
+- `pods/portforward` needs both `get` and `create`: the API server requires `get` when a WebSocket is opened, and `create` as well from Kubernetes 1.35 on. No verb needs `pods/exec`; if you have it, `check` can run `df` ([when](findings.md#filling-volume)).
 - `pods/portforward` is more than a right to look: whoever has it is a client of ZooKeeper, and may read and write what the nodes' access control lists allow, as anyone in the cluster's network may. It also reaches any port of every other pod in the namespace, unless `rbac --ensemble NAME` restricts it to the servers of one ensemble that `create` made. For verbs that only look, this separates ensembles. Whoever may create pods or StatefulSets, as `create`, `scale` and `update` must, can mount any disk and Secret of the namespace: ensembles that must be kept apart from each other's owners belong in namespaces of their own.
 - No verb lists Secrets, because a user who may list them can read all of them. The one Secret of an ensemble, `NAME-identity`, is read by name. `rbac --ensemble NAME` restricts the Role to it.
 - `create --discard-data` deletes, so it also needs the rights of `delete`.

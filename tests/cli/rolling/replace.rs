@@ -39,7 +39,7 @@ async fn asks_and_does_it() {
     world.api.store(damaged);
     let (before, old) = (pods(&world), disk(&world, 2));
     let outcome = world.zk_answering("y", "replace zk --id 2").await;
-    insta::assert_snapshot!(outcome.succeeded(), @"
+    insta::assert_snapshot!(outcome.succeeded(), @r"
     exit 0
     --- stdout
     healthy · leader 1 · 3 of 3 voters in sync · survives 1 more failure
@@ -49,9 +49,11 @@ async fn asks_and_does_it() {
     2        follower   serving   zk-server-2-0   node-2   0     1         3.7ms     3d1h
     3        follower   serving   zk-server-3-0   node-3   0     1         3.7ms     3d1h
     --- stderr
-    server 2 (node node-2): its data is damaged: The current epoch, 1, is older than the last zxid, 17179869184; in sync, with all data: 1 and 3
+    server 2 (node node-2): its data is damaged: The current epoch, 1, is older than the last zxid, 17179869184; in sync,
+      with all data: 1 and 3
       delete the disk and the pod of server 2
-    Replace server 2 of ensemble zk in namespace default, context test? ALL DATA ON ITS DISK data-zk-server-2-0 WILL BE DELETED. (y/N): delete the disk and the pod of server 2
+    Replace server 2 of ensemble zk in namespace default, context test? ALL DATA ON ITS DISK data-zk-server-2-0 WILL BE
+      DELETED. (y/N): delete the disk and the pod of server 2
     ensemble/zk server 2 replaced
     ");
     insta::assert_snapshot!(done(&world), @"

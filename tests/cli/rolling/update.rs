@@ -250,6 +250,11 @@ async fn labels_of_objects_restart_nobody_and_reach_new_servers() {
         ("services", "zk-client"),
         ("services", "zk-peer-5"),
         ("poddisruptionbudgets", "zk"),
+        ("configmaps", "zk"),
+        ("configmaps", "zk-founded"),
+        ("configmaps", "zk-addresses"),
+        ("secrets", "zk-identity"),
+        ("persistentvolumeclaims", "data-zk-server-1-0"),
     ] {
         let about = &world.api.object(kind, name).unwrap()["metadata"];
         assert!(
@@ -257,6 +262,14 @@ async fn labels_of_objects_restart_nobody_and_reach_new_servers() {
             "{about}"
         );
     }
+    updated(&world, "--label team- --unset annotation")
+        .await
+        .succeeded();
+    let secret = world.api.object("secrets", "zk-identity").unwrap()["metadata"].to_string();
+    assert!(
+        !secret.contains("team") && !secret.contains("note"),
+        "{secret}"
+    );
     for reserved in ["--label server=1", "--annotation kubectl-zk/change=1"] {
         assert_eq!(updated(&world, reserved).await.exit as u8, 2);
     }

@@ -107,7 +107,7 @@ async fn nobody_says_yes() {
       set the disruption budget: 0 of 1 servers must be there
     error: cannot ask for confirmation without a terminal; pass --yes to go ahead
     ");
-    insta::assert_snapshot!(world.zk_answering("n", "scale zk --replicas 1 --delete-data").await, @"
+    insta::assert_snapshot!(world.zk_answering("n", "scale zk --replicas 1 --delete-data").await, @r"
     exit 1
     --- stdout
     --- stderr
@@ -117,7 +117,8 @@ async fn nobody_says_yes() {
       stop servers 2 and 3
       remove the Services of 2 and 3 and the disks of 2 and 3
       set the disruption budget: 0 of 1 servers must be there
-    Scale down ensemble zk in namespace default, context test, as listed above? THE DISKS of removed servers WILL BE DELETED. (y/N): error: nothing was changed
+    Scale down ensemble zk in namespace default, context test, as listed above? THE DISKS of removed servers WILL BE
+      DELETED. (y/N): error: nothing was changed
     ");
     assert_eq!(world.api.changes(), "");
 }

@@ -56,6 +56,22 @@ pub(crate) fn is_named(container: &Container) -> bool {
     container.name.contains("zookeeper") || image.is_some_and(|image| image.contains("zookeeper"))
 }
 
+/// Where a container mounts claims to write to.
+pub(crate) fn mounts(pod: &PodSpec, container: &Container) -> Vec<String> {
+    let claims = pod
+        .volumes
+        .iter()
+        .flatten()
+        .filter(|it| it.persistent_volume_claim.is_some());
+    let mounts = container
+        .volume_mounts
+        .iter()
+        .flatten()
+        .filter(|it| it.read_only != Some(true));
+    let mounts = mounts.filter(|mount| claims.clone().any(|it| it.name == mount.name));
+    mounts.map(|it| it.mount_path.clone()).collect()
+}
+
 /// Whether a volume outlives the pod.
 pub(crate) fn outlives(volume: &Volume) -> bool {
     let passing = volume.empty_dir.is_some() || volume.config_map.is_some();

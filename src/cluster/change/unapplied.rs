@@ -1,0 +1,175 @@
+//! What server-side apply cannot change: the owner's labels and annotations on the intent, the seal, the identity and the disks, and
+//! the claim templates of StatefulSets. Must not read or write anything else of the identity.
+
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Secret;
+use kube::ResourceExt as _;
+use kube::api::Patch;
+use kube::api::PatchParams;
+use kube::core::ObjectMeta;
+use kube::core::Request;
+use serde::de::IgnoredAny;
+use serde_json::Value;
+use serde_json::json;
+
+use crate::cluster::Cluster;
+use crate::cluster::Object;
+use crate::cluster::change::announce::Held;
+use crate::cluster::change::remove::ours;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::facts;
+use crate::cluster::observe::facts::described;
+use crate::cluster::observe::lists;
+use crate::ensemble::Ensemble;
+use crate::ensemble::difference::Difference;
+use crate::ensemble::difference::differences;
+use crate::ensemble::intent::labels;
+use crate::ensemble::intent::labels::Labels;
+
+/// An object that is made once.
+pub(super) struct Unapplied {
+    /// As `-o name` has it.
+    pub(super) object: String,
+    /// Where the API server has its kind.
+    path: String,
+    metadata: ObjectMeta,
+}
+
+impl Unapplied {
+    /// Its labels and annotations that are not as wished.
+    pub(super) fn differences(&self, wish: &Ensemble) -> Vec<Difference> {
+        let both = |it: ObjectMeta| {
+            let (labels, notes) = (
+                it.labels.unwrap_or_default(),
+                it.annotations.unwrap_or_default(),
+            );
+            json!({"metadata": {"labels": labels, "annotations": notes}})
+        };
+        let wished = labels::with_added(wish, self.metadata.clone());
+        differences(&both(self.metadata.clone()), &both(wished))
+    }
+
+    /// The merge patch (RFC 7386) for exactly this version.
+    fn patch(&self, wish: &Ensemble) -> Value {
+        let (have, want) = (
+            &self.metadata,
+            labels::with_added(wish, self.metadata.clone()),
+        );
+        json!({"metadata": {
+            "uid": have.uid,
+            "resourceVersion": have.resource_version,
+            "labels": replacing(have.labels.as_ref(), want.labels),
+            "annotations": replacing(have.annotations.as_ref(), want.annotations),
+        }})
+    }
+}
+
+fn replacing(have: Option<&Labels>, want: Option<Labels>) -> Value {
+    let gone = have
+        .into_iter()
+        .flatten()
+        .map(|(key, _)| (key.clone(), None));
+    gone.chain(
+        want.into_iter()
+            .flatten()
+            .map(|(key, value)| (key, Some(value))),
+    )
+    .collect()
+}
+
+impl Cluster {
+    /// Those that exist.
+    pub(super) async fn unapplied(
+        &self,
+        wish: &Ensemble,
+        with_secret: bool,
+    ) -> Result<Vec<Unapplied>, Fault> {
+        let name = &wish.name;
+        let mut maps: Vec<ConfigMap> = lists::list(&self.api(), &ours(name)).await?;
+        maps.retain(|map| [name.intent(), name.seal()].contains(&map.name_any()));
+        let disks: Vec<PersistentVolumeClaim> = lists::list(&self.api(), &ours(name)).await?;
+        let mut all: Vec<_> = maps.iter().map(|it| self.as_unapplied(it)).collect();
+        all.extend(disks.iter().map(|it| self.as_unapplied(it)));
+        if with_secret {
+            let found = self
+                .api::<Secret>()
+                .get_metadata_opt(&name.identity())
+                .await?;
+            let found = found
+                .map(|it| it.metadata)
+                .filter(|it| facts::is_ours(it, name));
+            all.extend(found.map(|metadata| {
+                self.as_unapplied(&Secret {
+                    metadata,
+                    ..Secret::default()
+                })
+            }));
+        }
+        Ok(all)
+    }
+
+    fn as_unapplied<K: Object>(&self, object: &K) -> Unapplied {
+        Unapplied {
+            object: described(object),
+            path: K::url_path(&(), Some(&self.namespace)),
+            metadata: object.meta().clone(),
+        }
+    }
+
+    /// Gives those among `objects` the wished labels and annotations.
+    pub(super) async fn relabel(
+        &self,
+        wish: &Ensemble,
+        objects: &[String],
+        held: Option<Held<'_>>,
+    ) -> Result<(), Fault> {
+        let params = PatchParams {
+            field_manager: Some(labels::MANAGER.to_owned()),
+            ..PatchParams::default()
+        };
+        let is_due =
+            |it: &Unapplied| objects.contains(&it.object) && !it.differences(wish).is_empty();
+        for it in self.unapplied(wish, true).await?.into_iter().filter(is_due) {
+            self.hold_if(held).await?;
+            let (name, patch) = (
+                it.metadata.name.as_deref().unwrap_or_default(),
+                Patch::Merge(it.patch(wish)),
+            );
+            let request = Request::new(&it.path).patch_metadata(name, &params, &patch);
+            let request = request.map_err(|error| Fault::Answer(error.to_string()))?;
+            self.client.request::<IgnoredAny>(request).await?;
+        }
+        Ok(())
+    }
+}
+
+/// The size that a disk asks for.
+pub(super) fn requested(claim: &PersistentVolumeClaim) -> Option<String> {
+    let resources = claim.spec.as_ref()?.resources.as_ref()?;
+    Some(resources.requests.as_ref()?.get("storage")?.0.clone())
+}
+
+/// What differs in the claim templates: for that, a StatefulSet is recreated.
+pub(super) fn claim_differences(live: &StatefulSet, wished: &StatefulSet) -> Vec<Difference> {
+    let differs = |field: &str, of: fn(&PersistentVolumeClaim) -> Option<String>| {
+        let value = |set: &StatefulSet| {
+            of(set
+                .spec
+                .as_ref()?
+                .volume_claim_templates
+                .as_ref()?
+                .first()?)
+        };
+        let [have, want] =
+            [live, wished].map(|set| value(set).unwrap_or_else(|| "<none>".to_owned()));
+        let field = format!("spec.volumeClaimTemplates[0].{field}");
+        (have != want).then_some(Difference { field, have, want })
+    };
+    let added = differs("metadata", |it| labels::added(&it.metadata).cloned());
+    added
+        .into_iter()
+        .chain(differs("spec.resources.requests.storage", requested))
+        .collect()
+}
