@@ -35,6 +35,8 @@ impl Default for Asking {
 pub enum Depth {
     /// Nothing: Kubernetes' facts alone.
     Nothing,
+    /// As the next, but a leader that refuses `conf` is not asked for its list by a session.
+    Sparing,
     /// `srvr` and `conf` of all, `mntr` of the leader: it is the dear one.
     Brief,
     /// `mntr` and `dirs` of all.

@@ -60,7 +60,12 @@ async fn answer(access: Access<'_>, depth: Depth) -> Result<Answer, Probe> {
         (_, Some(Mode::Leader)) => Some(mntr::is_enough as Enough),
         _ => None,
     };
-    let ((config, id), (ours, monitor)) = asker.then(conf, spare, numbers).await;
+    let ((config, id), (ours, monitor)) = match (depth, srvr.mode, &conf) {
+        (Depth::Sparing, Some(Mode::Leader), Err(Silence::NotWhitelisted)) => {
+            (Config::default(), asker.monitor(spare, numbers).await)
+        }
+        _ => asker.then(conf, spare, numbers).await,
+    };
     let disk = asker.disk(admin).await;
     let monitor = monitor.map(|monitor| Monitor { disk, ..monitor });
     let answer = from_srvr(&srvr, ours)?;

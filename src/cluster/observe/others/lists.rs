@@ -40,7 +40,7 @@ pub(super) fn level(seen: &mut Observed) {
 }
 
 /// The first release whose servers tell their list.
-const TELLS: Version = Version(3, 5, 0);
+pub(super) const TELLS: Version = Version(3, 5, 0);
 
 /// Servers of earlier releases do not: the ensemble is then the pods that there are, or are to be.
 pub(super) fn count(seen: &mut Observed) {
@@ -80,7 +80,7 @@ fn answers(seen: &mut Observed) -> impl Iterator<Item = &mut Answer> {
     })
 }
 
-fn roles(list: &Membership) -> Vec<(ServerId, Role)> {
+pub(super) fn roles(list: &Membership) -> Vec<(ServerId, Role)> {
     let lines = list.servers.iter();
     lines.map(|(id, line)| (*id, line.role)).collect()
 }

@@ -5,6 +5,7 @@ mod budgets;
 mod join;
 pub(crate) mod kept;
 mod keys;
+mod leaders;
 mod lists;
 mod maker;
 mod pods;
@@ -157,7 +158,15 @@ impl Cluster {
     }
 
     async fn told(&self, pods: &[Kept<Server>], sets: &Sets, asking: Asking) -> Vec<Observed> {
-        let asked = self.asked(pods.to_vec(), asking).await;
+        if asking.depth != Depth::Brief {
+            return join::ensembles(Group::all(self.asked(pods.to_vec(), asking).await, sets));
+        }
+        let sparing = Asking {
+            depth: Depth::Sparing,
+            ..asking
+        };
+        let (mut asked, again) = leaders::with_lists(self.asked(pods.to_vec(), sparing).await);
+        asked.extend(self.asked(again, asking).await);
         join::ensembles(Group::all(asked, sets))
     }
 

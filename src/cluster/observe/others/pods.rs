@@ -39,7 +39,7 @@ impl Asked {
         self.answer()?.config.as_ref()
     }
 
-    fn answer(&self) -> Option<&Answer> {
+    pub(super) fn answer(&self) -> Option<&Answer> {
         match &self.probe {
             Probe::Answered(answer) => Some(answer),
             _ => None,

@@ -1,0 +1,133 @@
+//! The list of a leader that was not asked for it: that takes another port-forward, and two writes to somebody else's ensemble. If
+//! it counts exactly the other pods of its set as its voters, and these have one list, it has the same voters. Pure.
+
+use crate::cluster::observe::kept::Kept;
+use crate::cluster::observe::others::join::numbered;
+use crate::cluster::observe::others::kept::Server;
+use crate::cluster::observe::others::lists::TELLS;
+use crate::cluster::observe::others::lists::roles;
+use crate::cluster::observe::others::pods::Asked;
+use crate::ensemble::Membership;
+use crate::ensemble::Mode;
+use crate::ensemble::ServerId;
+use crate::ensemble::observed::Answer;
+use crate::ensemble::observed::Probe;
+
+/// Those of which enough is known, and the pods of the leaders that must be asked after all.
+pub(super) fn with_lists(all: Vec<Asked>) -> (Vec<Asked>, Vec<Kept<Server>>) {
+    let lacks =
+        |it: &Answer| it.mode == Mode::Leader && it.config.is_none() && Some(TELLS) <= it.version;
+    let (leaders, mut known): (Vec<_>, Vec<_>) = all
+        .into_iter()
+        .partition(|it| it.answer().is_some_and(lacks));
+    let mut again = Vec::new();
+    for mut leader in leaders {
+        let others = known.iter().filter(|it| set(it) == set(&leader));
+        let others: Option<Vec<&Answer>> = others.map(Asked::answer).collect();
+        match leader
+            .answer()
+            .zip(others)
+            .and_then(|(it, others)| completed(it, &others))
+        {
+            Some(answer) => {
+                leader.probe = Probe::Answered(Box::new(answer));
+                known.push(leader);
+            }
+            None => again.push(leader.pod),
+        }
+    }
+    (known, again)
+}
+
+fn set(asked: &Asked) -> (&str, &str) {
+    (
+        &asked.pod.about.namespace,
+        numbered(&asked.pod.about.name).0,
+    )
+}
+
+/// One follower alone may not tell its own address.
+fn completed(leader: &Answer, others: &[&Answer]) -> Option<Answer> {
+    let (list, counted) = (others.get(1)?.config.as_ref()?, leader.monitor.as_ref()?);
+    let is_same = |it: &Membership| {
+        it.version == list.version
+            && roles(it) == roles(list)
+            && it.votes == Membership::default().votes
+    };
+    let follows = |it: &&Answer| {
+        it.mode == Mode::Follower
+            && it.zxid.epoch() == leader.zxid.epoch()
+            && it.config.as_ref().is_some_and(is_same)
+    };
+    let (followers, voters) = (others.len() as u64, list.voters().count() as u64);
+    let counts = [
+        counted.quorum_size,
+        counted.synced_followers,
+        counted.synced_non_voting_followers,
+        counted.synced_observers,
+    ];
+    let agree = voters == followers + 1
+        && counts == [voters, followers, 0, 0].map(Some)
+        && others.iter().all(follows);
+    let untold = list
+        .servers
+        .keys()
+        .copied()
+        .filter(|id| others.iter().all(|it| it.id != Some(*id)));
+    let [id] = untold.collect::<Vec<ServerId>>().try_into().ok()?;
+    agree.then(|| Answer {
+        id: Some(id),
+        config: Some(list.clone()),
+        ..leader.clone()
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensemble::Zxid;
+    use crate::ensemble::observed::Monitor;
+    use crate::ensemble::observed::fixture;
+
+    /// The id of the leader of three, if it counts that, and a follower says that.
+    fn id(change: fn(&mut Monitor, &mut Answer)) -> Option<u8> {
+        let seen = fixture::ensemble(3, 3);
+        let any = seen.leader().unwrap().1;
+        let follower = |id| Answer {
+            id: Some(ServerId::any(id)),
+            mode: Mode::Follower,
+            ..any.clone()
+        };
+        let mut counted = Monitor {
+            quorum_size: Some(3),
+            synced_followers: Some(2),
+            synced_non_voting_followers: Some(0),
+            synced_observers: Some(0),
+            ..Monitor::default()
+        };
+        let mut first = follower(1);
+        change(&mut counted, &mut first);
+        let leader = Answer {
+            id: None,
+            config: None,
+            monitor: Some(counted),
+            ..any.clone()
+        };
+        Some(completed(&leader, &[&first, &follower(3)])?.id?.get())
+    }
+
+    #[test]
+    fn at_any_doubt_the_leader_is_asked() {
+        assert_eq!(id(|_, _| ()), Some(2));
+        assert_eq!(id(|it, _| it.quorum_size = Some(5)), None);
+        assert_eq!(id(|it, _| it.synced_followers = Some(1)), None);
+        assert_eq!(id(|it, _| it.synced_non_voting_followers = Some(1)), None);
+        assert_eq!(id(|it, _| it.synced_observers = None), None);
+        assert_eq!(id(|_, it| it.id = None), None);
+        assert_eq!(id(|_, it| it.zxid = Zxid(77 << 32)), None);
+        assert_eq!(
+            id(|_, it| drop(it.config.as_mut().unwrap().servers.pop_last())),
+            None
+        );
+    }
+}
