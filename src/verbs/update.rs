@@ -37,6 +37,7 @@ use crate::ensemble::change::Aim;
 use crate::ensemble::change::Verb;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::error::Kind;
 use crate::flags::merge::disk;
 use crate::plan::rolling::update;
 use crate::plan::rolling::update::Changes;
@@ -176,6 +177,16 @@ async fn changes(
     let force = args.force_conflicts;
     let compared = context.cluster.compare(wish, By::DryRun { force });
     let compared = Box::pin(compared).await?;
+    if let Some(set) = compared.iter().find(|it| it.loses_fields && !force) {
+        let text = format!(
+            "{} must be recreated for this, and would lose what others set in it",
+            set.object
+        );
+        let diff = context.in_namespace(&format!("to see what: kubectl zk diff {}", args.name));
+        return Err(Error::new(Kind::Refused, text)
+            .hint(diff)
+            .hint("add --force-conflicts; what shall stay belongs in --pod-template"));
+    }
     let (mut templates, mut same) = (BTreeSet::new(), BTreeSet::new());
     for (id, template) in compared.iter().filter_map(|it| it.template.as_ref()) {
         let pod = seen.members.get(id).and_then(|it| it.pod.as_ref());

@@ -166,7 +166,7 @@ fn no_cluster() {
     --- stdout
     --- stderr
     error: no API server is configured: there is no kubeconfig, or its current-context is not set
-    hint: to see what is configured: kubectl config view; choose with --kubeconfig or --context
+    hint: choose with --kubeconfig or --context; to see what is configured: kubectl config view
     ");
     insta::assert_snapshot!(run(&["status", "--kubeconfig", "/nonexistent/config"]), @r"
     exit 2

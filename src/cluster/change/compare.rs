@@ -42,6 +42,8 @@ pub struct Compared {
     pub state: State,
     /// Each field that differs: the current value, and the desired one.
     pub fields: Vec<Difference>,
+    /// Whether it must be recreated, and would lose fields that others set.
+    pub loses_fields: bool,
     /// The server whose pod template differs, and the desired template.
     pub template: Option<(ServerId, Box<PodTemplateSpec>)>,
 }
@@ -139,6 +141,7 @@ impl Cluster {
             return Ok(Some(missing(&set)));
         };
         let of_claims = claim_differences(&live, &set);
+        let loses_fields = !of_claims.is_empty() && !foreign(&live.metadata).is_empty();
         if let (Some(to), Some(from)) = (&mut set.spec, &live.spec) {
             to.volume_claim_templates
                 .clone_from(&from.volume_claim_templates);
@@ -155,6 +158,7 @@ impl Cluster {
             compared.get_or_insert(unchanged).fields.extend(of_claims);
         }
         Ok(compared.map(|compared| Compared {
+            loses_fields,
             template: id.zip(renewed.map(Box::new)),
             ..compared
         }))
@@ -228,6 +232,7 @@ fn missing<K: Object>(object: &K) -> Compared {
         state: State::Missing,
         fields: Vec::new(),
         template: None,
+        loses_fields: false,
     }
 }
 
@@ -275,5 +280,6 @@ fn relabelled(unapplied: Unapplied, wish: &Ensemble) -> Option<Compared> {
         state: State::Differs,
         fields,
         template: None,
+        loses_fields: false,
     })
 }

@@ -96,8 +96,10 @@ impl Cluster {
         }
         for set in &changed.stateful_sets {
             self.apply_to(set, making).await?;
+            let id = facts::server_id(&set.metadata).filter(|id| gone.contains(id));
+            self.keep_marks(&wish.name, &id.into_iter().collect())
+                .await?;
         }
-        self.keep_marks(&wish.name, &gone).await?;
         Ok(Applied::All)
     }
 

@@ -102,7 +102,7 @@ impl BadConfig {
                 )]
             }
             Self::Unknown { .. } | Self::NoServer(_) => {
-                vec!["to see what is configured: kubectl config view; choose with --kubeconfig or --context".to_owned()]
+                vec!["choose with --kubeconfig or --context; to see what is configured: kubectl config view".to_owned()]
             }
             Self::Refused(why) if PROVIDERS.iter().any(|word| why.contains(word)) => {
                 let hint = "log in with a token, a certificate or an exec plugin; to see what the user has: kubectl config view --minify";

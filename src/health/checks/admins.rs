@@ -67,9 +67,9 @@ pub(super) const DIFFERENT_DIGESTS: Rule = Rule {
     check: different_digests,
 };
 
-/// The newest transaction of which all tell the digest.
+/// The newest transaction of which all tell the digest, if they are several.
 pub(crate) fn shared_transaction(seen: &Observed) -> Option<Zxid> {
-    let (_, any) = reports(seen).next()?;
+    let (_, any) = reports(seen).nth(1)?;
     let is_shared = |zxid: &&Zxid| reports(seen).all(|(_, it)| it.digests.contains_key(zxid));
     any.digests.keys().rev().find(is_shared).copied()
 }

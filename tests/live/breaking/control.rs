@@ -70,12 +70,16 @@ fn went_on_or_told(run: &Run, what: &str) {
     );
 }
 
-/// Waits until the API server answers, has what it needs to make objects, and has heard from the nodes.
+/// Waits until the API server answers, and until pods can be made and placed.
 #[track_caller]
 fn is_back(namespace: &Namespace) {
     await_until("the API server answers", || {
         let probe = ["create", "configmap", "probe", "--dry-run=server"];
         namespace.kubectl(&probe).code == Some(0)
+    });
+    namespace.kubectl(&["delete", "configmap", "kube-root-ca.crt", "--wait=false"]);
+    await_until("the controllers work", || {
+        namespace.is_there("configmap/kube-root-ca.crt")
     });
     namespace.await_nodes();
 }
