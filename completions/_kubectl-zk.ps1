@@ -66,8 +66,8 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('update', 'update', [CompletionResultType]::ParameterValue, 'Change an ensemble: image, memory, settings and other flags of `create`; servers that need it are restarted one at a time')
             [CompletionResult]::new('diff', 'diff', [CompletionResultType]::ParameterValue, 'Show how an ensemble''s objects differ from its intent, including changes made by others')
             [CompletionResult]::new('replace', 'replace', [CompletionResultType]::ParameterValue, 'Replace a server whose disk or node is gone: it returns with an empty disk and copies the data from the others')
-            [CompletionResult]::new('repair', 'repair', [CompletionResultType]::ParameterValue, 'Fix addresses in the member list that no longer match the Services')
-            [CompletionResult]::new('restore', 'restore', [CompletionResultType]::ParameterValue, 'Restore a backup to a new ensemble, or a part of it to an existing one')
+            [CompletionResult]::new('repair', 'repair', [CompletionResultType]::ParameterValue, 'Fix a lost quorum or the addresses in the member list')
+            [CompletionResult]::new('restore', 'restore', [CompletionResultType]::ParameterValue, 'Restore a backup, or a part of it')
             [CompletionResult]::new('delete', 'delete', [CompletionResultType]::ParameterValue, 'Delete an ensemble; its disks and identity are kept unless --delete-data is given')
             [CompletionResult]::new('connection-string', 'connection-string', [CompletionResultType]::ParameterValue, 'Print the connection string for clients')
             [CompletionResult]::new('rbac', 'rbac', [CompletionResultType]::ParameterValue, 'Print the Role that verbs need, and its binding, to pipe into `kubectl apply -f -`')
@@ -830,6 +830,9 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             break
         }
         'kubectl-zk;repair' {
+            [CompletionResult]::new('--lost', '--lost', [CompletionResultType]::ParameterName, 'With --quorum, the servers whose disks are given up unread')
+            [CompletionResult]::new('--save-to', '--save-to', [CompletionResultType]::ParameterName, 'With --quorum, where the servers'' data is copied')
+            [CompletionResult]::new('--confirm', '--confirm', [CompletionResultType]::ParameterName, 'With --quorum, go ahead without a question: the ensemble''s name once more')
             [CompletionResult]::new('--dry-run', '--dry-run', [CompletionResultType]::ParameterName, 'Only show the steps that would be taken, and change nothing')
             [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name')
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name')
@@ -858,6 +861,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--v', '--v', [CompletionResultType]::ParameterName, 'Log the requests to the API server: 6 for a line per request, 8 and above for details')
             [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour: auto, always or never')
             [CompletionResult]::new('--addresses', '--addresses', [CompletionResultType]::ParameterName, 'Update addresses that differ from the Services''')
+            [CompletionResult]::new('--quorum', '--quorum', [CompletionResultType]::ParameterName, 'Start an ensemble without a quorum again, from the disks that are left')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--insecure-skip-tls-verify', '--insecure-skip-tls-verify', [CompletionResultType]::ParameterName, 'Do not check the API server''s certificate')
@@ -870,6 +874,8 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
         }
         'kubectl-zk;restore' {
             [CompletionResult]::new('--from', '--from', [CompletionResultType]::ParameterName, 'The file that `backup` wrote, or what a server has on its disk: its folder version-2, or a gzipped tar archive of it; - for standard input')
+            [CompletionResult]::new('--confirm', '--confirm', [CompletionResultType]::ParameterName, 'Replace the data of an existing ensemble without a question: its name once more')
+            [CompletionResult]::new('--save-to', '--save-to', [CompletionResultType]::ParameterName, 'Where an existing ensemble is backed up before its data is replaced')
             [CompletionResult]::new('--path', '--path', [CompletionResultType]::ParameterName, 'Restore only this node and all below it, to an existing ensemble; / for all nodes')
             [CompletionResult]::new('--to', '--to', [CompletionResultType]::ParameterName, 'Where the node of --path is to be instead')
             [CompletionResult]::new('--replicas', '--replicas', [CompletionResultType]::ParameterName, 'How many servers vote; as many as in the former ensemble if not given')
@@ -900,6 +906,8 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('-v', '-v', [CompletionResultType]::ParameterName, 'Log the requests to the API server: 6 for a line per request, 8 and above for details')
             [CompletionResult]::new('--v', '--v', [CompletionResultType]::ParameterName, 'Log the requests to the API server: 6 for a line per request, 8 and above for details')
             [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour: auto, always or never')
+            [CompletionResult]::new('--no-backup', '--no-backup', [CompletionResultType]::ParameterName, 'Do not take that backup')
+            [CompletionResult]::new('--undo', '--undo', [CompletionResultType]::ParameterName, 'Start the servers with their old data, after a restore or a repair --quorum that ended before the new data had arrived')
             [CompletionResult]::new('--overwrite', '--overwrite', [CompletionResultType]::ParameterName, 'Give nodes that exist the data of the backup, too')
             [CompletionResult]::new('--default-settings', '--default-settings', [CompletionResultType]::ParameterName, 'Take the defaults of `create` instead of the former ensemble''s settings')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')

@@ -62,8 +62,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "restart" -d '
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "update" -d 'Change an ensemble: image, memory, settings and other flags of `create`; servers that need it are restarted one at a time'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "diff" -d 'Show how an ensemble\'s objects differ from its intent, including changes made by others'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "replace" -d 'Replace a server whose disk or node is gone: it returns with an empty disk and copies the data from the others'
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "repair" -d 'Fix addresses in the member list that no longer match the Services'
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "restore" -d 'Restore a backup to a new ensemble, or a part of it to an existing one'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "repair" -d 'Fix a lost quorum or the addresses in the member list'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "restore" -d 'Restore a backup, or a part of it'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "delete" -d 'Delete an ensemble; its disks and identity are kept unless --delete-data is given'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "connection-string" -d 'Print the connection string for clients'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "rbac" -d 'Print the Role that verbs need, and its binding, to pipe into `kubectl apply -f -`'
@@ -751,6 +751,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l insecu
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l lost -d 'With --quorum, the servers whose disks are given up unread' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l save-to -d 'With --quorum, where the servers\' data is copied' -r -f -a "(__fish_complete_directories)"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l confirm -d 'With --quorum, go ahead without a question: the ensemble\'s name once more' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Everything is changed'
 client\t'Nothing is sent to be changed'
 server\t'The server checks everything and keeps nothing'"
@@ -777,12 +780,15 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l cache-d
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l color -d 'Colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l addresses -d 'Update addresses that differ from the Services\''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l quorum -d 'Start an ensemble without a quorum again, from the disks that are left'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s y -l yes -d 'Answer yes to every question'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l from -d 'The file that `backup` wrote, or what a server has on its disk: its folder version-2, or a gzipped tar archive of it; - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l confirm -d 'Replace the data of an existing ensemble without a question: its name once more' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l save-to -d 'Where an existing ensemble is backed up before its data is replaced' -r -f -a "(__fish_complete_directories)"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l path -d 'Restore only this node and all below it, to an existing ensemble; / for all nodes' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l to -d 'Where the node of --path is to be instead' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l replicas -d 'How many servers vote; as many as in the former ensemble if not given' -r
@@ -810,6 +816,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l probe-
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l no-backup -d 'Do not take that backup'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l undo -d 'Start the servers with their old data, after a restore or a repair --quorum that ended before the new data had arrived'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l overwrite -d 'Give nodes that exist the data of the backup, too'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l default-settings -d 'Take the defaults of `create` instead of the former ensemble\'s settings'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s h -l help -d 'Print help'

@@ -58,7 +58,9 @@ pub(crate) async fn take<'a>(
     })?;
     let Announced { change, before } = taken;
     let goes_on = before.as_ref().is_some_and(|it| it.id == change.id);
-    let taken = Taken::new(context, name, change, goes_on);
+    // What that left behind must stay announced.
+    let follows_seeding = before.as_ref().is_some_and(|it| it.aim.verb.seeds());
+    let taken = Taken::new(context, name, change, goes_on || follows_seeding);
     // A finished change has seen all its requests arrive: after it, only disks are written to, which costs least.
     let relied = match before.is_some() && !goes_on {
         true => relied,
@@ -160,6 +162,9 @@ pub(crate) async fn change_for(
         since: now,
         seen: now,
         disk: None,
+        seeded: announced
+            .filter(|it| it.aim.verb.seeds())
+            .and_then(|it| it.seeded.clone()),
         mark: (aim.verb == Verb::Restart).then(|| context.cluster.mark_of_now()),
         by: context.cluster.who().await,
         left: false,

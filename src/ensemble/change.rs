@@ -34,11 +34,25 @@ pub struct Change {
     /// The mark for the templates of servers to be restarted, a time (RFC 3339): a template with it is already marked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mark: Option<String>,
+    /// Of a change that replaces the data: from when on there is no way back.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seeded: Option<Seeded>,
     /// Who announced it, as far as the API server reports it.
     pub by: String,
     /// Whether the command ended before the change did.
     #[serde(default, skip_serializing_if = "is_false")]
     pub left: bool,
+}
+
+/// New data is complete on the first disk, beside the old.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Seeded {
+    /// What it is for.
+    pub aim: Aim,
+    /// The uid of that disk.
+    pub disk: String,
+    /// The ensemble's new UUID.
+    pub uuid: String,
 }
 
 /// What is to change. The same arguments make the same aim, so that the same command finds its change again.
@@ -59,7 +73,7 @@ pub struct Aim {
     /// Whether disks are deleted that are not wanted any more.
     #[serde(skip_serializing_if = "is_false")]
     pub delete_data: bool,
-    /// Distinguishes one wished intent from another.
+    /// Distinguishes one wished intent, or one backup, from another.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wish: Option<String>,
 }
@@ -82,6 +96,10 @@ pub enum Verb {
     Replace,
     /// `repair`
     Repair,
+    /// `restore` of an ensemble that exists
+    Restore,
+    /// `repair --quorum`
+    Quorum,
     /// `delete`
     Delete,
     /// One that a newer release of the plugin has.
@@ -95,6 +113,13 @@ fn is_false(value: &bool) -> bool {
     !value
 }
 
+impl Verb {
+    /// Whether it stops all servers, and starts them again from one disk.
+    pub fn seeds(self) -> bool {
+        matches!(self, Self::Restore | Self::Quorum)
+    }
+}
+
 impl Change {
     /// An announcement that cannot be read: a different release of the plugin wrote it.
     pub fn unreadable() -> Self {
@@ -105,6 +130,7 @@ impl Change {
             seen: 0,
             disk: None,
             mark: None,
+            seeded: None,
             by: "unknown".to_owned(),
             left: false,
         }
@@ -174,6 +200,8 @@ impl Aim {
             Verb::Undo => "its last update is being undone".to_owned(),
             Verb::Replace => format!("{named} {is} being replaced"),
             Verb::Repair => "its member list is being repaired".to_owned(),
+            Verb::Restore => "a backup is being restored to it".to_owned(),
+            Verb::Quorum => "its quorum is being repaired".to_owned(),
             Verb::Delete if self.delete_data => "it is being deleted with its data".to_owned(),
             Verb::Delete => "it is being deleted".to_owned(),
             Verb::Other => "a newer kubectl-zk is changing it".to_owned(),
@@ -204,6 +232,13 @@ impl Aim {
             Verb::Update | Verb::Undo => "update",
             Verb::Replace => "replace",
             Verb::Repair => "repair",
+            Verb::Restore => return Some(format!("kubectl zk restore {name} --from FILE")),
+            Verb::Quorum => {
+                return Some(format!(
+                    "kubectl zk repair {name} --quorum{}",
+                    ids.replace("--id", "--lost")
+                ));
+            }
             Verb::Delete => "delete",
             Verb::Other => return None,
         };

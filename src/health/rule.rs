@@ -5,6 +5,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::health::finding::Finding;
 use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
 
 /// The page that has a section for each rule.
 const PAGE: &str = "docs/findings.md";
@@ -137,12 +138,19 @@ impl Rule {
 
     /// What it finds in an ensemble.
     pub fn findings(&self, seen: &Observed) -> Vec<Finding> {
+        // While its data is replaced, servers are down on purpose, and other changes are refused.
+        let seeding = seen.change.as_ref().filter(|it| it.aim.verb.seeds());
+        let only = seeding
+            .and_then(|it| it.aim.command(&seen.name))
+            .map(|it| in_namespace(seen, &it));
         let finding = |case: Case| Finding {
             id: self.id,
             severity: case.severity.unwrap_or(self.severity),
             servers: case.servers,
             what: case.what,
-            fix: case.fix,
+            fix: case
+                .fix
+                .filter(|fix| only.as_ref().is_none_or(|only| only == fix)),
         };
         (self.check)(seen).into_iter().map(finding).collect()
     }

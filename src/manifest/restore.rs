@@ -1,7 +1,5 @@
-//! What fills a disk with a backup before its ensemble exists: the disk of the first server, as its StatefulSet would make it, and
-//! a pod that writes to it. Must not know how the data gets there.
-
-use std::collections::BTreeMap;
+//! What puts data on a disk while no server runs: the disk of the first server, as its StatefulSet would make it, and the pods that
+//! fill a disk, read it, or swap its data. Must not know how the data gets there.
 
 use k8s_openapi::api::core::v1::Affinity;
 use k8s_openapi::api::core::v1::Container;
@@ -13,13 +11,16 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::manifest;
 use crate::manifest::first_pod;
 use crate::manifest::pod::DATA;
 
-/// What the pod runs.
+/// What the pods run.
 const FILL: &str = include_str!("files/fill.sh");
+const READ: &str = include_str!("files/read.sh");
+const SWAP: &str = include_str!("files/swap.sh");
 
 /// Where it listens, on the pod's loopback address.
 pub const PORT: u16 = 9000;
@@ -48,6 +49,8 @@ pub struct Filling<'a> {
     pub uuid: &'a str,
     /// The last transaction in the data.
     pub zxid: i64,
+    /// The highest epoch that the servers were seen in, if the ensemble exists: the data is then written beside theirs.
+    pub beside: Option<u32>,
     /// The time, in seconds since 1970.
     pub now: i64,
     /// The snapshot's size in bytes.
@@ -66,8 +69,7 @@ pub fn pod_name(name: &EnsembleName) -> String {
 
 /// The disk, for the ensemble of this UUID; none of an ensemble without disks.
 pub fn claim(ensemble: &Ensemble, uuid: &str) -> Option<PersistentVolumeClaim> {
-    let set = manifest::build(ensemble).stateful_sets.into_iter().next()?;
-    let mut disk = first_pod::disk(&set)?;
+    let mut disk = empty_claim(ensemble)?;
     let uuid = (labels::RESTORING.to_owned(), uuid.to_owned());
     disk.metadata
         .annotations
@@ -76,10 +78,42 @@ pub fn claim(ensemble: &Ensemble, uuid: &str) -> Option<PersistentVolumeClaim> {
     Some(disk)
 }
 
-/// The pod: image, user, node and rights as those of the server that gets the disk.
+/// The same without a mark.
+pub(crate) fn empty_claim(ensemble: &Ensemble) -> Option<PersistentVolumeClaim> {
+    first_pod::disk(manifest::build(ensemble).stateful_sets.first()?)
+}
+
+/// The pod that fills the first disk.
 pub fn pod(ensemble: &Ensemble, filling: &Filling<'_>) -> Option<Pod> {
+    let seen = i64::from(filling.beside.unwrap_or(0)) << 32;
+    let env = [
+        ("BESIDE", filling.beside.map_or("", |_| "yes")),
+        ("ENSEMBLE", filling.uuid),
+        (
+            "EPOCH",
+            &epoch(filling.zxid.max(seen), filling.now).to_string(),
+        ),
+        ("SHA256", filling.sha256),
+        ("SIZE", &filling.size.to_string()),
+        ("ZXID", &format!("{:x}", filling.zxid)),
+    ];
+    helper(ensemble, ServerId::any(1), FILL, &env)
+}
+
+/// The pod that puts the data of this UUID in the place of the old.
+pub(crate) fn swapping(ensemble: &Ensemble, uuid: &str) -> Option<Pod> {
+    helper(ensemble, ServerId::any(1), SWAP, &[("ENSEMBLE", uuid)])
+}
+
+/// The pod that sends a server's data, if that is of this UUID.
+pub(crate) fn reading(ensemble: &Ensemble, id: ServerId, uuid: &str) -> Option<Pod> {
+    helper(ensemble, id, READ, &[("ENSEMBLE", uuid)])
+}
+
+/// Image, user, node and rights as those of a server.
+fn helper(ensemble: &Ensemble, id: ServerId, script: &str, env: &[(&str, &str)]) -> Option<Pod> {
     let set = manifest::build(ensemble).stateful_sets.into_iter().next()?;
-    let disk = first_pod::disk(&set)?.metadata.name?;
+    let disk = ensemble.name.claim(id);
     let template = set.spec?.template;
     let annotations = template.metadata.and_then(|it| it.annotations);
     let server = template.spec?;
@@ -90,7 +124,7 @@ pub fn pod(ensemble: &Ensemble, filling: &Filling<'_>) -> Option<Pod> {
     Some(Pod {
         metadata: ObjectMeta {
             name: Some(pod_name(&ensemble.name)),
-            labels: Some(ours.into()),
+            labels: Some(ensemble.labels.clone().into_iter().chain(ours).collect()),
             annotations,
             ..ObjectMeta::default()
         },
@@ -101,7 +135,7 @@ pub fn pod(ensemble: &Ensemble, filling: &Filling<'_>) -> Option<Pod> {
                 node_affinity: Some(nodes),
                 ..Affinity::default()
             }),
-            containers: vec![filler(container, filling)],
+            containers: vec![running(container, script, env)],
             init_containers: None,
             restart_policy: Some("Never".to_owned()),
             termination_grace_period_seconds: Some(1),
@@ -113,27 +147,18 @@ pub fn pod(ensemble: &Ensemble, filling: &Filling<'_>) -> Option<Pod> {
     })
 }
 
-fn filler(server: Container, filling: &Filling<'_>) -> Container {
+fn running(server: Container, script: &str, env: &[(&str, &str)]) -> Container {
     let mounts = server.volume_mounts.unwrap_or_default();
     let data = mounts.into_iter().filter(|mount| mount.name == DATA);
-    let epoch = epoch(filling.zxid, filling.now);
-    let env = BTreeMap::from([
-        ("ENSEMBLE", filling.uuid.to_owned()),
-        ("EPOCH", epoch.to_string()),
-        ("SHA256", filling.sha256.to_owned()),
-        ("SIZE", filling.size.to_string()),
-        ("VERSION", format!("{:x}", epoch << 32)),
-        ("ZXID", format!("{:x}", filling.zxid)),
-    ]);
-    let variable = |(name, value): (&str, String)| EnvVar {
+    let variable = |&(name, value): &(&str, &str)| EnvVar {
         name: name.to_owned(),
-        value: Some(value),
+        value: Some(value.to_owned()),
         value_from: None,
     };
     Container {
         name: CONTAINER.to_owned(),
-        command: Some(["bash", "-c", FILL].map(str::to_owned).to_vec()),
-        env: Some(env.into_iter().map(variable).collect()),
+        command: Some(["bash", "-c", script].map(str::to_owned).to_vec()),
+        env: Some(env.iter().map(variable).collect()),
         volume_mounts: Some(data.collect()),
         image: server.image,
         image_pull_policy: server.image_pull_policy,

@@ -34,6 +34,9 @@ pub fn beside(aim: &Aim, announced: Option<&Change>, stand: impl Fn(&Change) -> 
     if change.aim.is_same(aim) {
         return Turn::GoesOn;
     }
+    if aim.verb == Verb::Quorum && change.aim.verb.seeds() && change.seeded.is_some() {
+        return Turn::Refused("its disks no longer have the data of one ensemble");
+    }
     match stand(change) {
         Stand::Over => Turn::Free,
         stand => cell(aim, &change.aim, stand),
@@ -52,6 +55,12 @@ fn cell(mine: &Aim, theirs: &Aim, stand: Stand) -> Turn {
         (Verb::Delete, Verb::Delete) if mine.delete_data => Overtakes,
         (Verb::Delete, Verb::Delete) if driven => {
             Refused("its data is being deleted, and cannot be kept any more")
+        }
+        // Its disks may belong to two ensembles: only what replaces or deletes all data may follow.
+        (verb, Verb::Restore | Verb::Quorum)
+            if !(verb.seeds() || verb == Verb::Delete && mine.delete_data) =>
+        {
+            Refused("its data is being replaced")
         }
         // A delete need not wait until a change is done. Kept disks are written to first.
         (Verb::Delete, _) => Overtakes,
@@ -72,7 +81,7 @@ fn cell(mine: &Aim, theirs: &Aim, stand: Stand) -> Turn {
         // A newer release may leave what this one does not understand.
         (_, Verb::Other) => Refused("this release does not know what it left behind"),
         // A server that is being filled is down: no other one may be taken down if it can be waited for.
-        (_, Verb::Replace) if stand == Stand::Settling => {
+        (_, Verb::Replace) if stand == Stand::Settling && !mine.verb.seeds() => {
             Refused("a server with an empty disk must get in sync first")
         }
         // No command drives it, and what it left is visible: the planners decide.

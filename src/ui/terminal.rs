@@ -159,18 +159,26 @@ impl Ui {
         if self.options.yes {
             return Ok(true);
         }
-        let prompt = format!(
-            "{} ",
-            self.fitted("", &format!("{question} (y/N):")).trim_end()
-        );
+        let answer = self
+            .ask(&format!("{question} (y/N):"))?
+            .ok_or(PromptError::NotATerminal)?;
+        Ok(matches!(answer.to_lowercase().as_str(), "y" | "yes"))
+    }
+
+    /// The same for any answer; none without a terminal, or with `--yes`.
+    pub(crate) fn ask(&self, question: &str) -> Result<Option<String>, PromptError> {
+        let prompt = format!("{} ", self.fitted("", question).trim_end());
         let mut screen = self.screen();
-        if !screen.console.is_terminal(Stream::In) || !screen.console.is_terminal(Stream::Err) {
-            return Err(PromptError::NotATerminal);
+        if self.options.yes
+            || !screen.console.is_terminal(Stream::In)
+            || !screen.console.is_terminal(Stream::Err)
+        {
+            return Ok(None);
         }
         screen.erase();
         screen.console.write_err(&prompt);
         let answer = screen.console.read_line().map_err(PromptError::Read)?;
-        Ok(matches!(answer.trim().to_lowercase().as_str(), "y" | "yes"))
+        Ok(Some(answer.trim().to_owned()))
     }
 
     /// Whether a person reads stdout.

@@ -1,5 +1,6 @@
 //! `backup`: an exact copy of an ensemble's data, in one file. How the data comes is for `receive`.
 
+mod args;
 mod diff;
 mod inspect;
 mod leader;
@@ -14,7 +15,6 @@ use std::path::Path;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use clap::Args;
 use jiff::Timestamp;
 use serde_json::Value;
 
@@ -34,12 +34,10 @@ use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::file;
 use crate::flags::file::unwritten;
-use crate::flags::parse;
-use crate::flags::parse::duration;
 use crate::poll;
 use crate::poll::signal;
 use crate::ui::format::age::size;
-pub(crate) use crate::verbs::backup::inspect::Offline;
+pub use crate::verbs::backup::args::BackupArgs;
 pub(crate) use crate::verbs::backup::inspect::offline;
 use crate::verbs::backup::leader::COPY;
 use crate::verbs::backup::leader::Leader;
@@ -63,34 +61,6 @@ const LISTENS: &str =
 
 /// How long it takes at most until another one leads.
 const ELECTION: Duration = Duration::from_secs(60);
-
-/// Copy all data of an ensemble into one file
-///
-/// The copy is exact: the data as it was after one transaction, with every write that was acknowledged before the command began. The
-/// leader sends it as to a new observer, while clients go on writing; nothing is written to the servers' disks. The file has the
-/// ensemble's settings too, but not the superuser's password.
-#[derive(Args, Debug)]
-#[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
-pub struct BackupArgs {
-    /// What needs no cluster.
-    #[command(subcommand)]
-    pub(crate) offline: Option<Offline>,
-    /// The ensemble
-    #[arg(value_parser = parse::any_ensemble, required = true)]
-    pub name: Option<EnsembleName>,
-    /// The file, a gzipped tar archive, or a folder for it; NAME-backup-TIME.tgz if not given, - for standard output
-    #[arg(short = 'o', long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
-    file: Option<PathBuf>,
-    /// Take what a server has on its disk, not what the leader sends: its folder version-2, or a gzipped tar archive of it, - for
-    /// standard input
-    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
-    from: Option<PathBuf>,
-    #[command(flatten)]
-    keep: Keep,
-    /// How long the leader may take to send the data; until then, it keeps what clients write in its memory
-    #[arg(long, default_value = "10m", value_name = "DURATION", value_parser = duration)]
-    timeout: Duration,
-}
 
 /// Runs it.
 ///

@@ -176,6 +176,15 @@ pub async fn run(
         .await?;
         (ensemble, options.says_nothing, options.restored) = (meant, false, Some(uuid));
     }
+    towards(context, ensemble, options).await
+}
+
+/// The same, once it is known what is wished.
+pub(crate) async fn towards(
+    context: &Context<'_>,
+    ensemble: Ensemble,
+    options: Options,
+) -> Result<Exit, Error> {
     let making = Making {
         force: options.force_conflicts,
         dry_run: options.dry_run == DryRun::Server,

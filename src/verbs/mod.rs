@@ -24,10 +24,13 @@ pub mod version;
 use clap::Subcommand;
 
 use crate::engine::Context;
+use crate::ensemble::Ensemble;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::rights::verb::Group;
 use crate::rights::verb::Verb;
+use crate::verbs::restore::in_place::InPlace;
+use crate::verbs::restore::in_place::Others;
 
 /// What can be done.
 #[derive(Subcommand, Debug)]
@@ -89,6 +92,25 @@ pub const ALL: &[&Verb] = &[
     &OPTIONS,
 ];
 
+/// What `backup` and `create` do for an ensemble whose data is replaced.
+const FOR_RESTORE: Others = Others {
+    back_up: |context, name, folder, timeout| {
+        Box::pin(backup::run(
+            context,
+            backup::BackupArgs::of(name, folder, timeout),
+        ))
+    },
+    start: |context, name, uuid, timeout| {
+        let options = create::options::Options::continuing(uuid, timeout);
+        Box::pin(create::towards(
+            context,
+            Ensemble::new(name.clone()),
+            options,
+        ))
+    },
+    needs: [restore::VERB.needs, create::VERB.needs],
+};
+
 impl Command {
     /// Which verb it is.
     pub(crate) fn verb(&self) -> &'static Verb {
@@ -134,8 +156,20 @@ impl Command {
             Self::Update(args) => Box::pin(update::run(context, *args)).await,
             Self::Diff(args) => Box::pin(diff::run(context, *args)).await,
             Self::Replace(args) => Box::pin(replace::run(context, *args)).await,
+            Self::Repair(args) if args.quorum => {
+                let in_place = InPlace {
+                    context,
+                    name: &args.name,
+                    confirm: args.confirm.as_deref(),
+                    timeout: args.timeout,
+                    folder: &args.save_to,
+                    backs_up: false,
+                    others: &FOR_RESTORE,
+                };
+                in_place.repair(args.giving_up()).await
+            }
             Self::Repair(args) => Box::pin(repair::run(context, *args)).await,
-            Self::Restore(args) => Box::pin(restore::run(context, args)).await,
+            Self::Restore(args) => Box::pin(restore::run(context, args, &FOR_RESTORE)).await,
             Self::Delete(args) => delete::run(context, args).await,
             Self::ConnectionString(args) => connection_string::run(context, *args).await,
             // `cli` answers these, which need no cluster, or not always.

@@ -1,5 +1,7 @@
-//! `repair`: fixes what no other verb fixes. So far: addresses in the member list that no longer match the Services.
+//! `repair`: fixes what no other verb fixes. Addresses in the member list that no longer match the Services; a lost quorum.
+//! Must not know how an ensemble starts again from one disk.
 
+use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
@@ -17,6 +19,7 @@ use crate::engine::refused::Doing;
 use crate::engine::target::ours;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::ServerId;
 use crate::ensemble::change::Aim;
 use crate::ensemble::change::Verb;
 use crate::error::Error;
@@ -44,10 +47,16 @@ pub const VERB: verb::Verb = verb::Verb {
     name: "repair",
     group: Group::Change,
     place: 5,
-    examples: &[(
-        "Fix the address of a Service that was recreated",
-        "repair zk --addresses",
-    )],
+    examples: &[
+        (
+            "Fix the address of a Service that was recreated",
+            "repair zk --addresses",
+        ),
+        (
+            "Continue with what is left, after two of three disks are lost for good",
+            "repair zk --quorum --lost 2,3",
+        ),
+    ],
     needs: &[
         fails("pods", "list", "the servers"),
         fails("configmaps", "list", "intent and seal"),
@@ -69,18 +78,40 @@ pub const VERB: verb::Verb = verb::Verb {
     formats: STEPS,
 };
 
-/// Fix addresses in the member list that no longer match the Services
+/// Fix a lost quorum or the addresses in the member list
 ///
-/// A Service that was deleted and recreated has a new address. Servers learn it only when they restart, and then their member
+/// With --addresses: a Service that was deleted and recreated has a new address. Servers learn it only when they restart, and then their member
 /// lists differ. Each such address is updated by a reconfiguration, one at a time.
+///
+/// With --quorum: stops all servers, copies their data to this machine, and starts the ensemble again with the newest. Writes
+/// that reached only the lost servers are lost, so you must type the ensemble's name. Needs the rights of create, restore, update
+/// and delete.
 #[derive(Args, Debug)]
+#[command(group(clap::ArgGroup::new("what").required(true).args(["addresses", "quorum"])))]
 pub struct RepairArgs {
     /// The ensemble
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
     /// Update addresses that differ from the Services'
-    #[arg(long, required = true)]
+    #[arg(long)]
     addresses: bool,
+    /// Start an ensemble without a quorum again, from the disks that are left
+    #[arg(long, conflicts_with_all = ["dry_run", "output"])]
+    pub(crate) quorum: bool,
+    /// With --quorum, the servers whose disks are given up unread
+    #[arg(
+        long,
+        value_name = "N,N",
+        value_delimiter = ',',
+        conflicts_with = "addresses"
+    )]
+    lost: Vec<ServerId>,
+    /// With --quorum, where the servers' data is copied
+    #[arg(long, default_value = ".", value_name = "FOLDER", value_hint = clap::ValueHint::DirPath)]
+    pub(crate) save_to: PathBuf,
+    /// With --quorum, go ahead without a question: the ensemble's name once more
+    #[arg(long, value_name = "NAME", conflicts_with = "addresses")]
+    pub(crate) confirm: Option<String>,
     /// Only show the steps that would be taken, and change nothing
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     dry_run: DryRun,
@@ -95,10 +126,20 @@ pub struct RepairArgs {
     output: Format,
     /// How long it may take
     #[arg(long, default_value = "5m", value_name = "DURATION", value_parser = duration)]
-    timeout: Duration,
+    pub(crate) timeout: Duration,
 }
 
-/// Runs it.
+impl RepairArgs {
+    /// What --quorum announces.
+    pub(crate) fn giving_up(&self) -> Aim {
+        Aim {
+            servers: self.lost.iter().copied().collect(),
+            ..Aim::of(Verb::Quorum)
+        }
+    }
+}
+
+/// Runs it with --addresses.
 ///
 /// # Errors
 /// A refusal, before anything is touched; a fault; the deadline.

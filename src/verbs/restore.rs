@@ -1,9 +1,14 @@
 //! `restore`: the data of a backup on the disk of a new ensemble's first server, as `delete` would have left it there: `create` goes
-//! on with it. How the data is sent is for `fill`; a part of it, for an ensemble that serves, is for `subtree`.
+//! on with it. How the data is sent is for `fill`; a part of it, for an ensemble that serves, is for `subtree`; all of it,
+//! for `in_place`.
 
+mod before;
 mod disk;
 mod fill;
+pub(crate) mod in_place;
+mod seeding;
 mod subtree;
+mod survivors;
 mod there;
 mod whole;
 
@@ -13,6 +18,7 @@ use std::time::Duration;
 
 use clap::Args;
 
+use crate::cluster::change::remove::Kind as Of;
 use crate::engine::Context;
 use crate::engine::archive::parts::given;
 use crate::engine::refused::create::refused;
@@ -38,6 +44,8 @@ use crate::rights::need::SETS;
 use crate::rights::need::fails;
 use crate::rights::verb::Group;
 use crate::rights::verb::Verb;
+use crate::verbs::restore::in_place::InPlace;
+use crate::verbs::restore::in_place::Others;
 use crate::verbs::restore::whole::Unpacked;
 
 const FREE: &str = "whether the name is free";
@@ -52,6 +60,10 @@ pub const VERB: Verb = Verb {
         (
             "Bring an ensemble back under another name, beside the first",
             "restore zk2 --from zk.tgz",
+        ),
+        (
+            "Replace all data of an existing ensemble",
+            "restore zk --from zk.tgz",
         ),
         (
             "Bring back a node that was deleted, with all below it",
@@ -79,23 +91,38 @@ pub const VERB: Verb = Verb {
     formats: &[],
 };
 
-/// Restore a backup to a new ensemble, or a part of it to an existing one
+/// Restore a backup, or a part of it
 ///
-/// Restores the data to the first disk of a new ensemble, and `create` starts the ensemble from that disk, in its former size. No
+/// Under a new name, restores the data to the first disk of a new ensemble, and `create` starts the ensemble from that disk, in its former size. No
 /// existing disk is touched: restore under another name, compare, and then move the clients. Their sessions are not restored, nor nodes that end with a
 /// session: each client opens a new session. If interrupted, run the same command again.
+///
+/// If the ensemble exists, it replaces all its data, after you have typed its name: it takes a backup, stops all servers, and starts
+/// them with the restored data. That needs the rights of create, update and delete, too.
 ///
 /// With --path, that node and all below it go back into an ensemble that serves. Nodes that exist stay as they are, unless you say
 /// --overwrite.
 #[derive(Args, Debug)]
 pub struct RestoreArgs {
-    /// The new ensemble; with --path, an existing one
+    /// The ensemble
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
     /// The file that `backup` wrote, or what a server has on its disk: its folder version-2, or a gzipped tar archive of it; - for
     /// standard input
-    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
-    from: PathBuf,
+    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, required_unless_present = "undo")]
+    from: Option<PathBuf>,
+    /// Replace the data of an existing ensemble without a question: its name once more
+    #[arg(long, value_name = "NAME", conflicts_with = "path")]
+    confirm: Option<String>,
+    /// Where an existing ensemble is backed up before its data is replaced
+    #[arg(long, default_value = ".", value_name = "FOLDER", value_hint = clap::ValueHint::DirPath)]
+    save_to: PathBuf,
+    /// Do not take that backup
+    #[arg(long, conflicts_with_all = ["save_to", "path"])]
+    no_backup: bool,
+    /// Start the servers with their old data, after a restore or a repair --quorum that ended before the new data had arrived
+    #[arg(long, conflicts_with_all = ["from", "path", "default_settings", "replicas", "image", "storage", "storage_class"])]
+    undo: bool,
     /// Restore only this node and all below it, to an existing ensemble; / for all nodes
     #[arg(long, conflicts_with_all = ["default_settings", "replicas", "image", "storage", "storage_class"])]
     path: Option<Chroot>,
@@ -128,13 +155,37 @@ pub struct RestoreArgs {
 /// Runs it.
 ///
 /// # Errors
-/// The file is damaged or no backup; the ensemble or its disk exists; a fault; the disk cannot be filled; the deadline.
-pub async fn run(context: &Context<'_>, args: RestoreArgs) -> Result<Exit, Error> {
-    let from = given(&args.from)?;
+/// The file is damaged or no backup; a kept disk has the name; a refusal; a fault; the disk cannot be filled; the deadline.
+pub(crate) async fn run(
+    context: &Context<'_>,
+    args: RestoreArgs,
+    others: &Others,
+) -> Result<Exit, Error> {
+    let in_place = InPlace {
+        context,
+        name: &args.name,
+        confirm: args.confirm.as_deref(),
+        timeout: args.timeout,
+        folder: &args.save_to,
+        backs_up: !args.no_backup,
+        others,
+    };
+    let Some(from) = &args.from else {
+        return Box::pin(in_place.undo()).await;
+    };
+    let from = given(from)?;
     if let Some(path) = &args.path {
         return subtree::run(context, &args, &from, path).await;
     }
     let unpacked = Unpacked::new(context.ui, &from)?;
+    let things = context.cluster.things(&args.name).await?;
+    if things
+        .iter()
+        .any(|it| it.kind == Of::ConfigMap && it.name == args.name.intent())
+    {
+        keeps_settings(&args)?;
+        return in_place.restore(unpacked).await;
+    }
     let former = match args.default_settings {
         true => Ensemble::new(args.name.clone()),
         false => unpacked.former(context.ui, &args.name)?,
@@ -147,6 +198,23 @@ pub async fn run(context: &Context<'_>, args: RestoreArgs) -> Result<Exit, Error
         .ui
         .hint(&format!("create the ensemble from it: {create}"));
     Ok(Exit::Success)
+}
+
+/// In place, only the data changes.
+fn keeps_settings(args: &RestoreArgs) -> Result<(), Error> {
+    let given = [
+        args.default_settings,
+        args.replicas.is_some(),
+        args.image.is_some(),
+        args.storage.is_some(),
+        args.storage_class.is_some(),
+    ];
+    if !given.contains(&true) {
+        return Ok(());
+    }
+    let text = format!("ensemble {} exists, and keeps its settings", args.name);
+    Err(Error::new(Kind::Refused, text)
+        .hint("choose another name, or leave out the flags for settings"))
 }
 
 /// The first half of `create --from`, unless an earlier run has done it. Gives the ensemble that is meant, and the UUID on its disk.

@@ -37,6 +37,7 @@ async fn a_healthy_ensemble() {
 
     Disks and changes
       ok        no disk is lost or being deleted
+      ok        no quorum is missing for lack of disks
       ok        nobody is changing the ensemble
       ok        no change was left unfinished
       ok        the StatefulSets have an intent
@@ -102,7 +103,7 @@ async fn a_healthy_ensemble() {
       ok        no NetworkPolicy keeps the servers from each other
       ok        every server has a readiness probe
 
-    62 ok, 8 unknown, 6 skipped
+    63 ok, 8 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -183,7 +184,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    32 ok, 1 warning, 1 info, 36 unknown, 6 skipped
+    33 ok, 1 warning, 1 info, 36 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

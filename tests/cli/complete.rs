@@ -45,8 +45,8 @@ async fn verbs() {
     update	Change an ensemble
     diff	Show how an ensemble's objects differ from its intent
     replace	Replace a server whose disk or node is gone
-    repair	Fix addresses in the member list that no longer match the Services
-    restore	Restore a backup to a new ensemble
+    repair	Fix a lost quorum or the addresses in the member list
+    restore	Restore a backup
     delete	Delete an ensemble
     connection-string	Print the connection string for clients
     rbac	Print the Role that verbs need

@@ -1,6 +1,7 @@
 //! `restore`: what it makes, what it leaves, and what it refuses.
 
 mod create;
+mod in_place;
 mod subtree;
 
 use std::path::PathBuf;
@@ -61,7 +62,7 @@ async fn a_disk_from_which_create_goes_on() {
         "{}",
         created.stdout
     );
-    let again = world.zk(&format!("restore new --from {from}")).await;
+    let again = world.zk(&format!("create new --from {from}")).await;
     insta::assert_snapshot!(again.failed().stderr, @r"
     error: cannot restore ensemble new: statefulset.apps/new-server-1 exists, and no existing data is replaced
     hint: choose another name

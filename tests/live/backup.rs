@@ -16,7 +16,7 @@ use crate::ensemble::Written;
 use crate::namespace::Namespace;
 
 /// The manifest, and the paths of all nodes.
-fn read(path: &Path) -> (Value, BTreeSet<String>) {
+pub(crate) fn read(path: &Path) -> (Value, BTreeSet<String>) {
     let mut archive = tar::Archive::new(GzDecoder::new(File::open(path).unwrap()));
     let mut files = archive.entries().unwrap();
     let mut text = String::new();

@@ -45,6 +45,7 @@ mod failover;
 mod foreign_disk;
 mod going_disks;
 mod hints;
+mod in_place;
 mod interrupted;
 mod kept;
 mod keys;

@@ -68,4 +68,11 @@ fn what_kubectl_applied_is_changed_without_force() {
             .ok();
         assert_eq!(without(&namespace, name, "c"), "");
     }
+    namespace
+        .kubectl(&["set", "env", "statefulset/server-server-1", "THEIRS=1"])
+        .ok();
+    namespace
+        .zk(&["update", "server", "--label", "team=d"])
+        .ends_with(1)
+        .says("would lose what others set");
 }

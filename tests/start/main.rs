@@ -16,4 +16,5 @@ mod pod;
 mod running;
 mod settings;
 mod standalone;
+mod swap;
 mod terminated;

@@ -26,7 +26,7 @@ impl Cluster {
         self.admit(first_pod::disk(set)).await
     }
 
-    async fn admit<K: Object>(&self, object: Option<K>) -> Result<(), Fault> {
+    pub(crate) async fn admit<K: Object>(&self, object: Option<K>) -> Result<(), Fault> {
         let dry = PostParams {
             dry_run: true,
             ..PostParams::default()

@@ -199,7 +199,7 @@ pub(crate) fn ours(name: &EnsembleName) -> ListParams {
     ListParams::default().labels(&format!("{by}={manager},{instance}={name}"))
 }
 
-fn thing<K: Resource<DynamicType = ()>>(object: &K, kind: Kind) -> Thing {
+pub(super) fn thing<K: Resource<DynamicType = ()>>(object: &K, kind: Kind) -> Thing {
     Thing {
         kind,
         name: object.name_any(),

@@ -1,6 +1,7 @@
 //! A disk that is filled with a backup before its ensemble exists. Knows the objects, not what is written.
 
 mod filler;
+pub(crate) mod site;
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::PersistentVolumeClaimSpec;

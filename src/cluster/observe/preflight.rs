@@ -250,7 +250,7 @@ fn of_pods(set: &StatefulSet) -> Option<&labels::Labels> {
     template.metadata.as_ref()?.labels.as_ref()
 }
 
-fn known_identity(secret: &Secret) -> Identity {
+pub(crate) fn known_identity(secret: &Secret) -> Identity {
     let uuid = secret
         .data
         .as_ref()

@@ -87,6 +87,24 @@ impl Files {
         Ok((tree.file, since))
     }
 
+    /// The epoch of the last leader that the server was in sync with; none if it never had data.
+    ///
+    /// # Errors
+    /// They cannot be read.
+    pub(crate) fn epoch(&mut self) -> Result<Option<u32>, NoBackup> {
+        let (mut epoch, mut has_data) = (String::new(), false);
+        self.each(|name, file| {
+            has_data |=
+                name.starts_with("log.") || name.starts_with("snapshot.") && name != "snapshot.0";
+            if name == "currentEpoch" {
+                file.take(20).read_to_string(&mut epoch)?;
+            }
+            Ok(())
+        })?;
+        let epoch = epoch.trim().parse().unwrap_or(0);
+        Ok((has_data || 0 < epoch).then_some(epoch))
+    }
+
     /// The newest snapshot that is whole, and the numbers of all logs: a server that was stopped while it wrote a snapshot goes on
     /// from the one before.
     fn newest(&mut self) -> Result<(Tree, BTreeSet<i64>), NoBackup> {

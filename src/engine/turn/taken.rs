@@ -10,6 +10,7 @@ use crate::cluster::change::announce::Held;
 use crate::cluster::change::announce::Relied;
 use crate::cluster::change::intent::Set;
 use crate::engine::Context;
+use crate::engine::identity::change_id;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Right;
@@ -58,6 +59,34 @@ impl<'a> Taken<'a> {
     /// Identifies it.
     pub(crate) fn id(&self) -> String {
         self.change.borrow().id.clone()
+    }
+
+    /// As it was announced.
+    pub(crate) fn change(&self) -> Change {
+        self.change.borrow().clone()
+    }
+
+    /// Announces this in its place, under a new id: whoever drives the same change is overtaken, and cannot write the old text
+    /// back.
+    ///
+    /// # Errors
+    /// Any fault; another change is announced.
+    pub(crate) async fn becomes(&self, next: Change) -> Result<(), Error> {
+        let (id, cluster) = (self.id(), self.context.cluster);
+        let next = Change {
+            id: change_id()?,
+            seen: cluster.now(),
+            ..next
+        };
+        while cluster
+            .replace_announced(self.held(&id), Some(&next))
+            .await?
+            != Some(Set::Done)
+        {
+            cluster.hold(self.held(&id)).await?;
+        }
+        self.change.replace(next);
+        Ok(())
     }
 
     /// By which requests are held to it.

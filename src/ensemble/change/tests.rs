@@ -64,6 +64,7 @@ fn a_change_is_written_and_read_again() {
         since: 7,
         seen: 9,
         by: "me".to_owned(),
+        seeded: None,
         left: false,
         disk: None,
         mark: None,

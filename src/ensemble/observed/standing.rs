@@ -39,6 +39,9 @@ pub fn back(aim: &Aim, seen: &Observed) -> Option<String> {
     match aim.verb {
         Verb::Update => Some(format!("kubectl zk update {name} --undo")),
         Verb::Delete => Some(format!("kubectl zk create {name}")),
+        Verb::Restore | Verb::Quorum if seen.change.as_ref()?.seeded.is_none() => {
+            Some(format!("kubectl zk restore {name} --undo"))
+        }
         Verb::Scale => {
             let list = seen.committed()?;
             let (voters, observers) = (list.voters().count(), list.observers().count());
@@ -78,7 +81,7 @@ fn is_over(aim: &Aim, seen: &Observed) -> bool {
             let list = seen.committed();
             list.is_some_and(|list| drifted(seen, list).is_empty())
         }
-        Verb::Delete | Verb::Other => false,
+        Verb::Restore | Verb::Quorum | Verb::Delete | Verb::Other => false,
     }
 }
 

@@ -69,6 +69,7 @@ pub const GROUPS: &[Group] = &[
         is_of_hand_made: false,
         rules: &[
             hands::DISK_GOING,
+            volumes::LOST_DISKS,
             hands::CHANGE_UNDER_WAY,
             hands::CHANGE_LEFT,
             hands::NO_INTENT,

@@ -1,13 +1,16 @@
-//! Where the servers keep their data, and how full it is there. Only `check` looks at it: nothing is wrong yet.
+//! Where the servers keep their data, and how full it is there. Must not know how that was seen.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::change::Aim;
+use crate::ensemble::change::Verb;
 use crate::ensemble::observed::inspection::Volume;
 use crate::ensemble::text::servers;
 use crate::health::checks::capacity::part;
 use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -45,6 +48,54 @@ fn data_in_pods(seen: &Observed) -> Vec<Case> {
     }]
 }
 
+pub(super) const LOST_DISKS: Rule = Rule {
+    id: "lost-disks",
+    severity: Severity::Critical,
+    fine: "no quorum is missing for lack of disks",
+    sees: &[Source::Disks, Source::Intent],
+    check: lost_disks,
+};
+
+/// A disk without a mark may have been filled since: the command reads it, and gives up only those that are gone.
+fn lost_disks(seen: &Observed) -> Vec<Case> {
+    let may_serve = |it: &Member| it.answer().is_some() || it.probe.is_silence();
+    let is_changed = seen
+        .change
+        .as_ref()
+        .is_some_and(|it| it.seeded.is_some() || it.aim.verb.seeds() || it.is_driven(seen.now));
+    let is_down = !is_changed && !seen.members.values().any(may_serve);
+    let voters = seen
+        .ensemble()
+        .filter(|_| is_down)
+        .into_iter()
+        .flat_map(|it| it.replicas.ids());
+    let is_old = |id: &ServerId| {
+        seen.members
+            .get(id)
+            .and_then(|it| it.claim.as_ref())
+            .map_or(seen.disks.contains(id), |it| it.marked)
+    };
+    let (old, new): (Vec<ServerId>, Vec<ServerId>) = voters.partition(is_old);
+    if old.is_empty() || new.len() < old.len() {
+        return Vec::new();
+    }
+    let what = format!(
+        "the disk is gone or new at {}: the others are no majority, and empty disks do not vote; if the old disks cannot be brought back, the last writes may be lost",
+        servers(new.iter().copied())
+    );
+    let gone = new.iter().copied().filter(|id| !seen.disks.contains(id));
+    let repair = Aim {
+        servers: gone.collect(),
+        ..Aim::of(Verb::Quorum)
+    }
+    .command(&seen.name);
+    vec![
+        Case::new(what)
+            .about(new)
+            .mended_by(repair.map(|it| in_namespace(seen, &it))),
+    ]
+}
+
 pub(super) const FILLING_VOLUME: Rule = Rule {
     id: "filling-volume",
     severity: Severity::Warning,
@@ -75,9 +126,40 @@ fn filling_volume(seen: &Observed) -> Vec<Case> {
 mod tests {
     use super::*;
 
+    use crate::ensemble::observed::Claim;
     use crate::ensemble::observed::Intent;
+    use crate::ensemble::observed::Probe;
     use crate::ensemble::observed::fixture;
     use crate::health::checks::tests::told;
+
+    #[test]
+    fn a_majority_of_the_disks_gone_or_new() {
+        let mut seen = fixture::ensemble(3, 3);
+        seen.disks = [1, 2].map(ServerId::any).into();
+        for (member, marked) in seen
+            .members
+            .values_mut()
+            .zip([Some(true), Some(false), None])
+        {
+            member.claim = marked.map(|marked| Claim {
+                marked,
+                ..Claim::default()
+            });
+        }
+        assert!(told(&LOST_DISKS, &seen).is_empty());
+        seen.members
+            .values_mut()
+            .for_each(|it| it.probe = Probe::NotServing);
+        let said = told(&LOST_DISKS, &seen).concat();
+        assert!(
+            said.starts_with("lost-disks: the disk is gone or new at servers 2 and 3"),
+            "{said}"
+        );
+        assert!(
+            said.ends_with("[kubectl zk repair zk --quorum --lost 3 -n default]"),
+            "{said}"
+        );
+    }
 
     #[test]
     fn file_systems() {

@@ -1,6 +1,7 @@
 //! The table, cell by cell, and when a change that no command drives is over.
 
 use super::*;
+use crate::ensemble::change::Seeded;
 use crate::ensemble::observed::fixture;
 
 const VERBS: [Verb; 8] = [
@@ -109,5 +110,41 @@ fn a_newer_release_is_not_overtaken() {
     for verb in VERBS.into_iter().filter(|verb| *verb != Verb::Delete) {
         let turn = beside(&Aim::of(verb), Some(&unknown), |_| Stand::Left);
         assert!(matches!(turn, Turn::Refused(_)), "{verb:?}");
+    }
+}
+
+#[test]
+fn while_the_data_is_replaced_only_what_replaces_or_deletes_it_may_follow() {
+    for verb in [Verb::Restore, Verb::Quorum] {
+        let mut there = change(theirs(verb));
+        let may = |mine: Aim, there: &Change, stand| {
+            beside(&mine, Some(there), |_| stand) == Turn::Overtakes
+        };
+        assert!(
+            !VERBS
+                .iter()
+                .any(|mine| may(Aim::of(*mine), &there, Stand::Left))
+        );
+        assert!(may(
+            Aim {
+                delete_data: true,
+                ..Aim::of(Verb::Delete)
+            },
+            &there,
+            Stand::Driven
+        ));
+        assert!(!may(Aim::of(Verb::Restore), &there, Stand::Driven));
+        assert!(may(Aim::of(Verb::Quorum), &there, Stand::Left));
+        there.seeded = Some(Seeded {
+            aim: theirs(verb),
+            disk: String::new(),
+            uuid: String::new(),
+        });
+        assert!(!may(Aim::of(Verb::Quorum), &there, Stand::Left));
+        assert!(may(Aim::of(Verb::Restore), &there, Stand::Left));
+        assert_eq!(
+            [row(verb, Stand::Driven), row(verb, Stand::Settling)],
+            ["--------", "ooooooo-"]
+        );
     }
 }

@@ -17,7 +17,7 @@ use crate::ui::Ui;
 use crate::view::backup::BackupView;
 
 /// Which backups stay: each that either flag keeps.
-#[derive(Args, Clone, Copy, Debug)]
+#[derive(Args, Clone, Copy, Debug, Default)]
 pub(super) struct Keep {
     /// In the folder of -o, keep only so many backups of the ensemble, the newest
     #[arg(long, value_name = "N", requires = "file", value_parser = at_least_one)]

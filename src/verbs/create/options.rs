@@ -19,3 +19,20 @@ pub(crate) struct Options {
     pub(crate) wait: bool,
     pub(crate) timeout: Duration,
 }
+
+impl Options {
+    /// Those of `create NAME`.
+    pub(crate) fn continuing(restored: Option<String>, timeout: Duration) -> Self {
+        Self {
+            says_nothing: true,
+            restored,
+            discard_data: false,
+            dry_run: DryRun::None,
+            with_identity: false,
+            force_conflicts: false,
+            output: Format::Table,
+            wait: true,
+            timeout,
+        }
+    }
+}

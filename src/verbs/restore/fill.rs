@@ -1,10 +1,14 @@
-//! Sends the data to a pod that writes it to the disk, and sees it out. Must not know what the data is.
+//! Runs a pod that fills a disk, reads it, or swaps its data, and sees it out. Must not know what the data is.
 
 use std::cell::RefCell;
 use std::fs::File;
+use std::io;
 use std::io::Read as _;
+use std::io::Seek as _;
+use std::io::Write as _;
 use std::time::Duration;
 
+use k8s_openapi::api::core::v1::Pod;
 use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;
 use tokio::time::Instant;
@@ -15,6 +19,7 @@ use crate::cluster::server::access::Access;
 use crate::cluster::server::stream::Stream;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
+use crate::ensemble::ServerId;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore;
@@ -42,43 +47,19 @@ pub(super) struct Fill<'a> {
 }
 
 impl Fill<'_> {
-    /// Fills it. A pod that an earlier run left goes first, and its own in the end.
+    /// Fills it, if it `is_ours` still once the pod runs: that may have been made late, and touches nothing before.
     pub(super) async fn run(
         &self,
         filling: &Filling<'_>,
-        claim: &str,
-        data: &mut File,
+        is_ours: impl Future<Output = Result<(), Error>>,
+        mut data: &File,
     ) -> Result<(), Error> {
-        self.end().await?;
-        let Some(pod) = restore::pod(self.ensemble, filling) else {
-            return Ok(());
-        };
-        let uid = self.context.cluster.begin_filling(&pod).await?;
-        let progress = RefCell::new(Progress::new(self.context.ui));
-        let say = |state: String| {
-            let label = "the disk of server 1".to_owned();
-            let line = Line {
-                label,
-                state,
-                ..Line::default()
-            };
-            progress.borrow_mut().update(&[line]);
-        };
-        let begin = || async {
-            match self.filler(&uid).await? {
-                Filler::Waits(why) => say(format!("waiting for its pod: {why}")),
-                Filler::Runs => return self.stream().await,
-                Filler::Failed(why) => return Err(self.failed(&why)),
-                Filler::Done => return Err(self.failed("it ended too early")),
-            }
-            Ok(None)
-        };
-        let mut stream = poll::until(self.left(), begin).await.map_err(again)?;
-        // The pod may have been made late: it empties the disk only at this word.
-        if !self.context.cluster.is_taken(claim, filling.uuid).await? {
-            return Err(taken_over(claim));
-        }
+        let pod = self.begin(restore::pod(self.ensemble, filling)).await?;
+        let say = self.telling(ServerId::any(1));
+        let mut stream = self.open(&pod, &say).await?;
+        is_ours.await?;
         let sent = async {
+            data.rewind()?;
             stream.write_all(restore::GO).await?;
             let mut sent = 0;
             let mut piece = vec![0; PIECE];
@@ -99,14 +80,77 @@ impl Fill<'_> {
             ended = poll::signal() => return Err(again(ended.into())),
         };
         // Why it could not be sent, the pod knows better.
-        let broken = !matches!(sent, Ok(Ok(())));
-        let end = || async {
-            match self.filler(&uid).await? {
-                Filler::Done => Ok(Some(())),
-                Filler::Failed(why) => Err(self.failed(&why)),
-                _ if broken => Err(self.failed("the connection to it was lost")),
-                _ => Ok(None),
+        self.see_out(&pod, !matches!(sent, Ok(Ok(()))), &say).await
+    }
+
+    /// Puts the data of this UUID in the place of the old.
+    pub(super) async fn swap(&self, uuid: &str) -> Result<(), Error> {
+        let pod = self.begin(restore::swapping(self.ensemble, uuid)).await?;
+        self.see_out(&pod, false, &self.telling(ServerId::any(1)))
+            .await
+    }
+
+    /// Copies a server's data, if that is of this UUID, as a gzipped tar archive.
+    pub(super) async fn read(
+        &self,
+        id: ServerId,
+        uuid: &str,
+        copy: &mut File,
+    ) -> Result<(), Error> {
+        let pod = self
+            .begin(restore::reading(self.ensemble, id, uuid))
+            .await?;
+        let mut stream = self.open(&pod, &self.telling(id)).await?;
+        copied(&mut stream, copy)
+            .await
+            .map_err(|why| self.failed(&why.to_string()))?;
+        self.end().await
+    }
+
+    /// Makes the pod, after one that an earlier run left is gone; gives its uid.
+    async fn begin(&self, pod: Option<Pod>) -> Result<String, Error> {
+        self.end().await?;
+        let pod = pod.ok_or_else(|| self.failed("the ensemble has no server"))?;
+        Ok(self.context.cluster.begin_filling(&pod).await?)
+    }
+
+    fn telling(&self, id: ServerId) -> impl Fn(String) {
+        let progress = RefCell::new(Progress::new(self.context.ui));
+        move |state| {
+            let label = format!("the disk of server {id}");
+            progress.borrow_mut().update(&[Line {
+                label,
+                state,
+                ..Line::default()
+            }]);
+        }
+    }
+
+    /// Waits until the pod listens.
+    async fn open(&self, uid: &str, say: &dyn Fn(String)) -> Result<Box<dyn Stream>, Error> {
+        let begin = || async {
+            match self.filler(uid).await? {
+                Filler::Waits(why) => say(format!("waiting for its pod: {why}")),
+                Filler::Runs => return self.stream().await,
+                Filler::Failed(why) => return Err(self.failed(&why)),
+                Filler::Done => return Err(self.failed("it ended too early")),
             }
+            Ok(None)
+        };
+        poll::until(self.left(), begin).await.map_err(again)
+    }
+
+    /// Waits until the pod has succeeded, and is gone.
+    async fn see_out(&self, uid: &str, broken: bool, say: &dyn Fn(String)) -> Result<(), Error> {
+        let end = || async {
+            match self.filler(uid).await? {
+                Filler::Done => return Ok(Some(())),
+                Filler::Failed(why) => return Err(self.failed(&why)),
+                _ if broken => return Err(self.failed("the connection to it was lost")),
+                Filler::Waits(why) => say(format!("waiting for its pod: {why}")),
+                Filler::Runs => {}
+            }
+            Ok(None)
         };
         poll::until(self.left(), end).await.map_err(again)?;
         self.end().await
@@ -151,7 +195,10 @@ impl Fill<'_> {
 
     fn failed(&self, why: &str) -> Error {
         let pod = restore::pod_name(&self.ensemble.name);
-        let text = format!("the disk was not filled: pod {pod}: {}", why.trim());
+        let text = format!(
+            "pod {pod} did not finish its work on the disk: {}",
+            why.trim()
+        );
         Error::new(Kind::Cluster, text)
     }
 
@@ -162,6 +209,21 @@ impl Fill<'_> {
             _ => error,
         }
     }
+}
+
+/// The size in 20 digits, and so many bytes.
+async fn copied(stream: &mut Box<dyn Stream>, copy: &mut File) -> io::Result<()> {
+    let (mut size, mut piece) = ([0; 20], vec![0; PIECE]);
+    stream.read_exact(&mut size).await?;
+    let mut left: usize = String::from_utf8_lossy(&size)
+        .parse()
+        .map_err(io::Error::other)?;
+    while 0 < left {
+        let piece = &mut piece[..left.min(PIECE)];
+        left -= stream.read_exact(piece).await?;
+        copy.write_all(piece)?;
+    }
+    copy.sync_all()
 }
 
 /// Another run has the disk now, or nobody.

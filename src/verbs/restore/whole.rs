@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 use std::fs::File;
-use std::io::Seek as _;
 use std::time::Duration;
 
 use tokio::time::Instant;
@@ -38,8 +37,8 @@ pub(super) const MAY_LACK: &str =
 
 /// What is written to the disk.
 pub(super) struct Unpacked {
-    manifest: BackupView,
-    exact: Exact,
+    pub(super) manifest: BackupView,
+    pub(super) exact: Exact,
     snapshot: File,
     pub(super) file: FileView,
 }
@@ -74,9 +73,29 @@ impl Unpacked {
         })
     }
 
+    /// Sends it to the first disk, or `beside` the data there, as [`Filling`] has it.
+    pub(super) async fn send<'a>(
+        &'a self,
+        fill: &Fill<'_>,
+        uuid: &'a str,
+        beside: Option<u32>,
+        is_ours: impl Future<Output = Result<(), Error>>,
+    ) -> Result<Filling<'a>, Error> {
+        let filling = Filling {
+            uuid,
+            beside,
+            zxid: self.exact.zxid,
+            now: fill.context.cluster.now(),
+            size: self.file.size,
+            sha256: &self.file.sha256,
+        };
+        Box::pin(fill.run(&filling, is_ours, &self.snapshot)).await?;
+        Ok(filling)
+    }
+
     /// Makes the disk, fills it, and marks it. Gives the new ensemble's UUID.
     pub(super) async fn write(
-        mut self,
+        self,
         context: &Context<'_>,
         ensemble: &Ensemble,
         timeout: Duration,
@@ -88,14 +107,11 @@ impl Unpacked {
         };
         let uuid = new_uuid()?;
         let claim = disk(&fill, &uuid).await?;
-        let filling = Filling {
-            uuid: &uuid,
-            zxid: self.exact.zxid,
-            now: context.cluster.now(),
-            size: self.file.size,
-            sha256: &self.file.sha256,
+        let is_ours = async {
+            let is_taken = context.cluster.is_taken(&claim, &uuid).await?;
+            is_taken.then_some(()).ok_or_else(|| taken_over(&claim))
         };
-        fill.run(&filling, &claim, &mut self.snapshot).await?;
+        let filling = self.send(&fill, &uuid, None, is_ours).await?;
         // A `create` that began before the disk was there did not see it.
         is_free(context, &ensemble.name, &claim).await?;
         let mark = || async {
@@ -122,8 +138,7 @@ fn unpacked(from: &Given<'_>) -> Result<Unpacked, Error> {
         if !read.is_some_and(|digest| digest.holds) {
             return Err(Unfit::Digest);
         }
-        let (mut snapshot, file) = output.into_file(manifest.snapshot.name.clone());
-        snapshot.rewind().map_err(BadSnapshot::Io)?;
+        let (snapshot, file) = output.into_file(manifest.snapshot.name.clone());
         Ok(Unpacked {
             manifest: manifest.clone(),
             exact,

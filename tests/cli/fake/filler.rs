@@ -12,17 +12,26 @@ use crate::fake::ensemble::Zoo;
 pub(crate) async fn serve(stream: &mut DuplexStream) {
     let _ = stream.write_all(b"ready").await;
     let mut word = [0; 3];
-    let _ = stream.read_exact(&mut word).await;
+    if stream.read_exact(&mut word).await.is_err() {
+        return;
+    }
     assert_eq!(&word, b"go\n", "before that, nothing is touched");
     let mut data = vec![0; 1 << 16];
     let _ = stream.read(&mut data).await;
 }
 
 /// A pod as the API server shows it.
-pub(crate) fn seen(mut pod: Value, zoo: &Zoo) -> Value {
+pub(crate) fn seen(pod: &mut Value, zoo: &Zoo) -> Value {
     if pod["spec"]["containers"][0]["name"] == "restore" {
         let name = pod["metadata"]["name"].as_str().unwrap_or_default();
-        let is_done = 0 < zoo.times_asked(&format!("{name} filled"));
+        let filled = zoo.times_asked(&format!("{name} filled"));
+        let before = pod
+            .as_object_mut()
+            .unwrap()
+            .entry("filledBefore")
+            .or_insert(filled.into())
+            .clone();
+        let is_done = before != filled || !pod["spec"].to_string().contains("SHA256");
         let state = match is_done {
             true => json!({"terminated": {"exitCode": 0}}),
             false => json!({"running": {}}),
@@ -31,5 +40,5 @@ pub(crate) fn seen(mut pod: Value, zoo: &Zoo) -> Value {
             "name": "restore", "image": "", "imageID": "", "ready": true, "restartCount": 0, "state": state,
         }]});
     }
-    pod
+    pod.clone()
 }

@@ -52,8 +52,8 @@ impl Store {
             "list" => self.list(asked),
             "get" if key(asked).2.ends_with("/log") => (200, self.log(&key(asked).2).into()),
             "get" if asked.resource == "version" => (200, json!({"gitVersion": "v1.36.0"})),
-            "get" => match self.objects.get(&key(asked)) {
-                Some(object) => (200, seen(object.clone(), &self.controllers.zoo)),
+            "get" => match self.objects.get_mut(&key(asked)) {
+                Some(object) => (200, seen(object, &self.controllers.zoo)),
                 None => missing(asked),
             },
             "create" if asked.resource == "selfsubjectreviews" => (201, whoever_asks()),

@@ -187,19 +187,30 @@ fn of_repair() {
     insta::assert_snapshot!(own("repair"), @r#"
     exit 0
     --- stdout
-    Fix addresses in the member list that no longer match the Services
+    Fix a lost quorum or the addresses in the member list
 
-    A Service that was deleted and recreated has a new address. Servers learn it only when they restart,
-    and then their member lists differ. Each such address is updated by a reconfiguration, one at a
-    time.
+    With --addresses: a Service that was deleted and recreated has a new address. Servers learn it only
+    when they restart, and then their member lists differ. Each such address is updated by a
+    reconfiguration, one at a time.
 
-    Usage: kubectl zk repair [OPTIONS] --addresses <NAME>
+    With --quorum: stops all servers, copies their data to this machine, and starts the ensemble again
+    with the newest. Writes that reached only the lost servers are lost, so you must type the ensemble's
+    name. Needs the rights of create, restore, update and delete.
+
+    Usage: kubectl zk repair [OPTIONS] <--addresses|--quorum> <NAME>
 
     Arguments:
       <NAME>  The ensemble
 
     Options:
           --addresses                       Update addresses that differ from the Services'
+          --quorum                          Start an ensemble without a quorum again, from the disks
+                                            that are left
+          --lost <N,N>                      With --quorum, the servers whose disks are given up unread
+          --save-to <FOLDER>                With --quorum, where the servers' data is copied [default:
+                                            .]
+          --confirm <NAME>                  With --quorum, go ahead without a question: the ensemble's
+                                            name once more
           --dry-run[=<none|client|server>]  Only show the steps that would be taken, and change nothing
                                             [possible values: none, client, server]
       -o, --output <FORMAT>                 Output format: the status if not given; json, yaml,
@@ -210,6 +221,9 @@ fn of_repair() {
     Examples:
       # Fix the address of a Service that was recreated
       kubectl zk repair zk --addresses
+
+      # Continue with what is left, after two of three disks are lost for good
+      kubectl zk repair zk --quorum --lost 2,3
 
     Use "kubectl zk options" for flags that every verb accepts.
     --- stderr

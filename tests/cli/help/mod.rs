@@ -26,8 +26,8 @@ fn of_the_plugin() {
       update              Change an ensemble
       restart             Restart the servers one at a time
       replace             Replace a server whose disk or node is gone
-      repair              Fix addresses in the member list that no longer match the Services
-      restore             Restore a backup to a new ensemble
+      repair              Fix a lost quorum or the addresses in the member list
+      restore             Restore a backup
       delete              Delete an ensemble
 
     Inspect and use ensembles:

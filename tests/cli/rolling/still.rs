@@ -73,7 +73,7 @@ async fn larger_disks() {
       looking again: statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3 is deleted first, and then recreated
     ensemble/zk updated
     ");
-    insta::assert_snapshot!(done(&world), @"
+    insta::assert_snapshot!(done(&world), @r"
     patch configmaps/zk fieldManager=kubectl-zk
     patch persistentvolumeclaims/data-zk-server-1-0 fieldManager=kubectl-zk
     patch persistentvolumeclaims/data-zk-server-2-0 fieldManager=kubectl-zk
@@ -87,8 +87,8 @@ async fn larger_disks() {
     delete statefulsets/zk-server-3 uid=statefulsets/zk-server-3#1 propagationPolicy=Orphan
     patch statefulsets/zk-server-1 fieldManager=kubectl-zk fieldValidation=Strict
     patch statefulsets/zk-server-2 fieldManager=kubectl-zk fieldValidation=Strict
-    patch statefulsets/zk-server-3 fieldManager=kubectl-zk fieldValidation=Strict
     patch statefulsets/zk-server-2 fieldManager=kubectl-zk
+    patch statefulsets/zk-server-3 fieldManager=kubectl-zk fieldValidation=Strict
     patch configmaps/zk fieldManager=kubectl-zk
     patch persistentvolumeclaims/data-zk-server-1-0
     patch persistentvolumeclaims/data-zk-server-2-0

@@ -216,6 +216,13 @@ impl Other {
             .iter()
             .map(|(id, role)| format!("{id} {role}"))
             .collect();
+        // For the table, the servers are asked less.
+        let table = self.zk(&["status", self.layout.name]).ok();
+        let table = table.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(
+            table.starts_with(verdict) && said.iter().all(|it| table.contains(&format!(" {it} "))),
+            "{table}"
+        );
         let said = said.join(", ");
         println!("{:25} {state:21} {verdict:10} {said}", self.layout.name);
     }

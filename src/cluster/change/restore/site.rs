@@ -1,0 +1,120 @@
+//! The objects of an ensemble that starts again from one disk. Each write names the version that was seen. Knows how; not when.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use k8s_openapi::ByteString;
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Secret;
+use kube::ResourceExt as _;
+use kube::api::Patch;
+use kube::api::PatchParams;
+use kube::api::PostParams;
+use serde_json::json;
+
+use crate::cluster::Cluster;
+use crate::cluster::change::remove::Kind;
+use crate::cluster::change::remove::Thing;
+use crate::cluster::change::remove::ours;
+use crate::cluster::change::remove::thing;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::facts;
+use crate::cluster::observe::lists;
+use crate::cluster::observe::preflight::known_identity;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::ServerId;
+use crate::ensemble::intent::labels;
+use crate::manifest::identity;
+use crate::manifest::restore::empty_claim;
+use crate::plan::seed::Disk;
+use crate::plan::seed::Site;
+
+/// What was seen.
+pub(crate) struct Found {
+    pub(crate) sets: Vec<Thing>,
+    pods: Vec<String>,
+    claims: BTreeMap<ServerId, PersistentVolumeClaim>,
+    secret: Option<Secret>,
+}
+
+impl Found {
+    /// What a decision rests on.
+    pub(crate) fn site(&self) -> Site {
+        let disk = |claim: &PersistentVolumeClaim| Disk {
+            uid: claim.uid().unwrap_or_default(),
+            going: claim.metadata.deletion_timestamp.is_some(),
+            lost: claim
+                .status
+                .as_ref()
+                .is_some_and(|it| it.phase.as_deref() == Some("Lost")),
+            founded: claim.annotations().get(labels::FOUNDED).cloned(),
+        };
+        Site {
+            has_sets: !self.sets.is_empty(),
+            pods: self.pods.clone(),
+            disks: self.claims.iter().map(|(id, it)| (*id, disk(it))).collect(),
+            identity: self.secret.as_ref().map(|it| known_identity(it).uuid),
+        }
+    }
+
+    /// The disks of these servers.
+    pub(crate) fn disks(&self, ids: &BTreeSet<ServerId>) -> Vec<Thing> {
+        let claims = ids.iter().filter_map(|id| self.claims.get(id));
+        claims.map(|it| thing(it, Kind::Disk)).collect()
+    }
+}
+
+impl Cluster {
+    /// Looks: at what makes pods first, and at what pods use last.
+    pub(crate) async fn found(&self, name: &EnsembleName) -> Result<Found, Fault> {
+        let sets = self.of_kind::<StatefulSet>(name, Kind::StatefulSet).await?;
+        let pods = self.pods_left(name).await?;
+        let claims: Vec<PersistentVolumeClaim> = lists::list(&self.api(), &ours(name)).await?;
+        let claims = claims
+            .into_iter()
+            .filter_map(|it| Some((facts::server_id(&it.metadata)?, it)));
+        // A copy of a disk has its labels.
+        let claims = claims
+            .filter(|(id, it)| it.name_any() == name.claim(*id))
+            .collect();
+        Ok(Found {
+            sets,
+            pods,
+            claims,
+            secret: self.get(&name.identity()).await?,
+        })
+    }
+
+    /// Creates the first disk.
+    pub(crate) async fn make_disk(&self, ensemble: &Ensemble) -> Result<(), Fault> {
+        if let Some(claim) = empty_claim(ensemble) {
+            self.api().create(&PostParams::default(), &claim).await?;
+        }
+        Ok(())
+    }
+
+    /// Marks the first disk as the only voter's of this UUID, unless it has changed.
+    pub(crate) async fn mark_seeded(&self, found: &Found, uuid: &str) -> Result<(), Fault> {
+        if let Some(claim) = found.claims.get(&ServerId::any(1)) {
+            self.annotate(claim, &json!({labels::FOUNDED: uuid, labels::VOTERS: "1"}))
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// Gives the identity this UUID. The password stays.
+    pub(crate) async fn renew_identity(&self, found: &Found, uuid: &str) -> Result<(), Fault> {
+        if let Some(secret) = &found.secret {
+            let patch = Patch::Merge(json!({
+                "metadata": {"uid": secret.uid(), "resourceVersion": secret.resource_version()},
+                "data": {identity::ENSEMBLE: ByteString(uuid.into())},
+            }));
+            self.api::<Secret>()
+                .patch(&secret.name_any(), &PatchParams::default(), &patch)
+                .await?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,195 @@
+//! Every set of lost servers, disturbed before every step; and each refusal.
+
+use super::*;
+use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::fixture;
+
+/// Does what it is told, and knows what is really on the disks.
+struct World {
+    change: Change,
+    site: Site,
+    data: Data,
+    /// The UUID of the data beside the old on the first disk, and of that in its place.
+    beside: Option<String>,
+    active: Option<String>,
+}
+
+fn giving_up(lost: impl IntoIterator<Item = u8>) -> Aim {
+    Aim {
+        servers: lost.into_iter().map(ServerId::any).collect(),
+        ..Aim::of(Verb::Quorum)
+    }
+}
+
+impl World {
+    fn new(aim: Aim) -> Self {
+        let old = || Some("old".to_owned());
+        let disk = |id: u8| {
+            (
+                ServerId::any(id),
+                Disk {
+                    uid: id.to_string(),
+                    founded: old(),
+                    ..Disk::default()
+                },
+            )
+        };
+        let site = Site {
+            has_sets: true,
+            pods: vec!["pod".to_owned()],
+            disks: (1..=5).map(disk).collect(),
+            identity: old(),
+        };
+
+        Self {
+            change: Change {
+                aim,
+                ..Change::unreadable()
+            },
+            site,
+            data: Data::Unread,
+            beside: None,
+            active: old(),
+        }
+    }
+
+    /// One step; true after the last.
+    fn step(&mut self, fresh: String) -> bool {
+        let next = next(&self.change, &self.site, &self.data);
+        let (site, aim, first) = (&mut self.site, self.change.aim.clone(), ServerId::any(1));
+        assert!(
+            site.pods.is_empty() || matches!(next, Next::Stop | Next::Wait(_)),
+            "{next:?} while servers run"
+        );
+        match next {
+            Next::Stop => (site.has_sets, self.data) = (false, Data::Unread),
+            Next::Wait(_) => {
+                site.pods.clear();
+                site.disks.retain(|_, it| !it.going);
+            }
+            Next::Read(ids) => {
+                assert!(ids.is_disjoint(&aim.servers) && ids.len() + aim.servers.len() == 5);
+                self.data = Data::Read;
+            }
+            Next::Drop(ids) => {
+                let is_safe =
+                    self.beside.is_some() && self.active == self.beside && !ids.contains(&first);
+                assert!(
+                    is_safe || ids.is_subset(&aim.servers) && self.data == Data::Read,
+                    "{ids:?}"
+                );
+                site.disks
+                    .iter_mut()
+                    .for_each(|(id, it)| it.going |= ids.contains(id));
+            }
+            Next::Make => {
+                assert!(!site.disks.contains_key(&first));
+                site.disks.entry(first).or_default().uid = fresh;
+                self.data = Data::Made;
+            }
+            Next::GiveUp => panic!("no disk was taken away"),
+            Next::Send(disk) => {
+                assert!(
+                    self.change.seeded.is_none() && (disk != "1" || !aim.servers.contains(&first))
+                );
+                (self.beside, self.data) = (
+                    Some(fresh.clone()),
+                    Data::Sent(Seeded {
+                        aim,
+                        disk,
+                        uuid: fresh,
+                    }),
+                );
+            }
+            Next::Commit(seeded) => self.change.seeded = Some(seeded),
+            Next::Swap(seeded) => {
+                assert!(self.change.seeded.is_some() && self.beside.as_ref() == Some(&seeded.uuid));
+                self.active.clone_from(&self.beside);
+                site.disks.get_mut(&first).unwrap().founded = Some(seeded.uuid);
+            }
+            Next::Fence(uuid) => site.identity = Some(uuid),
+            Next::Start(uuid) => {
+                assert!(
+                    uuid != "old" && site.identity == Some(uuid) && site.identity == self.active
+                );
+                assert!(site.disks.keys().eq([&first]));
+                return true;
+            }
+        }
+        false
+    }
+}
+
+#[test]
+fn whoever_is_lost_cut_off_anywhere_and_with_servers_that_come_back() {
+    for (lost, cut, back) in
+        (0..31).flat_map(|lost| (0..400).map(move |at| (lost, at / 20, at % 20)))
+    {
+        let mut world = World::new(giving_up((1..=5).filter(|id| lost >> (id - 1) & 1 == 1)));
+        let ends = (0..40).any(|round| {
+            if round == cut {
+                world.data = Data::Unread;
+            }
+            if round == back {
+                (world.site.has_sets, world.site.pods) = (true, vec!["pod".to_owned()]);
+            }
+            world.step(format!("new {round}"))
+        });
+        assert!(ends, "{lost:b} {cut} {back}");
+    }
+}
+
+#[test]
+fn what_another_backup_left_is_not_taken_for_this_one() {
+    let mut world = World::new(Aim::of(Verb::Restore));
+    while world.change.seeded.is_none() {
+        world.step("new".to_owned());
+    }
+    world.change.aim.wish = Some("another".to_owned());
+    assert_eq!(
+        next(&world.change, &world.site, &Data::Read),
+        Next::Send("1".to_owned())
+    );
+}
+
+#[test]
+fn a_repair_does_not_fall_back_on_older_disks() {
+    let mut world = World::new(giving_up([]));
+    while world.change.seeded.is_none() {
+        world.step("new".to_owned());
+    }
+    world.site.disks.pop_first();
+    assert_eq!(
+        next(&world.change, &world.site, &Data::Unread),
+        Next::GiveUp
+    );
+}
+
+#[test]
+fn refusals() {
+    let [one, two, three, nine] = [1, 2, 3, 9].map(ServerId::any);
+    let mut seen = fixture::ensemble(3, 3);
+    seen.disks = [one, two].into();
+    let of = |seen: &Observed, lost: &[u8]| refusal(&giving_up(lost.iter().copied()), seen);
+    assert_eq!(of(&seen, &[2, 3]), Some(Refusal::Serves(one)));
+    seen.updating = true;
+    assert_eq!(
+        refusal(&Aim::of(Verb::Restore), &seen),
+        Some(Refusal::Unfinished)
+    );
+    seen.members
+        .values_mut()
+        .for_each(|it| it.probe = Probe::NotServing);
+    assert_eq!(of(&seen, &[9]), Some(Refusal::Unknown(nine)));
+    assert_eq!(of(&seen, &[2, 3]), Some(Refusal::Runs(two)));
+    seen.members.values_mut().for_each(|it| it.pod = None);
+    assert_eq!(of(&seen, &[2]), Some(Refusal::Unnamed(three)));
+    assert_eq!(of(&seen, &[1, 2, 3]), Some(Refusal::NoneLeft));
+    assert_eq!(of(&seen, &[2, 3]), None);
+    seen.members.get_mut(&one).unwrap().probe = Probe::Unreachable(String::new());
+    assert_eq!(of(&seen, &[2, 3]), Some(Refusal::Silent(one)));
+    assert_eq!(
+        refusal(&Aim::of(Verb::Restore), &seen),
+        Some(Refusal::Silent(one))
+    );
+}

@@ -1,0 +1,220 @@
+//! What must be so before all servers are stopped: no reason against it, every right, and the owner's word. Changes nothing.
+
+use std::path::Path;
+
+use crate::cluster::change::making::Making;
+use crate::engine::Context;
+use crate::engine::refused::create::refused;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::change::Aim;
+use crate::ensemble::text::servers;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::file::unwritten;
+use crate::manifest::restore;
+use crate::plan::create::begin::in_the_way;
+use crate::plan::seed;
+use crate::plan::seed::Refusal;
+use crate::rights::first_object;
+use crate::rights::need::DISKS;
+use crate::rights::need::Need;
+use crate::rights::need::POLICIES;
+use crate::rights::need::SETS;
+use crate::rights::need::Without;
+use crate::rights::need::fails;
+use crate::view::backup::BackupView;
+
+/// The rights beyond those of `create` and `restore`.
+const MORE: &[Need] = &[
+    fails(SETS, "delete", "stops the servers"),
+    fails(DISKS, "delete", "the old disks"),
+    fails("secrets", "patch", "the new UUID"),
+];
+
+/// The planner's refusal, with what to type.
+pub(super) fn may_begin(
+    context: &Context<'_>,
+    aim: &Aim,
+    seen: &Observed,
+    what: &str,
+) -> Result<(), Error> {
+    let Some(refusal) = seed::refusal(aim, seen) else {
+        return Ok(());
+    };
+    let name = &seen.name;
+    let status = format!("kubectl zk status {name}");
+    let force = |id| {
+        format!(
+            "if its node is gone, make sure that the machine is off, and then: kubectl delete pod {} --force",
+            name.pod(id)
+        )
+    };
+    let hints = match refusal {
+        Refusal::Runs(id) => vec![
+            format!(
+                "stop it: kubectl scale statefulset {} --replicas 0",
+                name.stateful_set(id)
+            ),
+            force(id),
+        ],
+        Refusal::Silent(id) => vec![status, force(id)],
+        Refusal::NoneLeft => vec![format!("kubectl zk restore {name} --from FILE")],
+        _ => vec![status],
+    };
+    let error = Error::new(
+        Kind::Refused,
+        format!("cannot {what} ensemble {name}: {refusal}"),
+    );
+    Err(hints
+        .iter()
+        .map(|it| context.in_namespace(it))
+        .fold(error, Error::hint))
+}
+
+/// Whoever stops the servers must be able to start them again, and to keep copies here.
+pub(super) async fn can_finish(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    needs: [&[Need]; 2],
+    folder: &Path,
+) -> Result<(), Error> {
+    tempfile::tempfile_in(folder).map_err(|why| unwritten(folder, why))?;
+    let is_needed = |it: &&Need| {
+        it.without == Without::Fails && (it.resource != POLICIES || ensemble.network_policy)
+    };
+    for need in needs.into_iter().flatten().chain(MORE).filter(is_needed) {
+        let on = need.group_and_resource();
+        if !context
+            .cluster
+            .may(need.right, on, first_object(&ensemble.name, need.right, on))
+            .await?
+        {
+            let role = context.in_namespace("kubectl zk rbac create restore update delete");
+            let error = Error::new(
+                Kind::Refused,
+                format!(
+                    "nothing was changed; this right is missing: {}",
+                    need.rule()
+                ),
+            );
+            return Err(error.hint(format!("this Role has all that it takes: {role}")));
+        }
+    }
+    Box::pin(can_start(context, ensemble)).await
+}
+
+/// What would stop `create`, or the pods that work on the disks.
+async fn can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+    let survey = context
+        .cluster
+        .survey(&ensemble.name, |_| ensemble.clone())
+        .await?;
+    if let Some(refusal) = in_the_way(ensemble, &survey.ground) {
+        return Err(refused(context, ensemble, true, refusal));
+    }
+    let dry = Making {
+        dry_run: true,
+        ..Making::default()
+    };
+    match context
+        .cluster
+        .apply(ensemble, &survey.objects, &survey.versions, dry)
+        .await
+    {
+        Err(fault) if fault.is_conflict() => {
+            let back = context.in_namespace(&format!(
+                "first take the fields back: kubectl zk create {} --force-conflicts --no-wait",
+                ensemble.name
+            ));
+            return Err(Error::new(Kind::Refused, fault.to_string()).hint(back));
+        }
+        applied => applied?,
+    };
+    match context.cluster.admit(restore::swapping(ensemble, "")).await {
+        // The servers give their part of a quota back.
+        Err(fault) if fault.is_already_exists() || fault.to_string().contains("exceeded quota") => {
+            Ok(())
+        }
+        admitted => Ok(admitted?),
+    }
+}
+
+/// What a restore costs.
+pub(super) fn of_backup(seen: &Observed, backup: &BackupView, backs_up: bool) -> String {
+    let top = backup
+        .top
+        .iter()
+        .map(|it| format!("  {}: {} nodes\n", it.path, it.nodes));
+    let clients: u64 = seen.serving().map(|(_, it)| it.connections).sum();
+    let now = match seen.leader() {
+        Some((_, it)) => format!(
+            "the ensemble has {} nodes, as after transaction {}, and {clients} clients",
+            // A server counts the root twice.
+            it.znodes.saturating_sub(1),
+            it.zxid
+        ),
+        None => "no server leads".to_owned(),
+    };
+    let first = if backs_up {
+        "it is backed up to this machine first"
+    } else {
+        "NO BACKUP IS TAKEN FIRST"
+    };
+    let when = Some(&backup.taken_at)
+        .filter(|it| !it.is_empty())
+        .map(|it| format!(" at {it}"))
+        .unwrap_or_default();
+    format!(
+        "the backup of {}{when} has {} nodes, as after transaction {}\n{}{now}; {first}\nall servers stop, and all sessions end; server 1 keeps its old data aside, and the other disks are deleted\nALL THAT IS NOT IN THE BACKUP IS LOST.",
+        backup.name,
+        backup.nodes,
+        backup.zxid,
+        top.collect::<Vec<_>>().concat()
+    )
+}
+
+/// What a repair costs.
+pub(super) fn of_quorum(seen: &Observed, aim: &Aim) -> String {
+    let left = servers((&seen.disks - &aim.servers).into_iter());
+    let lost = match aim.servers.is_empty() {
+        true => String::new(),
+        false => format!(
+            "given up, with all data: {}\n",
+            servers(aim.servers.iter().copied())
+        ),
+    };
+    format!(
+        "{lost}all servers stop, and the data of {left} is copied to this machine; the ensemble continues with the newest, and all sessions end\nnothing can stop servers that still run behind a broken network: make sure that none does\nWRITES THAT ARE ON NONE OF THESE DISKS ARE LOST."
+    )
+}
+
+/// Has the ensemble's name typed; --yes alone is not enough.
+pub(super) fn ask(
+    context: &Context<'_>,
+    seen: &Observed,
+    cost: &str,
+    confirm: Option<&str>,
+) -> Result<(), Error> {
+    let name = seen.name.as_str();
+    context.ui.warning(&format!(
+        "this replaces the data of ensemble {name} in namespace {}, context {}:\n{cost}",
+        seen.namespace, context.cluster.context
+    ));
+    let typed = match confirm {
+        Some(typed) => Some(typed.to_owned()),
+        None => context.ui.ask("To go ahead, type the ensemble's name:")?,
+    };
+    match typed {
+        Some(typed) if typed == name => Ok(()),
+        Some(typed) => Err(Error::new(
+            Kind::Refused,
+            format!("nothing was changed: {typed:?} is not the ensemble's name"),
+        )),
+        None => Err(
+            Error::new(Kind::Refused, "nothing was changed").hint(format!(
+                "to go ahead without a question, add --yes --confirm {name}"
+            )),
+        ),
+    }
+}

@@ -1,0 +1,265 @@
+//! An ensemble that exists gets other data: that of a backup, or the newest that its servers have left. Knows the order of asking,
+//! announcing and starting; must not know the steps, nor other verbs.
+
+use std::path::Path;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use futures::future::LocalBoxFuture;
+use tokio::time::Instant;
+
+use crate::cluster::change::announce::Relied;
+use crate::engine::Context;
+use crate::engine::refused::Doing;
+use crate::engine::refused::RUN_AGAIN;
+use crate::engine::target::ours;
+use crate::engine::turn;
+use crate::engine::turn::Taken;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::change::Aim;
+use crate::ensemble::change::Change;
+use crate::ensemble::change::Verb;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::error::Kind;
+use crate::plan::seed::Data;
+use crate::plan::seed::Refusal;
+use crate::plan::seed::only_starts;
+use crate::rights::need::Need;
+use crate::verbs::restore::before;
+use crate::verbs::restore::fill::Fill;
+use crate::verbs::restore::seeding::Seeding;
+use crate::verbs::restore::seeding::hand_over;
+use crate::verbs::restore::whole::Unpacked;
+
+/// How long it may take to tidy up: whoever ended the command is waiting.
+const FAREWELL: Duration = Duration::from_secs(3);
+
+type Done<'a> = LocalBoxFuture<'a, Result<Exit, Error>>;
+
+/// What other verbs do for it.
+pub(crate) struct Others {
+    /// Backs the ensemble up to a folder.
+    pub(crate) back_up:
+        for<'a> fn(&'a Context<'a>, &'a EnsembleName, PathBuf, Duration) -> Done<'a>,
+    /// Starts its servers; with a UUID, only from a disk that has it.
+    pub(crate) start:
+        for<'a> fn(&'a Context<'a>, &'a EnsembleName, Option<String>, Duration) -> Done<'a>,
+    /// The rights to fill a disk, and to start servers.
+    pub(crate) needs: [&'static [Need]; 2],
+}
+
+/// Such a change.
+pub(crate) struct InPlace<'a> {
+    pub(crate) context: &'a Context<'a>,
+    pub(crate) name: &'a EnsembleName,
+    pub(crate) confirm: Option<&'a str>,
+    pub(crate) timeout: Duration,
+    /// Where copies of the old data go.
+    pub(crate) folder: &'a Path,
+    /// Whether an ensemble that serves is backed up first.
+    pub(crate) backs_up: bool,
+    pub(crate) others: &'a Others,
+}
+
+impl InPlace<'_> {
+    /// With the newest data on the disks that are not given up.
+    pub(crate) async fn repair(&self, aim: Aim) -> Result<Exit, Error> {
+        Box::pin(self.run(aim, None, "repair")).await
+    }
+
+    /// With the data of a backup.
+    pub(super) async fn restore(&self, backup: Unpacked) -> Result<Exit, Error> {
+        let aim = Aim {
+            wish: Some(backup.file.sha256.clone()),
+            ..Aim::of(Verb::Restore)
+        };
+        Box::pin(self.run(aim, Some(backup), "restore")).await
+    }
+
+    async fn run(&self, aim: Aim, backup: Option<Unpacked>, what: &str) -> Result<Exit, Error> {
+        let (context, doing) = (
+            self.context,
+            Doing {
+                what,
+                ..Doing::deletion()
+            },
+        );
+        let seen = ours(context, self.name, what).await?;
+        let site = context.cluster.found(self.name).await?.site();
+        if let Some(uuid) = only_starts(&aim, &seen, &site) {
+            context.ui.status(
+                "an earlier run has replaced the data: continuing with the start of the servers",
+            );
+            return self.start(Some(uuid)).await;
+        }
+        turn::check(context, &seen, &aim, &doing).await?;
+        // Until there is no way back, it asks each time: the servers may have served since.
+        let seeded = seen
+            .change
+            .as_ref()
+            .filter(|it| it.aim == aim)
+            .and_then(|it| it.seeded.clone())
+            .filter(|it| it.aim == aim);
+        if seeded.is_none() {
+            self.prepare(&aim, &seen, backup.as_ref(), what).await?;
+        }
+        let taken = turn::take(context, self.name, &aim, Relied::All, &doing).await?;
+        let work = async {
+            let now = ours(context, self.name, what).await?;
+            if seeded.is_none() {
+                before::may_begin(context, &aim, &now, what)?;
+            }
+            let is_other = seeded.is_some() && taken.change().seeded != seeded;
+            if is_other || seeded.is_none() && seen.leader().is_none() && now.leader().is_some() {
+                let text = format!(
+                    "nothing was changed: ensemble {} is not as it was when the command began",
+                    self.name
+                );
+                return Err(Error::new(Kind::Refused, text)
+                    .hint(context.in_namespace(&format!("kubectl zk status {}", self.name))));
+            }
+            self.seed(&taken, &now, backup).await
+        };
+        let uuid = taken.leaving_on_error(Box::pin(work)).await?;
+        self.start(Some(uuid)).await
+    }
+
+    async fn seed(
+        &self,
+        taken: &Taken<'_>,
+        seen: &Observed,
+        source: Option<Unpacked>,
+    ) -> Result<String, Error> {
+        let epoch = seen
+            .serving()
+            .map(|(_, it)| it.zxid.epoch())
+            .max()
+            .unwrap_or(0);
+        let fill = &self.fill(seen)?;
+        taken.begins();
+        let seeded = Seeding {
+            folder: self.folder,
+            fill,
+            taken,
+            source,
+            epoch,
+            data: Data::Unread,
+        }
+        .run()
+        .await;
+        let cluster = self.context.cluster;
+        if seeded.is_err() {
+            // A pod that waits would keep its disk from the server. The next run removes it, too.
+            let end = async {
+                cluster.hold(taken.held(&taken.id())).await?;
+                cluster.end_filling(fill.ensemble).await
+            };
+            drop(tokio::time::timeout(FAREWELL, end).await);
+        }
+        seeded.map_err(|error| self.with_ways_on(error, &taken.change()))
+    }
+
+    fn with_ways_on(&self, mut error: Error, change: &Change) -> Error {
+        error.hints.retain(|it| !RUN_AGAIN.starts_with(it));
+        if error.kind != Kind::Refused {
+            error = error.hint(RUN_AGAIN);
+        }
+        if change.seeded.is_some() {
+            return error;
+        }
+        if change.aim.verb == Verb::Quorum && error.kind == Kind::Deadline {
+            error = error.hint("if a disk can never be mounted again, add its server to --lost: it is then deleted unread");
+        }
+        let undo = self
+            .context
+            .in_namespace(&format!("kubectl zk restore {} --undo", self.name));
+        error.hint(format!("or start the servers with their old data: {undo}"))
+    }
+
+    /// Refuses, or asks and takes a backup.
+    async fn prepare(
+        &self,
+        aim: &Aim,
+        seen: &Observed,
+        backup: Option<&Unpacked>,
+        what: &str,
+    ) -> Result<(), Error> {
+        let (context, backs_up) = (self.context, self.backs_up && seen.leader().is_some());
+        before::may_begin(context, aim, seen, what)?;
+        before::can_finish(context, intent(seen)?, self.others.needs, self.folder).await?;
+        let cost = match backup {
+            Some(it) => before::of_backup(seen, &it.manifest, backs_up),
+            None => before::of_quorum(seen, aim),
+        };
+        before::ask(context, seen, &cost, self.confirm)?;
+        if backs_up {
+            let taken =
+                (self.others.back_up)(context, self.name, self.folder.to_owned(), self.timeout)
+                    .await;
+            taken.map_err(|error| {
+                error.hint("nothing was changed; to go ahead without this backup, add --no-backup")
+            })?;
+        }
+        Ok(())
+    }
+
+    /// Starts the servers with the data that they had.
+    pub(super) async fn undo(&self) -> Result<Exit, Error> {
+        let (context, name) = (self.context, self.name);
+        let seen = ours(context, name, "restore").await?;
+        let refused = |why: &str, hint: &str| {
+            Error::new(
+                Kind::Refused,
+                format!("cannot undo a restore of ensemble {name}: {why}"),
+            )
+            .hint(context.in_namespace(hint))
+        };
+        // An earlier run has handed over.
+        if seen
+            .change
+            .as_ref()
+            .is_some_and(|it| it.aim.verb == Verb::Create && it.seeded.is_none())
+        {
+            return Err(refused(
+                "only the start of its servers is left to do",
+                &format!("kubectl zk create {name}"),
+            ));
+        }
+        let Some(change) = seen.change.clone().filter(|it| it.aim.verb.seeds()) else {
+            return Err(refused(
+                "none is under way",
+                &format!("kubectl zk status {name}"),
+            ));
+        };
+        if change.seeded.is_some() {
+            let finish = format!(
+                "finish it: {}",
+                change.aim.command(name).unwrap_or_default()
+            );
+            return Err(refused("its data is already being replaced", &finish));
+        }
+        self.fill(&seen)?.end().await?;
+        hand_over(&Taken::new(context, name, change, true)).await?;
+        self.start(None).await
+    }
+
+    fn fill<'a>(&'a self, seen: &'a Observed) -> Result<Fill<'a>, Error> {
+        Ok(Fill {
+            context: self.context,
+            ensemble: intent(seen)?,
+            until: Instant::now() + self.timeout,
+        })
+    }
+
+    async fn start(&self, uuid: Option<String>) -> Result<Exit, Error> {
+        (self.others.start)(self.context, self.name, uuid, self.timeout).await
+    }
+}
+
+fn intent(seen: &Observed) -> Result<&Ensemble, Error> {
+    seen.ensemble()
+        .ok_or_else(|| Error::new(Kind::Refused, Refusal::NoDisks.to_string()))
+}

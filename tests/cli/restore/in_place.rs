@@ -1,0 +1,133 @@
+//! `restore` of an ensemble that exists: what it asks, and every request as the last before it is cut off.
+
+use serde_json::Value;
+use tempfile::TempDir;
+
+use crate::fake::World;
+use crate::fake::faults::How;
+use crate::fake::faults::When;
+
+fn line(flags: &str) -> (String, TempDir) {
+    let folder = tempfile::tempdir().unwrap();
+    (
+        format!(
+            "restore zk --from tests/cli/restore/zk.tgz --save-to {} {flags}",
+            folder.path().display()
+        ),
+        folder,
+    )
+}
+
+/// The UUID, and the uid of each disk.
+fn data(world: &World) -> [Value; 4] {
+    let disk = |id| {
+        world
+            .api
+            .object("persistentvolumeclaims", &format!("data-zk-server-{id}-0"))
+            .unwrap()["metadata"]["uid"]
+            .clone()
+    };
+    [
+        world.api.object("secrets", "zk-identity").unwrap()["data"]["ensemble"].clone(),
+        disk(1),
+        disk(2),
+        disk(3),
+    ]
+}
+
+#[tokio::test(start_paused = true)]
+async fn nothing_is_touched_without_the_name_and_every_right() {
+    let world = World::with_zk().await;
+    insta::assert_snapshot!(world.zk(&line("--yes").0).await.failed().stderr, @r"
+    Warning: this replaces the data of ensemble zk in namespace default, context test:
+    the backup of zk at 2026-12-21T08:13:40Z has 4 nodes, as after transaction 0x100000002
+      /zookeeper: 3 nodes
+    the ensemble has 6 nodes, as after transaction 0x100000004, and 3 clients; it is backed up to this machine first
+    all servers stop, and all sessions end; server 1 keeps its old data aside, and the other disks are deleted
+    ALL THAT IS NOT IN THE BACKUP IS LOST.
+    error: nothing was changed
+    hint: to go ahead without a question, add --yes --confirm zk
+    ");
+    world.zk_answering("y", &line("").0).await.failed();
+    world.zk(&line("--confirm other").0).await.failed();
+    world
+        .zk(&line("--confirm zk --replicas 5").0)
+        .await
+        .failed();
+    world.zk("restore zk --undo").await.failed();
+    let serves = world.zk("repair zk --quorum --confirm zk").await;
+    assert!(serves.failed().stderr.contains("has a quorum"), "{serves}");
+    let other = World::with_zk().await;
+    other.api.needed();
+    other.zk_answering("zk", &line("").0).await.succeeded();
+    for right in other.api.needed() {
+        let world = World::with_zk().await;
+        world.api.lacks(&right);
+        let said = world.zk(&line("--confirm zk").0).await;
+        assert!(
+            said.exit as u8 == 0 || !world.api.done().contains("zk"),
+            "{right}: {said}"
+        );
+    }
+    assert!(!world.api.done().contains("zk"), "{}", world.api.done());
+}
+
+#[tokio::test(start_paused = true)]
+async fn cut_off_at_each_change_it_continues_or_is_undone() {
+    let ((line, _folder), whole) = (line("--confirm zk --timeout 20s"), World::with_zk().await);
+    whole.zk(&line).await.succeeded();
+    let (log, changes) = (whole.api.log(), whole.api.done());
+    let is_change = |it: &str| !it.contains("review") && changes.lines().any(|change| change == it);
+    let cuts: Vec<usize> = log
+        .lines()
+        .enumerate()
+        .filter(|(_, it)| is_change(it))
+        .map(|(at, _)| at)
+        .collect();
+    let mut undone = 0;
+    for (at, undoes) in cuts.iter().flat_map(|at| [(*at, false), (*at, true)]) {
+        let world = World::with_zk().await;
+        let old = data(&world);
+        world.api.fault(When::After(at), How::Drop);
+        assert_ne!(world.zk(&line).await.exit as u8, 0);
+        world.api.forget();
+        if undoes {
+            let status = world.zk("status zk").await.stdout;
+            assert!(
+                !(status.contains("being restored") && status.contains("zk create")),
+                "{status}"
+            );
+            let works = world.zk("restore zk --undo").await.exit as u8 == 0;
+            assert!(
+                if works {
+                    data(&world) == old
+                } else {
+                    world.api.done().is_empty()
+                },
+                "{at}"
+            );
+            undone += usize::from(works);
+            continue;
+        }
+        world.zk(&line).await.succeeded();
+        let same: Vec<bool> = data(&world)
+            .iter()
+            .zip(&old)
+            .map(|(now, old)| now == old)
+            .collect();
+        assert_eq!(same, [false, true, false, false], "{at}");
+    }
+    assert!(5 < undone && undone + 5 < cuts.len(), "{undone}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn once_servers_may_have_started_it_does_not_restore_again() {
+    let ((line, _folder), world) = (line("--confirm zk"), World::with_zk().await);
+    world
+        .api
+        .fault(When::Always("patch statefulsets/zk-server-3"), How::Drop);
+    world.zk(&line).await.failed();
+    world.api.forget();
+    world.zk(&line).await.succeeded();
+    assert_eq!(world.zoo.times_asked("zk-restore filled"), 1);
+}
