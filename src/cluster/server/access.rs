@@ -189,11 +189,6 @@ impl<'a> Access<'a> {
     /// A session.
     pub(crate) async fn session(&self) -> Result<Opened, NoSession> {
         let stream = self.client().await.map_err(NoSession::Unreachable)?;
-        self.session_over(stream).await
-    }
-
-    /// The same over a stream to where clients are served, on which nothing was said yet.
-    pub(crate) async fn session_over(&self, stream: Box<dyn Stream>) -> Result<Opened, NoSession> {
         let options = ConnectOptions {
             deadline: self.deadline,
             ..ConnectOptions::default()

@@ -225,7 +225,7 @@ impl Asker<'_> {
                 let conf = Conf::parse(&String::from_utf8_lossy(&bytes));
                 (conf.members().cloned(), conf.server_id())
             }
-            Err(Silence::NotWhitelisted) => config::read(self.0.session().await.ok()).await,
+            Err(Silence::NotWhitelisted) => config::anew(self.0).await.unwrap_or_default(),
             Err(_) => Config::default(),
         }
     }

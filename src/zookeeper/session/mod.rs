@@ -4,6 +4,7 @@
 //! never reconnects, retries or pings by itself: the caller knows whether a request may be sent twice, and pings at least
 //! every third of [`Session::timeout`].
 
+pub(crate) mod config;
 mod operations;
 
 use std::fmt;
@@ -70,14 +71,12 @@ pub struct Session<S> {
     last_zxid_seen: Zxid,
     next_xid: i32,
     usable: bool,
-    /// Whether the next request is the last.
-    closes: bool,
 }
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
     /// Opens a session, or continues with `options.resume`. A new one is a write: it needs a quorum.
     pub async fn connect(mut stream: S, options: &ConnectOptions) -> Result<Self, SessionError> {
-        let opening = open(&mut stream, options);
+        let opening = open(&mut stream, options, &[]);
         let connected = within(options.deadline, "connect", opening).await?;
         if connected.timeout_ms <= 0 || connected.credentials.id == 0 {
             return Err(SessionError::SessionExpired);
@@ -89,7 +88,6 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
             last_zxid_seen: options.last_zxid_seen,
             next_xid: 1,
             usable: true,
-            closes: false,
         })
     }
 
@@ -119,11 +117,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
     /// Sends, and passes over what the server says of its own accord until a reply comes.
     async fn exchange(&mut self, request: &Request<'_>) -> Result<Vec<u8>, SessionError> {
         let (name, expected) = (request.name(), self.xid_for(request));
-        let mut frames = request.frame(expected);
-        if self.closes {
-            frames.extend(Request::CloseSession.frame(self.next_xid));
-        }
-        send(&mut self.stream, &frames, name).await?;
+        send(&mut self.stream, &request.frame(expected), name).await?;
         loop {
             let body = read_frame(&mut self.stream, name).await?;
             let xid = Header::decode(&mut Decoder::new(&body))
@@ -199,7 +193,12 @@ impl<S> fmt::Debug for Session<S> {
     }
 }
 
-async fn open<S>(stream: &mut S, options: &ConnectOptions) -> Result<Connected, SessionError>
+/// `then` are frames that go out with the first.
+async fn open<S>(
+    stream: &mut S,
+    options: &ConnectOptions,
+    then: &[u8],
+) -> Result<Connected, SessionError>
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
@@ -209,7 +208,7 @@ where
         last_zxid_seen: options.last_zxid_seen.0.cast_signed(),
         read_only: options.read_only,
     };
-    send(stream, &connect.frame(), "connect").await?;
+    send(stream, &[&connect.frame(), then].concat(), "connect").await?;
     let body = read_frame(stream, "connect").await.map_err(not_serving)?;
     Connected::decode(&body).map_err(bad("connect"))
 }

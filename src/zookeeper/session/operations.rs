@@ -135,12 +135,6 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         membership(&data, "getData")
     }
 
-    /// The same, and ends the session. The end is a write, and is not waited for: it goes out with the question.
-    pub(crate) async fn get_config_and_close(mut self) -> Result<Membership, SessionError> {
-        self.closes = true;
-        self.get_config().await
-    }
-
     /// Changes the ensemble's members and returns the new membership.
     ///
     /// Success means committed, not that a joiner lives. An error that
@@ -157,7 +151,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
     }
 }
 
-fn membership(data: &[u8], during: &'static str) -> Result<Membership, SessionError> {
+pub(super) fn membership(data: &[u8], during: &'static str) -> Result<Membership, SessionError> {
     let read = std::str::from_utf8(data).map_err(|error| error.to_string());
     let read = read.and_then(|text| parse_config(text).map_err(|error| error.to_string()));
     read.map_err(|why| SessionError::Malformed {

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use crate::cluster::server::access::Access;
-use crate::cluster::server::access::Opened;
 use crate::cluster::server::stream::Stream;
 use crate::ensemble::Membership;
 use crate::ensemble::ServerId;
+use crate::zookeeper::session;
 
 /// The list that a server uses, and its own id.
 pub(super) type Config = (Option<Membership>, Option<ServerId>);
@@ -14,28 +14,30 @@ pub(super) type Config = (Option<Membership>, Option<ServerId>);
 /// By a session over this stream. The server may not have taken it, which a port-forward does not tell: after `patience`, another
 /// is tried beside it.
 pub(super) async fn over(server: Access<'_>, spare: Box<dyn Stream>, patience: Duration) -> Config {
-    let mut first = Box::pin(server.session_over(spare));
-    let session = match tokio::time::timeout(patience, &mut first).await {
-        Ok(Ok(session)) => Some(session),
-        Ok(Err(_)) => server.session().await.ok(),
+    let mut first = Box::pin(read(spare, server.deadline()));
+    let config = match tokio::time::timeout(patience, &mut first).await {
+        Ok(None) => anew(server).await,
+        Ok(config) => config,
         Err(_) => tokio::select! {
-            Ok(session) = first => Some(session),
-            Ok(session) = server.session() => Some(session),
+            config @ Some(_) = first => config,
+            config @ Some(_) = anew(server) => config,
             else => None,
         },
     };
-    read(session).await
+    config.unwrap_or_default()
+}
+
+/// By a session over a stream of its own.
+pub(super) async fn anew(server: Access<'_>) -> Option<Config> {
+    read(server.client().await.ok()?, server.deadline()).await
 }
 
 /// The first byte of every session's id is that of the server which gave it (`ZooKeeper`: `SessionTrackerImpl`).
-pub(super) async fn read(session: Option<Opened>) -> Config {
-    let Some(session) = session else {
-        return Config::default();
-    };
-    let [id, ..] = session.credentials().id.to_be_bytes();
-    let config = session.get_config_and_close().await.ok();
-    (
-        config.filter(|it| !it.servers.is_empty()),
+async fn read(stream: Box<dyn Stream>, deadline: Duration) -> Option<Config> {
+    let (session, list) = session::config::read(stream, deadline).await?;
+    let [id, ..] = session.to_be_bytes();
+    Some((
+        list.filter(|it| !it.servers.is_empty()),
         Some(ServerId::any(id)),
-    )
+    ))
 }
