@@ -106,6 +106,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--pod-label', '--pod-label', [CompletionResultType]::ParameterName, 'Label of the pods, KEY=VALUE (can be repeated)')
             [CompletionResult]::new('--pod-annotation', '--pod-annotation', [CompletionResultType]::ParameterName, 'Annotation of the pods, KEY=VALUE (can be repeated)')
             [CompletionResult]::new('--pod-template', '--pod-template', [CompletionResultType]::ParameterName, 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input')
+            [CompletionResult]::new('--service-account', '--service-account', [CompletionResultType]::ParameterName, 'ServiceAccount of the pods; kept as a part of the pod template')
             [CompletionResult]::new('--network-policy', '--network-policy', [CompletionResultType]::ParameterName, 'Let only members reach the peer and election ports')
             [CompletionResult]::new('--from', '--from', [CompletionResultType]::ParameterName, 'Start with the data of this backup, and with its settings unless flags say otherwise; - for standard input. Needs the rights of `restore`, too, and refuses an ensemble that is complete')
             [CompletionResult]::new('--dry-run', '--dry-run', [CompletionResultType]::ParameterName, 'Only show what would be created: client (the default without a value) prints it, server has the API server check it')
@@ -231,6 +232,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--pod-label', '--pod-label', [CompletionResultType]::ParameterName, 'Label of the pods, KEY=VALUE (can be repeated)')
             [CompletionResult]::new('--pod-annotation', '--pod-annotation', [CompletionResultType]::ParameterName, 'Annotation of the pods, KEY=VALUE (can be repeated)')
             [CompletionResult]::new('--pod-template', '--pod-template', [CompletionResultType]::ParameterName, 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input')
+            [CompletionResult]::new('--service-account', '--service-account', [CompletionResultType]::ParameterName, 'ServiceAccount of the pods; kept as a part of the pod template')
             [CompletionResult]::new('--network-policy', '--network-policy', [CompletionResultType]::ParameterName, 'Let only members reach the peer and election ports')
             [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'Output format: table, json, yaml, jsonpath=…, custom-columns=…')
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'Output format: table, json, yaml, jsonpath=…, custom-columns=…')
@@ -273,7 +275,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             break
         }
         'kubectl-zk;exec' {
-            [CompletionResult]::new('--id', '--id', [CompletionResultType]::ParameterName, 'Only the server with this id (can be repeated)')
+            [CompletionResult]::new('--id', '--id', [CompletionResultType]::ParameterName, 'Only the servers with these ids: 2, or 1,2')
             [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'json, yaml: parsed if the format of the word''s answer is known')
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'json, yaml: parsed if the format of the word''s answer is known')
             [CompletionResult]::new('--kubeconfig', '--kubeconfig', [CompletionResultType]::ParameterName, 'Path to the kubeconfig file')
@@ -686,6 +688,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--pod-label', '--pod-label', [CompletionResultType]::ParameterName, 'Label of the pods, KEY=VALUE (can be repeated)')
             [CompletionResult]::new('--pod-annotation', '--pod-annotation', [CompletionResultType]::ParameterName, 'Annotation of the pods, KEY=VALUE (can be repeated)')
             [CompletionResult]::new('--pod-template', '--pod-template', [CompletionResultType]::ParameterName, 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input')
+            [CompletionResult]::new('--service-account', '--service-account', [CompletionResultType]::ParameterName, 'ServiceAccount of the pods; kept as a part of the pod template')
             [CompletionResult]::new('--network-policy', '--network-policy', [CompletionResultType]::ParameterName, 'Let only members reach the peer and election ports')
             [CompletionResult]::new('--unset', '--unset', [CompletionResultType]::ParameterName, 'Reset a flag to its default (can be repeated)')
             [CompletionResult]::new('--dry-run', '--dry-run', [CompletionResultType]::ParameterName, 'Only show the steps that would be taken, and change nothing')
@@ -753,6 +756,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--pod-label', '--pod-label', [CompletionResultType]::ParameterName, 'Label of the pods, KEY=VALUE (can be repeated)')
             [CompletionResult]::new('--pod-annotation', '--pod-annotation', [CompletionResultType]::ParameterName, 'Annotation of the pods, KEY=VALUE (can be repeated)')
             [CompletionResult]::new('--pod-template', '--pod-template', [CompletionResultType]::ParameterName, 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input')
+            [CompletionResult]::new('--service-account', '--service-account', [CompletionResultType]::ParameterName, 'ServiceAccount of the pods; kept as a part of the pod template')
             [CompletionResult]::new('--network-policy', '--network-policy', [CompletionResultType]::ParameterName, 'Let only members reach the peer and election ports')
             [CompletionResult]::new('--unset', '--unset', [CompletionResultType]::ParameterName, 'Reset a flag to its default (can be repeated)')
             [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'Output format: table, json, yaml, name, jsonpath=…, custom-columns=…')

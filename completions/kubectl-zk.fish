@@ -105,6 +105,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l annotat
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-template -d 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-account -d 'ServiceAccount of the pods; kept as a part of the pod template' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l network-policy -d 'Let only members reach the peer and election ports' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Start with the data of this backup, and with its settings unless flags say otherwise; - for standard input. Needs the rights of `restore`, too, and refuses an ensemble that is complete' -r -F
@@ -219,6 +220,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l annotati
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-template -d 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-account -d 'ServiceAccount of the pods; kept as a part of the pod template' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l network-policy -d 'Let only members reach the peer and election ports' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s o -l output -d 'Output format: table, json, yaml, jsonpath=…, custom-columns=…' -r
@@ -253,7 +255,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l insecure
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l id -d 'Only the server with this id (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l id -d 'Only the servers with these ids: 2, or 1,2' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s o -l output -d 'json, yaml: parsed if the format of the word\'s answer is known' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l context -d 'The kubeconfig context to use' -r
@@ -581,6 +583,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l annotat
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-template -d 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-account -d 'ServiceAccount of the pods; kept as a part of the pod template' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l network-policy -d 'Let only members reach the peer and election ports' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l unset -d 'Reset a flag to its default (can be repeated)' -r -f -a "image\t'The plugin\'s default'
@@ -669,6 +672,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l annotatio
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-template -d 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-account -d 'ServiceAccount of the pods; kept as a part of the pod template' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l network-policy -d 'Let only members reach the peer and election ports' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l unset -d 'Reset a flag to its default (can be repeated)' -r -f -a "image\t'The plugin\'s default'

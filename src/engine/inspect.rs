@@ -24,6 +24,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Maker;
+use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
 use crate::manifest;
@@ -61,7 +62,7 @@ pub(crate) async fn inspected(context: &Context<'_>, seen: Observed) -> Observed
     );
     Observed {
         znodes,
-        admins: Fact::Known(admins),
+        admins: Fact::Known(with_pods(context, admins).await),
         maker,
         zones,
         barriers,
@@ -94,6 +95,22 @@ fn looks_half_full(member: &Member) -> bool {
     let lengths = member.answer().and_then(|it| it.monitor.as_ref()?.disk);
     size.zip(lengths)
         .is_some_and(|(size, lengths)| size.units() <= 2 * i128::from(lengths))
+}
+
+/// Names the pod behind an address that has half of the connections that it may have.
+async fn with_pods(
+    context: &Context<'_>,
+    mut reports: BTreeMap<ServerId, AdminReport>,
+) -> BTreeMap<ServerId, AdminReport> {
+    let crowds = reports.values_mut().map(|it| &mut it.crowd);
+    for crowd in crowds.filter(|it| (1..=2 * it.connections).contains(&it.limit)) {
+        if let Ok(address) = crowd.address.parse()
+            && let Some(pod) = context.cluster.pod_at(address).await
+        {
+            crowd.address = format!("{address} (pod {pod})");
+        }
+    }
+    reports
 }
 
 /// Policies may name ports, and only of the plugin's own pods are those names known.

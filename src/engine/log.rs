@@ -114,7 +114,7 @@ pub(crate) async fn end_of(
     Ok(Some(text.trim_end().to_owned()).filter(|text| !gone && !text.is_empty()))
 }
 
-/// What servers that do not serve warned of last, by their ids: a few of them. One that hangs says nothing of that.
+/// What servers that do not serve warned of last, and their pods' last events, by their ids: a few of them. One that hangs says nothing of that.
 pub(crate) async fn last_words(
     context: &Context<'_>,
     seen: &Observed,
@@ -125,15 +125,22 @@ pub(crate) async fn last_words(
     let members = members.filter_map(|id| seen.members.get(id));
     let speaking = members.filter(|member| !member.probe.is_silence());
     let pods = speaking.filter_map(|member| Some((member.id, member.pod.as_ref()?)));
-    let pods = pods.filter(|(_, pod)| pod.running || pod.last_end.is_some());
-    let words = pods.take(SERVERS).map(|(id, pod)| async move {
-        let words = match timeout(PATIENCE, warned(context, pod, seen.now)).await {
+
+    let mut pods: Vec<_> = pods.collect();
+    pods.sort_by_key(|(_, pod)| !pod.running && pod.last_end.is_none());
+    let words = pods.into_iter().take(SERVERS).map(|(id, pod)| async move {
+        let (words, event) = futures::join!(
+            timeout(PATIENCE, warned(context, pod, seen.now)),
+            timeout(PATIENCE, context.cluster.last_warning(pod))
+        );
+        let mut words = match words {
             Ok(Ok(words)) => words,
             Ok(Err(Fault::Forbidden(denied))) => {
                 vec![format!("no log; this right is missing: {}", denied.right)]
             }
             _ => Vec::new(),
         };
+        words.extend(event.ok().flatten());
         (id, words)
     });
     LastWords(join_all(words).await.into_iter().collect())
@@ -141,6 +148,9 @@ pub(crate) async fn last_words(
 
 /// What its container warned of last; if it only just runs again, the one before.
 async fn warned(context: &Context<'_>, pod: &Pod, now: i64) -> Result<Vec<String>, Fault> {
+    if !pod.running && pod.last_end.is_none() {
+        return Ok(Vec::new());
+    }
     let end = End {
         lines: READ,
         since: pod.running.then_some(RECENT),

@@ -97,6 +97,9 @@ pub struct Change {
     /// A file with additions to the pods, as part of a Kubernetes pod template; - for standard input
     #[arg(long, value_name = "FILE")]
     pub pod_template: Option<PathBuf>,
+    /// ServiceAccount of the pods; kept as a part of the pod template
+    #[arg(long, value_name = "NAME", value_parser = object_name)]
+    pub service_account: Option<String>,
     /// Let only members reach the peer and election ports
     #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "true|false")]
     pub network_policy: Option<bool>,

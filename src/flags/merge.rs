@@ -28,6 +28,9 @@ impl Change {
         let sets = self.config_file.is_some() || !self.config.is_empty();
         set_some(&mut wish.pod_template, self.template()?);
         self.settings(&mut wish.config)?;
+        if let Some(name) = &self.service_account {
+            wish.pod_template = Some(PodTemplate::with_account(wish.pod_template.as_ref(), name));
+        }
         if let Some(size) = self.storage {
             grow(&mut wish.storage, size)?;
         }

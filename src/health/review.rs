@@ -8,6 +8,7 @@ use crate::ensemble::Right;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::right::each_once;
 use crate::ensemble::right::listed;
 use crate::ensemble::text::servers;
@@ -135,7 +136,11 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
             "did not answer mntr",
         ),
         Source::Snapshots => silent(
-            &|it| report(it).is_none_or(|it| it.snapshot.is_none()),
+            &|it| {
+                it.answer()
+                    .is_some_and(|it| AdminReport::FAR_BEHIND <= it.zxid.counter())
+                    && report(it).is_none_or(|it| it.snapshot.is_none())
+            },
             "did not report it",
         ),
         Source::Volumes => seen

@@ -2,6 +2,8 @@
 
 use clap::Args;
 
+use crate::cluster::observe::lists::Scope;
+use crate::cluster::server::asking::Asking;
 use crate::engine::Context;
 use crate::engine::inspect::measured;
 use crate::engine::log::last_words;
@@ -9,6 +11,7 @@ use crate::engine::target::whole;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::error::Kind;
 use crate::flags::ensemble::Wish;
 use crate::flags::fail_on::Fails;
 use crate::flags::parse;
@@ -50,11 +53,11 @@ pub const VERB: Verb = Verb {
 /// Looks at more than `status`: disks, open files, slow writes, elections, and settings that will cause trouble one day.
 #[derive(Args, Debug)]
 pub struct CheckArgs {
-    /// The ensemble
+    /// The ensemble; the only one in the namespace if not given
     #[arg(value_parser = parse::any_ensemble)]
-    pub name: EnsembleName,
+    pub name: Option<EnsembleName>,
     /// Check what would stop `create`, and create nothing; takes the flags of `create` that describe an ensemble
-    #[arg(long)]
+    #[arg(long, requires = "name")]
     pre: bool,
     /// Run df and du in each server's pod, even if its data takes less than half of its disk; needs pods/exec
     #[arg(long, conflicts_with = "pre")]
@@ -83,11 +86,15 @@ pub async fn run(
     args: CheckArgs,
     before: impl AsyncFnOnce(&Context<'_>, &EnsembleName, Wish) -> Result<PreflightView, Error>,
 ) -> Result<Exit, Error> {
+    let name = match args.name {
+        Some(name) => name,
+        None => the_only(context).await?,
+    };
     if args.pre {
-        let view = before(context, &args.name, args.planned.0).await?;
+        let view = before(context, &name, args.planned.0).await?;
         return show(context, &view, &args.output, args.fails.before(&view));
     }
-    let seen = whole(context, &args.name).await?;
+    let seen = whole(context, &name).await?;
     let seen = measured(context, seen, args.df).await;
     let (reviewed, mut health) = (review(&seen), assess(&seen));
     let found = reviewed.iter().filter_map(|it| match &it.outcome {
@@ -101,6 +108,29 @@ pub async fn run(
         false => view,
     };
     show(context, &view, &args.output, args.fails.at(&health))
+}
+
+async fn the_only(context: &Context<'_>) -> Result<EnsembleName, Error> {
+    let (cluster, namespace) = (context.cluster, &context.cluster.namespace);
+    let scope = Scope {
+        namespace: Some(namespace.clone()),
+        ..Scope::default()
+    };
+    let mut all = cluster.observe_all(&scope, Asking::nobody()).await?;
+    all.extend(Box::pin(cluster.observe_others(&scope, Asking::default())).await?);
+    let names: Vec<&str> = all.iter().map(|it| it.name.as_str()).collect();
+    match all.as_slice() {
+        [one] => Ok(one.name.clone()),
+        [] => Err(Error::new(
+            Kind::NotFound,
+            format!("no ensemble found in namespace {namespace:?}"),
+        )
+        .hint("kubectl zk status -A")),
+        _ => Err(Error::new(
+            Kind::Usage,
+            format!("name one of the ensembles: {}", names.join(", ")),
+        )),
+    }
 }
 
 fn show(

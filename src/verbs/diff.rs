@@ -8,8 +8,10 @@ use crate::cluster::change::compare::State;
 use crate::cluster::fault::Fault;
 use crate::engine::Context;
 use crate::engine::target::ours;
+use crate::engine::target::unseen;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::Right;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -22,6 +24,7 @@ use crate::rights::need::DISKS;
 use crate::rights::need::POLICIES;
 use crate::rights::need::SETS;
 use crate::rights::need::fails;
+use crate::rights::need::less;
 use crate::rights::verb::Group;
 use crate::rights::verb::STEPS;
 use crate::rights::verb::Verb;
@@ -48,11 +51,7 @@ pub const VERB: Verb = Verb {
         fails(DISKS, "list", "whether everything can be seen"),
         fails("services", "list", "whether everything can be seen"),
         fails(BUDGETS, "list", "whether everything can be seen"),
-        fails(BUDGETS, "get", "its current state"),
-        fails(POLICIES, "get", "its current state, or that there is none"),
-        fails("services", "get", "their current state"),
-        fails("configmaps", "get", "the current configuration"),
-        fails(SETS, "get", "their current state"),
+        less(POLICIES, "get", "its current state, with --network-policy"),
     ],
     formats: STEPS,
 };
@@ -112,6 +111,17 @@ async fn compare(context: &Context<'_>, wish: &Ensemble) -> Result<Vec<Compared>
     let asked = context.cluster.compare(wish, By::DryRun { force: true });
     match Box::pin(asked).await {
         Err(fault) if fault.is_forbidden() => {
+            let policies = ("networking.k8s.io", "networkpolicies");
+            if wish.network_policy
+                && !context
+                    .cluster
+                    .may("get", policies, Some(wish.name.to_string()))
+                    .await?
+            {
+                context
+                    .ui
+                    .warning(&unseen(vec![Right::new("get", POLICIES)]));
+            }
             Box::pin(context.cluster.compare(wish, By::Reading)).await
         }
         asked => asked,

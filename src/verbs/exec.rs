@@ -65,7 +65,7 @@ pub struct ExecArgs {
     /// The words
     #[arg(required = true, value_name = "WORD")]
     words: Vec<Word>,
-    /// Only the server with this id (can be repeated)
+    /// Only the servers with these ids: 2, or 1,2
     #[arg(long = "id", value_name = "N", value_delimiter = ',')]
     ids: Vec<ServerId>,
     /// All servers, even for words that reset something

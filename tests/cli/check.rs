@@ -5,7 +5,7 @@ use serde_json::Value;
 use crate::fake::World;
 use crate::fake::ensemble::Mood;
 
-/// Nothing but ok, and one thing that is so in this world.
+/// The servers in memory do not tell everything: that real ones leave nothing unknown is for `tests/live/again.rs`.
 #[tokio::test(start_paused = true)]
 async fn a_healthy_ensemble() {
     let world = World::with_zk().await;
@@ -96,14 +96,14 @@ async fn a_healthy_ensemble() {
     Load and surroundings
       ok        the data takes less than a third of the heap
       unknown   the disks synced recent writes fast: servers 1, 2 and 3 did not report it
-      unknown   no server's last snapshot is far behind: servers 1, 2 and 3 did not report it
+      ok        no server's last snapshot is far behind
       unknown   no session has very many watches or ephemeral znodes: servers 1, 2 and 3 did not report it
       unknown   no session was seen to miss its pings: servers 1, 2 and 3 did not report it
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
       ok        no NetworkPolicy keeps the servers from each other
       ok        every server has a readiness probe
 
-    63 ok, 8 unknown, 6 skipped
+    64 ok, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -147,6 +147,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   it is known which servers are in sync: server 2 could not be asked
 
     Disks and changes
+      unknown   no quorum is missing for lack of disks: server 2 could not be asked
       unknown   nobody else has set fields of its objects: these rights are missing: list poddisruptionbudgets.policy
 
     Kubernetes
@@ -184,7 +185,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    33 ok, 1 warning, 1 info, 36 unknown, 6 skipped
+    32 ok, 1 warning, 1 info, 37 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);
@@ -256,5 +257,20 @@ async fn znodes_that_anyone_may_change() {
     assert!(
         said.stdout.contains("only 1 znode could be looked at"),
         "{said}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn without_a_name_the_only_one() {
+    let world = World::with_zk().await;
+    assert_eq!(
+        world.zk("check").await.succeeded().stdout,
+        world.zk("check zk").await.stdout
+    );
+    world.zk("check -n empty").await.failed();
+    world.by_hand("old");
+    assert_eq!(
+        world.zk("check").await.stderr,
+        "error: name one of the ensembles: old, zk\n"
     );
 }

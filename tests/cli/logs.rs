@@ -1,8 +1,10 @@
 //! `logs`. That they are followed across restarts is for `tests/live`.
 
 use serde_json::Value;
+use serde_json::json;
 
 use crate::fake::World;
+use crate::fake::ensemble::Mood;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
 
@@ -160,4 +162,46 @@ async fn followed_over_a_connection_that_breaks() {
     list pods labelSelector=name=zookeeper-pod,instance=zk
     get pods/zk-server-1-0/log container=zookeeper-server-1 follow=true sinceTime=2026-12-18T21:13:04Z timestamps=true
     ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_server_has_its_colour() {
+    let said = logged().await.zk("logs zk --color always").await.stdout;
+    assert!(
+        said.contains("\u{1b}[32mserver 1") && said.contains("\u{1b}[35mserver 2"),
+        "{said:?}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn status_shows_an_event_of_this_pod_until_a_newer_one_comes() {
+    let world = World::with_zk().await;
+    world.zoo.mood(3, Mood::Refuses);
+    let uid = &world.api.object("pods", "zk-server-3-0").unwrap()["metadata"]["uid"];
+    for (second, uid, kind, shown) in [
+        (1, &json!("old"), "Warning", false),
+        (2, uid, "Warning", true),
+        (3, uid, "Normal", false),
+    ] {
+        let event = json!({"metadata": {"name": format!("e{second}")}, "type": kind, "reason": "FailedMount", "message": "no",
+            "lastTimestamp": format!("2026-01-01T00:00:0{second}Z"), "involvedObject": {"kind": "Pod", "name": "zk-server-3-0", "uid": uid}});
+        world
+            .api
+            .store(|store| store.put("events", "default", event));
+        assert_eq!(
+            world
+                .zk("status zk")
+                .await
+                .stdout
+                .contains("| event FailedMount: no"),
+            shown
+        );
+        assert!(
+            !world
+                .zk("status zk --no-logs")
+                .await
+                .stdout
+                .contains("FailedMount")
+        );
+    }
 }

@@ -9,6 +9,7 @@ use tokio::time::Instant;
 use crate::fake::World;
 use crate::fake::controllers::Fate;
 use crate::fake::controllers::status;
+use crate::fake::ensemble::Mood;
 use crate::fake::server::Server;
 use crate::hostile::EVIL;
 use crate::hostile::check;
@@ -142,18 +143,70 @@ async fn pods_that_mean_harm() {
     }
     insta::assert_snapshot!(table.join("\n"), @r"
     garbage, 1 of 3: degraded server-down
-    garbage, 3 of 3: unknown server-down
+    garbage, 3 of 3: unknown server-down guessed-members
     9 MB, 1 of 3: degraded server-down
-    9 MB, 3 of 3: unknown server-down
+    9 MB, 3 of 3: unknown server-down guessed-members
     escapes, 1 of 3: degraded server-down
-    escapes, 3 of 3: unknown server-down
+    escapes, 3 of 3: unknown server-down guessed-members
     byte by byte, 1 of 3: degraded server-down
-    byte by byte, 3 of 3: unknown server-down
+    byte by byte, 3 of 3: unknown server-down guessed-members
     a byte a second, 1 of 3: degraded server-down
-    a byte a second, 3 of 3: unknown server-down
+    a byte a second, 3 of 3: unknown server-down guessed-members
     the other's list, 1 of 3: healthy
-    the other's list, 3 of 3: healthy
+    the other's list, 3 of 3: healthy guessed-members
     2,000 servers, 1 of 3: degraded
-    2,000 servers, 3 of 3: unknown members-unknown
+    2,000 servers, 3 of 3: unknown members-unknown guessed-members
     ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_follower_down_and_the_leader_down() {
+    for (down, leads) in [(2, 1), (1, 0)] {
+        let world = two();
+        world
+            .zoo
+            .change(&format!("a-{down}"), |it| it.mood = Mood::Refuses);
+        world
+            .zoo
+            .change(&format!("a-{leads}"), |it| (it.leads, it.late) = (true, 1));
+        let said = world.zk("status a").await;
+        assert!(
+            said.stdout
+                .starts_with(&format!("degraded · leader {} · 2 of 3", leads + 1)),
+            "{said}"
+        );
+    }
+}
+
+/// A Deployment for each server, no label that is known, and a list that names none of them.
+#[tokio::test(start_paused = true)]
+async fn deployments_are_one_ensemble_by_their_list() {
+    let world = World::default();
+    let container = json!({"name": "c", "ports": [{"containerPort": 2181}, {"containerPort": 2888}, {"containerPort": 3888}]});
+    for (id, name) in (1..).zip(["east", "north", "west"]) {
+        let pod = format!("{name}-5f6-{id}");
+        world.zoo.change(&pod, |it| {
+            (it.leads, it.lines) = (id == 2, Some(format!("serverId={id}\n{}", list("svc", 3))));
+        });
+        let owner = json!({"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": format!("{name}-5f6"), "uid": "u", "controller": true});
+        let pod = json!({"metadata": {"name": pod, "labels": {"pod-template-hash": "5f6"}, "ownerReferences": [owner]},
+            "spec": {"containers": [container]}, "status": status(&container["name"], &Fate::Runs)});
+        world.api.store(|store| store.put("pods", "default", pod));
+    }
+    insta::assert_snapshot!(world.zk("status").await.succeeded().stdout, @r"
+    NAME   VERDICT   READY   LEADER   VERSION   AGE    MADE BY
+    east   healthy   3/3     2        3.9.5     3d1h   hand
+    ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn looking_for_them_is_one_list() {
+    let world = World::with_zk().await;
+    world.zk("status -A").await.succeeded();
+    assert_eq!(
+        world.api.log().matches("!=kubectl-zk").count(),
+        1,
+        "{}",
+        world.api.log()
+    );
 }

@@ -2,6 +2,7 @@
 
 use crate::ensemble::create;
 use crate::namespace::Namespace;
+use crate::run::await_until;
 
 #[test]
 fn applied_by_kubectl_then_finished_then_unchanged_and_never_another() {
@@ -12,6 +13,19 @@ fn applied_by_kubectl_then_finished_then_unchanged_and_never_another() {
     assert_eq!((applied.code, applied.stderr.as_str()), (Some(0), ""));
     let zk = namespace.create("zk", &[]);
     zk.await_healthy();
+    // Where the scheduler put it and how fast the machine is are not the test's to choose; but nothing stays unknown.
+    await_until("check sees everything", || {
+        let results = namespace
+            .zk(&[
+                "check",
+                "--probe-timeout",
+                "10s",
+                "-o",
+                "jsonpath={.checks[*].result}",
+            ])
+            .ok();
+        results.contains("ok") && !results.contains("unknown") && !results.contains("critical")
+    });
     namespace
         .zk(&create("zk", &[]))
         .ends_with(0)

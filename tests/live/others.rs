@@ -8,6 +8,7 @@ use crate::others::layout::Layout;
 use crate::others::layout::USUAL;
 use crate::others::states::goes_through_its_states;
 use crate::others::states::moves;
+use crate::others::states::wants_sasl;
 
 #[test]
 fn of_cp_helm_charts() {
@@ -18,6 +19,7 @@ fn of_cp_helm_charts() {
         service: ("cp-cp-zookeeper", 2181),
         backs_up: true,
         container: "cp-zookeeper-server",
+        found: &["unsafe-rollout", "exposed-admin", "wildcard-address"],
         ..USUAL
     });
 }
@@ -137,6 +139,8 @@ fn of_nobody_with_tls() {
         ("clientPort 2181", secure),
         ("127.0.0.1 2181", "127.0.0.1 4712"),
         ("2181", "5281"),
+        ("2888", "6001"),
+        ("3888", "6002"),
         ("name: client,", "name: secure-client,"),
         ("n + 1", "n + 7"),
         ("in 1 2 3", "in 7 8 9"),
@@ -157,6 +161,15 @@ fn of_nobody_with_tls() {
         service: ("vault-cs", 5281),
         port: 4712,
         only_tls: true,
+        ..TUTORIAL
+    });
+}
+
+#[test]
+fn of_nobody_with_sasl() {
+    let sasl = "whitelist srvr,mntr,ruok sessionRequireClientSASLAuth true authProvider.1 org.apache.zookeeper.server.auth.SASLAuthenticationProvider";
+    wants_sasl(Layout {
+        manifest: like_the_tutorial(&[("whitelist '*'", sasl)]),
         ..TUTORIAL
     });
 }

@@ -168,8 +168,11 @@ fn of_the_verbs_that_look() {
     let chroot = [&plain[..], &["--chroot", "/app", "--create-chroot"]].concat();
     tried("connection-string").lacks("list services", &plain);
     tried("connection-string").works(&[&plain, &servers, &chroot]);
-    tried("diff").lacks("get services", &["diff", "zk"]);
+    tried("diff").lacks("list services", &["diff", "zk"]);
     tried("diff").works(&[&["diff", "zk"]]);
+    let viewer = namespace.user_for("viewer", &["status"]);
+    viewer.zk(&["diff", "zk"]).ok();
+    viewer.zk(&plain).ok();
 }
 
 /// Restricted by name, it is enough for this ensemble, and reaches no other pod.

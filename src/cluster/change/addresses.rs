@@ -54,9 +54,18 @@ impl Cluster {
     /// # Errors
     /// Any fault; that the ConfigMap is another ensemble's.
     pub(crate) async fn written(&self, ensemble: &Ensemble) -> Result<Written, Fault> {
-        let name = &ensemble.name;
         // First: what is written after it must not rest on older Services.
-        let there: Option<ConfigMap> = self.get(&name.addresses()).await?;
+        let there = self.get(&ensemble.name.addresses()).await?;
+        self.written_in(ensemble, there).await
+    }
+
+    /// The same, of the ConfigMap that was just read.
+    pub(super) async fn written_in(
+        &self,
+        ensemble: &Ensemble,
+        there: Option<ConfigMap>,
+    ) -> Result<Written, Fault> {
+        let name = &ensemble.name;
         if there.as_ref().is_some_and(|there| is_anothers(there, name)) {
             let map = name.addresses();
             let why = format!(

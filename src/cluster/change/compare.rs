@@ -1,12 +1,14 @@
 //! Compares an ensemble's objects with their desired state. A dry run asks the API server what it would store: so its
-//! defaults are no difference. Changes nothing.
+//! defaults are no difference. Changes nothing. Longer than 300 lines, as each kind has its case.
 
 use k8s_openapi::api::apps::v1::ControllerRevision;
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::PodTemplateSpec;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::apimachinery::pkg::runtime::RawExtension;
+use kube::Resource as _;
 use kube::ResourceExt as _;
+use kube::api::ListParams;
 use kube::api::Patch;
 use kube::api::PatchParams;
 use serde_json::Value;
@@ -24,6 +26,7 @@ use crate::cluster::observe::facts::applied::applied_over;
 use crate::cluster::observe::facts::described;
 use crate::cluster::observe::facts::foreign::foreign;
 use crate::cluster::observe::facts::foreign::restore;
+use crate::cluster::observe::lists;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
@@ -67,7 +70,8 @@ pub enum By {
         /// Also of fields that others own.
         force: bool,
     },
-    /// From the object as it is, for those who may only look. The defaults of new fields are missing.
+    /// From the object as it is, for those who may only look. The defaults of new fields are missing, and so is a NetworkPolicy
+    /// that may not be read.
     Reading,
 }
 
@@ -86,15 +90,19 @@ impl Cluster {
             stateful_sets,
         } = manifest::build(wish);
         let mut compared = vec![self.compare_one(&budget, by).await?];
-        compared.push(match &network_policy {
-            Some(policy) => self.compare_one(policy, by).await?,
-            None => self.unwanted_policy(&wish.name).await?,
-        });
+        let policy = match &network_policy {
+            Some(policy) => self.compare_one(policy, by).await,
+            None => self.unwanted_policy(&wish.name).await,
+        };
+        match (policy, by) {
+            (Err(fault), By::Reading) if fault.is_forbidden() => {}
+            (policy, _) => compared.push(policy?),
+        }
         for service in &services {
             compared.push(self.compare_one(service, by).await?);
         }
         compared.push(self.compare_one(&config, by).await?);
-        compared.push(self.compare_addresses(wish).await?);
+        compared.push(self.compare_addresses(wish, by).await?);
         let with_secret = matches!(by, By::DryRun { .. });
         let unapplied = Box::pin(self.unapplied(wish, with_secret)).await?;
         compared.extend(unapplied.into_iter().map(|it| relabelled(it, wish)));
@@ -104,8 +112,20 @@ impl Cluster {
         Ok(compared.into_iter().flatten().collect())
     }
 
+    /// Whoever may run `status` may list most kinds, and get none.
+    async fn read<K: Object>(&self, name: &str, by: By) -> Result<Option<K>, Fault> {
+        if matches!(by, By::DryRun { .. }) || K::kind(&()) == NetworkPolicy::kind(&()) {
+            return self.get(name).await;
+        }
+        let named = ListParams::default().fields(&format!("metadata.name={name}"));
+        Ok(lists::list(&self.api::<K>(), &named)
+            .await?
+            .into_iter()
+            .find(|it| it.name_any() == name))
+    }
+
     async fn compare_one<K: Object>(&self, object: &K, by: By) -> Result<Option<Compared>, Fault> {
-        let live: Option<K> = self.get(&object.name_any()).await?;
+        let live: Option<K> = self.read(&object.name_any(), by).await?;
         let Some(live) = live else {
             return Ok(Some(missing(object)));
         };
@@ -113,8 +133,9 @@ impl Cluster {
         Ok(differs(object, &live, &wished, taken))
     }
 
-    async fn compare_addresses(&self, wish: &Ensemble) -> Result<Option<Compared>, Fault> {
-        let Written { there, wanted } = self.written(wish).await?;
+    async fn compare_addresses(&self, wish: &Ensemble, by: By) -> Result<Option<Compared>, Fault> {
+        let there = self.read(&wish.name.addresses(), by).await?;
+        let Written { there, wanted } = self.written_in(wish, there).await?;
         Ok(wanted.and_then(|wanted| match there {
             None => Some(missing(&wanted)),
             Some(there) if is_same(&there, &wanted) => None,
@@ -134,7 +155,7 @@ impl Cluster {
 
     /// A StatefulSet's claim templates cannot be changed, so they are compared apart.
     async fn compare_set(&self, mut set: StatefulSet, by: By) -> Result<Option<Compared>, Fault> {
-        let live: Option<StatefulSet> = self.get(&set.name_any()).await?;
+        let live: Option<StatefulSet> = self.read(&set.name_any(), by).await?;
         let live = live.filter(|live| live.metadata.deletion_timestamp.is_none());
         let id = facts::server_id(&set.metadata);
         let Some(live) = live else {

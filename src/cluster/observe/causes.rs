@@ -2,6 +2,7 @@
 //! silent. Knows where Kubernetes tells a cause; what may not be seen is left out.
 
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 
 use k8s_openapi::api::core;
 use k8s_openapi::api::core::v1::Event;
@@ -116,6 +117,35 @@ impl Cluster {
             zones.extend(node.and_then(|it| Some((id, it.metadata.labels?.remove(ZONE)?))));
         }
         Fact::Known(zones)
+    }
+
+    /// The last event of a pod, if that is a warning that its status does not tell as well.
+    pub(crate) async fn last_warning(&self, pod: &Pod) -> Option<String> {
+        let is_news = |it: &Event| {
+            !matches!(
+                it.reason.as_deref(),
+                Some("Unhealthy" | "BackOff" | "FailedScheduling")
+            )
+        };
+        let last = self
+            .last_event(&self.namespace, ("Pod", &pod.name, &pod.uid), is_news)
+            .await
+            .filter(|it| is_warning(it) && it.reason.as_deref() != Some("Failed"))?;
+        Some(format!("event {}: {}", last.reason?, last.message?))
+    }
+
+    /// The only pod of the namespace that runs at this address.
+    pub(crate) async fn pod_at(&self, address: IpAddr) -> Option<String> {
+        let there =
+            ListParams::default().fields(&format!("status.podIP={address},status.phase=Running"));
+        let [pod]: [core::v1::Pod; 1] = lists::list(&self.api(), &there)
+            .await
+            .ok()?
+            .try_into()
+            .ok()?;
+        pod.metadata
+            .name
+            .filter(|_| pod.spec.is_some_and(|it| it.host_network != Some(true)))
     }
 
     /// Whether an autoscaler said last that it adds a node for a pod.

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use futures::future::join3;
 use jiff::Timestamp;
 use serde_json::Value;
 use tokio::time::Instant;
@@ -40,28 +39,27 @@ pub(crate) async fn report(
     said: &Answer,
     with_digests: bool,
 ) -> Option<AdminReport> {
-    let deadline = server.deadline();
-    let [connections, configuration, snapshot] = server.admins().await.ok()?;
-    let asked = Instant::now();
-    let configuration = async {
-        let answer = dated(configuration, "configuration", deadline).await;
-        let ahead = |date: Timestamp| date.as_second() - Timestamp::now().as_second();
-        let is_fresh = asked.elapsed() < FRESH;
-        answer.map(|(configuration, date)| (configuration, date.filter(|_| is_fresh).map(ahead)))
-    };
-    let connections = command(connections, "connections", deadline);
-    let snapshot = command(snapshot, "last_snapshot", deadline);
-    let (connections, configuration, snapshot) = join3(connections, configuration, snapshot).await;
-    let (connections, counted) = (connections.ok()?, said.monitor.clone().unwrap_or_default());
+    let (admin, asked) = (server.admin().await.ok()?, Instant::now());
+    let (connections, date) = dated(admin, "connections", server.deadline()).await.ok()?;
+    let ahead = date
+        .filter(|_| asked.elapsed() < FRESH)
+        .map(|date| date.as_second() - Timestamp::now().as_second());
+    let counted = said.monitor.clone().unwrap_or_default();
     let ephemerals = counted
         .ephemerals
         .filter(|_| matches!(said.mode, Mode::Leader | Mode::Standalone));
-    let (configuration, ahead) = configuration.ok()?;
+    let configuration = match counted.most_connections {
+        Some(limit) => serde_json::json!({"max_client_cnxns": limit}),
+        None => told(server, "configuration").await?,
+    };
+    let snapshot = match said.zxid.counter() < AdminReport::FAR_BEHIND {
+        true => None,
+        false => told(server, "last_snapshot").await,
+    };
     Some(AdminReport {
         crowd: most(&connections, &CONNECTIONS, &configuration, |_| true)?,
         ahead,
         snapshot: snapshot
-            .ok()
             .and_then(|it| hexadecimal(it["zxid"].as_str()?))
             .map(Zxid),
         silent: silent(&connections),
@@ -74,11 +72,15 @@ pub(crate) async fn report(
     })
 }
 
+async fn told(server: &Access<'_>, name: &str) -> Option<Value> {
+    command(server.admin().await.ok()?, name, server.deadline())
+        .await
+        .ok()
+}
+
 /// ZooKeeper: `DataTree.getDigestLog`.
 async fn digests(server: &Access<'_>) -> Option<BTreeMap<Zxid, i64>> {
-    let told = command(server.admin().await.ok()?, "hash", server.deadline())
-        .await
-        .ok()?;
+    let told = told(server, "hash").await?;
     let digest = |it: &Value| Some((Zxid(it["zxid"].as_u64()?), it["digest"].as_i64()?));
     told["digests"].as_array()?.iter().map(digest).collect()
 }
@@ -101,13 +103,7 @@ fn silent(connections: &Value) -> Vec<String> {
 
 /// Lists them by session only if there are enough to matter, and few enough to do no harm.
 async fn share(server: &Access<'_>, all: Option<u64>, [name, field]: [&str; 2]) -> Share {
-    let listed = async {
-        let admin = server.admin().await.ok()?;
-        largest(
-            &command(admin, name, server.deadline()).await.ok()?[field],
-            all?,
-        )
-    };
+    let listed = async { largest(&told(server, name).await?[field], all?) };
     match all.unwrap_or(0) {
         ..Share::MANY => Share::Few,
         all @ LISTED.. => Share::Unlisted(all),
@@ -133,10 +129,7 @@ fn largest(by_session: &Value, all: u64) -> Option<Share> {
 /// A key of zoo.cfg that `QuorumPeerConfig` does not know becomes such a property. Without an address `JettyAdminServer` listens at
 /// all of them.
 pub(crate) async fn properties(server: &Access<'_>) -> Option<Properties> {
-    let admin = server.admin().await.ok()?;
-    let all = command(admin, "system_properties", server.deadline())
-        .await
-        .ok()?;
+    let all = told(server, "system_properties").await?;
     all.get("java.version")?;
     let address = all["zookeeper.admin.serverAddress"].as_str();
     Some(Properties {

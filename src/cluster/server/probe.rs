@@ -1,4 +1,5 @@
-//! Asks one server what it says of itself. Every failure is a value, and none takes longer than the deadline.
+//! Asks one server what it says of itself. Every failure is a value, and none takes longer than the deadline. Longer than 300 lines:
+//! the order of the questions is one thing.
 
 mod config;
 mod heard;
@@ -60,18 +61,23 @@ async fn answer(access: Access<'_>, depth: Depth) -> Result<Answer, Probe> {
         (_, Some(Mode::Leader)) => Some(mntr::is_enough as Enough),
         _ => None,
     };
-    let ((config, id), (ours, monitor)) = match (depth, srvr.mode, &conf) {
+    let (config, (ours, monitor)) = match (depth, srvr.mode, &conf) {
         (Depth::Sparing, Some(Mode::Leader), Err(Silence::NotWhitelisted)) => {
             (Config::default(), asker.monitor(spare, numbers).await)
         }
         _ => asker.then(conf, spare, numbers).await,
     };
     let disk = asker.disk(admin).await;
-    let monitor = monitor.map(|monitor| Monitor { disk, ..monitor });
+    let monitor = monitor.map(|monitor| Monitor {
+        disk,
+        most_connections: config.most_connections,
+        ..monitor
+    });
     let answer = from_srvr(&srvr, ours)?;
     Ok(Answer {
-        id: id.filter(|_| answer.mode != Mode::Standalone),
-        config,
+        needs_sasl: config.needs_sasl,
+        id: config.id.filter(|_| answer.mode != Mode::Standalone),
+        config: config.list,
         monitor,
         ..answer
     })
@@ -223,7 +229,15 @@ impl Asker<'_> {
         match conf {
             Ok(bytes) => {
                 let conf = Conf::parse(&String::from_utf8_lossy(&bytes));
-                (conf.members().cloned(), conf.server_id())
+                Config {
+                    list: conf.members().cloned(),
+                    id: conf.server_id(),
+                    needs_sasl: false,
+                    most_connections: conf
+                        .settings
+                        .get("maxClientCnxns")
+                        .and_then(|it| it.parse().ok()),
+                }
             }
             Err(Silence::NotWhitelisted) => config::anew(self.0).await.unwrap_or_default(),
             Err(_) => Config::default(),

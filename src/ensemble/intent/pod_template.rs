@@ -104,6 +104,21 @@ pub enum InvalidTemplate {
 }
 
 impl PodTemplate {
+    /// This template, or an empty one, with this `ServiceAccount`.
+    pub(crate) fn with_account(template: Option<&Self>, name: &str) -> Self {
+        let fields = |value: Option<&Value>| {
+            value
+                .and_then(Value::as_object)
+                .cloned()
+                .unwrap_or_default()
+        };
+        let mut all = fields(template.map(|it| &it.0));
+        let mut spec = fields(all.get("spec"));
+        spec.insert("serviceAccountName".to_owned(), name.into());
+        all.insert("spec".to_owned(), spec.into());
+        Self(all.into())
+    }
+
     /// Takes what may be set.
     ///
     /// # Errors

@@ -67,6 +67,8 @@ pub struct Answer {
     pub znodes: u64,
     /// The configuration it uses; none if `conf` is not available.
     pub config: Option<Membership>,
+    /// Whether it ended a session for lack of SASL; only tried where `conf` is refused.
+    pub needs_sasl: bool,
     /// What only `mntr` says.
     pub monitor: Option<Monitor>,
 }
@@ -92,6 +94,8 @@ pub struct Monitor {
     pub uptime: Option<u64>,
     /// Bytes of its data directory (`dirs`).
     pub disk: Option<u64>,
+    /// How many connections one address may have (`conf`).
+    pub most_connections: Option<u64>,
     /// Open files, connections among them.
     pub open_files: Option<u64>,
     /// How many it may have.

@@ -123,6 +123,7 @@ fn routes(servers: &BTreeSet<ServerId>) -> BTreeMap<String, Route> {
 
 fn answer(leads: bool, config: &Membership, followers: u64) -> Answer {
     Answer {
+        needs_sasl: false,
         id: None,
         mode: if leads { Mode::Leader } else { Mode::Follower },
         version: Some(Version(3, 9, 5)),

@@ -50,7 +50,7 @@ pub struct AdminReport {
     pub crowd: Crowd,
     /// By how many seconds its clock is ahead of this machine's; none: it does not tell the time.
     pub ahead: Option<i64>,
-    /// The transaction at which it wrote its last snapshot, or read it.
+    /// The transaction at which it wrote its last snapshot, or read it; only asked if that can be far behind.
     pub snapshot: Option<Zxid>,
     /// The addresses of clients that have not pinged for most of their sessions' timeouts.
     pub silent: Vec<String>,
@@ -60,6 +60,11 @@ pub struct AdminReport {
     pub watches: Share,
     /// Who has the ephemeral znodes; only a leader is asked.
     pub ephemerals: Share,
+}
+
+impl AdminReport {
+    /// From how many transactions on a snapshot is old: ten times ZooKeeper's default `snapCount`.
+    pub const FAR_BEHIND: u32 = 1_000_000;
 }
 
 /// How many of a server's watches, or ephemeral znodes, one session has at most.
@@ -82,7 +87,7 @@ impl Share {
 /// The address with the most connections to a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Crowd {
-    /// The address; empty if nobody is connected.
+    /// The address, with its pod if that was looked up; empty if nobody is connected.
     pub address: String,
     /// Its connections.
     pub connections: u64,

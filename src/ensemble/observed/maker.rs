@@ -18,6 +18,12 @@ pub struct Maker {
     pub reach: Option<Reach>,
     /// Whether peer Services of the convention have its name, too.
     pub has_namesake: bool,
+    /// Its servers whose ids nobody tells.
+    pub guessed: BTreeSet<ServerId>,
+    /// Whether its pods stand for a list that nobody tells.
+    pub is_counted: bool,
+    /// Its servers that call themselves `0.0.0.0` in their own lists.
+    pub wildcards: BTreeSet<ServerId>,
     /// Its servers that have no pod.
     pub without_pods: BTreeSet<ServerId>,
     /// Its StatefulSets that restart their pods by themselves when the template changes.

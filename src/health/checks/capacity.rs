@@ -155,8 +155,9 @@ fn recent_election(seen: &Observed) -> Vec<Case> {
     };
     let case = |(id, serves): (ServerId, i64)| {
         let what = format!(
-            "server {id} has served for {} minutes only, but has run for longer: it had no leader before",
-            serves / 60
+            "server {id} has served for {} minutes only, but has run for longer: it had no leader before{}",
+            serves / 60,
+            started_then(seen, seen.now - serves).unwrap_or_default()
         );
         let logs = format!("kubectl zk logs {} --since 1h --grep ELECTION", seen.name);
         Case::new(what)
@@ -164,6 +165,16 @@ fn recent_election(seen: &Observed) -> Vec<Case> {
             .mended_by(in_namespace(seen, &logs))
     };
     monitored(seen).filter_map(anew).map(case).collect()
+}
+
+/// The likeliest cause of an election at that time.
+fn started_then(seen: &Observed, time: i64) -> Option<String> {
+    seen.members.values().find_map(|member| {
+        let pod = member.pod.as_ref()?;
+        let why = pod.last_end.as_ref().map_or("a new pod", |end| &end.reason);
+        ((pod.running_since? - time).abs() < BEGINNING)
+            .then(|| format!("; server {} started at that time ({why})", member.id))
+    })
 }
 
 pub(super) fn monitored(seen: &Observed) -> impl Iterator<Item = (&Member, &Monitor)> {
@@ -178,106 +189,4 @@ pub(super) fn part(taken: u128, limit: u128) -> Option<u128> {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::ensemble::observed::Claim;
-    use crate::ensemble::observed::fixture;
-    use crate::health::checks::tests::told;
-
-    /// What is found where server 1 says this, on a disk of 1Gi.
-    fn found(rule: &Rule, monitor: Monitor) -> Vec<String> {
-        let mut seen = fixture::ensemble(3, 3);
-        seen.now = 100_000;
-        let member = seen.members.values_mut().next().unwrap();
-        fixture::answer_mut(member).monitor = Some(monitor);
-        member.pod.as_mut().unwrap().running_since = Some(10_000);
-        member.claim = Some(Claim {
-            name: "data-zk-server-1-0".to_owned(),
-            uid: String::new(),
-            version: String::new(),
-            deleting: false,
-            marked: true,
-            phase: "Bound".to_owned(),
-            reason: None,
-            size: "1Gi".to_owned(),
-        });
-        told(rule, &seen)
-    }
-
-    #[test]
-    fn disks() {
-        let with = |mebibytes: u64| Monitor {
-            disk: Some(mebibytes << 20),
-            ..Monitor::default()
-        };
-        assert!(found(&FILLING_DISK, with(800)).is_empty());
-        assert_eq!(
-            found(&FILLING_DISK, with(922)),
-            [
-                "filling-disk: the data of server 1 takes 90 % of its disk of 1Gi [kubectl zk update zk --storage 2Gi -n default]"
-            ]
-        );
-    }
-
-    #[test]
-    fn files() {
-        let with = |open| Monitor {
-            open_files: Some(open),
-            most_files: Some(1000),
-            ..Monitor::default()
-        };
-        assert!(found(&OPEN_FILES, with(799)).is_empty());
-        assert_eq!(
-            found(&OPEN_FILES, with(800)),
-            [
-                "open-files: server 1 has 800 files and connections open, of at most 1000: then it accepts no more clients [kubectl zk exec zk cons --id 1 -n default]"
-            ]
-        );
-    }
-
-    #[test]
-    fn requests() {
-        let mut seen = fixture::ensemble(3, 3);
-        assert!(told(&WAITING_REQUESTS, &seen).is_empty());
-        let member = seen.members.values_mut().next().unwrap();
-        fixture::answer_mut(member).outstanding = 900;
-        assert_eq!(
-            told(&WAITING_REQUESTS, &seen),
-            [
-                "waiting-requests: server 1 has 900 requests waiting: it cannot keep up with its clients [-]"
-            ]
-        );
-    }
-
-    #[test]
-    fn writes() {
-        let with = |took| Monitor {
-            slow_write: Some(took),
-            ..Monitor::default()
-        };
-        assert!(found(&SLOW_WRITES, with(999)).is_empty());
-        assert_eq!(
-            found(&SLOW_WRITES, with(2000)),
-            [
-                "slow-writes: one in a hundred recent writes through server 1 took 2000 ms or longer: its disk or its processor is too slow, or busy with something else [kubectl zk exec zk mntr --id 1 -n default]"
-            ]
-        );
-    }
-
-    #[test]
-    fn elections() {
-        let with = |seconds: u64| Monitor {
-            uptime: Some(seconds * 1_000),
-            ..Monitor::default()
-        };
-        for quiet in [3_600, 89_900] {
-            assert!(found(&RECENT_ELECTION, with(quiet)).is_empty());
-        }
-        assert_eq!(
-            found(&RECENT_ELECTION, with(600)),
-            [
-                "recent-election: server 1 has served for 10 minutes only, but has run for longer: it had no leader before [kubectl zk logs zk --since 1h --grep ELECTION -n default]"
-            ]
-        );
-    }
-}
+mod tests;

@@ -52,6 +52,8 @@ pub const GROUPS: &[Group] = &[
             servers::SERVER_DOWN,
             servers::NOT_READY,
             others::NO_SERVICE,
+            others::lists::NEEDS_SASL,
+            others::lists::GUESSED_MEMBERS,
             servers::READ_ONLY,
             servers::BEHIND,
             servers::UNSYNCED,
@@ -168,6 +170,7 @@ pub const GROUPS: &[Group] = &[
             others::ANONYMOUS_LOGIN,
             others::SKIP_ACL,
             others::EXPOSED_ADMIN,
+            others::lists::WILDCARD_ADDRESS,
         ],
     },
 ];

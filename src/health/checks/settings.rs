@@ -56,7 +56,7 @@ pub(super) const LOOSE_IMAGE: Rule = Rule {
     id: "loose-image",
     severity: Severity::Warning,
     fine: "the image names its release",
-    sees: &[Source::Intent],
+    sees: &[],
     check: loose_image,
 };
 
@@ -64,15 +64,22 @@ pub(super) const LOOSE_IMAGE: Rule = Rule {
 fn loose_image(seen: &Observed) -> Vec<Case> {
     let is_loose =
         |image: &str| !image.contains('@') && matches!(image::tag(image), None | Some("latest"));
-    let case = |it: &Ensemble| {
+    let case = |image: &String| {
         let what = format!(
-            "the image {} can be another release tomorrow, and a server that restarts would run it",
-            it.image
+            "the image {image} can be another release tomorrow, and a server that restarts would run it"
         );
         let runs = seen.serving().filter_map(|(_, answer)| answer.version);
         Case::new(what).mended_by(update_to(seen, runs.max()))
     };
-    let loose = seen.ensemble().filter(|it| is_loose(&it.image));
+    let mut run = seen
+        .members
+        .values()
+        .filter_map(|it| Some(&it.pod.as_ref()?.image));
+    let image = seen
+        .ensemble()
+        .map(|it| &it.image)
+        .or_else(|| run.find(|it| is_loose(it)));
+    let loose = image.filter(|it| is_loose(it));
     loose.map(case).into_iter().collect()
 }
 

@@ -52,17 +52,19 @@ pub(super) const LOST_DISKS: Rule = Rule {
     id: "lost-disks",
     severity: Severity::Critical,
     fine: "no quorum is missing for lack of disks",
-    sees: &[Source::Disks, Source::Intent],
+    sees: &[Source::Answers, Source::Disks, Source::Intent],
     check: lost_disks,
 };
 
 /// A disk without a mark may have been filled since: the command reads it, and gives up only those that are gone.
 fn lost_disks(seen: &Observed) -> Vec<Case> {
     let may_serve = |it: &Member| it.answer().is_some() || it.probe.is_silence();
-    let is_changed = seen
-        .change
-        .as_ref()
-        .is_some_and(|it| it.seeded.is_some() || it.aim.verb.seeds() || it.is_driven(seen.now));
+    let is_changed = seen.change.as_ref().is_some_and(|it| {
+        it.seeded.is_some()
+            || it.aim.verb.seeds()
+            || it.aim.verb == Verb::Scale
+            || it.is_driven(seen.now)
+    });
     let is_down = !is_changed && !seen.members.values().any(may_serve);
     let voters = seen
         .ensemble()
@@ -73,17 +75,22 @@ fn lost_disks(seen: &Observed) -> Vec<Case> {
         seen.members
             .get(id)
             .and_then(|it| it.claim.as_ref())
-            .map_or(seen.disks.contains(id), |it| it.marked)
+            .map_or(seen.disks.contains(id), |it| {
+                it.marked && it.phase != "Lost"
+            })
     };
     let (old, new): (Vec<ServerId>, Vec<ServerId>) = voters.partition(is_old);
     if old.is_empty() || new.len() < old.len() {
         return Vec::new();
     }
     let what = format!(
-        "the disk is gone or new at {}: the others are no majority, and empty disks do not vote; if the old disks cannot be brought back, the last writes may be lost",
+        "the disk is gone or new at {}: unless it was filled since, no quorum can form; bring the old disks back, or give up the last writes",
         servers(new.iter().copied())
     );
-    let gone = new.iter().copied().filter(|id| !seen.disks.contains(id));
+    let gone = new
+        .iter()
+        .copied()
+        .filter(|id| !seen.disks.contains(id) || seen.losing_disks().contains(id));
     let repair = Aim {
         servers: gone.collect(),
         ..Aim::of(Verb::Quorum)

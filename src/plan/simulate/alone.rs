@@ -74,6 +74,7 @@ fn answer(list: &Membership, mode: Mode) -> Answer {
         latency: 0.0,
         connections: 0,
         outstanding: 0,
+        needs_sasl: false,
         znodes: 0,
         config: Some(list.clone()),
         monitor: None,

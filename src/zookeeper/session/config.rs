@@ -8,6 +8,7 @@ use tokio::io::AsyncWrite;
 use tokio::time::timeout;
 
 use crate::ensemble::Membership;
+use crate::zookeeper::error::Code;
 use crate::zookeeper::message::CONFIG_NODE;
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::reply;
@@ -18,11 +19,11 @@ use crate::zookeeper::session::operations::membership;
 use crate::zookeeper::session::read_frame;
 use crate::zookeeper::wire::Decoder;
 
-/// The session's id, and the list, if it may be read; nothing if the server opens no session in time.
+/// The session's id, and the list, or what the server says instead; nothing if the server opens no session in time.
 pub(crate) async fn read(
     mut stream: impl AsyncRead + AsyncWrite + Unpin,
     deadline: Duration,
-) -> Option<(i64, Option<Membership>)> {
+) -> Option<(i64, Option<Result<Membership, Code>>)> {
     let then = [
         Request::GetData { path: CONFIG_NODE }.frame(1),
         Request::CloseSession.frame(2),
@@ -40,12 +41,13 @@ pub(crate) async fn read(
     ))
 }
 
-async fn list(stream: &mut (impl AsyncRead + Unpin)) -> Option<Membership> {
+async fn list(stream: &mut (impl AsyncRead + Unpin)) -> Option<Result<Membership, Code>> {
     let body = read_frame(stream, "getData").await.ok()?;
     let mut decoder = Decoder::new(&body);
-    Header::decode(&mut decoder)
-        .ok()
-        .filter(|it| it.xid == 1 && it.error == 0)?;
+    let header = Header::decode(&mut decoder).ok().filter(|it| it.xid == 1)?;
+    if header.error != 0 {
+        return Some(Err(header.error.into()));
+    }
     let (data, _) = reply::data(&mut decoder).ok()?;
-    membership(&data, "getData").ok()
+    membership(&data, "getData").ok().map(Ok)
 }

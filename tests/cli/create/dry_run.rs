@@ -187,3 +187,17 @@ async fn with_only_a_name_an_existing_ensemble_is_printed_as_it_is() {
         "{said}"
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_service_account() {
+    let said = World::default()
+        .zk("create zk --dry-run --service-account mine")
+        .await;
+    assert_eq!(
+        said.succeeded()
+            .stdout
+            .matches("serviceAccountName: mine")
+            .count(),
+        3
+    );
+}

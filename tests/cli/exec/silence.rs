@@ -121,3 +121,27 @@ async fn faults_of_the_api_server() {
     hint: an administrator can grant all rights that exec needs: kubectl zk rbac exec --for user dev -n default | kubectl apply -f -
     "#);
 }
+
+#[tokio::test(start_paused = true)]
+async fn of_the_plugins_own_pods_the_hint_names_update() {
+    let world = World::with_zk().await;
+    world
+        .zoo
+        .change("zk-server-1-0", |server| server.unlisted = &["wchp"]);
+    let owner = serde_json::json!([{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "zk-server-1", "uid": "u", "controller": true}]);
+    world.api.store(|store| {
+        store.change("pods", "zk-server-1-0", |pod| {
+            pod["metadata"]["ownerReferences"] = owner;
+        });
+    });
+    let said = world.zk("exec zk wchp --id 1").await;
+    assert!(
+        said.stderr
+            .contains("update zk --config '4lw.commands.whitelist=*'"),
+        "{said}"
+    );
+    world
+        .zk("update zk --config 4lw.commands.whitelist=* --dry-run")
+        .await
+        .succeeded();
+}

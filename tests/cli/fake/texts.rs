@@ -87,7 +87,13 @@ fn conf(server: &Server, recorded: &str) -> String {
     let mut text = format!("{head}membership: \n");
     if let Some(lines) = &server.lines {
         // Whose the recorded id is not.
-        return text.replace("serverId=", "other=") + lines;
+        let (id, lines) = lines.split_at(
+            lines
+                .find("server.")
+                .filter(|_| lines.starts_with("serverId="))
+                .unwrap_or(0),
+        );
+        return text.replace("serverId=", &format!("{id}other=")) + lines;
     }
     for id in 1..=server.voters {
         let _ = writeln!(text, "server.{id}=10.96.0.{id}:2888:3888:participant;2181");

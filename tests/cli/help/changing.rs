@@ -87,6 +87,8 @@ fn of_create() {
           --pod-template <FILE>
               A file with additions to the pods, as part of a Kubernetes pod template; - for standard
               input
+          --service-account <NAME>
+              ServiceAccount of the pods; kept as a part of the pod template
           --network-policy[=<true|false>]
               Let only members reach the peer and election ports [possible values: true, false]
           --from <FILE>

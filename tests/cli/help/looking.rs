@@ -67,7 +67,7 @@ fn of_exec() {
       <WORD>...  The words
 
     Options:
-          --id <N>           Only the server with this id (can be repeated)
+          --id <N>           Only the servers with these ids: 2, or 1,2
           --all              All servers, even for words that reset something
       -o, --output <FORMAT>  json, yaml: parsed if the format of the word's answer is known
       -h, --help             Print help

@@ -90,6 +90,7 @@ async fn diff_says_the_same_to_those_who_may_only_look() {
             world.api.forget();
             let with = world.zk(line).await.to_string();
             world.api.fault(When::Always("patch"), How::Forbidden);
+            world.api.fault(When::Always("get"), How::Forbidden);
             assert_eq!(world.zk(line).await.to_string(), with);
             told.push(with);
         }

@@ -239,7 +239,7 @@ async fn missing_rights() {
         ("restart zk", "list poddisruptionbudgets"),
         ("restart zk", "create pods/zk-server-2-0/eviction"),
         ("update zk --memory 2Gi", "patch services/zk-peer-1"),
-        ("diff zk", "get networkpolicies"),
+        ("diff zk", "list services"),
         ("replace zk --id 2 --yes", "delete persistentvolumeclaims"),
     ] {
         let world = ensemble(3, 0).await;

@@ -241,7 +241,14 @@ async fn an_ensemble_made_by_hand() {
 #[tokio::test(start_paused = true)]
 async fn a_watch_looks_again() {
     let world = World::with_zk().await;
-    let watch = tokio::time::timeout(std::time::Duration::from_secs(5), world.zk("status zk -w"));
-    assert!(watch.await.is_err());
+    let shown = std::cell::OnceCell::new();
+    let watch = world.run_words(&["status", "zk", "-w"], |it| drop(shown.set(it.clone())));
+    assert!(
+        tokio::time::timeout(std::time::Duration::from_secs(5), watch)
+            .await
+            .is_err()
+    );
+    let shown = shown.get().unwrap().stdout();
+    assert_eq!(shown.matches("\n\nzk · namespace").count(), 2, "{shown}");
     assert_eq!(world.api.log().matches("list pods").count(), 3);
 }

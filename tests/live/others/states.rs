@@ -31,6 +31,17 @@ pub(crate) fn goes_through_its_states(layout: Layout) {
     other.is_judged("two of three stopped", layout.alone, verdict);
 }
 
+/// Its servers refuse `conf`, and sessions without SASL.
+#[track_caller]
+pub(crate) fn wants_sasl(layout: Layout) {
+    let other = Other::new("sasl", layout);
+    await_until("the AdminServers tell the voters", || {
+        let findings = other.status()["findings"].to_string();
+        findings.contains("needs-sasl") && !findings.contains("guessed")
+    });
+    other.is_judged("SASL", 3, "healthy");
+}
+
 /// Its leader's data, which is in this folder of the container, is the beginning of a new ensemble.
 #[track_caller]
 pub(crate) fn moves(layout: Layout, folder: &str) {
@@ -272,10 +283,42 @@ impl Other {
             let file = NamedTempFile::new().unwrap();
             let to = file.path().to_str().unwrap();
             namespace.zk(&["backup", name, "-o", to]).ok();
+        } else if std::env::var("STATES").is_ok() {
+            self.zk(&["backup", name, "-o", "/dev/null"]).ends_with(1);
         }
-        let refused = namespace.zk(&["scale", name, "--replicas", "5"]);
         let whose = format!("made by {}", self.layout.made_by);
-        refused.ends_with(1).says(&whose);
+        for verb in [
+            &["scale", "--replicas", "5"][..],
+            &["restart"],
+            &["delete", "--yes"],
+        ] {
+            self.zk(&[verb, &[name]].concat()).ends_with(1).says(&whose);
+        }
+        let mut servers = seen["servers"].as_array().unwrap().iter();
+        assert!(
+            servers.all(|it| self
+                .layout
+                .manifest
+                .contains(&format!("zookeeper:{}", it["version"].as_str().unwrap()))),
+            "{seen}"
+        );
+        assert!(
+            self.zk(&["connection-string", name, "--for", "kafka"])
+                .ok()
+                .contains("zookeeper.connect=")
+        );
+        assert_eq!(
+            self.zk(&["logs", name, "--tail", "1"]).ok().lines().count(),
+            3
+        );
+        let report = NamedTempFile::new().unwrap();
+        let report = report.path().to_str().unwrap();
+        self.zk(&["report", name, "-o", report]).ok();
+        let services = typed(&format!("tar -xzOf {report} --wildcards '*services.yaml'")).stdout;
+        assert!(
+            services.contains(&format!("name: {service}\n")),
+            "{services}"
+        );
     }
 
     /// `check` finds what its tool leaves to chance, and misses the budget once that is gone.

@@ -21,6 +21,8 @@ use crate::cluster::observe::facts;
 use crate::cluster::observe::lists::list;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
+use crate::ensemble::intent::labels::Labels;
+use crate::manifest::services::selects;
 
 /// The objects of one kind.
 pub struct Documents {
@@ -91,5 +93,23 @@ fn is_its(seen: &Observed, metadata: &ObjectMeta, object: &Value) -> bool {
     let is_set = seen.maker.is_some() && name == Some(seen.name.as_str());
     let leads = !seen.is_ours() && spec["selector"][labels::NAME] == labels::POD;
     let is_named = is_pod || is_set || relabelled.any(|it| it == name);
-    facts::is_ours(metadata, &seen.name) || is_named || leads
+    facts::is_ours(metadata, &seen.name)
+        || is_named
+        || leads
+        || is_of_its_pods(seen, name.unwrap_or_default(), spec)
+}
+
+/// Of another tool's ensemble: what selects its pods, and their claims. ConfigMaps are not looked for: they may hold passwords.
+fn is_of_its_pods(seen: &Observed, name: &str, spec: &Value) -> bool {
+    let Some(maker) = &seen.maker else {
+        return false;
+    };
+    let selector = spec["selector"]
+        .get("matchLabels")
+        .unwrap_or(&spec["selector"]);
+    let selector: Labels = serde_json::from_value(selector.clone()).unwrap_or_default();
+    let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
+    let is_claim =
+        spec["accessModes"].is_array() && pods.any(|pod| name.ends_with(&format!("-{}", pod.name)));
+    is_claim || !selector.is_empty() && maker.labels.values().any(|pod| selects(&selector, pod))
 }

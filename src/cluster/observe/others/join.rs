@@ -7,6 +7,7 @@ use crate::cluster::observe::assemble::join_one;
 use crate::cluster::observe::lists::World;
 use crate::cluster::observe::others::kept::Sets;
 use crate::cluster::observe::others::lists::count;
+use crate::cluster::observe::others::lists::is_same;
 use crate::cluster::observe::others::lists::level;
 use crate::cluster::observe::others::maker::how;
 use crate::cluster::observe::others::maker::maker;
@@ -55,7 +56,9 @@ impl Group {
         labels.extend(first.map(|pod| pod.fact.labels.clone()).unwrap_or_default());
         let owner = match set {
             Some(set) => set.fact.owner.as_deref(),
-            None => first.and_then(|pod| pod.fact.facts.owner.as_deref()),
+            None => first
+                .and_then(|pod| pod.fact.facts.owner.as_deref())
+                .filter(|it| !it.starts_with("deployment/") && !it.starts_with("statefulset/")),
         };
         let made = servers.values().filter_map(|it| it.pod.about.created);
         let first = set.map_or(0, |set| set.fact.first);
@@ -88,7 +91,14 @@ impl Group {
         let mut hosts = lists.flat_map(|list| list.servers.values().map(pod_of));
         let is_it = |host: &str, it: &Pods| numbered(host).0 == it.name || host == it.name;
         let is_there = |host: &str| other.pods.iter().any(|it| is_it(host, it));
-        self.namespace == other.namespace && hosts.any(is_there)
+        self.namespace == other.namespace && (hosts.any(is_there) || self.shares_list(other))
+    }
+
+    /// A list may name addresses or Services, and no pod.
+    fn shares_list(&self, other: &Self) -> bool {
+        let [ours, theirs] = [self, other].map(|it| it.asked().find_map(Asked::list));
+        ours.zip(theirs)
+            .is_some_and(|(ours, theirs)| is_same(ours, theirs))
     }
 
     /// Whether both are one ensemble. Two that have a server with the same id are two, whatever their lists name.
@@ -156,7 +166,7 @@ fn observed(group: Group) -> Observed {
     let mut maker = group.maker;
     for mut pods in group.pods {
         let ids = pods.ids(&lists);
-        pods.describe(&ids, &mut maker);
+        pods.describe(&ids, &lists, &mut maker);
         for (number, id) in ids {
             match pods.servers.remove(&number) {
                 Some(asked) => add(&mut seen, id, asked),

@@ -2,6 +2,7 @@
 //! their clients. Pure.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1;
@@ -17,7 +18,7 @@ use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed;
 
 /// The label with which many tools say what a pod is (Kubernetes' recommended labels).
-pub(super) const APP: &str = "app.kubernetes.io/name";
+const APP: &str = "app.kubernetes.io/name";
 
 /// StatefulSets by namespace and name.
 pub(crate) type Sets = BTreeMap<(String, String), Kept<Set>>;
@@ -29,8 +30,6 @@ pub(crate) struct Set {
     pub looks: bool,
     /// and are called so: then they are known before there is any.
     pub is_named: bool,
-    /// The labels of its pods.
-    pub selector: Labels,
     /// The number of the first.
     pub first: usize,
     /// How many of them there are to be.
@@ -72,7 +71,6 @@ impl Fact for Set {
     fn of(set: &StatefulSet) -> Self {
         let spec = set.spec.as_ref();
         let template = spec.and_then(|spec| spec.template.spec.as_ref());
-        let selector = spec.and_then(|spec| spec.selector.match_labels.clone());
         let replicas = spec.and_then(|spec| spec.replicas).unwrap_or(1);
         let first = spec.and_then(|spec| spec.ordinals.as_ref()?.start);
         let server = template.and_then(containers::server);
@@ -82,7 +80,6 @@ impl Fact for Set {
             looks: template.is_some_and(looks),
             is_named: server.is_some_and(containers::is_named)
                 && !pods.is_some_and(is_of_convention),
-            selector: selector.unwrap_or_default(),
             first: number(first.unwrap_or(0)),
             replicas: number(replicas),
             rolls: strategy != Some("OnDelete"),
@@ -99,8 +96,8 @@ impl Fact for Server {
         let container = pod.spec.as_ref().and_then(containers::server);
         let facts = facts::pod(pod);
         let all = pod.spec.iter().flat_map(|spec| &spec.containers);
-        // The convention's have a way of their own; and a Deployment's pods have no lasting names.
-        let is_none = is_of_convention(pod.labels()) || facts.owner.as_deref().is_some_and(passes);
+        // The convention's have a way of their own.
+        let is_none = is_of_convention(pod.labels());
         Self {
             looks: pod.spec.as_ref().is_some_and(looks) && !is_none,
             is_named: container.is_some_and(containers::is_named)
@@ -143,8 +140,34 @@ fn number(number: i32) -> usize {
         .into()
 }
 
-fn passes(owner: &str) -> bool {
-    owner.starts_with("deployment/") || owner.starts_with("replicaset/")
+/// Those that look like servers. A Deployment's pods have no lasting names, so the one that counts is named as in a StatefulSet;
+/// others that run keep their own.
+pub(super) fn servers(mut pods: Vec<Kept<Server>>) -> Vec<Kept<Server>> {
+    let deployment = |pod: &Kept<Server>| {
+        let name = pod.fact.facts.owner.as_ref()?.strip_prefix("deployment/")?;
+        Some((pod.about.namespace.clone(), name.to_owned()))
+    };
+    let runs = |pod: &Kept<Server>| pod.fact.facts.running && !pod.fact.facts.deleting;
+    pods.retain(|pod| pod.fact.looks);
+    pods.sort_by_key(|pod| (!runs(pod), pod.fact.facts.has_ended()));
+    let mut named = BTreeSet::new();
+    pods.retain_mut(|pod| match deployment(pod) {
+        Some(key) if named.insert(key.clone()) => {
+            pod.about.name = format!("{}-0", key.1);
+            true
+        }
+        Some(_) => runs(pod),
+        None => {
+            !pod.fact.facts.has_ended()
+                || pod
+                    .fact
+                    .facts
+                    .owner
+                    .as_ref()
+                    .is_some_and(|it| !it.starts_with("job/"))
+        }
+    });
+    pods
 }
 
 fn looks(pod: &PodSpec) -> bool {

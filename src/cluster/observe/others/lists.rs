@@ -15,6 +15,14 @@ use crate::ensemble::observed::Probe;
 /// Without reconfiguration each server shows the list of its own file, in which it may call itself `0.0.0.0`, and every list
 /// has version 0: they are the same if they name the same servers in the same roles.
 pub(super) fn level(seen: &mut Observed) {
+    let own = seen.serving().filter(|(member, it)| {
+        it.config
+            .as_ref()
+            .and_then(|list| list.servers.get(&member.id))
+            .is_some_and(|line| line.host == ITSELF)
+    });
+    seen.maker.get_or_insert_default().wildcards = own.map(|(member, _)| member.id).collect();
+    add_observers(seen);
     let lists = seen
         .serving()
         .filter_map(|(_, answer)| answer.config.clone());
@@ -39,29 +47,41 @@ pub(super) fn level(seen: &mut Observed) {
     }
 }
 
+/// Under SASL the lists are the AdminServers', which have only the voters.
+fn add_observers(seen: &mut Observed) {
+    let observers = seen
+        .serving()
+        .filter(|(_, it)| it.needs_sasl && it.mode == Mode::Observer);
+    let observers: Vec<_> = observers
+        .map(|(member, _)| (member.id, line(member)))
+        .collect();
+    for list in answers(seen).filter_map(|it| it.config.as_mut()) {
+        list.servers.extend(observers.clone());
+    }
+}
+
+/// Whether they have the same servers at the same addresses, but for each one's own.
+pub(super) fn is_same(one: &Membership, other: &Membership) -> bool {
+    let lines = one.servers.values().zip(other.servers.values());
+    let mut known = lines
+        .filter(|(a, b)| a.host != ITSELF && b.host != ITSELF)
+        .peekable();
+    roles(one) == roles(other) && known.peek().is_some() && known.all(|(a, b)| a.host == b.host)
+}
+
 /// The first release whose servers tell their list.
 pub(super) const TELLS: Version = Version(3, 5, 0);
 
-/// Servers of earlier releases do not: the ensemble is then the pods that there are, or are to be.
+/// Servers of earlier releases do not, nor some under SASL: the ensemble is then the pods that there are, or are to be.
 pub(super) fn count(seen: &mut Observed) {
     let is_old = |(_, answer): (_, &Answer)| {
-        answer.mode != Mode::Standalone && answer.version.is_some_and(|it| it < TELLS)
+        answer.mode != Mode::Standalone
+            && (answer.needs_sasl || answer.version.is_some_and(|it| it < TELLS))
     };
     if !seen.serving().all(is_old) {
         return;
     }
-    let line = |member: &Member| {
-        let mode = member.answer().map(|answer| answer.mode);
-        let host = member.pod.as_ref().map(|pod| pod.name.clone());
-        ServerLine {
-            role: match mode {
-                Some(Mode::Observer) => Role::Observer,
-                _ => Role::Participant,
-            },
-            client: None,
-            ..ServerLine::of_convention(host.unwrap_or_default())
-        }
-    };
+    seen.maker.get_or_insert_default().is_counted = 0 < seen.serving().count();
     let servers = seen.members.iter().map(|(id, member)| (*id, line(member)));
     let list = Membership {
         servers: servers.collect(),
@@ -83,4 +103,17 @@ fn answers(seen: &mut Observed) -> impl Iterator<Item = &mut Answer> {
 pub(super) fn roles(list: &Membership) -> Vec<(ServerId, Role)> {
     let lines = list.servers.iter();
     lines.map(|(id, line)| (*id, line.role)).collect()
+}
+
+fn line(member: &Member) -> ServerLine {
+    let mode = member.answer().map(|answer| answer.mode);
+    let host = member.pod.as_ref().map(|pod| pod.name.clone());
+    ServerLine {
+        role: match mode {
+            Some(Mode::Observer) => Role::Observer,
+            _ => Role::Participant,
+        },
+        client: None,
+        ..ServerLine::of_convention(host.unwrap_or_default())
+    }
 }

@@ -11,11 +11,9 @@ mod maker;
 mod pods;
 mod services;
 
-use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use futures::StreamExt as _;
-use futures::TryStreamExt as _;
 use futures::stream;
 use futures::stream::FuturesUnordered;
 
@@ -25,7 +23,6 @@ use crate::cluster::observe::SECOND_LOOK;
 use crate::cluster::observe::kept::Kept;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::observe::others::join::Group;
-use crate::cluster::observe::others::kept::APP;
 use crate::cluster::observe::others::kept::Server;
 use crate::cluster::observe::others::kept::Set;
 use crate::cluster::observe::others::kept::Sets;
@@ -37,18 +34,13 @@ use crate::cluster::server::probe::probe_at;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::connect_string::CLIENT_PORT;
-use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::tls::Tls;
 
 /// Those that the plugin did not make.
 const OTHERS: &str = "app.kubernetes.io/managed-by!=kubectl-zk";
 
-/// Pods that no StatefulSet need have made, as Strimzi's.
-const NAMED: &str = "app.kubernetes.io/name=zookeeper,app.kubernetes.io/managed-by!=kubectl-zk";
-
-/// How many StatefulSets' pods are listed at once, and how many servers are asked.
-const LISTS: usize = 8;
+/// How many servers are asked at once.
 const ASKED: usize = 32;
 
 type Candidates = (Sets, Vec<Kept<Server>>);
@@ -100,9 +92,9 @@ impl Cluster {
             selector: None,
             ..scope.clone()
         };
-        let (mut sets, mut pods) = self.candidates(&whole).await?;
+        let (mut sets, mut pods) = self.candidates(&whole, false).await?;
         let chosen = match &scope.selector {
-            Some(_) => Some(names(&self.candidates(scope).await?)),
+            Some(_) => Some(names(&self.candidates(scope, true).await?)),
             None => None,
         };
         if let Some(names) = &chosen {
@@ -123,7 +115,7 @@ impl Cluster {
         asking: Asking,
     ) -> Result<Vec<Observed>, Fault> {
         let (sets, mut servers) = candidates;
-        servers.extend(self.pods_of(&sets, &servers).await?);
+
         if sets.is_empty() && servers.is_empty() {
             return Ok(Vec::new());
         }
@@ -138,6 +130,9 @@ impl Cluster {
             tokio::time::sleep(SECOND_LOOK).await;
             all = self.told(&servers, &sets, asking).await;
         }
+        for seen in all.iter_mut().filter(|_| asking.depth != Depth::Nothing) {
+            self.explain(seen).await;
+        }
         if let Some(services) = services {
             for seen in &mut all {
                 services::note(seen, &servers, &services);
@@ -146,15 +141,18 @@ impl Cluster {
         Ok(all)
     }
 
-    /// The StatefulSets whose pods look like servers, and the pods that no such set need have made.
-    async fn candidates(&self, scope: &Scope) -> Result<Candidates, Fault> {
-        let (sets, pods) = futures::join!(
-            scope.with_labels::<Set>(&self.client, OTHERS),
-            scope.with_labels::<Server>(&self.client, NAMED)
-        );
-        let sets = sets?.into_iter().filter(|set| set.fact.looks);
+    /// The pods that look like servers; and their StatefulSets, `always` or if there is any such pod.
+    async fn candidates(&self, scope: &Scope, always: bool) -> Result<Candidates, Fault> {
+        let sets = async |wanted: bool| match wanted {
+            true => scope.with_labels::<Set>(&self.client, OTHERS).await,
+            false => Ok(Vec::new()),
+        };
+        let (early, pods) = futures::join!(sets(always), scope.with_labels(&self.client, OTHERS));
+        let pods = kept::servers(pods?);
+        let late = sets(!always && !pods.is_empty()).await?;
+        let sets = early?.into_iter().chain(late).filter(|set| set.fact.looks);
         let key = |set: &Kept<Set>| (set.about.namespace.clone(), set.about.name.clone());
-        Ok((sets.map(|set| (key(&set), set)).collect(), pods?))
+        Ok((sets.map(|set| (key(&set), set)).collect(), pods))
     }
 
     async fn told(&self, pods: &[Kept<Server>], sets: &Sets, asking: Asking) -> Vec<Observed> {
@@ -183,7 +181,7 @@ impl Cluster {
             namespace: Some(self.namespace.clone()),
             ..Scope::default()
         };
-        let candidates = self.candidates(&scope).await?;
+        let candidates = self.candidates(&scope, true).await?;
         if !names(&candidates).contains(&(self.namespace.clone(), name.to_string())) {
             return Ok(None);
         }
@@ -191,42 +189,9 @@ impl Cluster {
         Ok(all.into_iter().find(|seen| seen.name == *name))
     }
 
-    /// Of those sets whose pods are not all among those that were `found` by their labels.
-    async fn pods_of(
-        &self,
-        sets: &Sets,
-        found: &[Kept<Server>],
-    ) -> Result<Vec<Kept<Server>>, Fault> {
-        let is_found = |set: &Kept<Set>| {
-            let is_its = |pod: &Kept<Server>| {
-                pod.about.namespace == set.about.namespace
-                    && join::numbered(&pod.about.name).0 == set.about.name
-            };
-            set.fact
-                .selector
-                .get(APP)
-                .is_some_and(|it| it == "zookeeper")
-                && found.iter().any(is_its)
-        };
-        let lists = sets.values().filter(|set| !is_found(set)).map(|set| async {
-            let scope = Scope {
-                namespace: Some(set.about.namespace.clone()),
-                ..Scope::default()
-            };
-            let selector = labels::query(&set.fact.selector);
-            scope.with_labels(&self.client, &selector).await
-        });
-        let lists = stream::iter(lists).buffer_unordered(LISTS);
-        let lists: Vec<Vec<Kept<Server>>> = lists.try_collect().await?;
-        Ok(lists.into_iter().flatten().collect())
-    }
-
-    /// What the server in each pod says, once a pod. Nothing is asked of pods that do not look like servers.
+    /// What the server in each pod says.
     async fn asked(&self, pods: Vec<Kept<Server>>, asking: Asking) -> Vec<Asked> {
-        let pods = pods.into_iter().filter(|pod| pod.fact.looks);
-        let pods: BTreeMap<String, Kept<Server>> =
-            pods.map(|pod| (pod.fact.facts.uid.clone(), pod)).collect();
-        let asked = pods.into_values().map(|mut pod| async move {
+        let asked = pods.into_iter().map(|mut pod| async move {
             let (port, tls, probe) = Box::pin(self.ask_other(&pod, asking)).await;
             (pod.fact.facts.client_port, pod.fact.facts.tls) = (Some(port), tls);
             Asked { pod, probe }

@@ -90,12 +90,19 @@ impl Pods {
     }
 
     /// Notes how they were made; `ids` are their servers' by their numbers.
-    pub(super) fn describe(&self, ids: &BTreeMap<usize, ServerId>, maker: &mut Maker) {
+    pub(super) fn describe(
+        &self,
+        ids: &BTreeMap<usize, ServerId>,
+        lists: &[Membership],
+        maker: &mut Maker,
+    ) {
         maker.rolling.extend(self.rolls.then(|| self.name.clone()));
         maker
             .next_ids
             .extend(self.next_id(ids).map(|id| (self.name.clone(), id)));
         for (number, id) in ids {
+            let is_told = self.told(*number, lists).contains(&Some(*id));
+            maker.guessed.extend((!is_told).then_some(*id));
             if let Some(server) = self.servers.get(number).map(|it| &it.pod.fact) {
                 maker.anonymous.extend(server.is_anonymous.then_some(*id));
                 maker.labels.insert(*id, server.labels.clone());
@@ -118,7 +125,7 @@ impl Pods {
         let pod = pod.unwrap_or_else(|| format!("{}-{number}", self.name));
         let is_it = |line: &ServerLine| {
             let host = pod_of(line);
-            host == pod || self.wanted.len() == 1 && host == self.name
+            host == pod || self.wanted.len().max(self.servers.len()) == 1 && host == self.name
         };
         let mut lines = lists.iter().flat_map(|list| &list.servers);
         let listed = lines.find(|(_, line)| is_it(line)).map(|(id, _)| *id);

@@ -37,6 +37,7 @@ pub(super) fn from_srvr(srvr: &Srvr, ours: u64) -> Result<Answer, Probe> {
         latency: srvr.latency.map_or(0.0, |latency| latency.avg),
         connections: count(srvr.connections).saturating_sub(ours),
         outstanding: count(srvr.outstanding),
+        needs_sasl: false,
         znodes: count(srvr.node_count),
         config: None,
         monitor: None,
@@ -47,6 +48,7 @@ pub(super) fn from_srvr(srvr: &Srvr, ours: u64) -> Result<Answer, Probe> {
 pub(super) fn from_mntr(mntr: &Mntr) -> Monitor {
     let number = |key: &str| mntr.i64(key).and_then(|number| u64::try_from(number).ok());
     Monitor {
+        most_connections: None,
         quorum_size: number("quorum_size"),
         synced_followers: number("synced_followers"),
         synced_non_voting_followers: number("synced_non_voting_followers"),

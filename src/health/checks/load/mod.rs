@@ -77,9 +77,6 @@ pub(super) const OLD_SNAPSHOT: Rule = Rule {
     check: old_snapshot,
 };
 
-/// Ten times ZooKeeper's default `snapCount`.
-const BEHIND: u32 = 1_000_000;
-
 /// The age is in transactions: a server that is not written to needs no snapshot. Those of earlier epochs cannot be counted.
 fn old_snapshot(seen: &Observed) -> Vec<Case> {
     let case = |(id, report): (ServerId, &AdminReport)| {
@@ -89,7 +86,7 @@ fn old_snapshot(seen: &Observed) -> Vec<Case> {
             "server {id} has written no snapshot for at least {since} transactions: its logs are not purged, and it starts slowly"
         );
         let logs = format!("kubectl zk logs {} --id {id} --grep napshot", seen.name);
-        (u64::from(BEHIND) <= since).then(|| {
+        (u64::from(AdminReport::FAR_BEHIND) <= since).then(|| {
             Case::new(what)
                 .about([id])
                 .mended_by(in_namespace(seen, &logs))

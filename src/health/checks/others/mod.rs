@@ -1,6 +1,8 @@
 //! What charts and operators leave to chance. Only `check` looks at what is not wrong yet. Must not name a verb that changes an
 //! ensemble: each would refuse.
 
+pub(super) mod lists;
+
 use std::collections::BTreeSet;
 
 use crate::ensemble::Membership;

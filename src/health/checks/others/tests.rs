@@ -145,3 +145,25 @@ fn a_service_that_leads_nowhere() {
         ]
     );
 }
+
+#[test]
+fn what_is_peculiar_about_the_lists() {
+    let rules = [
+        lists::NEEDS_SASL,
+        lists::GUESSED_MEMBERS,
+        lists::WILDCARD_ADDRESS,
+    ];
+    assert!(rules.iter().all(|it| told(it, &made(3, |_| ())).is_empty()));
+    let mut seen = made(3, |it| {
+        (it.is_counted, it.wildcards) = (true, [ServerId::any(2)].into());
+    });
+    fixture::answer_mut(seen.members.values_mut().next().unwrap()).needs_sasl = true;
+    let begins = [
+        "needs-sasl: clients must",
+        "guessed-members: no server tells",
+        "wildcard-address: 0.0.0.0 stands",
+    ];
+    for (rule, begins) in rules.iter().zip(begins) {
+        assert!(told(rule, &seen).concat().starts_with(begins), "{begins}");
+    }
+}

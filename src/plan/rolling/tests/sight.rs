@@ -95,6 +95,7 @@ impl World {
             latency: 0.0,
             connections: 0,
             outstanding: 0,
+            needs_sasl: false,
             znodes: 0,
             config: Some(self.list.clone()),
             monitor: leads.then(|| self.monitor()),

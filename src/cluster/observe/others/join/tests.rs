@@ -38,6 +38,7 @@ fn says(id: u8, leads: bool, list: &str) -> Probe {
         latency: 0.0,
         connections: 0,
         outstanding: 0,
+        needs_sasl: false,
         znodes: 5,
         config: (!list.servers.is_empty()).then_some(list),
         monitor: leads.then(|| Monitor {

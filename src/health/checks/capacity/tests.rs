@@ -1,0 +1,116 @@
+//! Each rule at its limit.
+
+use super::*;
+use crate::ensemble::observed::Claim;
+use crate::ensemble::observed::fixture;
+use crate::health::checks::tests::told;
+
+/// What is found where server 1 says this, on a disk of 1Gi.
+fn found(rule: &Rule, monitor: Monitor) -> Vec<String> {
+    let mut seen = fixture::ensemble(3, 3);
+    seen.now = 100_000;
+    let member = seen.members.values_mut().next().unwrap();
+    fixture::answer_mut(member).monitor = Some(monitor);
+    member.pod.as_mut().unwrap().running_since = Some(10_000);
+    member.claim = Some(Claim {
+        name: "data-zk-server-1-0".to_owned(),
+        uid: String::new(),
+        version: String::new(),
+        deleting: false,
+        marked: true,
+        phase: "Bound".to_owned(),
+        reason: None,
+        size: "1Gi".to_owned(),
+    });
+    told(rule, &seen)
+}
+
+#[test]
+fn disks() {
+    let with = |mebibytes: u64| Monitor {
+        disk: Some(mebibytes << 20),
+        ..Monitor::default()
+    };
+    assert!(found(&FILLING_DISK, with(800)).is_empty());
+    assert_eq!(
+        found(&FILLING_DISK, with(922)),
+        [
+            "filling-disk: the data of server 1 takes 90 % of its disk of 1Gi [kubectl zk update zk --storage 2Gi -n default]"
+        ]
+    );
+}
+
+#[test]
+fn files() {
+    let with = |open| Monitor {
+        open_files: Some(open),
+        most_files: Some(1000),
+        ..Monitor::default()
+    };
+    assert!(found(&OPEN_FILES, with(799)).is_empty());
+    assert_eq!(
+        found(&OPEN_FILES, with(800)),
+        [
+            "open-files: server 1 has 800 files and connections open, of at most 1000: then it accepts no more clients [kubectl zk exec zk cons --id 1 -n default]"
+        ]
+    );
+}
+
+#[test]
+fn requests() {
+    let mut seen = fixture::ensemble(3, 3);
+    assert!(told(&WAITING_REQUESTS, &seen).is_empty());
+    let member = seen.members.values_mut().next().unwrap();
+    fixture::answer_mut(member).outstanding = 900;
+    assert_eq!(
+        told(&WAITING_REQUESTS, &seen),
+        [
+            "waiting-requests: server 1 has 900 requests waiting: it cannot keep up with its clients [-]"
+        ]
+    );
+}
+
+#[test]
+fn writes() {
+    let with = |took| Monitor {
+        slow_write: Some(took),
+        ..Monitor::default()
+    };
+    assert!(found(&SLOW_WRITES, with(999)).is_empty());
+    assert_eq!(
+        found(&SLOW_WRITES, with(2000)),
+        [
+            "slow-writes: one in a hundred recent writes through server 1 took 2000 ms or longer: its disk or its processor is too slow, or busy with something else [kubectl zk exec zk mntr --id 1 -n default]"
+        ]
+    );
+}
+
+#[test]
+fn elections() {
+    let mut seen = fixture::ensemble(3, 3);
+    seen.members
+        .values_mut()
+        .last()
+        .unwrap()
+        .pod
+        .as_mut()
+        .unwrap()
+        .running_since = Some(50_003);
+    assert_eq!(
+        started_then(&seen, 50_000).unwrap(),
+        "; server 3 started at that time (a new pod)"
+    );
+    let with = |seconds: u64| Monitor {
+        uptime: Some(seconds * 1_000),
+        ..Monitor::default()
+    };
+    for quiet in [3_600, 89_900] {
+        assert!(found(&RECENT_ELECTION, with(quiet)).is_empty());
+    }
+    assert_eq!(
+        found(&RECENT_ELECTION, with(600)),
+        [
+            "recent-election: server 1 has served for 10 minutes only, but has run for longer: it had no leader before [kubectl zk logs zk --since 1h --grep ELECTION -n default]"
+        ]
+    );
+}
