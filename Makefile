@@ -47,11 +47,13 @@ chaos: ## scaling, restarts, updates under writers while everything breaks, at r
 	testbed/testbed up
 	MINUTES=$(MINUTES) SEED=$(SEED) cargo test --locked --test live chaos::rounds -- --nocapture
 
-soak: ## what is long by nature: two verbs at once in every interleaving, chaos with a second hand, the release: make soak [MINUTES=30]
+soak: ## what is long by nature: two verbs at once in every interleaving, chaos with a second hand, the release, a million nodes: make soak [MINUTES=30]
 	SEARCH=all cargo test --locked --test cli search::all -- --nocapture
 	hack/live long
 	$(MAKE) chaos MINUTES=$(or $(MINUTES),30)
 	hack/krew
+	$(MAKE) build
+	hack/bench million
 
 docs: ## what is written from the code: rights, JSON schemas, pages of the verbs, manual pages, the shells' scripts
 	UPDATE=1 cargo test --quiet --locked --test cli page

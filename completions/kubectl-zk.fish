@@ -64,6 +64,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "diff" -d 'Sho
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "replace" -d 'Replace a server whose disk or node is gone: it returns with an empty disk and copies the data from the others'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "repair" -d 'Fix a lost quorum or the addresses in the member list'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "restore" -d 'Restore a backup, or a part of it'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "clone" -d 'Create an ensemble with the data and the settings of another'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "delete" -d 'Delete an ensemble; its disks and identity are kept unless --delete-data is given'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "connection-string" -d 'Print the connection string for clients'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "rbac" -d 'Print the Role that verbs need, and its binding, to pipe into `kubectl apply -f -`'
@@ -108,7 +109,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-tem
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-account -d 'ServiceAccount of the pods; kept as a part of the pod template' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l network-policy -d 'Let only members reach the peer and election ports' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Start with the data of this backup, and with its settings unless flags say otherwise; - for standard input. Needs the rights of `restore`, too, and refuses an ensemble that is complete' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Start with the data of this backup, and with its settings unless flags say otherwise; also s3://BUCKET/KEY, or - for standard input. Needs the rights of `restore`, too, and refuses an ensemble that is complete' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l dry-run -d 'Only show what would be created: client (the default without a value) prints it, server has the API server check it' -r -f -a "none\t'Everything is changed'
 client\t'Nothing is sent to be changed'
 server\t'The server checks everything and keeps nothing'"
@@ -135,6 +137,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cache-d
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l color -d 'Colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l ephemeral -d 'Keep the data in the pods only: it is lost with them'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-inexact -d 'Accept a backup that is not exact: it mixes older and newer nodes'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l discard-data -d 'Throw away the data of a deleted ensemble of this name, and start over'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l with-identity -d 'With --dry-run=client, also print a fresh identity (a Secret)'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l force-conflicts -d 'Take over fields of objects that other managers own'
@@ -346,40 +349,50 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l insecur
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -s o -l file -d 'The file, a gzipped tar archive, or a folder for it; NAME-backup-TIME.tgz if not given, - for standard output' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l from -d 'Take what a server has on its disk, not what the leader sends: its folder version-2, or a gzipped tar archive of it, - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l keep -d 'In the folder of -o, keep only so many backups of the ensemble, the newest' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l keep-days -d 'There, keep only those of the last days; with --keep, those in addition' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l timeout -d 'How long the leader may take to send the data; until then, it keeps what clients write in its memory' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l context -d 'The kubeconfig context to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l cluster -d 'The kubeconfig cluster to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -s n -l namespace -d 'The namespace' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -s s -l server -d 'Address and port of the API server' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l token -d 'Bearer token for the API server' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l as -d 'User to impersonate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l as-group -d 'Group to impersonate (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l as-uid -d 'UID to impersonate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l client-certificate -d 'Client certificate file' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l client-key -d 'Client key file' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -s h -l help -d 'Print help'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -a "verify" -d 'Check that a backup, or what a server has on its disk, is whole'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -a "show" -d 'Show what is in a backup: its parts by size, or the data of one node'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -a "schedule" -d 'Print a CronJob that makes backups, to pipe into `kubectl apply -f -`'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show schedule diff" -a "diff" -d 'Compare two backups'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s o -l file -d 'The file, a compressed tar archive, or a folder for it, also in a bucket: s3://BUCKET/FOLDER/; NAME-backup-TIME.tgz if not given, - for standard output' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l compression -d 'How the file is compressed; zstd if its name ends in .zst, otherwise gzip' -r -f -a "gzip\t''
+zstd\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l from -d 'Take what a server has on its disk, not what the leader sends: its folder version-2, or a tar archive of it, - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep -d 'In the folder, keep only so many backups of the ensemble, the newest; with --schedule, 7 if neither flag is given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep-days -d 'There, keep only those of the last days; with --keep, those in addition' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l timeout -d 'How long the leader may take to send the data; until then, it keeps what clients write in its memory' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l schedule -d 'Have Kubernetes make backups at these times, as in a crontab: "0 3 * * *", @daily; none ends that' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l to -d 'Where scheduled backups go: pvc/CLAIM, or s3://BUCKET/FOLDER/' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l image -d 'The image of their jobs, which has kubectl-zk; docs/backup.md says where to get one' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l s3-secret -d 'The Secret from which their jobs get AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l dry-run -d 'Only print the objects of the schedule'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l record -d 'Note the backup where `status` finds it, as the jobs of a schedule do'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "verify" -d 'Check that a backup, or what a server has on its disk, is whole'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "show" -d 'Show what is in a backup: its parts by size, or one node'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "diff" -d 'Compare a backup with another, or with an ensemble'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "schedule" -d 'The earlier form of --schedule with --dry-run'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -405,6 +418,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s o -l output -d 'Output format: wide adds the counts, the access list and the largest nodes; json, yaml, name, jsonpath=…, custom-columns=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -426,15 +441,42 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l color -d 'Colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l children -d 'The node\'s children by size, instead of its data'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l tree -d 'The path of the node, and of every node below it'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l at -d 'When: minute, hour, day of the month, month, and day of the week, as in a crontab' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l at -d 'When, as in a crontab' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l claim -d 'The PersistentVolumeClaim that gets the backups' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l image -d 'An image that has kubectl-zk; docs/backup.md says where to get one' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l keep -d 'How many backups are kept' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l image -d 'An image that has kubectl-zk' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l keep -d 'How many backups are kept; 7 if not given' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s o -l output -d 'Output format: json, name, jsonpath=…, custom-columns=…; yaml if not given' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l context -d 'The kubeconfig context to use' -r
@@ -461,31 +503,6 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l context -d 'The kubeconfig context to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l cluster -d 'The kubeconfig cluster to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s n -l namespace -d 'The namespace' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s s -l server -d 'Address and port of the API server' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l token -d 'Bearer token for the API server' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l as -d 'User to impersonate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l as-group -d 'Group to impersonate (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l as-uid -d 'UID to impersonate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l client-certificate -d 'Client certificate file' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l client-key -d 'Client key file' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s h -l help -d 'Print help'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l disable-compression -d 'Do not request compressed responses'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s y -l yes -d 'Answer yes to every question'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l replicas -d 'How many servers vote, 1 to 9, preferably an odd number' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l observers -d 'How many additional servers observe: they serve clients and never vote; as many as now if not given' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l current-replicas -d 'Only if exactly this many servers vote now' -r
@@ -756,8 +773,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l disabl
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s y -l yes -d 'Answer yes to every question'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l lost -d 'With --quorum, the servers whose disks are given up unread' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l save-to -d 'With --quorum, where the servers\' data is copied' -r -f -a "(__fish_complete_directories)"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l confirm -d 'With --quorum, go ahead without a question: the ensemble\'s name once more' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l confirm -d 'Replace the ensemble\'s data without a question: its name once more' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l save-to -d 'Where its data is copied before it is replaced' -r -f -a "(__fish_complete_directories)"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Everything is changed'
 client\t'Nothing is sent to be changed'
 server\t'The server checks everything and keeps nothing'"
@@ -790,9 +807,10 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l insecur
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l from -d 'The file that `backup` wrote, or what a server has on its disk: its folder version-2, or a gzipped tar archive of it; - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l confirm -d 'Replace the data of an existing ensemble without a question: its name once more' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l save-to -d 'Where an existing ensemble is backed up before its data is replaced' -r -f -a "(__fish_complete_directories)"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l from -d 'The file that `backup` wrote, also as s3://BUCKET/KEY, or what a server has on its disk: its folder version-2, or a tar archive of it; - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l confirm -d 'Replace the ensemble\'s data without a question: its name once more' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l save-to -d 'Where its data is copied before it is replaced' -r -f -a "(__fish_complete_directories)"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l path -d 'Restore only this node and all below it, to an existing ensemble; / for all nodes' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l to -d 'Where the node of --path is to be instead' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l replicas -d 'How many servers vote; as many as in the former ensemble if not given' -r
@@ -820,15 +838,85 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l probe-
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l no-backup -d 'Do not take that backup'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l allow-inexact -d 'Accept a backup that is not exact: it mixes older and newer nodes'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l no-backup -d 'Do not take that copy'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l undo -d 'Start the servers with their old data, after a restore or a repair --quorum that ended before the new data had arrived'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l overwrite -d 'Give nodes that exist the data of the backup, too'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l discard -d 'Delete the data from before the last restore, which server 1 keeps aside; needs the right to create pods/exec'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l overwrite -l replace -d 'Give nodes that exist the data of the backup, too'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l default-settings -d 'Take the defaults of `create` instead of the former ensemble\'s settings'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-namespace -d 'The namespace of the new ensemble; that of -n or of its context if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-context -d 'The kubeconfig context of the new ensemble; that of the original if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l replicas -d 'How many servers vote, 1 to 9, preferably an odd number; 3 if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l observers -d 'How many additional servers observe, without a vote; 0 if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage-class -d 'StorageClass of the disks; the cluster\'s default if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l run-as-user -d 'User and group that own the data, 1000 if not given; none lets the cluster choose (OpenShift)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image -d 'The image: the official `zookeeper` or a compatible one; zookeeper:3.9.5 if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image-pull-policy -d 'When to pull the image; Kubernetes\' default if not given' -r -f -a "Always\t'At every start'
+IfNotPresent\t'If it is not on the node'
+Never\t'Never'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image-pull-secret -d 'Secret to pull the image with (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage -d 'Size of each server\'s disk; 8Gi if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cpu -d 'CPU request of each server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cpu-limit -d 'CPU limit of each server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l memory -d 'Memory request and limit of each server; 1Gi if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l heap -d 'Java\'s heap; 60 % of the memory if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l jvm-flags -d 'Additional flags for the server\'s JVM' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l config -d 'A setting of zoo.cfg, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l config-file -d 'A file with settings of zoo.cfg, - for standard input; --config overrides it' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-type -d 'How clients reach it; only inside the cluster if not given' -r -f -a "ClusterIP\t'Only inside the cluster'
+NodePort\t'A port on every node'
+LoadBalancer\t'An address outside the cluster'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l load-balancer-source-range -d 'Addresses that the load balancer admits, a CIDR (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l anti-affinity -d 'Whether to keep servers apart; preferred if not given' -r -f -a "preferred\t'If possible'
+required\t'Always: otherwise they do not start'
+none\t'Not at all'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l topology-key -d 'Topology label across which to keep servers apart (can be repeated); host and zone if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l topology-spread -d 'Topology label across which to spread servers evenly' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l priority-class -d 'PriorityClass of the pods' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l annotation -d 'Annotation of the same objects, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-template -d 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-account -d 'ServiceAccount of the pods; kept as a part of the pod template' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l network-policy -d 'Let only members reach the peer and election ports' -r -f -a "true\t''
+false\t''"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l timeout -d 'How long each of these may take: the copy, filling the disk, and the start of the servers' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l context -d 'The kubeconfig context to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cluster -d 'The kubeconfig cluster to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l user -d 'The kubeconfig user to use' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s s -l server -d 'Address and port of the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l token -d 'Bearer token for the API server' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l as -d 'User to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l as-group -d 'Group to impersonate (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l as-uid -d 'UID to impersonate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l as-user-extra -d 'Extra attribute to impersonate, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l certificate-authority -d 'File with the certificate authorities for the API server' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l client-certificate -d 'Client certificate file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l client-key -d 'Client key file' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l ephemeral -d 'Keep the data in the pods only: it is lost with them'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l allow-inexact -d 'Accept a copy that is not exact, from a server that takes no observer'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s h -l help -d 'Print help'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l disable-compression -d 'Do not request compressed responses'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s q -l quiet -d 'Print only the requested output'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s y -l yes -d 'Answer yes to every question'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l dry-run -d 'Only show what would be deleted: client (the default without a value) only looks, server has the API server check it' -r -f -a "none\t'Everything is changed'
 client\t'Nothing is sent to be changed'
 server\t'The server checks everything and keeps nothing'"

@@ -49,10 +49,11 @@ class Session:
 def fill(host, port, path, nodes, size):
     session = Session(host, port)
     session.create([path], 0)
+    at_once = 250 if int(size) <= 2000 else 25  # a request has at most 1 MB
     for folder in range(int(nodes) // 1000):
         session.create([f"{path}/{folder}"], 0)
-        for first in range(0, 1000, 250):
-            session.create([f"{path}/{folder}/{it}" for it in range(first, first + 250)], int(size))
+        for first in range(0, 1000, at_once):
+            session.create([f"{path}/{folder}/{it}" for it in range(first, first + at_once)], int(size))
 
 
 def raw(host, port):

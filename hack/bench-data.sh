@@ -80,3 +80,35 @@ bench_backup() {
     rm -r "$work"
     took remove >/dev/null
 }
+
+# peak ARGUMENT...: runs the plugin, and prints its seconds and its peak memory in MB.
+peak() {
+    /usr/bin/time --format '%e %M' "$plugin" "$@" --namespace "$space" 2>&1 >/dev/null | tail -n 1 | awk '{ printf "%.2f %.0f\n", $1, $2 / 976.5625 }'
+    ((PIPESTATUS[0] == 0)) || die "failed: $*"
+}
+
+# A million nodes, small ones and then with 1 GB in all. It takes minutes: part of `make soak`, not of `make bench`.
+bench_million() {
+    local work verb cost large=("$plugin" create bench --namespace "$space" --storage 8Gi --memory 4Gi)
+    say "a million nodes"
+    work=$(mktemp -d)
+    took remove_plain >/dev/null
+    took remove >/dev/null
+    took "${large[@]}" --replicas 1 >/dev/null
+    inside fill /small 1000000 50
+    cost=$(peak backup bench --file "$work/zk.tgz")
+    row "\`backup\` of a million nodes" "${cost% *} s, ${cost#* } MB" "" "" "≤ 64 MB" "${cost#* }" "<=" 64
+    for verb in verify show; do
+        cost=$(peak backup "$verb" "$work/zk.tgz")
+        row "\`backup $verb\` of it" "${cost% *} s, ${cost#* } MB" "" "" "≤ 3 s" "${cost% *}" "<=" 3
+    done
+    inside fill /large 50000 17000
+    cost=$(peak backup bench --file "$work/large.tar.zst")
+    row "\`backup\` of these and 850 MB more, 1 GB in all" "${cost% *} s, ${cost#* } MB" "" "" "≤ 64 MB" "${cost#* }" "<=" 64
+    took remove >/dev/null
+    cost=$(took "${large[@]}" --replicas 3 --from "$work/zk.tgz")
+    verb=$("$plugin" backup diff "$work/zk.tgz" bench --namespace "$space" --quiet | wc --lines)
+    row "\`create --from\` of a million nodes, three servers" "$(seconds "$cost")" "nodes that differ afterwards: $verb" "" "0" "$verb" "<=" 0
+    rm -r "$work"
+    took remove >/dev/null
+}

@@ -36,7 +36,6 @@ use crate::ui::UiOptions;
 use crate::verbs::ALL;
 use crate::verbs::Command;
 use crate::verbs::backup;
-use crate::verbs::backup::BackupArgs;
 use crate::verbs::create;
 use crate::verbs::rbac;
 use crate::verbs::version;
@@ -112,7 +111,7 @@ impl Cli {
     pub async fn run(
         self,
         ui: &Ui,
-        reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
+        reach: impl AsyncFn(Connection) -> Result<Cluster, Error>,
     ) -> Exit {
         // On the heap: a verb's future is large.
         let verb = self.command.verb();
@@ -125,7 +124,7 @@ impl Cli {
     async fn dispatch(
         self,
         ui: &Ui,
-        reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
+        reach: impl AsyncFn(Connection) -> Result<Cluster, Error>,
     ) -> Result<Exit, Error> {
         let Self { globals, command } = self;
         let patience = Patience::told(globals.probe_timeout);
@@ -145,12 +144,9 @@ impl Cli {
                 return version::run(ui, &args, reach).await;
             }
             Command::Completion(args) => return scripts::run(ui, args),
-            Command::Backup(BackupArgs {
-                offline: Some(offline),
-                ..
-            }) => {
+            Command::Backup(args) if args.offline().is_some() => {
                 let namespace = || namespace(&globals.connection(), &Env::from_process());
-                return backup::offline(ui, &offline, namespace);
+                return backup::offline(ui, &args, namespace).await;
             }
             Command::Rbac(args) => {
                 let namespace = || namespace(&globals.connection(), &Env::from_process());
@@ -158,12 +154,21 @@ impl Cli {
             }
             command => command,
         };
-        let cluster = reach(globals.connection()).await?;
-        let cluster = &cluster.with_patience(patience);
-        let context = &Context { ui, cluster };
-        let result = command.run(context).await;
+        let connection = globals.connection();
+        let cluster = &reach(connection.clone())
+            .await?
+            .with_patience(patience.clone());
+        let other = match &command {
+            Command::Clone(args) => &reach(args.destination(connection))
+                .await?
+                .with_patience(patience),
+            _ => cluster,
+        };
+        let (context, elsewhere) = (&Context { ui, cluster }, &Context { ui, cluster: other });
+        let result = command.run(context, elsewhere).await;
         // What was said before a failure may explain it.
         context.pass_on_warnings();
+        elsewhere.pass_on_warnings();
         result
     }
 }

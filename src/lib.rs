@@ -14,7 +14,7 @@
 //! | 5 | [`view`] | the output: frozen, versioned shapes |
 //! | 4 | [`ui`] | the only module that prints; knows no ensemble |
 //! | 3 | [`poll`] | waits for a condition, the deadline, or a signal |
-//! | 2 | [`cluster`] | the only module that knows `kube` and the network, in five rooms: `fault`, `access`, `server`, `observe`, `change` |
+//! | 2 | [`cluster`] | the only module that knows `kube` and the network, in six rooms: `fault`, `access`, `bucket`, `server`, `observe`, `change` |
 //! | 1 | [`manifest`], [`plan`], [`health`], [`rights`], [`zookeeper`] | blind to each other; all pure but the last, the wire over any byte stream |
 //! | 0 | [`ensemble`] | the nouns |
 //!

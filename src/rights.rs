@@ -234,9 +234,9 @@ pub fn verbs<'a>(
     Ok(needing.filter(wanted).collect())
 }
 
-/// Each holder has a binding of his own: what is given to one is not taken from another. A name may be anything but a
+/// Each holder has its own binding: what is given to one is not taken from another. A name may be anything but a
 /// part of a path.
-fn binding_name(role: &str, holder: &Holder) -> String {
+pub(crate) fn binding_name(role: &str, holder: &Holder) -> String {
     let plain = format!("{role}:{holder}");
     let safe = plain.replace(['/', '%'], "-");
     if safe == plain {

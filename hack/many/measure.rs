@@ -65,7 +65,7 @@ pub(crate) async fn run(cluster: Cluster, format: &str) -> String {
     let words = ["kubectl-zk", "status", "-A", "-o", format];
     let cli = Cli::try_parse_from(words).unwrap();
     let (ui, capture) = Ui::capture_with(cli.ui_options());
-    let exit = cli.run(&ui, async |_| Ok(cluster)).await;
+    let exit = cli.run(&ui, async |_| Ok(cluster.clone())).await;
     assert_eq!(exit, Exit::Success, "{}", capture.stderr());
     capture.stdout()
 }

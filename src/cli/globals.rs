@@ -7,8 +7,7 @@ use std::time::Duration;
 use clap::Args;
 
 use crate::cluster::Connection;
-use crate::cluster::fault::config_error::NOT_A_NAMESPACE;
-use crate::ensemble::intent::labels::is_namespace;
+use crate::flags::parse::namespace;
 use crate::flags::parse::patience;
 use crate::ui::ColorChoice;
 
@@ -163,14 +162,6 @@ fn key_value(text: &str) -> Result<(String, String), String> {
     match text.split_once('=') {
         Some((key, value)) if !key.is_empty() => Ok((key.to_owned(), value.to_owned())),
         _ => Err("expected KEY=VALUE".to_owned()),
-    }
-}
-
-/// A namespace's name; empty means that none is given, as in kubectl.
-fn namespace(text: &str) -> Result<String, String> {
-    match text.is_empty() || is_namespace(text) {
-        true => Ok(text.to_owned()),
-        false => Err(NOT_A_NAMESPACE.to_owned()),
     }
 }
 

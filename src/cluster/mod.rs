@@ -4,10 +4,11 @@
 //! kubeconfig, credentials, proxies), how to look at ensembles, and how to make and remove their objects. It must not know
 //! what an ensemble needs next, and it prints nothing.
 //!
-//! Five rooms, each of which uses only those before it: `fault` (what can go wrong), `access` (the way to the API server),
-//! `server` (the way to a ZooKeeper server), `observe` (looking), `change` (doing).
+//! Six rooms, each of which uses only those before it: `fault` (what can go wrong), `access` (the way to the API server),
+//! `bucket` (the way to S3), `server` (the way to a ZooKeeper server), `observe` (looking), `change` (doing).
 
 pub mod access;
+pub(crate) mod bucket;
 pub mod change;
 pub mod fault;
 pub mod observe;

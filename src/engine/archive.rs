@@ -1,6 +1,8 @@
-//! The file of a backup: a gzipped tar archive of `manifest.json` and the snapshot. In its place, what a server has on its disk is
+//! The file of a backup: a compressed tar archive of `manifest.json` and the snapshot. In its place, what a server has on its disk is
 //! read as well (`folder`). Must not know where the data comes from, nor what it is for.
 
+pub(crate) mod bucket;
+pub(crate) mod compression;
 pub(crate) mod folder;
 pub(crate) mod given;
 pub(crate) mod no_backup;
@@ -13,14 +15,13 @@ use std::io::Seek as _;
 use std::io::Write;
 use std::path::Path;
 
-use flate2::Compression;
-use flate2::read::GzDecoder;
-use flate2::write::GzEncoder;
 use sha2::Digest as _;
 use sha2::Sha256;
 use tar::Builder;
 use tar::Header;
 
+use crate::engine::archive::compression::Compression;
+use crate::engine::archive::compression::uncompressed;
 use crate::engine::archive::folder::Files;
 use crate::engine::archive::given::Given;
 use crate::engine::archive::no_backup::NoBackup;
@@ -43,6 +44,13 @@ const PIECE: usize = 1 << 20;
 
 /// What a tar archive is made of.
 const BLOCK: u64 = 512;
+
+/// A backup that is not packed.
+pub(crate) struct Backup {
+    pub(crate) manifest: BackupView,
+    /// In a file that has no name, at its beginning.
+    pub(crate) snapshot: File,
+}
 
 /// Writes or reads through, and sums up what passed.
 pub(crate) struct Summed<T> {
@@ -105,10 +113,11 @@ impl<W: Write> Write for Summed<W> {
 pub(crate) async fn write<W: Write>(
     output: W,
     time: u64,
-    manifest: &BackupView,
-    snapshot: &mut File,
+    backup: &mut Backup,
+    compression: Compression,
 ) -> io::Result<W> {
-    let mut builder = Builder::new(GzEncoder::new(output, Compression::fast()));
+    let Backup { manifest, snapshot } = backup;
+    let mut builder = Builder::new(compression.to(output)?);
     let text = value::json(manifest).map_err(io::Error::other)?;
     let header = header(MANIFEST, text.len() as u64, time)?;
     builder.append(&header, text.as_bytes())?;
@@ -147,7 +156,7 @@ pub(crate) fn made(
     tree: &mut File,
     since: &Since,
     folder: &Path,
-) -> Result<(BackupView, File), BadSnapshot> {
+) -> Result<Backup, BadSnapshot> {
     let mut output = Summed::new(tempfile::tempfile_in(folder)?);
     let exact = exact::write(tree, since, &mut output)?;
     let (mut file, snapshot) = output.into_file(format!("snapshot.{:x}", exact.zxid));
@@ -156,11 +165,14 @@ pub(crate) fn made(
     if since.incomplete {
         manifest.verified = Some(false);
     }
-    Ok((manifest, file))
+    Ok(Backup {
+        manifest,
+        snapshot: file,
+    })
 }
 
 /// The same, of what a server has on its disk.
-fn made_of_folder(given: &Given<'_>) -> Result<(BackupView, File), NoBackup> {
+fn made_of_folder(given: &Given) -> Result<Backup, NoBackup> {
     let (mut tree, since) = Files::of(given)?.read()?;
     let name = given.name();
     let source = Source {
@@ -176,9 +188,8 @@ fn made_of_folder(given: &Given<'_>) -> Result<(BackupView, File), NoBackup> {
 }
 
 /// The manifest of a backup; none of anything else.
-pub(crate) fn manifest(path: &Path) -> Option<BackupView> {
-    let file = File::open(path).ok().filter(|_| path.is_file())?;
-    let mut archive = tar::Archive::new(GzDecoder::new(file));
+pub(crate) fn manifest(file: impl Read) -> Option<BackupView> {
+    let mut archive = tar::Archive::new(uncompressed(file).ok()?);
     let first = archive.entries().ok()?.next()?.ok()?;
     known(first)
 }
@@ -190,34 +201,21 @@ fn known(manifest: impl Read) -> Option<BackupView> {
     is_known.then_some(manifest)
 }
 
-/// Whether it begins as a backup does.
-fn has_manifest(given: &Given<'_>) -> io::Result<bool> {
-    if given.is_folder() {
-        return Ok(false);
-    }
-    let mut archive = tar::Archive::new(GzDecoder::new(given.open()?));
-    let first = archive.entries()?.next().transpose()?;
-    let name = first.map(|file| Ok::<_, io::Error>(file.path()?.into_owned()));
-    Ok(name
-        .transpose()?
-        .is_some_and(|name| name == Path::new(MANIFEST)))
-}
-
 /// Reads a backup: its manifest, and then the snapshot by `read`.
 ///
 /// # Errors
 /// It is none; what `read` fails with.
 pub(crate) fn read<T, E: From<NoBackup>>(
-    given: &Given<'_>,
+    given: &Given,
     read: impl FnOnce(&BackupView, &mut dyn Read) -> Result<T, E>,
 ) -> Result<T, E> {
     let io = |error| E::from(NoBackup::Io(error));
-    if !has_manifest(given).map_err(io)? {
-        let (manifest, mut snapshot) = made_of_folder(given)?;
-        return read(&manifest, &mut snapshot);
-    }
-    let file = given.open().map_err(io)?;
-    let mut archive = tar::Archive::new(GzDecoder::new(file));
+    // A tar archive begins with the name of its first file.
+    let Some(file) = given.beginning_with(MANIFEST.as_bytes()).map_err(io)? else {
+        let mut backup = made_of_folder(given)?;
+        return read(&backup.manifest, &mut backup.snapshot);
+    };
+    let mut archive = tar::Archive::new(file);
     let mut files = archive.entries().map_err(io)?;
     let manifest = files.next().ok_or(NoBackup::Manifest)?.map_err(io)?;
     let manifest = known(manifest).ok_or(NoBackup::Manifest)?;

@@ -5,6 +5,7 @@ pub(crate) mod address;
 pub(crate) mod archive;
 pub(crate) mod ask;
 pub(crate) mod by_hand;
+pub(crate) mod copy;
 pub(crate) mod drive;
 pub(crate) mod identity;
 pub(crate) mod inspect;

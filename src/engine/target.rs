@@ -73,6 +73,14 @@ pub(crate) async fn with_identity(
     let (seen, identity) = join!(cluster.observe_any(name, asking), cluster.identity(name));
     match seen? {
         Some(seen) if seen.maker.is_some() => Ok(seen),
+        Some(seen) if seen.has_schedule() => {
+            let backups = cluster.backups(name).await;
+            Ok(Observed {
+                identity,
+                backups,
+                ..seen
+            })
+        }
         Some(seen) => Ok(Observed { identity, ..seen }),
         None => Err(not_found(context, name).await),
     }

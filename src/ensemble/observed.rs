@@ -29,6 +29,7 @@ pub use crate::ensemble::observed::answer::Answer;
 pub use crate::ensemble::observed::answer::Monitor;
 pub use crate::ensemble::observed::answer::Probe;
 use crate::ensemble::observed::backups::Backups;
+use crate::ensemble::observed::backups::LastBackup;
 pub use crate::ensemble::observed::foreign::Foreign;
 pub use crate::ensemble::observed::foreign::Part;
 pub use crate::ensemble::observed::foreign::Relabelled;
@@ -78,8 +79,10 @@ pub struct Observed {
     pub addresses: Fact<Option<BTreeMap<ServerId, String>>>,
     /// When its identity was created, in seconds since 1970; none if there is none. Only `status` looks at it.
     pub identity: Fact<Option<i64>>,
-    /// Its scheduled backups; none if there is no schedule. Only `check` looks at them.
+    /// Its scheduled backups; none if there is no schedule. Only `status` and `check` look at them.
     pub backups: Fact<Option<Backups>>,
+    /// The last of them.
+    pub last_backup: Option<LastBackup>,
     /// The znodes near the root. Only `check` looks at them.
     pub znodes: Fact<Znodes>,
     /// What the AdminServers tell; only those that answered are there.
@@ -196,6 +199,11 @@ pub struct Workload {
 }
 
 impl Observed {
+    /// Whether it has the ConfigMap in which scheduled backups are noted.
+    pub fn has_schedule(&self) -> bool {
+        matches!(&self.config_maps, Fact::Known(all) if all.contains(&self.name.backup_job()))
+    }
+
     /// Whether the plugin made it.
     pub fn is_ours(&self) -> bool {
         !matches!(self.intent, Intent::Absent)

@@ -1,5 +1,6 @@
 //! Floor 7: parts of the command line that several verbs have. Must not know what is done with them.
 
+pub(crate) mod backup;
 pub(crate) mod changeable;
 pub mod common;
 pub(crate) mod config_file;

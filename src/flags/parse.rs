@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use jiff::SignedDuration;
 
+use crate::cluster::fault::config_error::NOT_A_NAMESPACE;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Version;
 use crate::ensemble::intent::image;
@@ -33,6 +34,12 @@ pub(crate) fn any_ensemble(text: &str) -> Result<EnsembleName, InvalidName> {
         }
         read => read,
     }
+}
+
+/// A namespace's name; empty means that none is given, as in kubectl.
+pub(crate) fn namespace(text: &str) -> Result<String, &'static str> {
+    let is_one = text.is_empty() || labels::is_namespace(text);
+    is_one.then(|| text.to_owned()).ok_or(NOT_A_NAMESPACE)
 }
 
 /// How many there are to be, at least one.

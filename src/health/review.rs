@@ -72,7 +72,7 @@ fn outcome(group: &Group, rule: &Rule, seen: &Observed) -> Outcome {
         return Outcome::Skipped("the ensemble was made by hand");
     }
     if rule.sees.contains(&Source::Backups) && seen.backups.is(&None) {
-        return Outcome::Skipped("`kubectl zk backup schedule` was not used");
+        return Outcome::Skipped("there is no schedule");
     }
     if rule.sees.contains(&Source::Zones) && seen.zones.is(&BTreeMap::new()) {
         return Outcome::Skipped("the servers' nodes are in no zone");

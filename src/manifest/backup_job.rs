@@ -1,28 +1,41 @@
-//! What makes backups of an ensemble at certain times: a CronJob, and the account that its pods have. Must not know what that account
-//! may do.
+//! What makes backups of an ensemble at certain times: a CronJob, the account that its pods have, and the ConfigMap in which they
+//! note the last one. Must not know what else that account may do.
+
+use std::fmt;
 
 use k8s_openapi::api::batch::v1::CronJob;
 use k8s_openapi::api::batch::v1::CronJobSpec;
 use k8s_openapi::api::batch::v1::JobSpec;
 use k8s_openapi::api::batch::v1::JobTemplateSpec;
+use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::Container;
-use k8s_openapi::api::core::v1::PersistentVolumeClaimVolumeSource;
+use k8s_openapi::api::core::v1::EmptyDirVolumeSource;
+use k8s_openapi::api::core::v1::EnvFromSource;
 use k8s_openapi::api::core::v1::PodSpec;
 use k8s_openapi::api::core::v1::PodTemplateSpec;
 use k8s_openapi::api::core::v1::ResourceRequirements;
+use k8s_openapi::api::core::v1::SecretEnvSource;
 use k8s_openapi::api::core::v1::ServiceAccount;
 use k8s_openapi::api::core::v1::Volume;
 use k8s_openapi::api::core::v1::VolumeMount;
+use k8s_openapi::api::rbac::v1::PolicyRule;
 use k8s_openapi::apimachinery::pkg::api::resource::Quantity;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
+use crate::ensemble::observed::backups::LastBackup;
 use crate::manifest::pod::container_security;
 use crate::manifest::pod::pod_security;
 
 /// Where the backups are in the pod.
 const FOLDER: &str = "/backups";
+
+/// Where the data is kept until it is in a bucket.
+const SCRATCH: &str = "/tmp";
+
+/// The key of the ConfigMap under which the last backup is noted, as JSON.
+pub(crate) const LAST: &str = "last";
 
 /// The volume's name.
 const VOLUME: &str = "backups";
@@ -36,25 +49,72 @@ const LONGEST: i64 = 6 * 60 * 60;
 /// What a namespace's quota may want to know of each container. Data passes through; what clients write meanwhile is kept.
 const MEMORY: [&str; 2] = ["64Mi", "1Gi"];
 
+/// Where backups go.
+#[derive(Clone, Debug)]
+pub(crate) enum Store {
+    /// A PersistentVolumeClaim.
+    Claim(String),
+    /// A folder in a bucket: `s3://BUCKET/FOLDER/`.
+    Bucket(String),
+}
+
+impl fmt::Display for Store {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Claim(claim) => write!(f, "pvc/{claim}"),
+            Self::Bucket(folder) => f.write_str(folder),
+        }
+    }
+}
+
+/// The last backup that this ConfigMap notes.
+pub(crate) fn last(record: &ConfigMap) -> Option<LastBackup> {
+    serde_json::from_str(record.data.as_ref()?.get(LAST)?).ok()
+}
+
 /// Backups at certain times.
-pub struct Schedule<'a> {
+pub(crate) struct Schedule<'a> {
     /// Of which ensemble.
-    pub ensemble: &'a EnsembleName,
+    pub(crate) ensemble: &'a EnsembleName,
     /// Its namespace.
-    pub namespace: &'a str,
+    pub(crate) namespace: &'a str,
     /// When, as cron writes it: `0 3 * * *`.
-    pub at: &'a str,
-    /// The PersistentVolumeClaim that gets them.
-    pub claim: &'a str,
+    pub(crate) at: &'a str,
+    /// Where they go.
+    pub(crate) store: &'a Store,
+    /// The Secret whose keys become the environment of its jobs.
+    pub(crate) secret: Option<&'a str>,
     /// An image that has the plugin on its PATH.
-    pub image: &'a str,
-    /// How many are kept.
-    pub keep: u32,
+    pub(crate) image: &'a str,
+    /// More flags for `backup`.
+    pub(crate) flags: Vec<String>,
 }
 
 impl Schedule<'_> {
+    /// Where its jobs note the last backup. It has the ensemble's labels, so `status` needs no further request for it.
+    pub(crate) fn record(&self) -> ConfigMap {
+        let mut metadata = self.metadata();
+        let of = (labels::INSTANCE.to_owned(), self.ensemble.to_string());
+        metadata.labels.get_or_insert_default().extend([of]);
+        ConfigMap {
+            metadata,
+            ..ConfigMap::default()
+        }
+    }
+
+    /// The right to write there.
+    pub(crate) fn may_record(&self) -> PolicyRule {
+        PolicyRule {
+            api_groups: Some(vec![String::new()]),
+            resources: Some(vec!["configmaps".to_owned()]),
+            resource_names: Some(vec![self.ensemble.backup_job()]),
+            verbs: vec!["patch".to_owned()],
+            ..PolicyRule::default()
+        }
+    }
+
     /// The account of its pods.
-    pub fn account(&self) -> ServiceAccount {
+    pub(crate) fn account(&self) -> ServiceAccount {
         ServiceAccount {
             metadata: self.metadata(),
             ..ServiceAccount::default()
@@ -62,7 +122,7 @@ impl Schedule<'_> {
     }
 
     /// The CronJob. It begins no backup while an earlier one of its own is being made.
-    pub fn job(&self) -> CronJob {
+    pub(crate) fn job(&self) -> CronJob {
         let pod = PodTemplateSpec {
             metadata: Some(ObjectMeta {
                 labels: self.metadata().labels,
@@ -91,7 +151,8 @@ impl Schedule<'_> {
         }
     }
 
-    fn metadata(&self) -> ObjectMeta {
+    /// What all its objects have.
+    pub(crate) fn metadata(&self) -> ObjectMeta {
         let ours = (labels::MANAGED_BY.to_owned(), labels::MANAGER.to_owned());
         ObjectMeta {
             name: Some(self.ensemble.backup_job()),
@@ -107,20 +168,35 @@ impl Schedule<'_> {
             restart_policy: Some("Never".to_owned()),
             security_context: Some(pod_security(Some(USER))),
             service_account_name: Some(self.ensemble.backup_job()),
-            volumes: Some(vec![Volume {
-                name: VOLUME.to_owned(),
-                persistent_volume_claim: Some(PersistentVolumeClaimVolumeSource {
-                    claim_name: self.claim.to_owned(),
-                    read_only: None,
-                }),
-                ..Volume::default()
-            }]),
+            volumes: Some(vec![self.volume()]),
             ..PodSpec::default()
         }
     }
 
+    fn volume(&self) -> Volume {
+        let mut volume = Volume {
+            name: VOLUME.to_owned(),
+            ..Volume::default()
+        };
+        match self.store {
+            Store::Bucket(_) => volume.empty_dir = Some(EmptyDirVolumeSource::default()),
+            Store::Claim(claim) => {
+                volume
+                    .persistent_volume_claim
+                    .get_or_insert_default()
+                    .claim_name
+                    .clone_from(claim);
+            }
+        }
+        volume
+    }
+
     fn container(&self) -> Container {
-        let (ensemble, keep) = (self.ensemble.as_str(), self.keep.to_string());
+        let (place, mount) = match self.store {
+            Store::Claim(_) => (FOLDER, FOLDER),
+            Store::Bucket(folder) => (folder.as_str(), SCRATCH),
+        };
+        let ensemble = self.ensemble.as_str();
         let command = [
             "kubectl-zk",
             "backup",
@@ -128,20 +204,27 @@ impl Schedule<'_> {
             "-n",
             self.namespace,
             "-o",
-            FOLDER,
-            "--keep",
-            &keep,
+            place,
+            "--record",
         ];
+        let keys = |secret: &str| EnvFromSource {
+            secret_ref: Some(SecretEnvSource {
+                name: secret.to_owned(),
+                optional: None,
+            }),
+            ..EnvFromSource::default()
+        };
         Container {
             name: "backup".to_owned(),
             image: Some(self.image.to_owned()),
-            command: Some(command.map(str::to_owned).to_vec()),
+            command: Some([&command.map(str::to_owned), &*self.flags].concat()),
+            env_from: self.secret.map(|it| vec![keys(it)]),
             resources: Some(resources()),
             security_context: Some(container_security()),
             termination_message_policy: Some("FallbackToLogsOnError".to_owned()),
             volume_mounts: Some(vec![VolumeMount {
                 name: VOLUME.to_owned(),
-                mount_path: FOLDER.to_owned(),
+                mount_path: mount.to_owned(),
                 ..VolumeMount::default()
             }]),
             ..Container::default()

@@ -3,7 +3,7 @@
 
 pub(crate) mod additions;
 pub mod addresses;
-pub mod backup_job;
+pub(crate) mod backup_job;
 pub mod config_map;
 mod environment;
 pub mod first_pod;

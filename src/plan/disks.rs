@@ -80,6 +80,7 @@ mod tests {
         for member in seen.members.values_mut() {
             let goes = ids.contains(&member.id.get());
             member.claim = Some(Claim {
+                uuid: None,
                 name: format!("data-zk-server-{}-0", member.id),
                 uid: "u".to_owned(),
                 version: "1".to_owned(),

@@ -211,8 +211,9 @@ pub fn refusal(aim: &Aim, seen: &Observed) -> Option<Refusal> {
             .or(deleted.map(Refusal::Going))
             .or(is_unfinished.then_some(Refusal::Unfinished));
     }
+    let may_run = lost - &seen.refused_disks();
     let runs =
-        |it: &Member| lost.contains(&it.id) && it.pod.as_ref().is_some_and(|pod| pod.running);
+        |it: &Member| may_run.contains(&it.id) && it.pod.as_ref().is_some_and(|pod| pod.running);
     let wished: BTreeSet<ServerId> = ensemble.roles().into_keys().collect();
     (any(&|it| it.answer().is_some()).map(Refusal::Serves))
         .or_else(|| {

@@ -48,13 +48,13 @@ fn each_right_is_there_once_and_known() {
 }
 
 /// A user who may list Secrets can read all of them: no verb needs it. Nor is any right granted that would allow taking over
-/// a pod. `restore` makes a pod, which gives no more power than the StatefulSets of `create`.
+/// a pod. `restore` and `clone` make a pod, which gives no more power than the StatefulSets of `create`.
 #[test]
 fn what_is_never_needed() {
     for (verb, need) in all_needs() {
         let rule = need.rule();
         let is_safe = rule != "list secrets" && need.resource != "pods/exec";
-        let makes = (verb, need.right) == ("restore", "create");
+        let makes = ["restore", "clone"].contains(&verb) && need.right == "create";
         let is_for_pods = makes || ["list", "get", "delete"].contains(&need.right);
         assert!(
             is_safe && (need.resource != "pods" || is_for_pods),

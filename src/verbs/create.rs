@@ -36,6 +36,7 @@ use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::backup::Reading;
 use crate::flags::common::DryRun;
 use crate::flags::ensemble::Wish;
 use crate::flags::parse::duration;
@@ -64,10 +65,12 @@ pub struct CreateArgs {
     pub name: EnsembleName,
     #[command(flatten)]
     wish: Wish,
-    /// Start with the data of this backup, and with its settings unless flags say otherwise; - for standard input. Needs the
-    /// rights of `restore`, too, and refuses an ensemble that is complete
+    /// Start with the data of this backup, and with its settings unless flags say otherwise; also s3://BUCKET/KEY, or - for
+    /// standard input. Needs the rights of `restore`, too, and refuses an ensemble that is complete
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with_all = ["discard_data", "dry_run", "ephemeral", "no_wait", "with_identity"])]
     from: Option<PathBuf>,
+    #[command(flatten)]
+    reading: Reading,
     /// Throw away the data of a deleted ensemble of this name, and start over
     #[arg(long)]
     discard_data: bool,
@@ -107,6 +110,7 @@ impl CreateArgs {
             name,
             wish,
             from: _,
+            reading: _,
             discard_data,
             dry_run,
             with_identity,
@@ -149,13 +153,14 @@ impl CreateArgs {
 ///
 /// # Errors
 /// A refusal, before anything is touched; a fault; a server that cannot come up; the deadline.
-pub async fn run(
+pub(crate) async fn run(
     context: &Context<'_>,
     mut args: CreateArgs,
     restore: impl AsyncFnOnce(
         &Context<'_>,
         &EnsembleName,
         &Path,
+        &Reading,
         Wish,
         Duration,
     ) -> Result<(Ensemble, String), Error>,
@@ -164,12 +169,14 @@ pub async fn run(
         .from
         .take()
         .map(|file| (file, std::mem::take(&mut args.wish)));
+    let reading = std::mem::take(&mut args.reading);
     let (mut ensemble, mut options) = args.into_intent(context.ui)?;
     if let Some((file, wish)) = from {
         let (meant, uuid) = Box::pin(restore(
             context,
             &ensemble.name,
             &file,
+            &reading,
             wish,
             options.timeout,
         ))

@@ -90,6 +90,7 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
         turn::check(context, seen, &aim, &doing).await?;
         keeps(context, seen, args.delete_data, &doing).await?;
     }
+    let has_schedule = seen.as_ref().is_some_and(Observed::has_schedule);
     let (going, staying): (Vec<_>, Vec<_>) = things.into_iter().partition(goes);
     if args.dry_run == DryRun::None {
         ask(context, name, seen.as_ref(), &going, &staying)?;
@@ -106,6 +107,12 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
     }
     if !staying.is_empty() && args.dry_run == DryRun::None {
         say_kept(context, name, &staying).await;
+    }
+    if has_schedule {
+        let end = context.in_namespace(&format!("kubectl zk backup {name} --schedule none"));
+        context
+            .ui
+            .hint(&format!("its backup schedule stays; to end it: {end}"));
     }
     Ok(Exit::Success)
 }

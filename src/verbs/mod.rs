@@ -3,6 +3,7 @@
 
 pub mod backup;
 pub mod check;
+pub mod clone;
 pub mod completion;
 pub mod connection_string;
 pub mod create;
@@ -21,16 +22,23 @@ pub mod status;
 pub mod update;
 pub mod version;
 
+use std::time::Duration;
+
 use clap::Subcommand;
 
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::flags::ensemble::Wish;
 use crate::rights::verb::Group;
 use crate::rights::verb::Verb;
+use crate::verbs::clone::Original;
+use crate::verbs::create::options::Options;
 use crate::verbs::restore::in_place::InPlace;
 use crate::verbs::restore::in_place::Others;
+use crate::verbs::restore::whole::Unpacked;
 
 /// What can be done.
 #[derive(Subcommand, Debug)]
@@ -41,14 +49,15 @@ pub(crate) enum Command {
     Exec(exec::ExecArgs),
     Logs(Box<logs::LogsArgs>),
     Report(report::ReportArgs),
-    Backup(backup::BackupArgs),
+    Backup(Box<backup::BackupArgs>),
     Scale(Box<scale::ScaleArgs>),
     Restart(Box<restart::RestartArgs>),
     Update(Box<update::UpdateArgs>),
     Diff(Box<diff::DiffArgs>),
     Replace(Box<replace::ReplaceArgs>),
     Repair(Box<repair::RepairArgs>),
-    Restore(restore::RestoreArgs),
+    Restore(Box<restore::RestoreArgs>),
+    Clone(Box<clone::CloneArgs>),
     Delete(delete::DeleteArgs),
     ConnectionString(Box<connection_string::ConnectionStringArgs>),
     Rbac(rbac::RbacArgs),
@@ -84,6 +93,7 @@ pub const ALL: &[&Verb] = &[
     &replace::VERB,
     &repair::VERB,
     &restore::VERB,
+    &clone::VERB,
     &delete::VERB,
     &connection_string::VERB,
     &rbac::VERB,
@@ -101,7 +111,7 @@ const FOR_RESTORE: Others = Others {
         ))
     },
     start: |context, name, uuid, timeout| {
-        let options = create::options::Options::continuing(uuid, timeout);
+        let options = Options::continuing(uuid, timeout);
         Box::pin(create::towards(
             context,
             Ensemble::new(name.clone()),
@@ -110,6 +120,26 @@ const FOR_RESTORE: Others = Others {
     },
     needs: [restore::VERB.needs, create::VERB.needs],
 };
+
+/// What `restore` and `create` do for `clone`.
+async fn create_copy(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    of: Original,
+    wish: Wish,
+    timeout: Duration,
+) -> Result<Exit, Error> {
+    let data = Unpacked::of(context.ui, of.backup, of.mark, of.allow_inexact)?;
+    let (ensemble, uuid) = Box::pin(restore::for_create::first_disk(
+        context, name, data, wish, timeout,
+    ))
+    .await?;
+    let options = Options {
+        says_nothing: false,
+        ..Options::continuing(Some(uuid), timeout)
+    };
+    Box::pin(create::towards(context, ensemble, options)).await
+}
 
 impl Command {
     /// Which verb it is.
@@ -129,6 +159,7 @@ impl Command {
             Self::Replace(_) => &replace::VERB,
             Self::Repair(_) => &repair::VERB,
             Self::Restore(_) => &restore::VERB,
+            Self::Clone(_) => &clone::VERB,
             Self::Delete(_) => &delete::VERB,
             Self::ConnectionString(_) => &connection_string::VERB,
             Self::Rbac(_) => &rbac::VERB,
@@ -138,19 +169,25 @@ impl Command {
         }
     }
 
-    /// Runs it.
+    /// Runs it. `elsewhere` is where `clone` creates its copy.
     ///
     /// # Errors
     /// The verb's own.
-    pub(crate) async fn run(self, context: &Context<'_>) -> Result<Exit, Error> {
+    pub(crate) async fn run(
+        self,
+        context: &Context<'_>,
+        elsewhere: &Context<'_>,
+    ) -> Result<Exit, Error> {
         match self {
-            Self::Create(args) => Box::pin(create::run(context, *args, restore::for_create)).await,
+            Self::Create(args) => {
+                Box::pin(create::run(context, *args, restore::for_create::from_file)).await
+            }
             Self::Status(args) => status::run(context, args).await,
             Self::Check(args) => Box::pin(check::run(context, *args, create::before::look)).await,
             Self::Exec(args) => exec::run(context, args).await,
             Self::Logs(args) => Box::pin(logs::run(context, *args)).await,
             Self::Report(args) => Box::pin(report::run(context, args)).await,
-            Self::Backup(args) => Box::pin(backup::run(context, args)).await,
+            Self::Backup(args) => Box::pin(backup::run(context, *args)).await,
             Self::Scale(args) => Box::pin(scale::run(context, *args)).await,
             Self::Restart(args) => Box::pin(restart::run(context, *args)).await,
             Self::Update(args) => Box::pin(update::run(context, *args)).await,
@@ -160,16 +197,21 @@ impl Command {
                 let in_place = InPlace {
                     context,
                     name: &args.name,
-                    confirm: args.confirm.as_deref(),
+                    flags: &args.replacing,
                     timeout: args.timeout,
-                    folder: &args.save_to,
                     backs_up: false,
                     others: &FOR_RESTORE,
                 };
                 in_place.repair(args.giving_up()).await
             }
             Self::Repair(args) => Box::pin(repair::run(context, *args)).await,
-            Self::Restore(args) => Box::pin(restore::run(context, args, &FOR_RESTORE)).await,
+            Self::Restore(args) => Box::pin(restore::run(context, *args, &FOR_RESTORE)).await,
+            Self::Clone(args) => {
+                let create = async |name: &_, original, wish, timeout| {
+                    create_copy(elsewhere, name, original, wish, timeout).await
+                };
+                Box::pin(clone::run(context, elsewhere, *args, create)).await
+            }
             Self::Delete(args) => delete::run(context, args).await,
             Self::ConnectionString(args) => connection_string::run(context, *args).await,
             // `cli` answers these, which need no cluster, or not always.

@@ -1,7 +1,6 @@
 //! `repair`: fixes what no other verb fixes. Addresses in the member list that no longer match the Services; a lost quorum.
 //! Must not know how an ensemble starts again from one disk.
 
-use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
@@ -24,6 +23,7 @@ use crate::ensemble::change::Aim;
 use crate::ensemble::change::Verb;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::flags::backup::Replacing;
 use crate::flags::common::DryRun;
 use crate::flags::parse;
 use crate::flags::parse::duration;
@@ -93,7 +93,7 @@ pub struct RepairArgs {
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
     /// Update addresses that differ from the Services'
-    #[arg(long)]
+    #[arg(long, conflicts_with = "confirm")]
     addresses: bool,
     /// Start an ensemble without a quorum again, from the disks that are left
     #[arg(long, conflicts_with_all = ["dry_run", "output"])]
@@ -106,12 +106,8 @@ pub struct RepairArgs {
         conflicts_with = "addresses"
     )]
     lost: Vec<ServerId>,
-    /// With --quorum, where the servers' data is copied
-    #[arg(long, default_value = ".", value_name = "FOLDER", value_hint = clap::ValueHint::DirPath)]
-    pub(crate) save_to: PathBuf,
-    /// With --quorum, go ahead without a question: the ensemble's name once more
-    #[arg(long, value_name = "NAME", conflicts_with = "addresses")]
-    pub(crate) confirm: Option<String>,
+    #[command(flatten)]
+    pub(crate) replacing: Replacing,
     /// Only show the steps that would be taken, and change nothing
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     dry_run: DryRun,

@@ -3,16 +3,17 @@
 //! for `in_place`.
 
 mod before;
+mod discard;
 mod disk;
 mod fill;
+pub(crate) mod for_create;
 pub(crate) mod in_place;
 mod seeding;
 mod subtree;
 mod survivors;
 mod there;
-mod whole;
+pub(crate) mod whole;
 
-use std::path::Path;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -20,8 +21,7 @@ use clap::Args;
 
 use crate::cluster::change::remove::Kind as Of;
 use crate::engine::Context;
-use crate::engine::archive::parts::given;
-use crate::engine::refused::create::refused;
+use crate::engine::archive::given::Given;
 use crate::ensemble::Chroot;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -31,11 +31,10 @@ use crate::ensemble::intent::Storage;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::ensemble::Wish;
-use crate::flags::file::is_standard_input;
+use crate::flags::backup::Reading;
+use crate::flags::backup::Replacing;
 use crate::flags::parse;
 use crate::flags::parse::duration;
-use crate::plan::create::begin::in_the_way;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
 use crate::rights::need::FORWARD;
@@ -107,30 +106,31 @@ pub struct RestoreArgs {
     /// The ensemble
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
-    /// The file that `backup` wrote, or what a server has on its disk: its folder version-2, or a gzipped tar archive of it; - for
-    /// standard input
-    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, required_unless_present = "undo")]
+    /// The file that `backup` wrote, also as s3://BUCKET/KEY, or what a server has on its disk: its folder version-2, or a tar
+    /// archive of it; - for standard input
+    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, required_unless_present_any = ["undo", "discard"])]
     from: Option<PathBuf>,
-    /// Replace the data of an existing ensemble without a question: its name once more
-    #[arg(long, value_name = "NAME", conflicts_with = "path")]
-    confirm: Option<String>,
-    /// Where an existing ensemble is backed up before its data is replaced
-    #[arg(long, default_value = ".", value_name = "FOLDER", value_hint = clap::ValueHint::DirPath)]
-    save_to: PathBuf,
-    /// Do not take that backup
+    #[command(flatten)]
+    reading: Reading,
+    #[command(flatten)]
+    replacing: Replacing,
+    /// Do not take that copy
     #[arg(long, conflicts_with_all = ["save_to", "path"])]
     no_backup: bool,
     /// Start the servers with their old data, after a restore or a repair --quorum that ended before the new data had arrived
     #[arg(long, conflicts_with_all = ["from", "path", "default_settings", "replicas", "image", "storage", "storage_class"])]
     undo: bool,
+    /// Delete the data from before the last restore, which server 1 keeps aside; needs the right to create pods/exec
+    #[arg(long, conflicts_with_all = ["from", "undo", "path", "default_settings", "replicas", "image", "storage", "storage_class"])]
+    discard: bool,
     /// Restore only this node and all below it, to an existing ensemble; / for all nodes
-    #[arg(long, conflicts_with_all = ["default_settings", "replicas", "image", "storage", "storage_class"])]
+    #[arg(long, conflicts_with_all = ["confirm", "default_settings", "replicas", "image", "storage", "storage_class"])]
     path: Option<Chroot>,
     /// Where the node of --path is to be instead
     #[arg(long, value_name = "PATH", requires = "path")]
     to: Option<Chroot>,
     /// Give nodes that exist the data of the backup, too
-    #[arg(long, requires = "path")]
+    #[arg(long, visible_alias = "replace", requires = "path")]
     overwrite: bool,
     /// Take the defaults of `create` instead of the former ensemble's settings
     #[arg(long)]
@@ -164,20 +164,22 @@ pub(crate) async fn run(
     let in_place = InPlace {
         context,
         name: &args.name,
-        confirm: args.confirm.as_deref(),
+        flags: &args.replacing,
         timeout: args.timeout,
-        folder: &args.save_to,
         backs_up: !args.no_backup,
         others,
     };
+    if args.discard {
+        return Box::pin(discard::run(context, &args.name)).await;
+    }
     let Some(from) = &args.from else {
         return Box::pin(in_place.undo()).await;
     };
-    let from = given(from)?;
+    let from = Given::new(context.ui, from, &args.reading.endpoint).await?;
     if let Some(path) = &args.path {
         return subtree::run(context, &args, &from, path).await;
     }
-    let unpacked = Unpacked::new(context.ui, &from)?;
+    let unpacked = Unpacked::new(context.ui, &from, args.reading.allow_inexact)?;
     let things = context.cluster.things(&args.name).await?;
     if things
         .iter()
@@ -215,50 +217,6 @@ fn keeps_settings(args: &RestoreArgs) -> Result<(), Error> {
     let text = format!("ensemble {} exists, and keeps its settings", args.name);
     Err(Error::new(Kind::Refused, text)
         .hint("choose another name, or leave out the flags for settings"))
-}
-
-/// The first half of `create --from`, unless an earlier run has done it. Gives the ensemble that is meant, and the UUID on its disk.
-///
-/// # Errors
-/// As [`run`]; a flag that makes no sense.
-pub(crate) async fn for_create(
-    context: &Context<'_>,
-    name: &EnsembleName,
-    file: &Path,
-    wish: Wish,
-    timeout: Duration,
-) -> Result<(Ensemble, String), Error> {
-    let ui = context.ui;
-    let texts = [&wish.change.config_file, &wish.change.pod_template];
-    if is_standard_input(file) && texts.into_iter().flatten().any(|it| is_standard_input(it)) {
-        return Err(Error::new(
-            Kind::Usage,
-            "only one flag can read standard input",
-        ));
-    }
-    let unpacked = Unpacked::new(ui, &given(file)?)?;
-    let ensemble = wish.over(unpacked.former(ui, name)?)?.founded_by_one();
-    ensemble.advice().iter().for_each(|it| ui.warning(it));
-    let survey = context.cluster.survey(name, |_| ensemble.clone()).await?;
-    if let Some(refusal) = in_the_way(&ensemble, &survey.ground) {
-        return Err(refused(context, &ensemble, false, refusal));
-    }
-    let restored = async {
-        let earlier = context
-            .cluster
-            .awaits_create(&ensemble, &unpacked.file.sha256);
-        if let Some(uuid) = earlier.await? {
-            ui.status("an earlier run restored this backup to the disk of server 1: continuing with that disk");
-            return Ok(uuid);
-        }
-        unpacked.write(context, &ensemble, timeout).await
-    };
-    // The Role of `create` would not help.
-    let uuid = restored.await.map_err(|error| Error {
-        lacks: None,
-        ..error.with_role_for(&VERB)
-    })?;
-    Ok((ensemble, uuid))
 }
 
 /// The former ensemble with the flags over it.

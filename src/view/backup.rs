@@ -1,10 +1,14 @@
 //! `manifest.json` of a backup: what it is a copy of, and what is in it.
 
+use jiff::SignedDuration;
 use schemars::JsonSchema;
 use serde::Deserialize;
 use serde::Serialize;
 use serde_json::Value;
 
+use crate::ensemble::Observed;
+use crate::ui::format::age::age;
+use crate::ui::format::age::size;
 use crate::view::API_VERSION;
 use crate::zookeeper::copy::contents::Contents;
 use crate::zookeeper::copy::exact::Exact;
@@ -47,6 +51,9 @@ pub struct BackupView {
     pub digest: String,
     /// Whether the leader's own digest was the same after that transaction; null where the leader has none.
     pub verified: Option<bool>,
+    /// Whether the data is of one moment. If not, it is a snapshot from the AdminServer that mixes older and newer nodes.
+    #[serde(default = "was_exact")]
+    pub exact: bool,
     /// How many nodes there are, ZooKeeper's own among them.
     pub nodes: u64,
     /// How many of them end with their session.
@@ -92,6 +99,40 @@ pub struct FileView {
     pub sha256: String,
 }
 
+/// The last backup that a schedule made.
+#[derive(Clone, Debug, JsonSchema, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[schemars(rename = "LastBackup", deny_unknown_fields)]
+pub struct LastBackupView {
+    /// Seconds since it began.
+    pub age_seconds: i64,
+    /// The bytes of its file.
+    pub size: u64,
+    /// That file: a path in the pod of its job, or in a bucket.
+    pub place: String,
+}
+
+impl LastBackupView {
+    /// That of an ensemble, if it has one.
+    pub(crate) fn of(seen: &Observed) -> Option<Self> {
+        seen.last_backup.as_ref().map(|it| Self {
+            age_seconds: seen.now.saturating_sub(it.taken).max(0),
+            size: it.size,
+            place: it.place.clone(),
+        })
+    }
+
+    /// `last backup: 5h ago, 1.2Mi, s3://…`
+    pub(crate) fn line(&self) -> String {
+        let age = age(Some(SignedDuration::from_secs(self.age_seconds)));
+        format!(
+            "last backup: {age} ago, {}, {}",
+            size(self.size),
+            self.place
+        )
+    }
+}
+
 /// Where a copy comes from.
 pub struct Source<'a> {
     /// The ensemble's name.
@@ -124,6 +165,7 @@ impl BackupView {
             zxid: format!("{:#x}", exact.zxid),
             digest: format!("{:x}", exact.digest),
             verified: leader.map(|digest| digest == exact.digest),
+            exact: true,
             nodes: contents.nodes,
             ephemerals: contents.ephemerals,
             sessions: exact.sessions,
@@ -136,7 +178,13 @@ impl BackupView {
     }
 }
 
-fn largest(contents: &Contents) -> Vec<Subtree> {
+/// All were before the manifest said so.
+fn was_exact() -> bool {
+    true
+}
+
+/// The nodes with the most data, the largest first.
+pub(crate) fn largest(contents: &Contents) -> Vec<Subtree> {
     let one = |(bytes, path): &(u64, String)| Subtree {
         path: path.clone(),
         nodes: 1,

@@ -19,6 +19,7 @@ use crate::ui::Tone;
 use crate::ui::View;
 use crate::ui::format::wrap;
 use crate::view::API_VERSION;
+use crate::view::backup::LastBackupView;
 use crate::view::log::LastWords;
 use crate::view::log::below;
 
@@ -42,6 +43,9 @@ pub struct CheckView {
     pub verdict: &'static str,
     /// The verdict with its arithmetic.
     pub summary: String,
+    /// The last scheduled backup, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub last_backup: Option<LastBackupView>,
     /// What was looked at; once for each finding.
     pub checks: Vec<CheckedView>,
 }
@@ -99,6 +103,7 @@ impl CheckView {
             namespace: seen.namespace.clone(),
             verdict: summary.verdict.as_str(),
             summary: summary.line(),
+            last_backup: LastBackupView::of(seen),
             checks: reviewed.iter().flat_map(CheckedView::all).collect(),
         }
     }
@@ -287,7 +292,9 @@ impl View for CheckView {
     /// kind.
     fn text(&self, look: Look) -> String {
         let (sections, counts) = (sections(&self.checks, look), counts(&self.checks));
-        let verdict = wrap::prose("", "  ", &self.summary, look.width);
-        format!("{verdict}{sections}\n{counts}\n")
+        let line = |text: &str| wrap::prose("", "  ", text, look.width);
+        let backup = self.last_backup.as_ref().map(|it| line(&it.line()));
+        let (verdict, backup) = (line(&self.summary), backup.unwrap_or_default());
+        format!("{verdict}{backup}{sections}\n{counts}\n")
     }
 }

@@ -5,6 +5,7 @@ pub mod answers;
 pub mod backup;
 pub mod check;
 pub mod connection;
+pub(crate) mod contents;
 pub mod diff;
 pub mod log;
 pub mod preflight;

@@ -11,6 +11,7 @@ use crate::view::answers::AnswerList;
 use crate::view::backup::BackupView;
 use crate::view::check::CheckView;
 use crate::view::connection::Connection;
+use crate::view::contents::ContentsView;
 use crate::view::diff::DiffView;
 use crate::view::log::LogLine;
 use crate::view::preflight::PreflightView;
@@ -23,6 +24,7 @@ use crate::view::version::VersionView;
 pub fn schemas() -> Vec<(&'static str, Schema)> {
     vec![
         ("backup", schema::<BackupView>()),
+        ("backup-contents", schema::<ContentsView>()),
         ("check", schema::<CheckView>()),
         ("connection-string", schema::<Connection>()),
         ("diff", schema::<DiffView>()),

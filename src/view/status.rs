@@ -17,6 +17,7 @@ use crate::ui::Tone;
 use crate::ui::View;
 use crate::ui::format::wrap;
 use crate::view::API_VERSION;
+use crate::view::backup::LastBackupView;
 use crate::view::log::LastWords;
 use crate::view::log::below;
 use crate::view::server::ServerStatus;
@@ -70,6 +71,9 @@ pub struct EnsembleStatus {
     pub made_by: Option<String>,
     /// Seconds since its oldest object was made.
     pub age_seconds: Option<i64>,
+    /// The last scheduled backup, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub last_backup: Option<LastBackupView>,
     /// Its servers by id.
     pub servers: Vec<ServerStatus>,
     /// What is wrong, the gravest first.
@@ -140,6 +144,7 @@ impl EnsembleStatus {
                 name.to_owned()
             }),
             age_seconds: seen.created.map(|created| seen.now - created),
+            last_backup: LastBackupView::of(seen),
             servers: seen
                 .members
                 .values()
@@ -171,7 +176,7 @@ impl EnsembleStatus {
         }
     }
 
-    /// What stands below the verdict: whose it is, and on a terminal with `-o wide` the leader's term.
+    /// What stands below the verdict: whose it is, its last backup, and on a terminal with `-o wide` the leader's term.
     fn notes(&self, look: Look) -> impl Iterator<Item = String> {
         let whose = |maker| format!("made by {maker}: kubectl zk reads it and does not change it");
         let leader = self.servers.iter().find(|it| Some(it.id) == self.leader);
@@ -179,6 +184,7 @@ impl EnsembleStatus {
         self.made_by
             .iter()
             .map(whose)
+            .chain(self.last_backup.iter().map(LastBackupView::line))
             .chain(leader.and_then(ServerStatus::term))
     }
 

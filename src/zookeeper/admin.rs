@@ -7,18 +7,25 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 use jiff::fmt::rfc2822::DateTimeParser;
+use secrecy::ExposeSecret as _;
+use secrecy::SecretString;
 use serde_json::Value;
 use tokio::io::AsyncRead;
 use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWrite;
 use tokio::io::AsyncWriteExt as _;
 
+use crate::ensemble::zxid::hexadecimal;
 use crate::zookeeper::http::NotHttp;
 use crate::zookeeper::http::Response;
+use crate::zookeeper::http::field;
+use crate::zookeeper::http::head;
 use crate::zookeeper::http::response;
 
 /// The longest response that is read: as long as the longest four-letter answer.
 const LONGEST_RESPONSE: usize = 8 << 20;
+/// How much of a snapshot is read at once.
+const PIECE: usize = 64 << 10;
 /// How much of an unexpected body an error shows.
 const SHOWN: usize = 200;
 
@@ -98,17 +105,80 @@ where
         format!("GET /commands/{name} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
     stream.write_all(request.as_bytes()).await?;
     stream.flush().await?;
-    let mut bytes = Vec::new();
+    read(stream, Vec::new()).await
+}
+
+/// The response that begins with these bytes.
+async fn read(
+    stream: &mut (impl AsyncRead + Unpin),
+    mut bytes: Vec<u8>,
+) -> Result<Response, AdminError> {
+    let mut ended = false;
     loop {
-        let ended = stream.read_buf(&mut bytes).await? == 0;
         match response(&bytes, ended) {
-            _ if bytes.is_empty() => return Err(AdminError::Empty),
+            _ if ended && bytes.is_empty() => return Err(AdminError::Empty),
             Ok(Some(response)) => return Ok(response),
             Ok(None) if bytes.len() < LONGEST_RESPONSE => {}
             Ok(None) => return Err(io::Error::other("a response without an end").into()),
             Err(error) => return Err(error.into()),
         }
+        ended = stream.read_buf(&mut bytes).await? == 0;
     }
+}
+
+/// Has the server make a snapshot, and writes it to `output` as it comes (ZooKeeper 3.9: `SnapshotCommand`). Gives the last
+/// transaction before it began. `user` is `NAME:PASSWORD`; the server may send nothing for as long as `silence`.
+pub async fn snapshot(
+    mut stream: impl AsyncRead + AsyncWrite + Unpin,
+    user: &SecretString,
+    silence: Duration,
+    output: &mut impl io::Write,
+) -> Result<i64, AdminError> {
+    // To this version of HTTP no server answers in chunks.
+    let request = format!(
+        "GET /commands/snapshot?streaming=true HTTP/1.0\r\nAuthorization: digest {}\r\n\r\n",
+        user.expose_secret()
+    );
+    stream.write_all(request.as_bytes()).await?;
+    stream.flush().await?;
+    let late = |_| AdminError::TimedOut(silence);
+    let began = tokio::time::timeout(silence, announced(&mut stream)).await;
+    let (zxid, mut left, mut piece) = began.map_err(late)??;
+    loop {
+        output.write_all(&piece)?;
+        left = left.saturating_sub(piece.len() as u64);
+        if left == 0 {
+            return Ok(zxid);
+        }
+        piece.clear();
+        piece.reserve(PIECE);
+        let count = tokio::time::timeout(silence, stream.read_buf(&mut piece)).await;
+        if count.map_err(late)?? == 0 {
+            return Err(io::Error::from(io::ErrorKind::UnexpectedEof).into());
+        }
+    }
+}
+
+/// The transaction and the size of the snapshot that follows, and its first bytes. Only that size tells a cut from its end.
+async fn announced(
+    stream: &mut (impl AsyncRead + Unpin),
+) -> Result<(i64, u64, Vec<u8>), AdminError> {
+    let mut bytes = Vec::new();
+    while head(&bytes)?.is_none() && bytes.len() < PIECE && 0 < stream.read_buf(&mut bytes).await? {
+    }
+    let told = head(&bytes)?.and_then(|(head, first)| {
+        let zxid = hexadecimal(field(head, "last_zxid")?.trim_start_matches("0x"))?.cast_signed();
+        Some((
+            zxid,
+            field(head, "snapshot_size")?.parse().ok()?,
+            first.to_vec(),
+        ))
+    });
+    if let Some(told) = told {
+        return Ok(told);
+    }
+    result(read(stream, bytes).await?)?;
+    Err(AdminError::Command("no snapshot".to_owned()))
 }
 
 fn result(response: Response) -> Result<Value, AdminError> {

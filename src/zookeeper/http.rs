@@ -1,4 +1,4 @@
-//! Just enough of HTTP/1.1 to read one response, in memory.
+//! Just enough of HTTP/1.1 to read one response in memory, or its head alone.
 
 /// A response.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,12 +34,19 @@ pub fn response(bytes: &[u8], ended: bool) -> Result<Option<Response>, NotHttp> 
     }
 }
 
-fn read(bytes: &[u8], ended: bool) -> Result<Option<Response>, NotHttp> {
+/// The head of the response in `bytes`, and what has come of its body; `None` while more of the head is to come.
+pub(crate) fn head(bytes: &[u8]) -> Result<Option<(&str, &[u8])>, NotHttp> {
     let Some(end) = find(bytes, b"\r\n\r\n") else {
         return Ok(None);
     };
     let head = std::str::from_utf8(&bytes[..end]).map_err(|_| NotHttp("its head is not text"))?;
-    let rest = &bytes[end + 4..];
+    Ok(Some((head, &bytes[end + 4..])))
+}
+
+fn read(bytes: &[u8], ended: bool) -> Result<Option<Response>, NotHttp> {
+    let Some((head, rest)) = head(bytes)? else {
+        return Ok(None);
+    };
     let body = match framing(head)? {
         Body::Length(length) => rest.get(..length).map(<[u8]>::to_vec),
         Body::Chunked => dechunk(rest)?,
@@ -58,7 +65,8 @@ fn status(head: &str) -> Result<u16, NotHttp> {
         .ok_or(NotHttp("it has no status line"))
 }
 
-fn field<'a>(head: &'a str, name: &str) -> Option<&'a str> {
+/// The value of a field of a head.
+pub(crate) fn field<'a>(head: &'a str, name: &str) -> Option<&'a str> {
     let mut fields = head.lines().skip(1).filter_map(|line| line.split_once(':'));
     let (_, value) = fields.find(|(key, _)| key.eq_ignore_ascii_case(name))?;
     Some(value.trim())

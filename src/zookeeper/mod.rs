@@ -18,4 +18,5 @@ pub mod four_letter;
 pub mod http;
 pub mod message;
 pub mod session;
+pub(crate) mod vote;
 pub mod wire;

@@ -80,6 +80,11 @@ impl Encoder {
         frame.bytes
     }
 
+    /// Begins anew, with the room that it has.
+    pub(crate) fn clear(&mut self) {
+        self.bytes.clear();
+    }
+
     /// A length beyond `i32` cannot be said; servers refuse frames of more than 1 MiB long before.
     fn length(&mut self, length: usize) -> &mut Self {
         self.int(i32::try_from(length).unwrap_or(i32::MAX))

@@ -1,6 +1,7 @@
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.curator.CuratorZookeeperClient;
@@ -10,6 +11,7 @@ import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -17,7 +19,8 @@ import org.apache.zookeeper.ZooKeeper;
  * Client KIND STRING VALUE [PATH...]: connects with the connection string, writes VALUE and reads it back in another
  * session, then reads each PATH. Prints "wrote PATH" and "read PATH VALUE". KIND is zookeeper, ZooKeeper's own client;
  * curator, Curator as it comes, which has to go on after its connection was cut: from then on it uses the member list of
- * /zookeeper/config ("uses STRING"); or curator-untracked, Curator that keeps the string.
+ * /zookeeper/config ("uses STRING"); or curator-untracked, Curator that keeps the string. KIND lasting only holds a
+ * session until it expires, and opens another: it prints "connected", "expired", "connected".
  */
 public class Client {
     static final String PARENT = "/proof";
@@ -34,6 +37,7 @@ public class Client {
     }
 
     public static void main(String[] args) throws Exception {
+        if (args[0].equals("lasting")) last(args[1]);
         String kind = args[0], string = args[1], value = args[2];
         Tree tree = open(kind, string);
         String path = write(tree, kind, value);
@@ -49,6 +53,26 @@ public class Client {
         }
         tree.close();
         System.exit(0); // no thread of a client may keep this alive
+    }
+
+    /** Its ephemeral node can be made anew only if the old session is gone from the data, too. */
+    static void last(String string) throws Exception {
+        for (int session = 0; ; session++) {
+            CountDownLatch expired = new CountDownLatch(1);
+            ZooKeeper zk = new ZooKeeper(string, 40_000, event -> {
+                if (event.getState() == Watcher.Event.KeeperState.Expired) expired.countDown();
+            });
+            while (!zk.getState().isConnected()) Thread.sleep(20);
+            try {
+                zk.create("/lasting-java", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            } catch (KeeperException.ConnectionLossException e) {
+                // the others are joining
+            }
+            System.out.println("connected");
+            if (session == 1) System.exit(0);
+            expired.await();
+            System.out.println("expired");
+        }
     }
 
     static Tree open(String kind, String string) throws Exception {

@@ -1,5 +1,8 @@
 //! `backup`: what is in the file, and what is said where there is none.
 
+mod admin;
+mod offline;
+
 use std::collections::BTreeMap;
 use std::io::Read as _;
 use std::path::PathBuf;

@@ -9,7 +9,7 @@ use crate::fake::ensemble::Mood;
 #[tokio::test(start_paused = true)]
 async fn a_healthy_ensemble() {
     let world = World::with_zk().await;
-    insta::assert_snapshot!(world.zk("check zk").await.succeeded().stdout, @r"
+    insta::assert_snapshot!(world.zk("check zk").await.succeeded().stdout, @"
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
 
     Members
@@ -65,6 +65,7 @@ async fn a_healthy_ensemble() {
       ok        there is a disruption budget
       ok        a drain takes one server at a time
       ok        a node can be drained
+      skipped   no scheduled backup is late: there is no schedule
       ok        no other pod has the ensemble's labels
       ok        everything could be seen
 
@@ -91,7 +92,6 @@ async fn a_healthy_ensemble() {
       ok        the AdminServers listen inside their pods only
       ok        nothing is unwise about the other settings
       ok        the data outlives the pods
-      skipped   no scheduled backup is late: `kubectl zk backup schedule` was not used
 
     Load and surroundings
       ok        the data takes less than a third of the heap
@@ -121,7 +121,7 @@ async fn what_is_wrong_and_what_is_unknown() {
         .stdout
         .lines()
         .filter(|line| !line.starts_with("  ok "));
-    insta::assert_snapshot!(not_ok.collect::<Vec<_>>().join("\n"), @r"
+    insta::assert_snapshot!(not_ok.collect::<Vec<_>>().join("\n"), @"
     degraded · a leader that could not be asked · 2 of 3 voters in sync · not all could be asked
 
     Members
@@ -154,6 +154,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   there is a disruption budget: these rights are missing: list poddisruptionbudgets.policy
       unknown   a drain takes one server at a time: these rights are missing: list poddisruptionbudgets.policy
       unknown   a node can be drained: these rights are missing: list poddisruptionbudgets.policy
+      skipped   no scheduled backup is late: there is no schedule
       info      not everything could be seen; these rights are missing: list poddisruptionbudgets.policy
                 kubectl zk rbac status -n default
 
@@ -175,7 +176,6 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no znode near the root is too large for its clients: the znodes could not be looked at
       unknown   not everyone may change the top-level znodes: the znodes could not be looked at
       unknown   no server runs a release that is known to lose data: server 2 could not be asked
-      skipped   no scheduled backup is late: `kubectl zk backup schedule` was not used
 
     Load and surroundings
       unknown   the data takes less than a third of the heap: server 2 could not be asked

@@ -32,7 +32,7 @@ async fn values(world: &World, line: &str) -> Vec<String> {
 
 #[tokio::test(start_paused = true)]
 async fn verbs() {
-    insta::assert_snapshot!(tab(&World::default(), "").await, @r"
+    insta::assert_snapshot!(tab(&World::default(), "").await, @"
     create	Create an ensemble
     status	Show the health of ensembles
     check	Check an ensemble
@@ -47,6 +47,7 @@ async fn verbs() {
     replace	Replace a server whose disk or node is gone
     repair	Fix a lost quorum or the addresses in the member list
     restore	Restore a backup
+    clone	Create an ensemble with the data and the settings of another
     delete	Delete an ensemble
     connection-string	Print the connection string for clients
     rbac	Print the Role that verbs need

@@ -9,6 +9,7 @@ mod backup;
 mod bad_input;
 mod by_hand;
 mod check;
+mod clone;
 mod complete;
 mod connection_string;
 mod create;

@@ -1,4 +1,4 @@
-//! `backup schedule`, which prints and asks nobody, and `--keep`, which its jobs use.
+//! `backup --schedule`, its earlier form that only prints, and `--keep`, which its jobs use.
 
 use std::fs;
 use std::path::Path;
@@ -45,8 +45,8 @@ fn what_is_printed() {
                 - default
                 - -o
                 - /backups
-                - --keep
-                - "7"
+                - --record
+                - --keep=7
                 image: kubectl-zk:0.1.0
                 name: backup
                 resources:
@@ -99,12 +99,111 @@ async fn what_makes_no_schedule() {
         said += outcome.stderr.lines().next().unwrap();
         said += "\n";
     }
+    for flags in [
+        "@daily --to pvc/a",
+        "@daily --to backups --image zk",
+        "@daily --to pvc/a --image zk --s3-secret s3",
+        "none --to pvc/a",
+    ] {
+        let outcome = World::default()
+            .zk(&format!("backup zk --schedule {flags}"))
+            .await;
+        assert_eq!(outcome.exit, Exit::Usage);
+        said.extend([outcome.stderr.lines().next().unwrap(), "\n"]);
+    }
     insta::assert_snapshot!(said, @r#"
     error: invalid argument "daily" for "--at" flag: five fields are needed, as in "0 3 * * *", or @daily
     error: invalid argument "B" for "--claim" flag: an object name may contain only lower-case letters, digits, '-' and '.'
     error: "IMAGE" is not a valid image name
     error: invalid argument "0" for "--keep" flag: expected a number, 1 or more
+    error: --schedule needs --to and --image
+    error: invalid argument "backups" for "--to" flag: expected pvc/CLAIM or s3://BUCKET/FOLDER/
+    error: --s3-endpoint and --s3-secret need --to s3://BUCKET/FOLDER/
+    error: --schedule none takes neither --to nor --image
     "#);
+}
+
+const SCHEDULE: &str = "backup zk --schedule @daily --to s3://b/zk --image zk:1";
+
+#[tokio::test(start_paused = true)]
+async fn made_shown_and_ended() {
+    let world = World::with_zk().await;
+    let (before, made) = (world.api.names(), world.zk(SCHEDULE).await);
+    let said = made.succeeded().stderr.lines().next().unwrap();
+    insta::assert_snapshot!(said, @r#"ensemble/zk: backups are scheduled at "@daily" to s3://b/zk/, with --keep=7 --timeout=600s"#);
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let file = file.path().display();
+    world
+        .zk(&format!("backup zk -o {file} --record"))
+        .await
+        .succeeded();
+    for verb in ["status", "check"] {
+        let shown = world.zk(&format!("{verb} zk")).await.stdout;
+        let line = shown.lines().nth(1).unwrap();
+        assert!(
+            line.starts_with("last backup: ") && line.ends_with(&format!(" bytes, {file}")),
+            "{shown}"
+        );
+        world.zk(&format!("{verb} zk -o json")).await.succeeded();
+    }
+    world.api.store(|store| {
+        store.change("cronjobs", "zk-backup", |it| {
+            it["status"]["lastScheduleTime"] = "2099-01-01T00:00:00Z".into();
+        });
+    });
+    let late = world.zk("status zk").await.stdout;
+    assert!(
+        late.contains("warning: the last scheduled backup was not made"),
+        "{late}"
+    );
+    insta::assert_snapshot!(world.zk("backup zk --schedule none").await, @"
+    exit 0
+    --- stdout
+    rolebinding.rbac.authorization.k8s.io/zk-backup:serviceaccount:default:zk-backup deleted
+    role.rbac.authorization.k8s.io/zk-backup deleted
+    serviceaccount/zk-backup deleted
+    configmap/zk-backup deleted
+    cronjob.batch/zk-backup deleted
+    --- stderr
+    the backups that were made stay
+    ");
+    assert_eq!(world.api.names(), before);
+    world.zk("backup zk --schedule none").await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn it_outlives_its_ensemble() {
+    let world = World::with_zk().await;
+    world.zk(SCHEDULE).await.succeeded();
+    let deleted = world.zk("delete zk --yes --delete-data").await;
+    assert!(
+        deleted
+            .succeeded()
+            .stderr
+            .contains("backup zk --schedule none"),
+        "{deleted}"
+    );
+    assert!(world.api.object("configmaps", "zk-backup").is_some());
+    assert_eq!(world.zk("status").await.stdout, "");
+    world
+        .zk("restore zk --from tests/cli/restore/zk.tgz")
+        .await
+        .succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_only_has_its_name_is_not_touched() {
+    let world = World::with_zk().await;
+    world.zk("create zk-backup").await.succeeded();
+    world.api.forget();
+    for line in [SCHEDULE, "backup zk --schedule none"] {
+        let said = world.zk(line).await;
+        assert!(
+            said.failed().stderr.contains("configmap/zk-backup exists"),
+            "{said}"
+        );
+    }
+    assert_eq!(world.api.changes().trim(), "");
 }
 
 fn names(folder: &Path) -> Vec<String> {

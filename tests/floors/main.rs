@@ -30,7 +30,7 @@ const FLOORS: &[&[&str]] = &[
 ];
 
 /// The rooms of `cluster`, from the ground up.
-const ROOMS: &[&str] = &["fault", "access", "server", "observe", "change"];
+const ROOMS: &[&str] = &["fault", "access", "bucket", "server", "observe", "change"];
 
 /// The most files of a folder; `verbs`, which has one file or folder for each verb, may have more.
 const FILES: usize = 20;
@@ -62,6 +62,7 @@ const ONE_PLACE: &[(&str, &str)] = &[
     ("stderr()", "src/ui/"),
     ("comfy_table", "src/ui/format/table.rs"),
     ("kube::", "src/cluster/"),
+    ("object_store::", "src/cluster/bucket/"),
     ("kube_client::", "src/cluster/"),
     ("TcpStream", "src/cluster/"),
     ("TcpListener", "src/cluster/"),

@@ -3,40 +3,38 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::fs::File;
-use std::io::Read as _;
 use std::path::Path;
 
 use flate2::read::GzDecoder;
 use kubectl_zk::zookeeper::copy::file::Reader;
+use kubectl_zk::zookeeper::copy::node::Node;
 use kubectl_zk::zookeeper::copy::tree::Part;
 use serde_json::Value;
 
 use crate::causes::typed;
 use crate::ensemble::Written;
 use crate::namespace::Namespace;
+use crate::transcripts::lines_below;
 
-/// The manifest, and the paths of all nodes.
-pub(crate) fn read(path: &Path) -> (Value, BTreeSet<String>) {
+/// How many are taken while a client writes.
+const BACKUPS: usize = 200;
+
+/// The manifest, and all nodes by their paths.
+pub(crate) fn read(path: &Path) -> (Value, BTreeMap<String, Node>) {
     let mut archive = tar::Archive::new(GzDecoder::new(File::open(path).unwrap()));
     let mut files = archive.entries().unwrap();
-    let mut text = String::new();
-    files
-        .next()
-        .unwrap()
-        .unwrap()
-        .read_to_string(&mut text)
-        .unwrap();
+    let manifest = serde_json::from_reader(files.next().unwrap().unwrap()).unwrap();
     let mut reader = Reader::new(files.next().unwrap().unwrap()).unwrap();
-    let mut paths = BTreeSet::new();
+    let mut nodes = BTreeMap::new();
     loop {
         match reader.part().unwrap() {
-            Part::Node(node) => drop(paths.insert(node.path)),
+            Part::Node(node) => drop(nodes.insert(node.path.clone(), node)),
             Part::End => break,
             _ => {}
         }
     }
     assert!(reader.digest().unwrap().unwrap().holds);
-    (serde_json::from_str(&text).unwrap(), paths)
+    (manifest, nodes)
 }
 
 /// The paths of the nodes that were acknowledged until now.
@@ -49,46 +47,71 @@ pub(crate) fn acknowledged(written: &Written) -> BTreeSet<String> {
     lines.filter_map(path).collect()
 }
 
-/// Its digest is the leader's, so no transaction is in it in part; and it has all of these nodes.
+/// Its digest is the leader's, so no transaction is in it in part; and it has all of these nodes. Gives all that it has.
 #[track_caller]
-pub(crate) fn is_exact(backup: &Path, acknowledged: &BTreeSet<String>) {
-    let (manifest, paths) = read(backup);
+pub(crate) fn is_exact(backup: &Path, acknowledged: &BTreeSet<String>) -> BTreeMap<String, Node> {
+    let (manifest, nodes) = read(backup);
     assert_eq!(manifest["verified"], true, "{manifest}");
-    let lost: Vec<&String> = acknowledged.difference(&paths).collect();
+    let lost = acknowledged.iter().filter(|it| !nodes.contains_key(*it));
+    let lost: Vec<&String> = lost.collect();
     assert!(lost.is_empty(), "acknowledged, and not in it: {lost:?}");
+    nodes
+}
+
+/// Each multi of the writer changes a node in each of eight folders, and adds a sequential one. Gives how many there were.
+#[track_caller]
+fn has_no_torn_multi(nodes: &BTreeMap<String, Node>) -> i32 {
+    let node = |number| &nodes[&format!("/writer-multis/{number}/value")];
+    let versions = [0, 1, 2, 3, 4, 5, 6, 7].map(|number| node(number).stat.version);
+    let queued = nodes
+        .keys()
+        .filter(|it| it.starts_with("/writer-multis/queue/"));
+    assert_eq!(versions, [i32::try_from(queued.count()).unwrap(); 8]);
+    versions[0]
 }
 
 #[test]
 fn exact_while_clients_write() {
     let namespace = Namespace::new("backup");
     let zk = namespace.create("zk", &[]);
-    let writing = zk.start_writing(&["--pause", "5"]);
+    let writing = zk.start_writing(&["--pause", "20", "--multis"]);
     writing.await_more(200);
-    let folder = tempfile::tempdir().unwrap();
-    // `make soak` takes 200.
-    for round in 0..std::env::var("BACKUPS").map_or(6, |it| it.parse().unwrap()) {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let backup = [
+        "backup",
+        "zk",
+        "--probe-timeout=10s",
+        "-o",
+        file.path().to_str().unwrap(),
+    ];
+    let mut moments = BTreeSet::new();
+    for _ in 0..BACKUPS {
         let before = acknowledged(&writing.written);
-        let file = folder.path().join(format!("{round}.tgz"));
-        namespace
-            .zk(&["backup", "zk", "-o", file.to_str().unwrap()])
-            .ok();
-        is_exact(&file, &before);
-        writing.await_more(20);
+        namespace.zk(&backup).ok();
+        moments.insert(has_no_torn_multi(&is_exact(file.path(), &before)));
     }
+    assert!(
+        BACKUPS / 2 < moments.len(),
+        "it wrote meanwhile: {moments:?}"
+    );
     let written = writing.stop();
-    zk.verify(&written);
-    let file = folder.path().join("last.tgz");
-    let file = file.to_str().unwrap();
-    namespace.zk(&["backup", "zk", "-o", file]).ok();
-    // The drill of docs/backup.md: nothing is left but the file.
-    namespace
-        .zk(&["delete", "zk", "--delete-data", "--yes"])
-        .ok();
-    namespace.zk(&["create", "zk", "--from", file]).ok();
-    zk.await_healthy();
+    the_drill(&namespace);
     assert_eq!(zk.status()["voters"], 3);
     (1..=3).for_each(|id| zk.verify_at(id, &written));
     from_the_last_server(&namespace, &written);
+}
+
+/// As docs/backup.md has it, line by line: nothing is left but the file.
+#[track_caller]
+fn the_drill(namespace: &Namespace) {
+    let folder = tempfile::tempdir().unwrap();
+    let lines = lines_below("docs/backup.md", "### Everything is lost");
+    assert_eq!(lines.len(), 6, "{lines:?}");
+    for line in lines {
+        let line = line.replace("-n drill", &format!("-n {}", namespace.name));
+        typed(&format!("cd {} && {line}", folder.path().display()));
+        assert!(!line.contains("--delete-data") || namespace.objects().is_empty());
+    }
 }
 
 /// All other servers are gone for good, with their disks: what is left is a new ensemble's beginning.
@@ -114,46 +137,28 @@ fn from_the_last_server(namespace: &Namespace, written: &Written) {
     a_part_comes_back(namespace);
 }
 
-/// The nodes that do not end with their session, with their data, and how many children each ever had.
-fn nodes(backup: &Path) -> BTreeMap<String, (Vec<u8>, i32)> {
-    let mut archive = tar::Archive::new(GzDecoder::new(File::open(backup).unwrap()));
-    let snapshot = archive.entries().unwrap().nth(1).unwrap().unwrap();
-    let (mut reader, mut nodes) = (Reader::new(snapshot).unwrap(), BTreeMap::new());
-    loop {
-        match reader.part().unwrap() {
-            Part::Node(node) if node.stat.session().is_none() => {
-                let data = node.data.unwrap_or_default();
-                nodes.insert(node.path, (data, node.stat.cversion));
-            }
-            Part::End => return nodes,
-            _ => {}
-        }
-    }
-}
-
 /// A part of a backup in an ensemble that serves: the same data, and numbers of sequential nodes that go on.
 #[track_caller]
 fn a_part_comes_back(namespace: &Namespace) {
     namespace.create("other", &["--replicas", "1"]);
     let folder = tempfile::tempdir().unwrap();
-    let backup = |name: &str| {
+    let part = |name: &str| {
         let file = folder.path().join(name);
         let to = file.to_str().unwrap();
         namespace.zk(&["backup", name, "-o", to]).ok();
-        (nodes(&file), to.to_owned())
+        let nodes = read(&file)
+            .1
+            .into_values()
+            .filter(|it| it.is_within("/writer"));
+        let nodes = nodes.map(|it| (it.path, it.data.unwrap_or_default(), it.stat.cversion));
+        (nodes.collect::<Vec<_>>(), to.to_owned())
     };
-    let (was, from) = backup("zk2");
+    let (was, from) = part("zk2");
     let restore = ["restore", "other", "--from", &from, "--path", "/writer"];
     let whole = "left as they are: 0";
     namespace.zk(&restore).ends_with(0).says(whole);
-    let (is, _) = backup("other");
-    let part = |nodes: &BTreeMap<String, (Vec<u8>, i32)>| {
-        let part = nodes.iter().filter(|(path, _)| path.starts_with("/writer"));
-        part.map(|(path, node)| (path.clone(), node.clone()))
-            .collect::<Vec<_>>()
-    };
-    assert!(200 < part(&was).len());
-    assert_eq!(part(&is), part(&was));
+    assert!(200 < was.len());
+    assert_eq!(part("other").0, was);
     let nothing = "nodes created: 0, overwritten: 0";
     namespace.zk(&restore).ends_with(0).says(nothing);
 }

@@ -17,6 +17,7 @@ const TESTBED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/testbed/testbed");
 static BED: LazyLock<Bed> = LazyLock::new(Bed::find);
 static IMAGE: LazyLock<()> = LazyLock::new(make_image);
 static CLIENTS: LazyLock<(PathBuf, String)> = LazyLock::new(load_clients);
+static PLUGIN_IMAGE: LazyLock<&str> = LazyLock::new(make_plugin_image);
 static WRITER: LazyLock<PathBuf> = LazyLock::new(build_writer);
 static PLUGIN: LazyLock<NamedTempFile> = LazyLock::new(strip_plugin);
 
@@ -106,6 +107,17 @@ pub(crate) fn clients() -> &'static (PathBuf, String) {
     &CLIENTS
 }
 
+/// A server of S3, as a program.
+pub(crate) fn s3() -> String {
+    testbed(&["s3"]).ok().trim().to_owned()
+}
+
+/// The path of one of the cluster's certificates or keys.
+pub(crate) fn pki(name: &str) -> String {
+    let path = Path::new(kubeconfig()).with_file_name("pki").join(name);
+    path.display().to_string()
+}
+
 fn load_clients() -> (PathBuf, String) {
     let said = testbed(&["clients"]).ok();
     let (folder, image) = said.trim_end().split_once(' ').unwrap();
@@ -180,8 +192,12 @@ fn make_image() {
     testbed(&["image", "load", path]).ok();
 }
 
-/// Makes an image of the built plugin, puts it on every node, and tells its name.
+/// Makes an image of the built plugin, once, puts it on every node, and tells its name.
 pub(crate) fn load_plugin() -> &'static str {
+    &PLUGIN_IMAGE
+}
+
+fn make_plugin_image() -> &'static str {
     const IMAGE: &str = "localhost/kubectl-zk:test";
     let archive = testbed(&["image", "archive"]).ok();
     let made = NamedTempFile::new().unwrap();

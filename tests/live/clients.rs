@@ -4,11 +4,17 @@
 //! `testbed in`. Outside, all run by `testbed outside`: a machine beside the nodes, which reaches those and load
 //! balancers by their addresses, and neither pods, nor Services, nor the cluster's DNS.
 
+use std::process::Stdio;
+
 use serde_json::json;
+use tempfile::NamedTempFile;
 
 use crate::bed;
 use crate::namespace::Namespace;
 use crate::run::Run;
+use crate::run::Running;
+use crate::run::await_until;
+use crate::run::killed_after;
 use crate::run::run;
 
 /// Where clients are.
@@ -84,6 +90,45 @@ pub(crate) fn kazoo(place: Place, string: &str, value: &str, read: &[String]) ->
     };
     let args = [&[string, value], &words(read)[..]].concat();
     on_host(network, "kazoo-client", &args)
+}
+
+/// A client that holds a session, with an ephemeral node, until that expires.
+pub(crate) struct Lasting {
+    running: Running,
+    said: NamedTempFile,
+}
+
+impl Lasting {
+    /// `ZooKeeper`'s own and kazoo, once they are connected.
+    #[track_caller]
+    pub(crate) fn both(string: &str) -> [Self; 2] {
+        let both = ["client", "kazoo-client"].map(|client| {
+            let said = NamedTempFile::new().unwrap();
+            let mut command =
+                killed_after("600", &bed::on_host("in", &bed::clients().0.join(client)));
+            command
+                .args(["lasting", string])
+                .stdout(said.reopen().unwrap())
+                .stderr(Stdio::null());
+            let running = Running::start(command);
+            Self { running, said }
+        });
+        await_until("both are connected", || {
+            both.iter().all(|it| it.said() == "connected\n")
+        });
+        both
+    }
+
+    /// It was told that its session had expired, and opened another by itself.
+    #[track_caller]
+    pub(crate) fn expired_and_came_back(mut self) {
+        await_until("the client ends", || self.running.is_over());
+        assert_eq!(self.said(), "connected\nexpired\nconnected\n");
+    }
+
+    fn said(&self) -> String {
+        std::fs::read_to_string(self.said.path()).unwrap()
+    }
 }
 
 fn words(list: &[String]) -> Vec<&str> {

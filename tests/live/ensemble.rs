@@ -202,6 +202,21 @@ impl Ensemble<'_> {
         write_to(&self.addresses(), count)
     }
 
+    /// Makes a node with so many children of so many bytes.
+    #[track_caller]
+    pub(crate) fn fill(&self, path: &str, count: u32, size: u64) {
+        let (mut writer, server) = (bed::writer(), self.address(self.leader()));
+        writer.args([
+            "fill",
+            "--path",
+            path,
+            "--servers",
+            &format!("{server}:2181"),
+        ]);
+        writer.args([count.to_string(), size.to_string()]);
+        run(writer, None).ok();
+    }
+
     /// Writes until it is stopped.
     #[track_caller]
     pub(crate) fn start_writing(&self, flags: &[&str]) -> Writing {

@@ -1,14 +1,22 @@
-//! An ensemble starts again from one disk: with a backup, and with what is left of a lost quorum.
+//! An ensemble starts again from one disk: with a backup, and with what is left of a lost quorum. Its clients come back; its old
+//! disks do not.
 
 use crate::backup::acknowledged;
 use crate::backup::is_exact;
 use crate::backup::read;
+use crate::bed;
 use crate::causes::typed;
+use crate::clients::Lasting;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Written;
 use crate::ensemble::start_writing;
 use crate::namespace::Namespace;
+use crate::run::Run;
 use crate::run::await_some;
+use crate::run::await_until;
+
+/// The servers whose disks are lost, and come back: a majority.
+const DEAD: [u8; 2] = [1, 2];
 
 #[test]
 fn a_backup_and_then_the_last_disk() {
@@ -17,9 +25,16 @@ fn a_backup_and_then_the_last_disk() {
     let early = zk.write(100);
     restored(&zk);
     zk.verify(&early);
-    let late = repaired(&zk);
-    zk.verify(&early);
-    (1..=3).for_each(|id| zk.verify_at(id, &late));
+    let kept = DEAD.map(|id| Kept::of(&zk, id));
+    let last = repaired(&zk);
+    let since = write(&zk, "/since");
+    zk.verify_at(3, &since);
+    the_dead_come_back(&zk, &kept);
+    repair(&zk).says("--lost 1,2");
+    with_a_list_of_nobodys(&zk);
+    for written in [&early, &last, &since] {
+        (1..=3).for_each(|id| zk.verify_at(id, written));
+    }
 }
 
 fn write(zk: &Ensemble<'_>, path: &str) -> Written {
@@ -28,34 +43,26 @@ fn write(zk: &Ensemble<'_>, path: &str) -> Written {
     writing.stop()
 }
 
-/// What was written after the backup is gone, and is in the backup that was taken first.
+/// What was written after the backup is gone, and is in the backup that was taken first. Sessions expire, also those that the
+/// backup has.
 fn restored(zk: &Ensemble<'_>) {
     let (file, saved) = (
         tempfile::NamedTempFile::new().unwrap(),
         tempfile::tempdir().unwrap(),
     );
     let [from, to] = [file.path(), saved.path()].map(|it| it.to_str().unwrap());
-    let back_up = || {
-        zk.namespace
-            .zk(&["backup", "zk", "-o", from, "--probe-timeout", "10s"])
-            .ok()
+    let plugin = |line: &str| {
+        typed(&format!(
+            "kubectl zk {line} --probe-timeout 10s -n {}",
+            zk.namespace.name
+        ))
     };
-    back_up();
+    let clients = Lasting::both(&format!("{}:2181", zk.address(1)));
+    plugin(&format!("backup zk -o {from}"));
     let (later, old) = (acknowledged(&write(zk, "/undone")), zk.identity());
-    zk.namespace
-        .zk(&[
-            "restore",
-            "zk",
-            "--from",
-            from,
-            "--confirm",
-            "zk",
-            "--save-to",
-            to,
-            "--probe-timeout",
-            "10s",
-        ])
-        .ok();
+    plugin(&format!(
+        "restore zk --from {from} --confirm zk --save-to {to}"
+    ));
     is_exact(
         &saved
             .path()
@@ -67,52 +74,175 @@ fn restored(zk: &Ensemble<'_>) {
             .path(),
         &later,
     );
+    clients.into_iter().for_each(Lasting::expired_and_came_back);
     zk.await_healthy();
-    back_up();
-    assert!(!later.is_empty() && read(file.path()).1.is_disjoint(&later));
+    plugin(&format!("backup zk -o {from}"));
+    assert!(!later.is_empty() && !read(file.path()).1.keys().any(|it| later.contains(it)));
     assert_ne!(zk.identity(), old);
     assert_eq!(
         zk.in_pod(1, &["cat", "/data/before/ensemble"]).ok(),
         format!("{old} 1\n")
     );
+    plugin("restore zk --discard --yes").says("of old data deleted");
+    plugin("restore zk --discard --yes").says("keeps no data");
 }
 
 /// Server 1 has no disk, and server 2 an empty one: the command that `status` names takes the data of server 3.
 fn repaired(zk: &Ensemble<'_>) -> Written {
-    let (namespace, written) = (zk.namespace, write(zk, "/last"));
+    let written = write(zk, "/last");
     zk.verify_at(3, &written);
     let epoch = || {
-        zk.in_pod(3, &["cat", "/data/version-2/currentEpoch"])
-            .ok()
-            .trim()
-            .parse::<u32>()
-            .unwrap()
+        let epoch = zk.in_pod(3, &["cat", "/data/version-2/currentEpoch"]).ok();
+        epoch.trim().parse::<u32>().unwrap()
     };
     let before = epoch();
-    zk.scale(1, 0);
-    zk.scale(2, 0);
-    namespace
-        .kubectl(&["delete", "pvc", "data-zk-server-1-0", "data-zk-server-2-0"])
-        .ok();
+    for id in DEAD {
+        zk.scale(id, 0);
+    }
+    let disks = ["delete", "pvc", "data-zk-server-1-0", "data-zk-server-2-0"];
+    zk.namespace.kubectl(&disks).ok();
     zk.scale(2, 1);
     zk.await_state(2, "looking");
-    let command = await_some("status names the repair", || {
-        let status = zk.status();
-        let lost = status["findings"]
-            .as_array()?
-            .iter()
-            .find(|it| it["id"] == "lost-disks")?;
-        Some(lost["fix"].as_str()?.to_owned())
-    });
-    let saved = tempfile::tempdir().unwrap();
-    typed(&format!(
-        "{command} --confirm zk --probe-timeout 10s --save-to {}",
-        saved.path().display()
-    ))
-    .says("server 2 has no data")
-    .says("continues with the data of server 3");
-    zk.await_healthy();
-    assert_eq!(zk.status()["voters"], 3);
+    let repaired = repair(zk)
+        .says("server 2 has no data")
+        .says("continues with the data of server 3");
+    let far = repaired
+        .stderr
+        .lines()
+        .filter(|it| it.starts_with("server 3 is at epoch"));
+    let far: Vec<Vec<&str>> = far.map(|it| it.split(", ").take(2).collect()).collect();
+    assert!(
+        far.len() == 2 && far[0] == far[1],
+        "by its log and by its disk: {repaired:?}"
+    );
     assert!(before + 1000 < epoch());
     written
+}
+
+/// Types what `status` names.
+#[track_caller]
+fn repair(zk: &Ensemble<'_>) -> Run {
+    let command = await_some("status names the repair", || {
+        let status = zk.status();
+        let mut findings = status["findings"].as_array()?.iter();
+        Some(
+            findings.find(|it| it["id"] == "lost-disks")?["fix"]
+                .as_str()?
+                .to_owned(),
+        )
+    });
+    repair_by(zk, &command)
+}
+
+#[track_caller]
+fn repair_by(zk: &Ensemble<'_>, command: &str) -> Run {
+    let saved = tempfile::tempdir().unwrap();
+    let flags = format!(
+        "--confirm zk --probe-timeout 10s --save-to {}",
+        saved.path().display()
+    );
+    let repaired = typed(&format!("echo {command} >&2; {command} {flags}"));
+    zk.await_healthy();
+    assert_eq!(zk.status()["voters"], 3);
+    repaired
+}
+
+/// With their old lists and epochs they would be a second quorum, or diverge. Whatever the survivor does, they start no server.
+fn the_dead_come_back(zk: &Ensemble<'_>, kept: &[Kept; 2]) {
+    for (id, disk) in DEAD.into_iter().zip(kept) {
+        zk.scale(id, 0);
+        disk.comes_back(zk, id);
+        zk.scale(id, 1);
+    }
+    they_refuse(zk, "up");
+    zk.in_pod(3, &["pkill", "-STOP", "java"]).ok();
+    they_refuse(zk, "frozen");
+    zk.in_pod(3, &["pkill", "-CONT", "java"]).ok();
+    zk.scale(3, 0);
+    they_refuse(zk, "down");
+    zk.scale(3, 1);
+}
+
+#[track_caller]
+fn they_refuse(zk: &Ensemble<'_>, survivor: &str) {
+    let pods = DEAD.map(|id| zk.pod(id));
+    zk.namespace
+        .kubectl(&["delete", "pod", &pods[0], &pods[1]])
+        .ok();
+    for pod in pods {
+        let end = await_some(
+            &format!("{pod} ends while the survivor is {survivor}"),
+            || {
+                let status =
+                    zk.namespace.get("pod", &pod)["status"]["containerStatuses"][0].clone();
+                let ends = ["state", "lastState"].map(|it| status[it]["terminated"].clone());
+                ends.into_iter().find(serde_json::Value::is_object)
+            },
+        );
+        assert_eq!(end["exitCode"], 78, "{end}");
+        assert!(
+            end["message"].to_string().contains("this disk belongs to"),
+            "{end}"
+        );
+    }
+}
+
+/// What one message to port 3888 can leave on every disk: no quorum for good, though all data is there.
+fn with_a_list_of_nobodys(zk: &Ensemble<'_>) {
+    for id in 1..=3 {
+        let lines = [
+            (id, zk.address(id)),
+            (8, "192.0.2.8".into()),
+            (9, "192.0.2.9".into()),
+        ];
+        let lines =
+            lines.map(|(id, host)| format!("server.{id}={host}:2888:3888:participant;2181\n"));
+        let write = format!(
+            "echo '{}' >/data/conf/zoo.cfg.dynamic.7ffffffffffffff",
+            lines.concat()
+        );
+        zk.in_pod(id, &["sh", "-c", &write]).ok();
+    }
+    zk.delete_pods();
+    await_until("all look for a quorum", || {
+        let servers = zk.status()["servers"]
+            .as_array()
+            .cloned()
+            .unwrap_or_default();
+        servers.iter().filter(|it| it["state"] == "looking").count() == 3
+    });
+    repair_by(
+        zk,
+        &format!("kubectl zk repair zk --quorum -n {}", zk.namespace.name),
+    );
+}
+
+/// A copy of all that is on a server's disk, beside the test bed's volumes.
+struct Kept(String);
+
+impl Kept {
+    fn of(zk: &Ensemble<'_>, id: u8) -> Self {
+        let (volume, kept) = (volume(zk, id), format!("{}-kept", volume(zk, id)));
+        bed::on_node("n1", &["cp", "--archive", &volume, &kept]).ok();
+        Self(kept)
+    }
+
+    /// As a tool that restores volumes would bring it back.
+    fn comes_back(&self, zk: &Ensemble<'_>, id: u8) {
+        let swap = r#"find "$0" -mindepth 1 -delete && cp --archive "$1/." "$0""#;
+        bed::on_node("n1", &["sh", "-c", swap, &volume(zk, id), &self.0]).ok();
+    }
+}
+
+impl Drop for Kept {
+    fn drop(&mut self) {
+        bed::on_node("n1", &["rm", "-rf", &self.0]);
+    }
+}
+
+fn volume(zk: &Ensemble<'_>, id: u8) -> String {
+    let volume = zk
+        .namespace
+        .field("pvc", &format!("data-zk-server-{id}-0"), ".spec.volumeName");
+    zk.namespace.field("pv", &volume, ".spec.hostPath.path")
 }

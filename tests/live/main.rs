@@ -22,6 +22,7 @@ mod failures;
 mod namespace;
 mod passage;
 mod run;
+mod s3;
 mod scaling;
 mod terminal;
 mod turns;

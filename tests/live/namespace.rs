@@ -16,20 +16,26 @@ use crate::turns::Turn;
 /// Deleted, without waiting, when dropped; a test that failed says first how things were.
 pub(crate) struct Namespace {
     pub(crate) name: String,
-    _turn: Turn,
+    _turn: Option<Turn>,
 }
 
 impl Namespace {
     /// A new namespace for `test`, when its turn has come.
     pub(crate) fn new(test: &str) -> Self {
-        Self::with_turn(test, turns::one())
+        Self::with_turn(test, Some(turns::one()))
     }
 
     /// A new namespace, when no other test runs and the nodes have recovered from the last one.
     pub(crate) fn alone(test: &str) -> Self {
-        let new = Self::with_turn(test, turns::alone());
+        let new = Self::with_turn(test, Some(turns::alone()));
         new.await_nodes();
         new
+    }
+
+    /// A second one for the same test, within its turn.
+    #[expect(clippy::unused_self, reason = "only a test that has its turn may")]
+    pub(crate) fn beside(&self, test: &str) -> Self {
+        Self::with_turn(test, None)
     }
 
     /// Waits until every node takes pods.
@@ -41,7 +47,7 @@ impl Namespace {
         });
     }
 
-    fn with_turn(test: &str, turn: Turn) -> Self {
+    fn with_turn(test: &str, turn: Option<Turn>) -> Self {
         // Two tests may give the same word.
         static MADE: AtomicUsize = AtomicUsize::new(0);
         let number = MADE.fetch_add(1, Ordering::Relaxed);

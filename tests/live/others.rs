@@ -63,6 +63,7 @@ fn of_the_operator_of_pravega() {
         manifest: include_str!("others/pravega.yaml"),
         name: "pv",
         service: ("pv-client", 2181),
+        backs_up: true,
         found: &["unsafe-rollout", "skip-acl", "exposed-admin"],
         ..USUAL
     });

@@ -125,8 +125,21 @@ impl Running {
         self.end()
     }
 
+    /// How many bytes it has written so far, to files and to others.
+    pub(crate) fn bytes_written(&self) -> u64 {
+        let of =
+            |path: String| std::fs::read_to_string(format!("/proc/{path}")).unwrap_or_default();
+        let command = of(format!("{0}/task/{0}/children", self.child.id()));
+        let counts = of(format!("{}/io", command.trim()));
+        let count = counts
+            .lines()
+            .find_map(|it| it.strip_prefix("wchar: ")?.parse().ok());
+        count.unwrap_or(0)
+    }
+
+    /// Sends it a signal: `-STOP`.
     #[track_caller]
-    fn signal(&self, signal: &str) {
+    pub(crate) fn signal(&self, signal: &str) {
         let group = format!("-{}", self.child.id());
         let kill = Command::new("kill").args([signal, "--", &group]).status();
         assert!(kill.unwrap().success());

@@ -1,32 +1,156 @@
-//! `backup schedule`: what it prints makes backups in the cluster, with the rights that come with it and no others.
+//! Backups that go elsewhere: on a schedule, with the rights that come with it and no others; to a bucket; into another ensemble.
 
 use serde_json::json;
 
 use crate::bed;
+use crate::causes::typed;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Written;
 use crate::namespace::Namespace;
+use crate::run::Run;
+use crate::run::await_until;
+use crate::s3::KEYS;
+use crate::s3::S3;
 
 #[test]
-fn its_jobs_make_backups_and_keep_the_newest() {
-    let namespace = Namespace::new("schedule");
-    namespace.create("zk", &["--replicas", "1"]);
+fn to_a_claim_to_a_bucket_and_to_another_ensemble() {
+    let (namespace, s3) = (Namespace::new("schedule"), S3::new());
+    let zk = namespace.create("zk", &["--replicas", "1"]);
+    let written = zk.write(50);
+    to_a_claim(&zk);
+    // Three pieces.
+    zk.fill("/large", 40, 500_000);
+    every_minute(&zk, &s3);
+    by_hand(&zk, &s3, &written);
+    cloned(&zk, &written);
+    await_until("the schedule has made a backup", || {
+        let place = zk.status()["lastBackup"]["place"].clone();
+        place
+            .as_str()
+            .is_some_and(|it| it.starts_with("s3://backups/minutes/zk-backup-"))
+    });
+    let ended = namespace.zk(&["backup", "zk", "--schedule", "none"]).ok();
+    assert_eq!(ended.lines().count(), 5, "{ended}");
+    assert!(zk.status()["lastBackup"].is_null());
+    assert!(s3.names("minutes")[0].ends_with(".tar.zst"));
+}
+
+fn schedule(zk: &Ensemble<'_>, at: &str, flags: &str) -> Run {
+    let line = [
+        "backup",
+        "zk",
+        "--schedule",
+        at,
+        "--image",
+        bed::load_plugin(),
+    ];
+    let flags: Vec<&str> = flags.split(' ').collect();
+    zk.namespace.zk(&[&line[..], &flags].concat())
+}
+
+/// Its jobs keep the newest, and `status` shows that.
+fn to_a_claim(zk: &Ensemble<'_>) {
+    let (namespace, flags) = (zk.namespace, "--to pvc/backups --keep 1");
+    schedule(zk, "@yearly", flags)
+        .ends_with(1)
+        .says("\"backups\" not found");
     namespace.apply(&json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "backups"},
         "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}));
-    let mut schedule = vec!["backup", "schedule", "zk", "--at", "0 3 * * *"];
-    schedule.extend(["--claim", "backups", "--keep", "1"]);
-    schedule.extend(["--image", bed::load_plugin()]);
-    let printed = namespace.zk(&schedule).ok();
-    let apply = ["apply", "-f", "-"];
-    namespace.kubectl_with(&apply, Some(&printed)).ok();
-    for job in ["first", "second"] {
-        let from = ["create", "job", job, "--from=cronjob/zk-backup"];
-        namespace.kubectl(&from).ok();
-        let job = format!("job/{job}");
-        let done = ["wait", "--for=condition=Complete", "--timeout=180s", &job];
+    schedule(zk, "61 * * * *", flags)
+        .ends_with(1)
+        .says("spec.schedule");
+    assert!(namespace.get("serviceaccount", "zk-backup").is_null());
+    let said = [1, 2].map(|_| {
+        let hint = schedule(zk, "@yearly", flags)
+            .ends_with(0)
+            .hinted()
+            .remove(0);
+        let job = typed(&format!("{hint} -o name")).stdout;
+        let done = [
+            "wait",
+            "--for=condition=Complete",
+            "--timeout=180s",
+            job.trim(),
+        ];
         namespace.kubectl(&done).ok();
-    }
-    let said = namespace.kubectl(&["logs", "job/second"]).ok();
+        namespace.kubectl(&["logs", job.trim()]).ok()
+    });
     for word in ["wrote", "deleted"] {
         let line = format!("{word} /backups/zk-backup-");
-        assert!(said.contains(&line), "{said}");
+        assert!(said[1].contains(&line), "{said:?}");
     }
+    let shown = namespace.zk(&["status", "zk"]).ok();
+    assert!(shown.contains("\nlast backup: "), "{shown}");
+}
+
+fn every_minute(zk: &Ensemble<'_>, s3: &S3) {
+    let keys: serde_json::Map<_, _> = KEYS
+        .iter()
+        .map(|(key, it)| ((*key).to_owned(), json!(it)))
+        .collect();
+    zk.namespace.apply(&json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s3"}, "stringData": keys}));
+    let flags = format!(
+        "--to s3://backups/minutes --s3-secret s3 --s3-endpoint {} --compression zstd",
+        s3.plain
+    );
+    schedule(zk, "* * * * *", &flags).ends_with(0);
+}
+
+/// Only an older backup of this ensemble is deleted; a refusal shows no secret, and leaves no file.
+fn by_hand(zk: &Ensemble<'_>, s3: &S3, written: &Written) {
+    let run = |line: &str| s3.zk(zk.namespace, line, &[]);
+    run("backup zk -o s3://backups/own/zk-backup-1.tgz").ok();
+    std::fs::copy("tests/cli/restore/zk.tgz", s3.path("own/zk-backup-2.tgz")).unwrap();
+    let deleted = "deleted s3://backups/own/zk-backup-1.tgz\n";
+    run("backup zk s3://backups/own/ --keep 1 --compression zstd")
+        .ends_with(0)
+        .says(deleted);
+    let names = s3.names("own");
+    assert!(
+        names.len() == 2 && names[0] == "zk-backup-2.tgz",
+        "{names:?}"
+    );
+    let wrong = [
+        ("AWS_SECRET_ACCESS_KEY", "wrong"),
+        ("AWS_SESSION_TOKEN", "t0ken"),
+    ];
+    let refused = s3.zk(zk.namespace, "backup zk -o s3://backups/no/zk.tgz", &wrong);
+    let refused = refused
+        .ends_with(1)
+        .says("cannot write s3://backups/no/zk.tgz: 40");
+    assert!(
+        !refused.stderr.contains("t0ken") && s3.names("no").is_empty(),
+        "{refused:?}"
+    );
+    run("backup verify s3://backups/own/none.tgz")
+        .ends_with(1)
+        .says("404");
+    run(&format!(
+        "create again --from s3://backups/own/{}",
+        names[1]
+    ))
+    .ok();
+    zk.namespace.ensemble("again").verify_at(1, written);
+}
+
+/// Under the same name, in another namespace.
+fn cloned(zk: &Ensemble<'_>, written: &Written) {
+    let other = zk.namespace.beside("clone");
+    let context = zk.namespace.kubectl(&["config", "current-context"]).ok();
+    let clone = [
+        "clone",
+        "zk",
+        "zk",
+        "--to-namespace",
+        &other.name,
+        "--to-context",
+        context.trim(),
+    ];
+    zk.namespace.zk(&clone).ok();
+    other.ensemble("zk").verify_at(1, written);
+    assert_ne!(other.ensemble("zk").identity(), zk.identity());
+    zk.namespace
+        .zk(&clone)
+        .ends_with(1)
+        .says("no existing data is replaced");
 }

@@ -59,6 +59,16 @@ fn none_is_left_out() {
     assert!(left.is_empty(), "nobody types the transcripts of {left:?}");
 }
 
+/// The indented lines of a page's section: commands that are shown without what they say.
+pub(crate) fn lines_below(page: &str, heading: &str) -> Vec<String> {
+    let text = fs::read_to_string(format!("{ROOT}/{page}")).unwrap();
+    let section = text.lines().skip_while(|line| *line != heading).skip(1);
+    let section = section.take_while(|line| !line.starts_with('#'));
+    section
+        .filter_map(|line| Some(line.strip_prefix("    ")?.to_owned()))
+        .collect()
+}
+
 /// Types all commands of these pages in one namespace, which the pages call `demo`.
 fn type_again(test: &str, paths: &[&str]) {
     let namespace = Namespace::new(test);

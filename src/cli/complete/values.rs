@@ -42,9 +42,9 @@ pub(crate) fn of(verb: &str, arg: &Arg, again: bool) -> Offer {
     match arg.get_id().as_str() {
         "name" if arg.is_positional() => Offer::Ask(ensembles(verb)),
         "id" | "ids" => Offer::Ask(Wanted::Servers),
-        "namespace" => Offer::Ask(Wanted::Namespaces),
+        "namespace" | "to_namespace" => Offer::Ask(Wanted::Namespaces),
         "storage_class" => Offer::Ask(Wanted::StorageClasses),
-        "context" => Offer::Ask(Wanted::Contexts),
+        "context" | "to_context" => Offer::Ask(Wanted::Contexts),
         "cluster" => Offer::Ask(Wanted::Clusters),
         "user" => Offer::Ask(Wanted::Users),
         "words" => Offer::These(words()),
@@ -60,7 +60,7 @@ pub(crate) fn of(verb: &str, arg: &Arg, again: bool) -> Offer {
 
 /// Verbs that change nothing work with ensembles of other tools, too; but those have no intent that `diff` could compare.
 fn ensembles(verb: &str) -> Wanted {
-    let only_looks = |verb: &Verb| !verb.changes() && verb.name != "diff";
+    let only_looks = |verb: &Verb| !verb.changes() && verb.name != "diff" || verb.name == "clone";
     match verbs::named(verb).is_some_and(only_looks) {
         true => Wanted::AnyEnsembles,
         false => Wanted::Ensembles,

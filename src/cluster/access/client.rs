@@ -30,6 +30,7 @@ use rustls::pki_types::pem::PemObject as _;
 
 use crate::cluster::access::env::Env;
 use crate::cluster::access::flags::Connection;
+use crate::cluster::access::kubeconfig::Chosen;
 use crate::cluster::access::proxy;
 use crate::cluster::access::resolve;
 use crate::cluster::access::send::REQUEST_TIMEOUT;
@@ -127,6 +128,23 @@ fn client(settings: &Settings, warnings: Warnings, login: Option<Login>) -> Resu
     Ok(Client::new(service, settings.namespace.clone()))
 }
 
+/// The connections to any other server, which these certificates may vouch for; none: those of the system.
+///
+/// # Errors
+/// The proxy's address makes no sense, or the system has no certificates.
+pub(crate) fn client_for(
+    server: &Uri,
+    authority: Option<Vec<Vec<u8>>>,
+    env: &Env,
+) -> Result<Client, Fault> {
+    install_crypto();
+    let mut config = Config::new(server.clone());
+    let is_plain = server.scheme_str() == Some("http");
+    config.root_cert = authority.or(is_plain.then(Vec::new));
+    config.proxy_url = proxy::choose(server, &Chosen::default(), env)?;
+    transport(&config)
+}
+
 /// The connection pool: TCP without delay, through the proxy if there is one, then TLS.
 fn transport(config: &Config) -> Result<Client, Fault> {
     let mut http = HttpConnector::new();
@@ -215,22 +233,23 @@ fn authority(settings: &Settings) -> Result<Option<Vec<Vec<u8>>>, BadConfig> {
         ),
         _ => return Ok(None),
     };
-    let certificates = read.and_then(|pem| {
-        let parsed = CertificateDer::pem_slice_iter(&pem)
-            .map(|certificate| certificate.map(|der| der.to_vec()));
-        parsed
-            .collect::<Result<Vec<_>, _>>()
-            .map_err(|error| error.to_string())
-    });
-    match certificates {
-        Ok(certificates) if certificates.is_empty() => Err("it contains no certificate".to_owned()),
-        other => other.map(Some),
-    }
-    .map_err(|why| BadConfig::Material {
+    let read = read.and_then(|pem| certificates(&pem));
+    read.map(Some).map_err(|why| BadConfig::Material {
         what: "certificate-authority",
         path,
         why,
     })
+}
+
+/// The certificates of a PEM file, as DER.
+///
+/// # Errors
+/// It has none, or a damaged one.
+pub(crate) fn certificates(pem: &[u8]) -> Result<Vec<Vec<u8>>, String> {
+    let parsed = CertificateDer::pem_slice_iter(pem).map(|it| it.map(|der| der.to_vec()));
+    let all: Result<Vec<_>, _> = parsed.collect();
+    let all = Some(all.map_err(|error| error.to_string())?).filter(|all| !all.is_empty());
+    all.ok_or_else(|| "it contains no certificate".to_owned())
 }
 
 /// Chooses rustls' cryptography for this process, the first time.

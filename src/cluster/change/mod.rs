@@ -15,6 +15,7 @@ pub mod reconfigure;
 pub mod remove;
 pub mod restore;
 pub mod retry;
+pub(crate) mod schedule;
 pub mod servers;
 pub(crate) mod take_back;
 mod unapplied;

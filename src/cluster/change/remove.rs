@@ -107,6 +107,8 @@ impl Cluster {
             things.push(thing(&secret, Kind::Identity));
         }
         let mut maps = self.of_kind::<ConfigMap>(name, Kind::ConfigMap).await?;
+        // A schedule outlives its ensemble, so that one that is created again is backed up, too.
+        maps.retain(|map| map.name != name.backup_job());
         maps.sort_by_key(|map| (map.name == name.intent(), map.name == name.seal()));
         things.extend(maps);
         Ok(things)

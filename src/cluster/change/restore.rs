@@ -24,7 +24,6 @@ use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::change::Verb;
 use crate::ensemble::intent::labels;
-use crate::manifest::restore::Filling;
 use crate::manifest::restore::claim;
 use crate::manifest::restore::pod_name;
 
@@ -140,7 +139,7 @@ impl Cluster {
         }
     }
 
-    /// The UUID on the first disk, if that is as wished, was filled with the snapshot of this SHA-256, and `create` has not begun
+    /// The UUID on the first disk, if that is as wished, was filled with the data of this mark, and `create` has not begun
     /// with it, or not finished.
     ///
     /// # Errors
@@ -148,13 +147,13 @@ impl Cluster {
     pub async fn awaits_create(
         &self,
         wish: &Ensemble,
-        sha256: &str,
+        mark: &str,
     ) -> Result<Option<String>, Fault> {
         let name = &wish.name;
         let is_it = |it: &PersistentVolumeClaim| {
             it.annotations()
                 .get(labels::RESTORED)
-                .is_some_and(|sum| sum == sha256)
+                .is_some_and(|its| its == mark)
                 && claim(wish, "").is_some_and(|wanted| fits(it, &wanted))
         };
         let Some(disk) = self.get(&name.claim(ServerId::any(1))).await?.filter(is_it) else {
@@ -218,16 +217,17 @@ impl Cluster {
         &self,
         claim: &str,
         ensemble: &Ensemble,
-        filling: &Filling<'_>,
+        uuid: &str,
+        mark: &str,
     ) -> Result<Option<bool>, Fault> {
-        let Some(there) = self.taken_disk(claim, filling.uuid).await? else {
+        let Some(there) = self.taken_disk(claim, uuid).await? else {
             return Ok(Some(false));
         };
         let intent = serde_json::to_string(ensemble);
         let intent = intent.map_err(|error| Fault::Answer(error.to_string()))?;
         let marks = json!({
-            labels::FOUNDED: filling.uuid,
-            labels::RESTORED: filling.sha256,
+            labels::FOUNDED: uuid,
+            labels::RESTORED: mark,
             labels::VOTERS: "1",
             labels::INTENT: intent,
             labels::RESTORING: Value::Null,

@@ -26,6 +26,7 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
 use crate::manifest::addresses;
+use crate::manifest::backup_job;
 use crate::manifest::config_map;
 
 /// The ensembles that the lists speak of: by the instance label, or made by hand, by the prefix of their peer Services.
@@ -89,6 +90,9 @@ pub(crate) fn join_one(
         }),
         identity: Fact::Unknown,
         backups: Fact::Unknown,
+        last_backup: named(name.backup_job())
+            .flatten()
+            .and_then(backup_job::last),
         znodes: Fact::Unknown,
         admins: Fact::Unknown,
         volumes: None,

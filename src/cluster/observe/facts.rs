@@ -230,6 +230,7 @@ pub(crate) fn claim(claim: &PersistentVolumeClaim) -> observed::Claim {
         version: claim.metadata.resource_version.clone().unwrap_or_default(),
         deleting: claim.metadata.deletion_timestamp.is_some(),
         marked: annotations.is_some_and(|all| all.contains_key(labels::FOUNDED)),
+        uuid: annotations.and_then(|all| all.get(labels::FOUNDED).cloned()),
         phase: status.phase.unwrap_or_default(),
         reason: None,
         size: size.map(|size| size.0).unwrap_or_default(),

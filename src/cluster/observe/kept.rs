@@ -31,11 +31,12 @@ use crate::ensemble::observed;
 use crate::ensemble::observed::Foreign;
 use crate::ensemble::observed::Workload;
 use crate::manifest::addresses;
+use crate::manifest::backup_job;
 use crate::manifest::config_map;
 use crate::manifest::services;
 
 /// The texts of ConfigMaps that are looked at.
-const TEXTS: [&str; 2] = [config_map::INTENT, addresses::ADDRESSES];
+const TEXTS: [&str; 3] = [config_map::INTENT, addresses::ADDRESSES, backup_job::LAST];
 
 /// An object of the kind that `T` is kept of.
 #[derive(Clone, Debug)]

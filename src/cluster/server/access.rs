@@ -111,6 +111,12 @@ impl<'a> Access<'a> {
         }
     }
 
+    /// Who asks an AdminServer: the superuser, or else any user, which is enough while the root is open to all.
+    pub(crate) fn admin_user(password: Option<&SecretString>) -> SecretString {
+        let known = |it: &SecretString| format!("{SUPERUSER}:{}", it.expose_secret());
+        password.map_or("anyone:anyone".to_owned(), known).into()
+    }
+
     /// How long each step may take.
     pub(crate) fn deadline(&self) -> Duration {
         self.deadline

@@ -1,4 +1,4 @@
-//! What a server has on its disk: the folder `version-2`, or a gzipped tar archive of it. As the server itself does when it starts
+//! What a server has on its disk: the folder `version-2`, or a tar archive of it. As the server itself does when it starts
 //! (`FileTxnSnapLog.restore`), it takes the newest whole snapshot, and every transaction that was logged after it.
 
 use std::collections::BTreeMap;
@@ -11,8 +11,7 @@ use std::io::Seek as _;
 use std::path::Path;
 use std::path::PathBuf;
 
-use flate2::read::GzDecoder;
-
+use crate::engine::archive::compression::uncompressed;
 use crate::engine::archive::given::Given;
 use crate::engine::archive::no_backup::NoBackup;
 use crate::zookeeper::copy::exact::Since;
@@ -20,6 +19,7 @@ use crate::zookeeper::copy::file::BadSnapshot;
 use crate::zookeeper::copy::file::Reader;
 use crate::zookeeper::copy::log;
 use crate::zookeeper::copy::transaction::Transaction;
+use crate::zookeeper::copy::transaction::follows;
 use crate::zookeeper::copy::tree::Part;
 
 /// How servers call that folder.
@@ -31,7 +31,7 @@ const NEWEST: usize = 3;
 /// Where the files are.
 pub(crate) enum Files {
     Folder(PathBuf),
-    /// A gzipped tar archive.
+    /// A tar archive.
     Archive(File),
 }
 
@@ -49,11 +49,11 @@ impl Files {
     ///
     /// # Errors
     /// They are not there.
-    pub(crate) fn of(given: &Given<'_>) -> io::Result<Self> {
+    pub(crate) fn of(given: &Given) -> io::Result<Self> {
         let inner = given.path.join(FOLDER);
         match given.is_folder() {
             true if inner.is_dir() => Ok(Self::Folder(inner)),
-            true => Ok(Self::Folder(given.path.to_owned())),
+            true => Ok(Self::Folder(given.path.clone())),
             false => given.open().map(Self::Archive),
         }
     }
@@ -127,10 +127,7 @@ impl Files {
                 return Ok(());
             }
             let mut copy = tempfile::tempfile()?;
-            match unpacked {
-                Some(_) => io::copy(&mut GzDecoder::new(file), &mut copy)?,
-                None => io::copy(file, &mut copy)?,
-            };
+            io::copy(&mut uncompressed(file)?, &mut copy)?;
             snapshots.insert(zxid, copy);
             if NEWEST < snapshots.len() {
                 snapshots.pop_first();
@@ -169,9 +166,17 @@ impl Files {
             }
             Self::Archive(file) => {
                 file.rewind()?;
-                let mut archive = tar::Archive::new(GzDecoder::new(file));
-                for file in archive.entries()? {
-                    let mut file = file?;
+                let mut archive = tar::Archive::new(uncompressed(file)?);
+                for (place, file) in archive.entries()?.enumerate() {
+                    // What tar says of any other file quotes its bytes.
+                    let other = |why| {
+                        if place == 0 {
+                            NoBackup::Other
+                        } else {
+                            NoBackup::Io(why)
+                        }
+                    };
+                    let mut file = file.map_err(other)?;
                     let name = name(&file.path()?);
                     each(&name, &mut file)?;
                 }
@@ -189,13 +194,11 @@ fn last(snapshot: &mut File) -> Result<i64, BadSnapshot> {
     Ok(reader.digest()?.map_or(0, |digest| digest.zxid))
 }
 
-/// Whether transactions are missing between others. With each leader their numbers begin anew, at 1 below its epoch.
+/// Whether transactions are missing between others.
 fn has_gap(since: &Since) -> bool {
-    let mut before = since.zxid;
-    since.transactions.iter().any(|it| {
-        let last = std::mem::replace(&mut before, it.zxid);
-        it.zxid != last + 1 && (it.zxid >> 32 == last >> 32 || it.zxid & 0xffff_ffff != 1)
-    })
+    let mut last = since.zxid;
+    let mut all = since.transactions.iter();
+    all.any(|it| !follows(std::mem::replace(&mut last, it.zxid), it.zxid))
 }
 
 fn name(path: &Path) -> String {

@@ -1,33 +1,67 @@
-//! A backup that the user named. It is read more than once: what comes from standard input is kept in a file that has no name, and is
-//! gone when the process ends.
+//! A backup that the user named. It is read more than once: what comes from standard input or from a bucket is kept in a file that has
+//! no name, and is gone when the process ends.
 
 use std::fs::File;
 use std::io;
+use std::io::Read;
 use std::io::Seek as _;
 use std::path::Path;
+use std::path::PathBuf;
 
+use crate::cluster::bucket::address::Address;
+use crate::engine::archive::bucket;
+use crate::engine::archive::compression::uncompressed;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::backup::Endpoint;
 use crate::flags::file;
+use crate::ui::Progress;
+use crate::ui::Ui;
+use crate::ui::format::age::size;
 
-/// A file or a folder; `-` is standard input.
-pub(crate) struct Given<'a> {
+/// A file or a folder.
+pub(crate) struct Given {
     /// As the user wrote it.
-    pub(crate) path: &'a Path,
+    pub(crate) path: PathBuf,
     kept: Option<File>,
 }
 
-impl<'a> Given<'a> {
-    /// Reads standard input, if that is meant.
+impl Given {
+    /// What the user named: a path, `-` for standard input, or `s3://BUCKET/KEY`.
     ///
     /// # Errors
-    /// It cannot be read, or not be kept.
-    pub(crate) fn new(path: &'a Path) -> io::Result<Self> {
-        let mut kept = None;
-        if file::is_standard_input(path) {
-            let mut file = tempfile::tempfile()?;
-            io::copy(&mut io::stdin(), &mut file)?;
-            kept = Some(file);
+    /// It cannot be fetched, or not be kept.
+    pub(crate) async fn new(ui: &Ui, path: &Path, endpoint: &Endpoint) -> Result<Self, Error> {
+        let address = bucket::address(path)?;
+        if address.is_none() && !file::is_standard_input(path) {
+            return Ok(Self::at(path));
         }
-        Ok(Self { path, kept })
+        let unkept = |error| {
+            let text = format!("cannot keep {}", file::name(path));
+            Error::new(Kind::Usage, text).caused_by(error)
+        };
+        let mut kept = tempfile::tempfile().map_err(unkept)?;
+        match address {
+            Some(address) => Box::pin(download(ui, &address, endpoint, &kept)).await?,
+            None => drop(io::copy(&mut io::stdin(), &mut kept).map_err(unkept)?),
+        }
+        Ok(Self::of(path, kept))
+    }
+
+    /// A file or folder of this machine.
+    pub(crate) fn at(path: &Path) -> Self {
+        Self {
+            path: path.to_owned(),
+            kept: None,
+        }
+    }
+
+    /// A file that is open, and what to call it.
+    pub(crate) fn of(name: impl Into<PathBuf>, file: File) -> Self {
+        Self {
+            path: name.into(),
+            kept: Some(file),
+        }
     }
 
     /// The file, from its beginning.
@@ -36,11 +70,24 @@ impl<'a> Given<'a> {
     /// It cannot be opened.
     pub(crate) fn open(&self) -> io::Result<File> {
         let Some(kept) = &self.kept else {
-            return File::open(self.path);
+            return File::open(&self.path);
         };
         let mut file = kept.try_clone()?;
         file.rewind()?;
         Ok(file)
+    }
+
+    /// What is in the file, uncompressed, if it begins with these bytes.
+    ///
+    /// # Errors
+    /// It cannot be opened.
+    pub(crate) fn beginning_with(&self, magic: &[u8]) -> io::Result<Option<Box<dyn Read>>> {
+        if self.is_folder() {
+            return Ok(None);
+        }
+        let mut begins = vec![0; magic.len()];
+        let is_one = uncompressed(self.open()?)?.read_exact(&mut begins).is_ok() && begins == magic;
+        is_one.then(|| uncompressed(self.open()?)).transpose()
     }
 
     /// Whether it is a folder.
@@ -50,6 +97,18 @@ impl<'a> Given<'a> {
 
     /// What a message calls it.
     pub(crate) fn name(&self) -> String {
-        file::name(self.path)
+        file::name(&self.path)
     }
+}
+
+async fn download(ui: &Ui, address: &Address, endpoint: &Endpoint, to: &File) -> Result<(), Error> {
+    if address.is_folder {
+        let text = format!("{address} is a folder: name a file in it");
+        return Err(Error::new(Kind::Usage, text));
+    }
+    let (bucket, mut progress) = (bucket::open(address, endpoint).await?, Progress::new(ui));
+    let came =
+        |bytes, all| progress.count("received", || format!("{} of {}", size(bytes), size(all)));
+    let got = bucket.get(&address.key, to, came).await;
+    got.map_err(|why| bucket::failed("read", address, why))
 }

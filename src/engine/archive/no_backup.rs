@@ -8,7 +8,7 @@ use crate::zookeeper::copy::log::BadLog;
 /// Why a file is no backup.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum NoBackup {
-    /// It cannot be read, or is no gzipped tar archive.
+    /// It cannot be read, or is no tar archive.
     #[error(transparent)]
     Io(#[from] io::Error),
     /// Its manifest says something else.

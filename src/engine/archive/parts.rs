@@ -1,10 +1,6 @@
 //! The parts of a backup, or of what a server has on its disk, one after the other. Must not know what they are wanted for.
 
-use std::fs::File;
-use std::io;
 use std::io::Read;
-use std::io::Seek as _;
-use std::path::Path;
 
 use crate::engine::archive;
 use crate::engine::archive::given::Given;
@@ -12,7 +8,7 @@ use crate::engine::archive::no_backup::NoBackup;
 use crate::engine::archive::no_backup::Unfit;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::file;
+use crate::view::backup::BackupView;
 use crate::zookeeper::copy::file::Digest;
 use crate::zookeeper::copy::file::Reader;
 use crate::zookeeper::copy::tree::Part;
@@ -20,58 +16,63 @@ use crate::zookeeper::copy::tree::Part;
 /// How the files begin that servers write.
 const SNAPSHOT: &[u8] = b"ZKSN";
 
-/// The digest behind the nodes, and whether the data was that of the leader, where that is known.
-pub(crate) type Sums = (Option<Digest>, Option<bool>);
+/// What is known once all parts are read.
+pub(crate) struct Sums {
+    /// The digest behind the nodes.
+    pub(crate) digest: Option<Digest>,
+    /// A node whose access list is missing.
+    pub(crate) unlisted: Option<String>,
+    /// None of a single snapshot.
+    pub(crate) manifest: Option<BackupView>,
+}
+
+impl Sums {
+    /// Whether it is known to be of no single moment.
+    pub(crate) fn is_inexact(&self) -> bool {
+        self.digest.is_some_and(|it| !it.holds)
+            || self.manifest.as_ref().is_some_and(|it| !it.exact)
+    }
+
+    /// Whether it is known not to be what the server had.
+    pub(crate) fn may_lack_data(&self) -> bool {
+        self.manifest.as_ref().and_then(|it| it.verified) == Some(false)
+    }
+}
 
 /// Goes through all parts.
 ///
 /// # Errors
 /// The file is damaged, or something else.
-pub(crate) fn each(given: &Given<'_>, each: impl FnMut(Part)) -> Result<Sums, Error> {
+pub(crate) fn each(given: &Given, each: impl FnMut(Part)) -> Result<Sums, Error> {
     walk(given, each).map_err(|why| {
         let text = format!("cannot read the backup {}", given.name());
         Error::new(Kind::Usage, text).caused_by(why)
     })
 }
 
-/// The backup that was named.
-///
-/// # Errors
-/// Standard input cannot be read, or not be kept.
-pub(crate) fn given(path: &Path) -> Result<Given<'_>, Error> {
-    Given::new(path).map_err(|error| {
-        let text = format!("cannot keep {}", file::name(path));
-        Error::new(Kind::Usage, text).caused_by(error)
-    })
-}
-
-fn walk(given: &Given<'_>, each: impl FnMut(Part)) -> Result<Sums, Unfit> {
-    if let Some(snapshot) = snapshot(given).map_err(NoBackup::Io)? {
-        return Ok((parts(snapshot, each)?, None));
+fn walk(given: &Given, mut each: impl FnMut(Part)) -> Result<Sums, Unfit> {
+    if let Some(mut snapshot) = given.beginning_with(SNAPSHOT).map_err(NoBackup::Io)? {
+        return parts(&mut snapshot, &mut each);
     }
     archive::read(given, |manifest, snapshot| {
-        Ok((parts(snapshot, each)?, manifest.verified))
+        let sums = parts(snapshot, &mut each)?;
+        sums.digest.filter(|it| it.holds).ok_or(Unfit::Digest)?;
+        let manifest = Some(manifest.clone());
+        Ok(Sums { manifest, ..sums })
     })
 }
 
-/// The file, if it begins as a snapshot does.
-fn snapshot(given: &Given<'_>) -> io::Result<Option<File>> {
-    if given.is_folder() {
-        return Ok(None);
-    }
-    let mut file = given.open()?;
-    let mut begins = [0; SNAPSHOT.len()];
-    let is_one = file.read_exact(&mut begins).is_ok() && begins == SNAPSHOT;
-    file.rewind()?;
-    Ok(is_one.then_some(file))
-}
-
-fn parts(snapshot: impl Read, mut each: impl FnMut(Part)) -> Result<Option<Digest>, Unfit> {
+fn parts(snapshot: &mut dyn Read, each: &mut dyn FnMut(Part)) -> Result<Sums, Unfit> {
     let mut reader = Reader::new(snapshot)?;
     loop {
         match reader.part()? {
-            Part::End => return Ok(reader.digest()?),
+            Part::End => break,
             part => each(part),
         }
     }
+    Ok(Sums {
+        unlisted: reader.unlisted().map(str::to_owned),
+        digest: reader.digest()?,
+        manifest: None,
+    })
 }

@@ -73,7 +73,13 @@ impl EnsembleName {
         format!("{self}-restore")
     }
 
-    /// The CronJob that makes backups, and its account.
+    /// The command that has its schedule make a backup `now`, in seconds since 1970.
+    pub fn backup_now(&self, now: i64) -> String {
+        let job = self.backup_job();
+        format!("kubectl create job {job}-{now:x} --from=cronjob/{job}")
+    }
+
+    /// The CronJob that makes backups, its account, and the ConfigMap in which they note the last one.
     pub fn backup_job(&self) -> String {
         format!("{self}-backup")
     }

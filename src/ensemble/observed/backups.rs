@@ -1,5 +1,19 @@
 //! What is known of an ensemble's scheduled backups.
 
+use serde::Deserialize;
+use serde::Serialize;
+
+/// The last backup that a schedule made, as its job noted it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LastBackup {
+    /// When it began, in seconds since 1970.
+    pub taken: i64,
+    /// The bytes of its file.
+    pub size: u64,
+    /// That file: a path in the job's pod, or in a bucket.
+    pub place: String,
+}
+
 /// A schedule of backups, and what came of it. Times are in seconds since 1970.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Backups {

@@ -21,6 +21,8 @@ pub struct Claim {
     pub deleting: bool,
     /// Whether it is marked as one of a founded ensemble: a disk that was made since is not, until all is well again.
     pub marked: bool,
+    /// The UUID in that mark.
+    pub uuid: Option<String>,
     /// `Pending`, `Bound`, `Lost`.
     pub phase: String,
     /// Why it is not bound, from its newest event.
@@ -49,6 +51,22 @@ impl Observed {
         let goes = |member: &&Member| member.claim.as_ref().is_some_and(|claim| !claim.lasts());
         let members = self.members.values().filter(goes);
         members.map(|member| member.id).collect()
+    }
+
+    /// The servers that refuse their disks for having another UUID than the ensemble, by their own last words. Some claim's mark
+    /// shows that it is not the Secret that is wrong.
+    pub fn refused_disks(&self) -> BTreeSet<ServerId> {
+        let refuses = |member: &Member| {
+            let pod = member.pod.as_ref().filter(|it| !it.stays_up(self.now))?;
+            let (_, wanted) = pod.last_end.as_ref()?.message.split_once("', not to '")?;
+            let mut marks = self
+                .members
+                .values()
+                .filter_map(|it| it.claim.as_ref()?.uuid.as_ref());
+            (member.answer().is_none() && marks.any(|it| wanted.starts_with(it)))
+                .then_some(member.id)
+        };
+        self.members.values().filter_map(refuses).collect()
     }
 
     /// Adds enough new servers to be a majority without those whose disks are being deleted; none if no size is that large.

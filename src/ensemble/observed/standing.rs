@@ -129,6 +129,7 @@ mod tests {
         assert_eq!(stand(&replace, &seen), Stand::Over);
         let member = seen.members.get_mut(&id).unwrap();
         member.claim = Some(Claim {
+            uuid: None,
             name: "data-zk-server-3-0".to_owned(),
             uid: "u".to_owned(),
             version: "1".to_owned(),

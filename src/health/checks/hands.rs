@@ -174,13 +174,10 @@ mod tests {
         for member in seen.members.values_mut() {
             member.claim = Some(Claim {
                 name: format!("data-zk-server-{}-0", member.id),
-                uid: "u".to_owned(),
-                version: "1".to_owned(),
                 deleting: going.contains(&member.id.get()),
                 marked: true,
                 phase: "Bound".to_owned(),
-                reason: None,
-                size: "1Gi".to_owned(),
+                ..Claim::default()
             });
         }
         seen

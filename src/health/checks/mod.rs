@@ -104,6 +104,7 @@ pub const GROUPS: &[Group] = &[
             budget::NO_BUDGET,
             budget::LOW_BUDGET,
             budget::HIGH_BUDGET,
+            backups::LATE_BACKUP,
             foreign::STRANGER,
             kubernetes::RIGHTS,
         ],
@@ -140,7 +141,6 @@ pub const GROUPS: &[Group] = &[
             settings::OPEN_ADMIN,
             settings::UNWISE_SETTINGS,
             volumes::DATA_IN_PODS,
-            backups::LATE_BACKUP,
         ],
     },
     Group {

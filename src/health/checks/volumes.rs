@@ -71,26 +71,28 @@ fn lost_disks(seen: &Observed) -> Vec<Case> {
         .filter(|_| is_down)
         .into_iter()
         .flat_map(|it| it.replicas.ids());
+    let refused = seen.refused_disks();
     let is_old = |id: &ServerId| {
-        seen.members
-            .get(id)
-            .and_then(|it| it.claim.as_ref())
-            .map_or(seen.disks.contains(id), |it| {
-                it.marked && it.phase != "Lost"
-            })
+        !refused.contains(id)
+            && seen
+                .members
+                .get(id)
+                .and_then(|it| it.claim.as_ref())
+                .map_or(seen.disks.contains(id), |it| {
+                    it.marked && it.phase != "Lost"
+                })
     };
     let (old, new): (Vec<ServerId>, Vec<ServerId>) = voters.partition(is_old);
     if old.is_empty() || new.len() < old.len() {
         return Vec::new();
     }
     let what = format!(
-        "the disk is gone or new at {}: unless it was filled since, no quorum can form; bring the old disks back, or give up the last writes",
+        "the disk is gone or another one at {}: unless it was filled since, no quorum can form; bring the old disks back, or give up the last writes",
         servers(new.iter().copied())
     );
-    let gone = new
-        .iter()
-        .copied()
-        .filter(|id| !seen.disks.contains(id) || seen.losing_disks().contains(id));
+    let gone = new.iter().copied().filter(|id| {
+        !seen.disks.contains(id) || seen.losing_disks().contains(id) || refused.contains(id)
+    });
     let repair = Aim {
         servers: gone.collect(),
         ..Aim::of(Verb::Quorum)
@@ -159,7 +161,7 @@ mod tests {
             .for_each(|it| it.probe = Probe::NotServing);
         let said = told(&LOST_DISKS, &seen).concat();
         assert!(
-            said.starts_with("lost-disks: the disk is gone or new at servers 2 and 3"),
+            said.starts_with("lost-disks: the disk is gone or another one at servers 2 and 3"),
             "{said}"
         );
         assert!(

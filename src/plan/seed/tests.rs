@@ -193,3 +193,22 @@ fn refusals() {
         Some(Refusal::Silent(one))
     );
 }
+
+/// `World::step` holds that no other disk than the first is there when it starts, and that no disk that was given up is written to.
+#[test]
+fn whichever_old_disk_comes_back_at_any_step() {
+    for (lost, dead, back) in
+        (0..31).flat_map(|lost| (0..100).map(move |at| (lost, 1 + at / 20, at % 20)))
+    {
+        let mut world = World::new(giving_up((1..=5).filter(|id| lost >> (id - 1) & 1 == 1)));
+        let dead = ServerId::any(dead);
+        let old = world.site.disks[&dead].clone();
+        let ends = (0..40).any(|round| {
+            if round == back {
+                world.site.disks.entry(dead).or_insert(old.clone());
+            }
+            world.step(format!("new {round}"))
+        });
+        assert!(ends, "{lost:b} {dead} {back}");
+    }
+}

@@ -1,54 +1,238 @@
 //! The command line of `backup`. Must not know what is done with it.
 
+use std::num::NonZeroU32;
+use std::path::Path;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use clap::ArgGroup;
 use clap::Args;
+use clap::Subcommand;
+use clap::ValueHint;
 
+use crate::cluster::bucket::address::Address;
+use crate::engine::archive::compression::Compression;
 use crate::ensemble::EnsembleName;
+use crate::flags::backup::Endpoint;
 use crate::flags::parse;
+use crate::flags::parse::at_least_one;
 use crate::flags::parse::duration;
-use crate::verbs::backup::inspect::Offline;
-use crate::verbs::backup::prune::Keep;
+use crate::manifest::backup_job::Store;
+use crate::ui::Format;
+
+/// What ends a schedule.
+pub(super) const NONE: &str = "none";
 
 /// Copy all data of an ensemble into one file
 ///
 /// The copy is exact: the data as it was after one transaction, with every write that was acknowledged before the command began. The
 /// leader sends it as to a new observer, while clients go on writing; nothing is written to the servers' disks. The file has the
 /// ensemble's settings too, but not the superuser's password.
-#[derive(Args, Debug)]
+///
+/// With --schedule, Kubernetes makes the backups from now on, by a CronJob.
+#[derive(Args, Debug, Default)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
+#[command(group(ArgGroup::new("place").args(["file", "folder", "at"])))]
 pub struct BackupArgs {
-    /// What needs no cluster.
+    /// What is done with a backup that exists.
     #[command(subcommand)]
     pub(crate) offline: Option<Offline>,
     /// The ensemble
     #[arg(value_parser = parse::any_ensemble, required = true)]
     pub name: Option<EnsembleName>,
-    /// The file, a gzipped tar archive, or a folder for it; NAME-backup-TIME.tgz if not given, - for standard output
-    #[arg(short = 'o', long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
-    pub(super) file: Option<PathBuf>,
-    /// Take what a server has on its disk, not what the leader sends: its folder version-2, or a gzipped tar archive of it, - for
-    /// standard input
-    #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath)]
+    /// The same as -o
+    #[arg(value_name = "FOLDER", value_hint = ValueHint::DirPath)]
+    folder: Option<PathBuf>,
+    /// The file, a compressed tar archive, or a folder for it, also in a bucket: s3://BUCKET/FOLDER/; NAME-backup-TIME.tgz if not
+    /// given, - for standard output
+    #[arg(short = 'o', long, value_name = "FILE", value_hint = ValueHint::FilePath)]
+    file: Option<PathBuf>,
+    /// How the file is compressed; zstd if its name ends in .zst, otherwise gzip
+    #[arg(long, value_name = "gzip|zstd", hide_possible_values = true)]
+    pub(super) compression: Option<Compression>,
+    #[command(flatten)]
+    pub(super) endpoint: Endpoint,
+    /// Take what a server has on its disk, not what the leader sends: its folder version-2, or a tar archive of it, - for standard
+    /// input
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::AnyPath, conflicts_with = "at")]
     pub(super) from: Option<PathBuf>,
     #[command(flatten)]
     pub(super) keep: Keep,
     /// How long the leader may take to send the data; until then, it keeps what clients write in its memory
     #[arg(long, default_value = "10m", value_name = "DURATION", value_parser = duration)]
     pub(super) timeout: Duration,
+    #[command(flatten)]
+    pub(super) schedule: Scheduling,
+    /// Note the backup where `status` finds it, as the jobs of a schedule do
+    #[arg(long, hide = true, conflicts_with = "at")]
+    pub(super) record: bool,
+}
+
+/// Which backups stay: each that either flag keeps.
+#[derive(Args, Clone, Copy, Debug, Default)]
+pub(super) struct Keep {
+    /// In the folder, keep only so many backups of the ensemble, the newest; with --schedule, 7 if neither flag is given
+    #[arg(long = "keep", id = "keep", value_name = "N", requires = "place", value_parser = at_least_one)]
+    pub(super) count: Option<NonZeroU32>,
+    /// There, keep only those of the last days; with --keep, those in addition
+    #[arg(long = "keep-days", id = "keep_days", value_name = "DAYS", requires = "place", value_parser = at_least_one)]
+    pub(super) days: Option<NonZeroU32>,
+}
+
+/// The flags of a schedule.
+#[derive(Args, Debug, Default)]
+pub(super) struct Scheduling {
+    /// Have Kubernetes make backups at these times, as in a crontab: "0 3 * * *", @daily; none ends that
+    #[arg(long = "schedule", value_name = "CRON|none", value_parser = cron_or_none)]
+    pub(super) at: Option<String>,
+    /// Where scheduled backups go: pvc/CLAIM, or s3://BUCKET/FOLDER/
+    #[arg(long, value_name = "PLACE", requires = "at", value_parser = store)]
+    pub(super) to: Option<Store>,
+    /// The image of their jobs, which has kubectl-zk; docs/backup.md says where to get one
+    #[arg(long, value_name = "IMAGE", requires = "at")]
+    pub(super) image: Option<String>,
+    /// The Secret from which their jobs get AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION
+    #[arg(long, value_name = "NAME", requires = "to", value_parser = parse::object_name)]
+    pub(super) s3_secret: Option<String>,
+    /// Only print the objects of the schedule
+    #[arg(long, requires = "to")]
+    pub(super) dry_run: bool,
+}
+
+/// What is done with a backup that exists.
+#[derive(Subcommand, Debug)]
+pub(crate) enum Offline {
+    /// Check that a backup, or what a server has on its disk, is whole
+    Verify(Named),
+    /// Show what is in a backup: its parts by size, or one node
+    Show(ShowArgs),
+    /// Compare a backup with another, or with an ensemble
+    ///
+    /// Prints + for each new node, - for each one that is gone, and ~ for each one with other data or another access list. Nodes
+    /// that end with their session are left out, and so is the member list. Exits with 1 if there is any difference.
+    Diff {
+        #[command(flatten)]
+        before: Named,
+        /// The newer one; if there is no such file, the name of an ensemble
+        #[arg(value_name = "FILE|NAME", value_hint = ValueHint::AnyPath)]
+        after: PathBuf,
+    },
+    /// The earlier form of --schedule with --dry-run
+    #[command(hide = true)]
+    Schedule(Printing),
+}
+
+/// A backup to read.
+#[derive(Args, Debug)]
+pub(crate) struct Named {
+    /// The backup, also as s3://BUCKET/KEY; or the folder version-2 of a server, or a file of it
+    #[arg(value_name = "FILE", value_hint = ValueHint::AnyPath)]
+    pub(super) file: PathBuf,
+    #[command(flatten)]
+    pub(super) endpoint: Endpoint,
+}
+
+/// The flags of `show`.
+#[derive(Args, Debug)]
+pub(crate) struct ShowArgs {
+    #[command(flatten)]
+    pub(super) backup: Named,
+    /// The node whose data is printed; the root's children by size if not given
+    #[arg(value_name = "PATH")]
+    pub(super) path: Option<String>,
+    /// The node's children by size, instead of its data
+    #[arg(long, requires = "path")]
+    pub(super) children: bool,
+    /// The path of the node, and of every node below it
+    #[arg(long, conflicts_with_all = ["children", "output"])]
+    pub(super) tree: bool,
+    /// Output format: wide adds the counts, the access list and the largest nodes; json, yaml, name, jsonpath=…, custom-columns=…
+    #[arg(short = 'o', long, value_name = "FORMAT")]
+    pub(super) output: Option<Format>,
+}
+
+/// The flags of `schedule`.
+#[derive(Args, Debug)]
+pub(crate) struct Printing {
+    /// The ensemble, which `create` made
+    #[arg(value_parser = parse::ensemble)]
+    pub(super) name: EnsembleName,
+    /// When, as in a crontab
+    #[arg(long, value_name = "CRON", value_parser = cron)]
+    pub(super) at: String,
+    /// The PersistentVolumeClaim that gets the backups
+    #[arg(long, value_name = "NAME", value_parser = parse::object_name)]
+    pub(super) claim: String,
+    /// An image that has kubectl-zk
+    #[arg(long, value_name = "IMAGE")]
+    pub(super) image: String,
+    /// How many backups are kept; 7 if not given
+    #[arg(long, value_name = "N", value_parser = at_least_one)]
+    pub(super) keep: Option<NonZeroU32>,
+    /// Output format: json, name, jsonpath=…, custom-columns=…; yaml if not given
+    #[arg(short = 'o', long, value_name = "FORMAT")]
+    pub(super) output: Option<Format>,
 }
 
 impl BackupArgs {
     /// That of `backup NAME -o FOLDER`.
     pub(crate) fn of(name: &EnsembleName, folder: PathBuf, timeout: Duration) -> Self {
         Self {
-            offline: None,
             name: Some(name.clone()),
             file: Some(folder),
-            from: None,
-            keep: Keep::default(),
             timeout,
+            ..Self::default()
         }
     }
+
+    /// What is to be done without a cluster, if it is.
+    pub(crate) fn offline(&self) -> Option<&Offline> {
+        self.offline
+            .as_ref()
+            .filter(|it| it.against_ensemble().is_none())
+    }
+
+    /// Where the user wants it.
+    pub(super) fn place(&self) -> Option<&Path> {
+        self.file.as_deref().or(self.folder.as_deref())
+    }
+}
+
+impl Keep {
+    /// A flag that was given; none: all stay.
+    pub(super) fn flag(self) -> Option<&'static str> {
+        let count = self.count.map(|_| "--keep");
+        count.or(self.days.map(|_| "--keep-days"))
+    }
+}
+
+impl Offline {
+    /// The backup and the ensemble that `diff` compares, if it does: only then is a cluster needed.
+    pub(crate) fn against_ensemble(&self) -> Option<(&Named, EnsembleName)> {
+        let Self::Diff { before, after } = self else {
+            return None;
+        };
+        let name = after.to_str().filter(|_| !after.exists())?;
+        Some((before, parse::ensemble(name).ok()?))
+    }
+}
+
+/// Five fields, or a name such as `@daily`; the API server checks them.
+fn cron(text: &str) -> Result<String, &'static str> {
+    let is_one = text.starts_with('@') || text.split_whitespace().count() == 5;
+    let wrong = "five fields are needed, as in \"0 3 * * *\", or @daily";
+    is_one.then(|| text.to_owned()).ok_or(wrong)
+}
+
+fn cron_or_none(text: &str) -> Result<String, &'static str> {
+    cron(text).or_else(|why| (text == NONE).then(|| text.to_owned()).ok_or(why))
+}
+
+fn store(text: &str) -> Result<Store, String> {
+    if let Some(claim) = text.strip_prefix("pvc/") {
+        return parse::object_name(claim).map(Store::Claim);
+    }
+    let mut folder = Address::of(text)?.ok_or("expected pvc/CLAIM or s3://BUCKET/FOLDER/")?;
+    folder.is_folder = true;
+    Ok(Store::Bucket(folder.to_string()))
 }

@@ -1,29 +1,59 @@
-//! `backup diff`: the nodes that two backups do not have alike. Keeps two numbers for each node, however large its data is. Needs no
-//! cluster.
+//! `backup diff`: the nodes that two backups do not have alike. Keeps two numbers for each node, however large its data is.
 
 use std::collections::BTreeMap;
 use std::collections::HashMap;
 use std::hash::DefaultHasher;
 use std::hash::Hash;
 use std::hash::Hasher as _;
-use std::path::Path;
+use std::time::Duration;
 
+use jiff::Timestamp;
+
+use crate::engine::Context;
 use crate::engine::archive::given::Given;
 use crate::engine::archive::parts::each;
-use crate::engine::archive::parts::given;
+use crate::engine::copy::Copying;
+use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::rights::verb::Verb;
 use crate::ui::Ui;
 use crate::ui::terminal::escape;
+use crate::verbs::backup::args::Named;
 use crate::zookeeper::copy::tree::Part;
+
+/// The member list. It is no data: a restored ensemble has its own.
+const MEMBERS: &str = "/zookeeper/config";
+
+/// The same as [`diff`], with a copy that is made now, for `verb`.
+///
+/// # Errors
+/// The backup cannot be read, or the copy not be made in time.
+pub(super) async fn with_ensemble(
+    context: &Context<'_>,
+    before: &Named,
+    name: &EnsembleName,
+    verb: &Verb,
+    timeout: Duration,
+) -> Result<Exit, Error> {
+    let before = Given::new(context.ui, &before.file, &before.endpoint).await?;
+    let copying = Copying {
+        context,
+        name,
+        verb,
+        folder: &std::env::temp_dir(),
+        now: Timestamp::now(),
+    };
+    let now = copying.of_leader(timeout).await?;
+    diff(context.ui, &before, &Given::of(name.as_str(), now.snapshot))
+}
 
 /// Prints a line for each node that is new, gone, or has other data or another access list. As kubectl's `diff`, it fails where
 /// there is one.
 ///
 /// # Errors
 /// One of them cannot be read.
-pub(super) fn diff(ui: &Ui, before: &Path, after: &Path) -> Result<Exit, Error> {
-    let (before, after) = (&given(before)?, &given(after)?);
+pub(super) fn diff(ui: &Ui, before: &Given, after: &Given) -> Result<Exit, Error> {
     let mut now = HashMap::new();
     nodes(after, |path, has| {
         now.insert(number(&path), has);
@@ -51,12 +81,12 @@ pub(super) fn diff(ui: &Ui, before: &Path, after: &Path) -> Result<Exit, Error> 
     }
 }
 
-/// Every node that does not end with a session, and a number for its data and its access list.
-fn nodes(given: &Given<'_>, mut node: impl FnMut(String, u64)) -> Result<(), Error> {
+/// Every node that does not end with a session, but the member list; and a number for its data and its access list.
+fn nodes(given: &Given, mut node: impl FnMut(String, u64)) -> Result<(), Error> {
     let mut lists = HashMap::new();
     each(given, |part| match part {
         Part::Acl(number, list) => drop(lists.insert(number, list)),
-        Part::Node(it) if it.stat.session().is_none() => {
+        Part::Node(it) if it.stat.session().is_none() && it.path != MEMBERS => {
             let has = number(&(it.data, lists.get(&it.acl)));
             node(it.path, has);
         }

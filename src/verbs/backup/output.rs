@@ -1,120 +1,242 @@
 //! Where a backup goes: to standard output, through a file that is no regular one, or to a file that gets its name only once it is
-//! whole. Must not know what is written.
+//! whole, here or in a bucket. Must not know how the backup is made.
 
 use std::fs::File;
 use std::fs::OpenOptions;
 use std::io;
+use std::io::Seek as _;
 use std::io::Write;
 use std::path::Path;
 use std::path::PathBuf;
 
+use jiff::Timestamp;
 use tempfile::NamedTempFile;
 
+use crate::cluster::bucket::Bucket;
+use crate::cluster::bucket::address::Address;
+use crate::engine::archive;
+use crate::engine::archive::Backup;
+use crate::engine::archive::bucket;
+use crate::engine::archive::compression::Compression;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file::unwritten;
+use crate::poll::signal;
+use crate::ui::Progress;
 use crate::ui::Ui;
 use crate::ui::UiError;
+use crate::ui::format::age::size;
+use crate::verbs::backup::args::BackupArgs;
 
 /// Where it shall go.
 pub(super) struct Place<'a> {
     ui: &'a Ui,
+    /// As messages call it.
     pub(super) path: PathBuf,
-    /// Where there is room for the data until it is written.
-    pub(super) folder: PathBuf,
+    /// Where there is room for the data until it is written: for a file, its folder.
+    pub(super) room: PathBuf,
+    pub(super) way: Way,
+    compression: Compression,
 }
 
-/// Where it goes.
-pub(super) enum Output<'a> {
-    Standard(&'a Ui),
-    Through(File),
-    Whole(NamedTempFile, PathBuf),
+/// How it gets there.
+pub(super) enum Way {
+    Standard,
+    /// A device or a pipe stays what it is.
+    Through,
+    File,
+    Bucket {
+        bucket: Box<Bucket>,
+        /// As the user named it: a folder, or the file itself.
+        named: Address,
+        file: Address,
+    },
 }
 
 impl<'a> Place<'a> {
-    /// It must be possible to write there. In a folder it gets this name.
-    pub(super) fn new(ui: &'a Ui, path: Option<PathBuf>, name: &str) -> Result<Self, Error> {
-        let path = match path {
-            Some(path) if path.is_dir() => path.join(name),
-            Some(path) => path,
-            None => name.into(),
-        };
-        let is_stdout = path == Path::new("-");
-        if is_stdout && ui.stdout_is_terminal() {
-            let error = Error::new(Kind::Usage, "a backup is not for a terminal to show");
-            return Err(error.hint("name a file: -o FILE"));
+    /// It must be possible to write there. In a folder, its name begins with `stem`.
+    pub(super) async fn new(ui: &'a Ui, args: &BackupArgs, stem: &str) -> Result<Self, Error> {
+        let named = args.place().unwrap_or(Path::new(""));
+        let address = bucket::address(named)?;
+        let is_folder = address
+            .as_ref()
+            .map_or_else(|| is_folder(named), |it| it.is_folder);
+        if let Some(flag) = args.keep.flag().filter(|_| !is_folder) {
+            let text = format!("{flag} needs an existing folder: -o {}", named.display());
+            return Err(Error::new(Kind::Usage, text));
         }
-        let place = Self {
+        let promised = (!is_folder).then(|| Compression::of(named));
+        let compression = args.compression.or(promised).unwrap_or_default();
+        let name = is_folder.then(|| format!("{stem}.{}", compression.extension()));
+        let (path, way) = match address {
+            Some(address) => in_bucket(address, name, args).await?,
+            None => here(
+                ui,
+                name.map_or_else(|| named.to_owned(), |it| named.join(it)),
+            )?,
+        };
+        let room = match (&way, path.parent()) {
+            (Way::File, Some(folder)) if folder != Path::new("") => folder.to_owned(),
+            (Way::File, _) => PathBuf::from("."),
+            _ => std::env::temp_dir(),
+        };
+        let blamed = if matches!(way, Way::File) {
+            &path
+        } else {
+            &room
+        };
+        tempfile::tempfile_in(&room).map_err(|error| unwritten(blamed, error))?;
+        Ok(Self {
             ui,
-            folder: match path.parent() {
-                _ if is_stdout || is_special(&path) => std::env::temp_dir(),
-                Some(folder) if folder != Path::new("") => folder.to_owned(),
-                _ => PathBuf::from("."),
-            },
             path,
-        };
-        match tempfile::tempfile_in(&place.folder) {
-            Ok(_) => Ok(place),
-            Err(error) => Err(unwritten(&place.path, error)),
+            room,
+            way,
+            compression,
+        })
+    }
+
+    /// Writes it, and gives the size of the file, if it is one. A backup that is no good takes the place of no other: nothing then.
+    pub(super) async fn write(
+        &self,
+        backup: &mut Backup,
+        now: Timestamp,
+    ) -> Result<Option<u64>, Error> {
+        let is_good = backup.manifest.verified != Some(false);
+        let lost = |error| self.lost(error);
+        match &self.way {
+            Way::Standard => self.pack(&mut Stdout(self.ui), backup, now).await?,
+            Way::Through => {
+                let file = OpenOptions::new().write(true).open(&self.path);
+                self.pack(&mut file.map_err(lost)?, backup, now).await?;
+            }
+            Way::File => {
+                let mut file =
+                    NamedTempFile::with_prefix_in(".backup-", &self.room).map_err(lost)?;
+                self.pack(&mut file, backup, now).await?;
+                return named(file, &self.path, is_good).map_err(lost);
+            }
+            Way::Bucket { bucket, file, .. } => {
+                let mut packed = tempfile::tempfile_in(&self.room).map_err(lost)?;
+                self.pack(&mut packed, backup, now).await?;
+                return self.upload(bucket, file, packed, is_good).await;
+            }
+        }
+        Ok(Some(0))
+    }
+
+    async fn pack(
+        &self,
+        to: &mut dyn Write,
+        backup: &mut Backup,
+        now: Timestamp,
+    ) -> Result<(), Error> {
+        let time = now.as_second().unsigned_abs();
+        tokio::select! {
+            done = archive::write(to, time, backup, self.compression) => done.map(drop).map_err(|it| self.lost(it)),
+            ended = signal() => Err(ended.into()),
         }
     }
 
-    /// Opens it.
-    pub(super) fn open(&self) -> io::Result<Output<'a>> {
-        if self.path == Path::new("-") {
-            return Ok(Output::Standard(self.ui));
+    async fn upload(
+        &self,
+        bucket: &Bucket,
+        to: &Address,
+        mut file: File,
+        is_good: bool,
+    ) -> Result<Option<u64>, Error> {
+        let failed = |why| bucket::failed("write", to, why);
+        if !is_good
+            && bucket
+                .beginning(&to.key, 1)
+                .await
+                .map_err(failed)?
+                .is_some()
+        {
+            return Ok(None);
         }
-        if is_special(&self.path) {
-            let file = OpenOptions::new().write(true).open(&self.path)?;
-            return Ok(Output::Through(file));
+        let all = file
+            .stream_position()
+            .and_then(|all| file.rewind().map(|()| all));
+        let (all, mut progress) = (all.map_err(|it| self.lost(it))?, Progress::new(self.ui));
+        let sent = |bytes| progress.count("sent", || format!("{} of {}", size(bytes), size(all)));
+        let stopped = bucket
+            .put(&to.key, &file, sent, signal())
+            .await
+            .map_err(failed)?;
+        stopped.map_or(Ok(Some(all)), |ended| Err(ended.into()))
+    }
+
+    /// A reader that goes away has no backup: that is no success, as it is for other output.
+    fn lost(&self, error: io::Error) -> Error {
+        if error.kind() != io::ErrorKind::BrokenPipe {
+            return unwritten(&self.path, error);
         }
-        let file = NamedTempFile::with_prefix_in(".backup-", &self.folder)?;
-        Ok(Output::Whole(file, self.path.clone()))
+        let what = format!("cannot write {}: {error}", self.path.display());
+        Error::new(Kind::Cluster, what).hint("whatever was to read it has ended")
     }
 }
 
-/// A device or a pipe stays what it is.
-fn is_special(path: &Path) -> bool {
-    path.metadata()
-        .is_ok_and(|it| !it.is_file() && !it.is_dir())
+/// One that ends with a slash is meant to be one; none at all is the current one.
+fn is_folder(path: &Path) -> bool {
+    let text = path.to_string_lossy();
+    text.is_empty() || text.ends_with(std::path::is_separator) || path.is_dir()
 }
 
-impl Output<'_> {
-    /// It is whole. One that is no good takes the place of no other; gives whether it is there.
-    pub(super) fn finish(self, is_good: bool) -> io::Result<bool> {
-        let Self::Whole(file, path) = self else {
-            return Ok(true);
-        };
-        file.as_file().sync_all()?;
-        let kept = match is_good {
-            true => file.persist(path),
-            false => file.persist_noclobber(path),
-        };
-        match kept.map_err(|error| error.error) {
-            Err(error) if !is_good && error.kind() == io::ErrorKind::AlreadyExists => Ok(false),
-            kept => kept.map(|_| true),
-        }
+fn here(ui: &Ui, path: PathBuf) -> Result<(PathBuf, Way), Error> {
+    if path != Path::new("-") {
+        let is_special = path.metadata().is_ok_and(|it| !it.is_file());
+        return Ok((path, if is_special { Way::Through } else { Way::File }));
+    }
+    if ui.stdout_is_terminal() {
+        let error = Error::new(Kind::Usage, "a backup is not for a terminal to show");
+        return Err(error.hint("name a file: -o FILE"));
+    }
+    Ok((path, Way::Standard))
+}
+
+async fn in_bucket(
+    named: Address,
+    name: Option<String>,
+    args: &BackupArgs,
+) -> Result<(PathBuf, Way), Error> {
+    let bucket = Box::new(Box::pin(bucket::open(&named, &args.endpoint)).await?);
+    let file = name.map_or_else(|| named.clone(), |it| named.join(&it));
+    Ok((
+        file.to_string().into(),
+        Way::Bucket {
+            bucket,
+            named,
+            file,
+        },
+    ))
+}
+
+/// Gives a whole file its name; its size, if it has the name then.
+fn named(file: NamedTempFile, path: &Path, is_good: bool) -> io::Result<Option<u64>> {
+    file.as_file().sync_all()?;
+    let kept = if is_good {
+        file.persist(path)
+    } else {
+        file.persist_noclobber(path)
+    };
+    match kept.map_err(|error| error.error) {
+        Err(error) if !is_good && error.kind() == io::ErrorKind::AlreadyExists => Ok(None),
+        kept => Ok(Some(kept?.metadata()?.len())),
     }
 }
 
-impl Write for Output<'_> {
+struct Stdout<'a>(&'a Ui);
+
+impl Write for Stdout<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        match self {
-            Self::Standard(ui) => match ui.bytes(bytes) {
-                Ok(()) => Ok(bytes.len()),
-                Err(UiError::BrokenPipe) => Err(io::ErrorKind::BrokenPipe.into()),
-                Err(UiError::Write(error)) => Err(error),
-            },
-            Self::Through(file) => file.write(bytes),
-            Self::Whole(file, _) => file.write(bytes),
+        match self.0.bytes(bytes) {
+            Ok(()) => Ok(bytes.len()),
+            Err(UiError::BrokenPipe) => Err(io::ErrorKind::BrokenPipe.into()),
+            Err(UiError::Write(error)) => Err(error),
         }
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        match self {
-            Self::Standard(_) => Ok(()),
-            Self::Through(file) => file.flush(),
-            Self::Whole(file, _) => file.flush(),
-        }
+        Ok(())
     }
 }

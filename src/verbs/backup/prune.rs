@@ -1,119 +1,175 @@
-//! `--keep` and `--keep-days`: deletes the oldest backups of an ensemble in a folder. What has another name than `backup` gives, or is of another
-//! ensemble, is left alone.
+//! `--keep` and `--keep-days`: deletes the oldest backups of an ensemble in a folder, here or in a bucket. What has another name than
+//! `backup` gives, or is of another ensemble by its manifest, is left alone.
 
+use std::fs::File;
 use std::io;
-use std::num::NonZeroU32;
-use std::path::Path;
-use std::path::PathBuf;
 
-use clap::Args;
 use jiff::Timestamp;
 
+use crate::cluster::bucket::BucketError;
 use crate::engine::archive;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::parse::at_least_one;
+use crate::poll::signal;
 use crate::ui::Ui;
+use crate::verbs::backup::args::Keep;
+use crate::verbs::backup::output::Place;
+use crate::verbs::backup::output::Way;
 use crate::view::backup::BackupView;
 
-/// Which backups stay: each that either flag keeps.
-#[derive(Args, Clone, Copy, Debug, Default)]
-pub(super) struct Keep {
-    /// In the folder of -o, keep only so many backups of the ensemble, the newest
-    #[arg(long, value_name = "N", requires = "file", value_parser = at_least_one)]
-    keep: Option<NonZeroU32>,
-    /// There, keep only those of the last days; with --keep, those in addition
-    #[arg(long, value_name = "DAYS", requires = "file", value_parser = at_least_one)]
-    keep_days: Option<NonZeroU32>,
-}
+/// How much of a file in a bucket is fetched for its manifest, which comes first: more than one block of zstd.
+const BEGINNING: u64 = 256 << 10;
 
-impl Keep {
-    /// A flag that was given; none: all stay.
-    pub(super) fn flag(self) -> Option<&'static str> {
-        self.keep
-            .map(|_| "--keep")
-            .or(self.keep_days.map(|_| "--keep-days"))
-    }
-
-    /// Whether one stays that has so many newer ones. One of unknown age is young.
-    fn keeps(self, newer: u32, taken_at: &str, now: &str) -> bool {
-        let seconds = |time: &str| time.parse().ok().map(Timestamp::as_second);
-        let age = seconds(now)
-            .zip(seconds(taken_at))
-            .map_or(0, |(now, then)| now - then);
-        self.keep.is_some_and(|count| newer < count.get())
-            || self
-                .keep_days
-                .is_some_and(|days| age <= i64::from(days.get()) * 24 * 60 * 60)
-    }
-}
-
-/// Keeps the newest; `made` is the one that was just made, at `path`.
+/// Keeps the newest; `made` is the one that was just made, at `place`.
 ///
 /// # Errors
 /// The folder cannot be read, or a file not be deleted.
-pub(super) fn prune(ui: &Ui, path: &Path, made: &BackupView, keep: Keep) -> Result<(), Error> {
-    let folder = path.parent().unwrap_or(path);
-    let failed = |error: io::Error| {
-        let text = format!("cannot delete old backups in {}", folder.display());
-        Error::new(Kind::Usage, text).caused_by(error)
-    };
-    let mut backups = backups(folder, made).map_err(failed)?;
-    backups.retain(|(_, _, other)| other != path);
-    let going = (1..)
-        .zip(&backups)
-        .filter(|(newer, (_, at, _))| !keep.keeps(*newer, at, &made.taken_at));
-    for (_, (_, _, old)) in going {
-        match std::fs::remove_file(old) {
-            // Another job was quicker.
-            Err(error) if error.kind() == io::ErrorKind::NotFound => {}
-            Err(error) => return Err(failed(error)),
-            Ok(()) => ui.status(&format!("deleted {}", old.display())),
-        }
+pub(super) async fn prune(
+    ui: &Ui,
+    place: &Place<'_>,
+    made: &BackupView,
+    keep: Keep,
+) -> Result<(), Error> {
+    if keep.flag().is_none() {
+        return Ok(());
     }
-    Ok(())
+    let work = async {
+        for name in going(others(place, made).await?, made, keep) {
+            remove(place, &name).await?;
+            ui.status(&format!(
+                "deleted {}",
+                place.path.with_file_name(name).display()
+            ));
+        }
+        Ok::<_, BucketError>(())
+    };
+    let text = "the backup is made, but older ones cannot be deleted";
+    tokio::select! {
+        done = work => done.map_err(|why| Error::new(Kind::Cluster, text).caused_by(why)),
+        ended = signal() => Err(ended.into()),
+    }
 }
 
-/// Those of the same ensemble: the best first, which differ in nothing from the leader's data, and of these the newest.
-fn backups(folder: &Path, made: &BackupView) -> io::Result<Vec<(bool, String, PathBuf)>> {
-    let named = format!("{}-backup-", made.name);
+/// The names of those that do not stay. The best count first, which are exact and lack nothing, and of these the newest. A new one
+/// that is not exact does not count: it takes the place of none that is.
+fn going(mut others: Vec<(String, BackupView)>, made: &BackupView, keep: Keep) -> Vec<String> {
+    let is_good = |it: &BackupView| it.exact && it.verified != Some(false);
+    others.sort_by_key(|(name, it)| {
+        std::cmp::Reverse((is_good(it), it.taken_at.clone(), name.clone()))
+    });
+    let goes = |(before, (name, it)): (u32, (String, BackupView))| {
+        let newer = before + u32::from(made.exact || !is_good(&it));
+        (!keeps(keep, newer, &it.taken_at, &made.taken_at)).then_some(name)
+    };
+    (0..).zip(others).filter_map(goes).collect()
+}
+
+/// Whether one stays that has so many newer ones. One of unknown age is young.
+fn keeps(keep: Keep, newer: u32, taken_at: &str, now: &str) -> bool {
+    let seconds = |time: &str| time.parse().ok().map(Timestamp::as_second);
+    let times = seconds(now).zip(seconds(taken_at));
+    let age = times.map_or(0, |(now, then)| now - then);
+    keep.count.is_some_and(|count| newer < count.get())
+        || keep
+            .days
+            .is_some_and(|days| age <= i64::from(days.get()) * 24 * 60 * 60)
+}
+
+/// The other backups of the same ensemble, by their names.
+async fn others(
+    place: &Place<'_>,
+    made: &BackupView,
+) -> Result<Vec<(String, BackupView)>, BucketError> {
+    let begins = format!("{}-backup-", made.name);
     let of = |it: &BackupView| (it.name.clone(), it.namespace.clone(), it.uid.clone());
-    let same = |it: &BackupView| of(it) == of(made);
-    let mut backups = Vec::new();
-    for file in folder.read_dir()? {
-        let file = file?;
-        let is_named = file.file_name().to_string_lossy().starts_with(&named);
-        let manifest = archive::manifest(&file.path()).filter(same);
-        if let Some(manifest) = manifest.filter(|_| is_named) {
-            let is_good = manifest.verified != Some(false);
-            backups.push((is_good, manifest.taken_at, file.path()));
+    let mut others = Vec::new();
+    for name in names(place).await? {
+        if name.starts_with(&begins) && !place.path.ends_with(&name) {
+            let manifest = manifest(place, &name)
+                .await?
+                .filter(|it| of(it) == of(made));
+            others.extend(manifest.map(|it| (name, it)));
         }
     }
-    backups.sort_unstable();
-    backups.reverse();
-    Ok(backups)
+    Ok(others)
+}
+
+async fn names(place: &Place<'_>) -> Result<Vec<String>, BucketError> {
+    if let Way::Bucket { bucket, named, .. } = &place.way {
+        return bucket.names(&named.key).await;
+    }
+    let files = place.room.read_dir()?.collect::<io::Result<Vec<_>>>()?;
+    let files = files.into_iter().filter(|it| it.path().is_file());
+    Ok(files
+        .filter_map(|it| it.file_name().into_string().ok())
+        .collect())
+}
+
+async fn manifest(place: &Place<'_>, name: &str) -> Result<Option<BackupView>, BucketError> {
+    if let Way::Bucket { bucket, named, .. } = &place.way {
+        let begins = bucket.beginning(&named.join(name).key, BEGINNING).await?;
+        return Ok(begins.and_then(|it| archive::manifest(&*it)));
+    }
+    Ok(File::open(place.room.join(name))
+        .ok()
+        .and_then(archive::manifest))
+}
+
+async fn remove(place: &Place<'_>, name: &str) -> Result<(), BucketError> {
+    if let Way::Bucket { bucket, named, .. } = &place.way {
+        return bucket.remove(&named.join(name).key).await;
+    }
+    match std::fs::remove_file(place.room.join(name)) {
+        // Another job was quicker.
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        done => Ok(done?),
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    use std::num::NonZeroU32;
+
+    fn keep(count: u32, days: u32) -> Keep {
+        Keep {
+            count: NonZeroU32::new(count),
+            days: NonZeroU32::new(days),
+        }
+    }
+
     #[test]
     fn either_flag_keeps_a_backup() {
         let kept = |count, days| {
-            let keep = Keep {
-                keep: NonZeroU32::new(count),
-                keep_days: NonZeroU32::new(days),
-            };
             let all = [
                 (1, "2026-12-23T03:00:00Z"),
                 (2, "2026-12-23T02:59:59Z"),
                 (3, ""),
             ];
-            all.map(|(newer, at)| keep.keeps(newer, at, "2026-12-25T03:00:00Z"))
+            all.map(|(newer, at)| keeps(keep(count, days), newer, at, "2026-12-25T03:00:00Z"))
         };
         assert_eq!(kept(2, 0), [true, false, false]);
         assert_eq!(kept(0, 2), [true, false, true]);
         assert_eq!(kept(3, 1), [true, true, true]);
+    }
+
+    #[test]
+    fn one_that_is_not_exact_takes_the_place_of_none_that_is() {
+        let any = archive::manifest(File::open("tests/cli/restore/zk.tgz").unwrap()).unwrap();
+        let on = |day: u8, exact| {
+            let taken_at = format!("2026-12-0{day}T00:00:00Z");
+            (
+                day.to_string(),
+                BackupView {
+                    taken_at,
+                    exact,
+                    ..any.clone()
+                },
+            )
+        };
+        let others = || vec![on(1, true), on(2, true), on(3, false)];
+        assert_eq!(going(others(), &on(4, true).1, keep(1, 0)), ["2", "1", "3"]);
+        assert_eq!(going(others(), &on(4, false).1, keep(1, 0)), ["1", "3"]);
     }
 }

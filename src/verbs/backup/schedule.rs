@@ -1,110 +1,223 @@
-//! `backup schedule`: prints what has Kubernetes make backups at certain times. Contacts no cluster.
+//! `backup --schedule`: has Kubernetes make backups at certain times, or no longer. Must not know how one is made.
 
 use std::num::NonZeroU32;
 
-use clap::Args;
+use clap::ValueEnum as _;
 use serde::Serialize;
 use serde_json::Value;
 
+use crate::cluster::change::schedule::Scheduled;
+use crate::engine::Context;
 use crate::engine::manifests;
+use crate::engine::target::ours;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::parse;
 use crate::manifest::backup_job::Schedule;
+use crate::manifest::backup_job::Store;
 use crate::rights::Grant;
 use crate::rights::Holder;
 use crate::rights::Rights;
 use crate::rights::verb::Verb;
 use crate::ui::Format;
 use crate::ui::Ui;
+use crate::verbs::backup::args::BackupArgs;
+use crate::verbs::backup::args::Keep;
+use crate::verbs::backup::args::NONE;
+use crate::verbs::backup::args::Printing;
 
-/// The flags.
-#[derive(Args, Debug)]
-pub(crate) struct ScheduleArgs {
-    /// The ensemble, which `create` made
-    #[arg(value_parser = parse::ensemble)]
-    name: EnsembleName,
-    /// When: minute, hour, day of the month, month, and day of the week, as in a crontab
-    #[arg(long, value_name = "CRON", value_parser = cron)]
-    at: String,
-    /// The PersistentVolumeClaim that gets the backups
-    #[arg(long, value_name = "NAME", value_parser = parse::object_name)]
-    claim: String,
-    /// An image that has kubectl-zk; docs/backup.md says where to get one
-    #[arg(long, value_name = "IMAGE")]
-    image: String,
-    /// How many backups are kept
-    #[arg(long, value_name = "N", default_value = "7", value_parser = parse::at_least_one)]
-    keep: NonZeroU32,
-    /// Output format: json, name, jsonpath=…, custom-columns=…; yaml if not given
-    #[arg(
-        short = 'o',
-        long,
-        default_value = "table",
-        hide_default_value = true,
-        value_name = "FORMAT"
-    )]
-    output: Format,
+/// How many backups are kept unless the user says otherwise.
+const KEPT: Option<NonZeroU32> = NonZeroU32::new(7);
+
+/// Makes, changes or ends the schedule. Its jobs get the rights of `verb`.
+///
+/// # Errors
+/// A flag is missing; there is no such ensemble, claim or Secret; something else has the name; a fault.
+pub(super) async fn run(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    args: &BackupArgs,
+    verb: &'static Verb,
+) -> Result<Exit, Error> {
+    let flags = &args.schedule;
+    let done = match (flags.at.as_deref(), &flags.to, &flags.image) {
+        (Some(NONE), None, None) => end(context, name).await,
+        (Some(NONE), ..) => Err(usage("--schedule none takes neither --to nor --image")),
+        (Some(at), Some(store), Some(image)) => {
+            let schedule = Schedule {
+                ensemble: name,
+                namespace: &context.cluster.namespace,
+                at,
+                store,
+                secret: flags.s3_secret.as_deref(),
+                image,
+                flags: passed_on(args)?,
+            };
+            begin(context, &schedule, verb, flags.dry_run).await
+        }
+        _ => Err(usage("--schedule needs --to and --image")),
+    };
+    done.map(|()| Exit::Success).map_err(for_an_administrator)
 }
 
-/// Five fields, or a name such as `@daily`; the API server checks them.
-fn cron(text: &str) -> Result<String, String> {
-    match text.starts_with('@') || text.split_whitespace().count() == 5 {
-        true => Ok(text.to_owned()),
-        false => Err("five fields are needed, as in \"0 3 * * *\", or @daily".to_owned()),
-    }
-}
-
-/// Prints the CronJob, its account, and the Role and binding that `verb` needs.
+/// `backup schedule`: prints the objects. Contacts no cluster.
 ///
 /// # Errors
 /// A format that does not fit.
-pub(super) fn schedule(
+pub(super) fn print(
     ui: &Ui,
-    args: &ScheduleArgs,
+    args: &Printing,
     namespace: &str,
     verb: &'static Verb,
-) -> Result<Exit, Error> {
-    manifests::check(&args.output)?;
-    parse::check_image(&args.image)?;
+) -> Result<(), Error> {
     let schedule = Schedule {
         ensemble: &args.name,
         namespace,
         at: &args.at,
-        claim: &args.claim,
+        store: &Store::Claim(args.claim.clone()),
+        secret: None,
         image: &args.image,
-        keep: args.keep.get(),
-    };
-    let grant = Grant {
-        verbs: vec![verb],
-        all: false,
-        holder: Some(Holder::ServiceAccount {
-            namespace: namespace.to_owned(),
-            name: args.name.backup_job(),
+        flags: keeping(Keep {
+            count: args.keep,
+            days: None,
         }),
-        namespace: Some(namespace.to_owned()),
-        ensemble: Some(args.name.clone()),
-        name: Some(args.name.backup_job()),
     };
-    let documents = documents(&schedule, &grant).map_err(|error| {
-        Error::new(Kind::Internal, "cannot write the manifests").caused_by(error)
-    })?;
-    ui.data(&manifests::show(&documents, &args.output)?)?;
-    Ok(Exit::Success)
+    let format = args.output.as_ref().unwrap_or(&Format::Yaml);
+    Ok(ui.data(&manifests::show(&documents(&schedule, verb)?, format)?)?)
 }
 
-fn documents(schedule: &Schedule<'_>, grant: &Grant) -> Result<Vec<Value>, serde_json::Error> {
-    let mut documents = vec![written(&schedule.account())?];
-    if let Rights::Here(role, binding) = grant.rights() {
-        documents.push(written(&role)?);
-        documents.extend(binding.as_ref().map(written).transpose()?);
+async fn begin(
+    context: &Context<'_>,
+    schedule: &Schedule<'_>,
+    verb: &'static Verb,
+    prints: bool,
+) -> Result<(), Error> {
+    let (documents, name) = (documents(schedule, verb)?, schedule.ensemble);
+    if prints {
+        return Ok(context
+            .ui
+            .data(&manifests::show(&documents, &Format::Yaml)?)?);
+    }
+    ours(context, name, "schedule backups of").await?;
+    if let Some(missing) = context.cluster.lacks_for(schedule).await {
+        let text = format!("{missing} not found in namespace {:?}", schedule.namespace);
+        return Err(Error::new(Kind::NotFound, text).hint("docs/backup.md shows how to create it"));
+    }
+    scheduled(context, name).await?;
+    context.cluster.apply_schedule(&documents).await?;
+    context.pass_on_warnings();
+    let (at, store, flags) = (schedule.at, schedule.store, schedule.flags.join(" "));
+    context.ui.status(&format!(
+        "ensemble/{name}: backups are scheduled at {at:?} to {store}, with {flags}"
+    ));
+    context.ui.hint(&format!(
+        "make one now, to see that it works: {}",
+        context.in_namespace(&name.backup_now(context.cluster.now()))
+    ));
+    Ok(())
+}
+
+async fn end(context: &Context<'_>, name: &EnsembleName) -> Result<(), Error> {
+    let objects = scheduled(context, name).await?;
+    if objects.is_empty() {
+        context
+            .ui
+            .status(&format!("ensemble/{name} has no schedule"));
+        return Ok(());
+    }
+    for object in objects {
+        context.cluster.remove_scheduled(&object).await?;
+        context.ui.data(&format!("{object} deleted\n"))?;
+    }
+    context.ui.status("the backups that were made stay");
+    Ok(())
+}
+
+/// The objects of the schedule that exist. What only has their name is never touched.
+async fn scheduled(context: &Context<'_>, name: &EnsembleName) -> Result<Vec<Scheduled>, Error> {
+    let objects = context.cluster.scheduled(name).await?;
+    let Some(other) = objects.iter().find(|it| !it.is_ours) else {
+        return Ok(objects);
+    };
+    let text = format!(
+        "nothing was changed: {other} exists, and belongs to no schedule of ensemble {name}"
+    );
+    Err(Error::new(Kind::Refused, text))
+}
+
+/// The flags of `backup` that the jobs get.
+fn passed_on(args: &BackupArgs) -> Result<Vec<String>, Error> {
+    let (endpoint, flags) = (args.endpoint.url.as_ref(), &args.schedule);
+    if matches!(flags.to, Some(Store::Claim(_)))
+        && (endpoint.is_some() || flags.s3_secret.is_some())
+    {
+        return Err(usage(
+            "--s3-endpoint and --s3-secret need --to s3://BUCKET/FOLDER/",
+        ));
+    }
+    let method = args.compression.and_then(|it| it.to_possible_value());
+    let mut all = keeping(args.keep);
+    all.extend(method.map(|it| format!("--compression={}", it.get_name())));
+    all.extend(endpoint.map(|it| format!("--s3-endpoint={it}")));
+    all.push(format!("--timeout={}s", args.timeout.as_secs()));
+    Ok(all)
+}
+
+fn keeping(keep: Keep) -> Vec<String> {
+    let count = keep.count.or(KEPT.filter(|_| keep.days.is_none()));
+    let count = count.map(|it| format!("--keep={it}"));
+    let days = keep.days.map(|it| format!("--keep-days={it}"));
+    count.into_iter().chain(days).collect()
+}
+
+/// The CronJob last: its jobs need all the rest.
+fn documents(schedule: &Schedule<'_>, verb: &'static Verb) -> Result<Vec<Value>, Error> {
+    parse::check_image(schedule.image)?;
+    let mut documents = vec![written(&schedule.record())?, written(&schedule.account())?];
+    if let Rights::Here(mut role, Some(mut binding)) = grant(schedule, verb).rights() {
+        role.rules
+            .get_or_insert_default()
+            .push(schedule.may_record());
+        role.metadata.labels = schedule.metadata().labels;
+        binding.metadata.labels = schedule.metadata().labels;
+        documents.extend([written(&role)?, written(&binding)?]);
     }
     documents.push(written(&schedule.job())?);
     Ok(documents)
 }
 
-fn written(object: &impl Serialize) -> Result<Value, serde_json::Error> {
-    serde_json::to_value(object)
+fn grant(schedule: &Schedule<'_>, verb: &'static Verb) -> Grant {
+    let (namespace, name) = (
+        schedule.namespace.to_owned(),
+        schedule.ensemble.backup_job(),
+    );
+    Grant {
+        verbs: vec![verb],
+        all: false,
+        namespace: Some(namespace.clone()),
+        ensemble: Some(schedule.ensemble.clone()),
+        name: Some(name.clone()),
+        holder: Some(Holder::ServiceAccount { namespace, name }),
+    }
+}
+
+fn written(object: &impl Serialize) -> Result<Value, Error> {
+    let failed = |error| Error::new(Kind::Internal, "cannot write the manifests").caused_by(error);
+    serde_json::to_value(object).map_err(failed)
+}
+
+/// No Role of `rbac` lets anyone create Roles.
+fn for_an_administrator(mut error: Error) -> Error {
+    match error.lacks.take() {
+        Some(_) => error.hint(
+            "an administrator can run the same command, or apply what it prints with --dry-run",
+        ),
+        None => error,
+    }
+}
+
+fn usage(text: &str) -> Error {
+    Error::new(Kind::Usage, text)
 }

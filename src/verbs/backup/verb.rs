@@ -15,6 +15,11 @@ pub const VERB: Verb = Verb {
     examples: &[
         ("Copy all data into a file", "backup zk -o zk.tgz"),
         (
+            "Copy it to a bucket, and keep only the newest ten there",
+            "backup zk s3://backups/zk/ --keep 10",
+        ),
+        ("See what has changed since", "backup diff zk.tgz zk"),
+        (
             "Look at the largest parts of what is stored",
             "backup show zk.tgz",
         ),
@@ -24,7 +29,7 @@ pub const VERB: Verb = Verb {
         ),
         (
             "Have Kubernetes make one every night, and keep those of a week",
-            "backup schedule zk --at @daily --claim backups --image my/zk | kubectl apply -f -",
+            "backup zk --schedule @daily --to pvc/backups --image my/kubectl-zk",
         ),
         (
             "Get back the data of a single node",

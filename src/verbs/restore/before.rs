@@ -2,12 +2,18 @@
 
 use std::path::Path;
 
+use futures::future::join_all;
+
 use crate::cluster::change::making::Making;
 use crate::engine::Context;
+use crate::engine::log::End;
+use crate::engine::log::end_of;
 use crate::engine::refused::create::refused;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
 use crate::ensemble::change::Aim;
+use crate::ensemble::observed::Probe;
 use crate::ensemble::text::servers;
 use crate::error::Error;
 use crate::error::Kind;
@@ -24,6 +30,11 @@ use crate::rights::need::SETS;
 use crate::rights::need::Without;
 use crate::rights::need::fails;
 use crate::view::backup::BackupView;
+use crate::zookeeper::vote;
+use crate::zookeeper::vote::Vote;
+
+/// How many lines of a log have a vote for certain: between two stand those about each server that cannot be reached.
+const VOTES: i64 = 500;
 
 /// The rights beyond those of `create` and `restore`.
 const MORE: &[Need] = &[
@@ -175,8 +186,12 @@ pub(super) fn of_backup(seen: &Observed, backup: &BackupView, backs_up: bool) ->
 }
 
 /// What a repair costs.
-pub(super) fn of_quorum(seen: &Observed, aim: &Aim) -> String {
-    let left = servers((&seen.disks - &aim.servers).into_iter());
+pub(super) async fn of_quorum(context: &Context<'_>, seen: &Observed, aim: &Aim) -> String {
+    let left = &seen.disks - &aim.servers;
+    let far = join_all(left.iter().map(|id| how_far(context, seen, *id)))
+        .await
+        .concat();
+    let left = servers(left.into_iter());
     let lost = match aim.servers.is_empty() {
         true => String::new(),
         false => format!(
@@ -185,8 +200,30 @@ pub(super) fn of_quorum(seen: &Observed, aim: &Aim) -> String {
         ),
     };
     format!(
-        "{lost}all servers stop, and the data of {left} is copied to this machine; the ensemble continues with the newest, and all sessions end\nnothing can stop servers that still run behind a broken network: make sure that none does\nWRITES THAT ARE ON NONE OF THESE DISKS ARE LOST."
+        "{far}{lost}all servers stop, and the data of {left} is copied to this machine; the ensemble continues with the newest, and all sessions end\nnothing can stop servers that still run behind a broken network: make sure that none does\nWRITES THAT ARE ON NONE OF THESE DISKS ARE LOST."
     )
+}
+
+/// By its log. Only its disk decides, and that can be read only once it has stopped.
+async fn how_far(context: &Context<'_>, seen: &Observed, id: ServerId) -> String {
+    let looking = seen
+        .members
+        .get(&id)
+        .filter(|it| matches!(it.probe, Probe::NotServing));
+    let end = End {
+        lines: VOTES,
+        ..End::default()
+    };
+    let vote = async {
+        let log = end_of(context, looking?.pod.as_ref()?, end).await.ok()??;
+        vote::last_for(id, &log)
+    };
+    match vote.await {
+        Some(Vote { epoch, zxid }) => {
+            format!("server {id} is at epoch {epoch}, transaction {zxid}, by its log\n")
+        }
+        None => format!("how far server {id} has come is known only once its disk is read\n"),
+    }
 }
 
 /// Has the ensemble's name typed; --yes alone is not enough.

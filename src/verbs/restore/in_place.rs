@@ -1,7 +1,6 @@
 //! An ensemble that exists gets other data: that of a backup, or the newest that its servers have left. Knows the order of asking,
 //! announcing and starting; must not know the steps, nor other verbs.
 
-use std::path::Path;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -24,6 +23,7 @@ use crate::ensemble::change::Verb;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::backup::Replacing;
 use crate::plan::seed::Data;
 use crate::plan::seed::Refusal;
 use crate::plan::seed::only_starts;
@@ -55,10 +55,8 @@ pub(crate) struct Others {
 pub(crate) struct InPlace<'a> {
     pub(crate) context: &'a Context<'a>,
     pub(crate) name: &'a EnsembleName,
-    pub(crate) confirm: Option<&'a str>,
+    pub(crate) flags: &'a Replacing,
     pub(crate) timeout: Duration,
-    /// Where copies of the old data go.
-    pub(crate) folder: &'a Path,
     /// Whether an ensemble that serves is backed up first.
     pub(crate) backs_up: bool,
     pub(crate) others: &'a Others,
@@ -141,7 +139,7 @@ impl InPlace<'_> {
         let fill = &self.fill(seen)?;
         taken.begins();
         let seeded = Seeding {
-            folder: self.folder,
+            folder: &self.flags.save_to,
             fill,
             taken,
             source,
@@ -188,17 +186,17 @@ impl InPlace<'_> {
         what: &str,
     ) -> Result<(), Error> {
         let (context, backs_up) = (self.context, self.backs_up && seen.leader().is_some());
+        let folder = &self.flags.save_to;
         before::may_begin(context, aim, seen, what)?;
-        before::can_finish(context, intent(seen)?, self.others.needs, self.folder).await?;
+        before::can_finish(context, intent(seen)?, self.others.needs, folder).await?;
         let cost = match backup {
             Some(it) => before::of_backup(seen, &it.manifest, backs_up),
-            None => before::of_quorum(seen, aim),
+            None => before::of_quorum(context, seen, aim).await,
         };
-        before::ask(context, seen, &cost, self.confirm)?;
+        before::ask(context, seen, &cost, self.flags.confirm.as_deref())?;
         if backs_up {
             let taken =
-                (self.others.back_up)(context, self.name, self.folder.to_owned(), self.timeout)
-                    .await;
+                (self.others.back_up)(context, self.name, folder.clone(), self.timeout).await;
             taken.map_err(|error| {
                 error.hint("nothing was changed; to go ahead without this backup, add --no-backup")
             })?;

@@ -19,7 +19,7 @@ use crate::verbs::restore::RestoreArgs;
 use crate::verbs::restore::VERB;
 use crate::verbs::restore::fill::again;
 use crate::verbs::restore::there::Look;
-use crate::verbs::restore::whole::MAY_LACK;
+use crate::verbs::restore::whole::may_restore;
 use crate::zookeeper::copy::node::parent;
 use crate::zookeeper::copy::subtree::Deed;
 use crate::zookeeper::copy::subtree::Picker;
@@ -46,11 +46,11 @@ const MOST: u32 = 1_000_000;
 pub(super) async fn run(
     context: &Context<'_>,
     args: &RestoreArgs,
-    backup: &Given<'_>,
+    backup: &Given,
     from: &Chroot,
 ) -> Result<Exit, Error> {
     let to = args.to.as_ref().unwrap_or(from);
-    let wanted = picked(context, backup, [from, to])?;
+    let wanted = picked(context, args, backup, [from, to])?;
     let mut session = open(context, args).await?;
     let mut look = Look {
         session: &mut session,
@@ -95,20 +95,22 @@ fn count(there: &[There], is: impl Fn(&There) -> bool) -> usize {
 /// The nodes as they are to be.
 fn picked(
     context: &Context<'_>,
-    backup: &Given<'_>,
+    args: &RestoreArgs,
+    backup: &Given,
     paths: [&Chroot; 2],
 ) -> Result<Vec<Wanted>, Error> {
     let [from, to] = paths.map(|it| it.path().unwrap_or_default());
     let mut picker = Picker::new(from, to);
-    let (digest, verified) = each(backup, |part| picker.part(part))?;
+    let sums = each(backup, |part| picker.part(part))?;
     let name = backup.name();
-    if digest.is_some_and(|digest| !digest.holds) {
+    let allow_inexact = args.reading.allow_inexact;
+    if !allow_inexact && sums.digest.is_some_and(|digest| !digest.holds) {
         let text = format!("{name} is of no single moment: clients wrote while it was written");
         return Err(Error::new(Kind::Usage, text)
             .hint("use a backup, or the server's whole folder with its logs"));
     }
-    if verified == Some(false) {
-        context.ui.warning(MAY_LACK);
+    if let Some(manifest) = &sums.manifest {
+        may_restore(context.ui, manifest, allow_inexact)?;
     }
     if picker.nodes.iter().all(|node| node.is_above) {
         let node = if from.is_empty() { "/" } else { from };

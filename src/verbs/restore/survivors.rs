@@ -7,8 +7,8 @@ use jiff::Timestamp;
 use tempfile::NamedTempFile;
 
 use crate::engine::archive::folder::Files;
+use crate::engine::archive::given::Given;
 use crate::engine::archive::no_backup::NoBackup;
-use crate::engine::archive::parts::given;
 use crate::ensemble::ServerId;
 use crate::error::Error;
 use crate::error::Kind;
@@ -99,7 +99,7 @@ async fn survivor(
     };
     copy.persist(&path)
         .map_err(|why| unwritten(&path, why.error))?;
-    let data = Unpacked::new(ui, &given(&path)?).map_err(|error| {
+    let data = Unpacked::new(ui, &Given::at(&path), false).map_err(|error| {
         error.hint(format!(
             "only if the data of server {id} is damaged, keep that copy, and add --lost {id}"
         ))

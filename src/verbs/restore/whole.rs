@@ -2,12 +2,14 @@
 
 use std::collections::BTreeMap;
 use std::fs::File;
+use std::io::Read;
 use std::time::Duration;
 
 use tokio::time::Instant;
 
 use crate::engine::Context;
 use crate::engine::archive;
+use crate::engine::archive::Backup;
 use crate::engine::archive::Summed;
 use crate::engine::archive::given::Given;
 use crate::engine::archive::no_backup::Unfit;
@@ -32,25 +34,38 @@ use crate::zookeeper::copy::file::BadSnapshot;
 use crate::zookeeper::copy::parted;
 
 /// Said of a backup whose digest was not the leader's.
-pub(super) const MAY_LACK: &str =
+const MAY_LACK: &str =
     "data may be missing: digests differ, or the server's logs are not all there";
 
 /// What is written to the disk.
-pub(super) struct Unpacked {
+pub(crate) struct Unpacked {
     pub(super) manifest: BackupView,
     pub(super) exact: Exact,
     snapshot: File,
     pub(super) file: FileView,
+    /// By what a later run knows that the first disk has this data.
+    pub(super) mark: String,
 }
 
 impl Unpacked {
     /// Reads and checks it.
-    pub(super) fn new(ui: &Ui, from: &Given<'_>) -> Result<Self, Error> {
-        let unpacked = unpacked(from)?;
-        if unpacked.manifest.verified == Some(false) {
-            ui.warning(MAY_LACK);
-        }
+    pub(super) fn new(ui: &Ui, from: &Given, allow_inexact: bool) -> Result<Self, Error> {
+        let unpacked = archive::read(from, unpacked).map_err(|why| unfit(&from.name(), why))?;
+        may_restore(ui, &unpacked.manifest, allow_inexact)?;
         Ok(unpacked)
+    }
+
+    /// The same of a copy that was just made. Another run makes another copy, so it needs a mark that stays the same.
+    pub(crate) fn of(
+        ui: &Ui,
+        mut copy: Backup,
+        mark: String,
+        allow_inexact: bool,
+    ) -> Result<Self, Error> {
+        may_restore(ui, &copy.manifest, allow_inexact)?;
+        let unpacked = unpacked(&copy.manifest, &mut copy.snapshot);
+        let unpacked = unpacked.map_err(|why| unfit(&copy.manifest.name, why))?;
+        Ok(Self { mark, ..unpacked })
     }
 
     /// As the former ensemble was; but clients of that one are not to reach it by the same names and addresses.
@@ -74,13 +89,13 @@ impl Unpacked {
     }
 
     /// Sends it to the first disk, or `beside` the data there, as [`Filling`] has it.
-    pub(super) async fn send<'a>(
-        &'a self,
+    pub(super) async fn send(
+        &self,
         fill: &Fill<'_>,
-        uuid: &'a str,
+        uuid: &str,
         beside: Option<u32>,
         is_ours: impl Future<Output = Result<(), Error>>,
-    ) -> Result<Filling<'a>, Error> {
+    ) -> Result<(), Error> {
         let filling = Filling {
             uuid,
             beside,
@@ -89,8 +104,7 @@ impl Unpacked {
             size: self.file.size,
             sha256: &self.file.sha256,
         };
-        Box::pin(fill.run(&filling, is_ours, &self.snapshot)).await?;
-        Ok(filling)
+        Box::pin(fill.run(&filling, is_ours, &self.snapshot)).await
     }
 
     /// Makes the disk, fills it, and marks it. Gives the new ensemble's UUID.
@@ -111,11 +125,13 @@ impl Unpacked {
             let is_taken = context.cluster.is_taken(&claim, &uuid).await?;
             is_taken.then_some(()).ok_or_else(|| taken_over(&claim))
         };
-        let filling = self.send(&fill, &uuid, None, is_ours).await?;
+        self.send(&fill, &uuid, None, is_ours).await?;
         // A `create` that began before the disk was there did not see it.
         is_free(context, &ensemble.name, &claim).await?;
         let mark = || async {
-            let marked = context.cluster.mark_filled(&claim, ensemble, &filling);
+            let marked = context
+                .cluster
+                .mark_filled(&claim, ensemble, &uuid, &self.mark);
             Ok::<_, Error>(marked.await?)
         };
         if !poll::until(fill.left(), mark).await.map_err(again)? {
@@ -129,25 +145,42 @@ impl Unpacked {
     }
 }
 
+/// Refuses one that is not exact, and warns of one that may lack data.
+pub(super) fn may_restore(
+    ui: &Ui,
+    manifest: &BackupView,
+    allow_inexact: bool,
+) -> Result<(), Error> {
+    if !manifest.exact && !allow_inexact {
+        let text = format!(
+            "the copy of {} is not exact: it may mix older and newer nodes",
+            manifest.name
+        );
+        return Err(
+            Error::new(Kind::Refused, text).hint("to restore it anyway, add --allow-inexact")
+        );
+    }
+    if manifest.verified == Some(false) {
+        ui.warning(MAY_LACK);
+    }
+    Ok(())
+}
+
 /// The data without its clients, in a file that has no name.
-fn unpacked(from: &Given<'_>) -> Result<Unpacked, Error> {
-    let folder = std::env::temp_dir();
-    let unpacked = archive::read(from, |manifest, snapshot| {
-        let mut output = Summed::new(tempfile::tempfile_in(&folder).map_err(BadSnapshot::Io)?);
-        let (exact, read) = parted::write(snapshot, &mut output)?;
-        if !read.is_some_and(|digest| digest.holds) {
-            return Err(Unfit::Digest);
-        }
-        let (snapshot, file) = output.into_file(manifest.snapshot.name.clone());
-        Ok(Unpacked {
-            manifest: manifest.clone(),
-            exact,
-            snapshot,
-            file,
-        })
-    });
-    unpacked.map_err(|why: Unfit| {
-        let text = format!("cannot restore from {}", from.name());
-        Error::new(Kind::Usage, text).caused_by(why)
+fn unpacked(manifest: &BackupView, snapshot: &mut dyn Read) -> Result<Unpacked, Unfit> {
+    let mut output = Summed::new(tempfile::tempfile().map_err(BadSnapshot::Io)?);
+    let (exact, read) = parted::write(snapshot, &mut output)?;
+    read.filter(|it| it.holds).ok_or(Unfit::Digest)?;
+    let (snapshot, file) = output.into_file(manifest.snapshot.name.clone());
+    Ok(Unpacked {
+        manifest: manifest.clone(),
+        mark: file.sha256.clone(),
+        exact,
+        snapshot,
+        file,
     })
+}
+
+fn unfit(name: &str, why: Unfit) -> Error {
+    Error::new(Kind::Usage, format!("cannot restore from {name}")).caused_by(why)
 }

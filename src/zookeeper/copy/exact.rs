@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 use std::io;
-use std::io::BufWriter;
 use std::io::Read;
 use std::io::Seek;
 use std::io::Write;
@@ -14,6 +13,7 @@ use crate::zookeeper::copy::file::Reader;
 use crate::zookeeper::copy::file::Writer;
 use crate::zookeeper::copy::node::Node;
 use crate::zookeeper::copy::replay::Replay;
+use crate::zookeeper::copy::transaction::Change;
 use crate::zookeeper::copy::transaction::Transaction;
 use crate::zookeeper::copy::tree::Head;
 use crate::zookeeper::copy::tree::Part;
@@ -67,16 +67,18 @@ pub fn write(
     since: &Since,
     output: impl Write,
 ) -> Result<Exact, BadSnapshot> {
-    let (head, ephemerals) = before(tree)?;
+    let (head, ephemerals) = before(tree, since)?;
     let mut replay = Replay::new(head, &since.transactions, &ephemerals);
-    each(tree, |node| {
-        replay.found(node);
-        Ok(())
-    })?;
+    if replay.touches_nodes() {
+        each(tree, |node| {
+            replay.found(node);
+            Ok(())
+        })?;
+    }
     let mut head = replay.apply();
     head.sessions.retain(|(id, _)| *id != since.session);
     let mut contents = Contents::default();
-    let mut writer = Writer::new(BufWriter::new(output), &head)?;
+    let mut writer = Writer::new(output, &head)?;
     each(tree, |node| {
         for node in replay.placed(node) {
             contents.count(&node);
@@ -94,48 +96,41 @@ pub fn write(
     })
 }
 
-/// What comes before the nodes, and the paths of those that end with each session.
+/// What comes before the nodes; and the paths of those that end with each session, if one ends and does not name them.
 fn before(
     tree: &mut (impl Read + Seek),
+    since: &Since,
 ) -> Result<(Head, BTreeMap<i64, Vec<String>>), BadSnapshot> {
-    let mut head = Head::default();
-    let mut ephemerals: BTreeMap<i64, Vec<String>> = BTreeMap::new();
-    parts(tree, |part| {
-        match part {
+    let mut changes = since.transactions.iter().flat_map(|it| &it.changes);
+    let is_unnamed = changes.any(|it| *it == Change::End(None));
+    let (mut head, mut ephemerals) = (Head::default(), BTreeMap::<i64, Vec<String>>::new());
+    tree.rewind()?;
+    let mut reader = Reader::new(tree)?;
+    loop {
+        match reader.part()? {
             Part::Session(id, timeout) => head.sessions.push((id, timeout)),
             Part::Acl(number, list) => head.acls.push((number, list)),
-            Part::Node(node) => {
+            Part::Node(node) if is_unnamed => {
                 if let Some(session) = node.stat.session() {
                     ephemerals.entry(session).or_default().push(node.path);
                 }
             }
-            Part::End => {}
+            Part::Node(_) | Part::End => return Ok((head, ephemerals)),
         }
-        Ok(())
-    })?;
-    Ok((head, ephemerals))
+    }
 }
 
 fn each(
     tree: &mut (impl Read + Seek),
     mut each: impl FnMut(Node) -> io::Result<()>,
 ) -> Result<(), BadSnapshot> {
-    parts(tree, |part| match part {
-        Part::Node(node) => each(node),
-        _ => Ok(()),
-    })
-}
-
-fn parts(
-    tree: &mut (impl Read + Seek),
-    mut each: impl FnMut(Part) -> io::Result<()>,
-) -> Result<(), BadSnapshot> {
     tree.rewind()?;
     let mut reader = Reader::new(tree)?;
     loop {
         match reader.part()? {
             Part::End => return reader.digest().map(drop),
-            part => each(part)?,
+            Part::Node(node) => each(node)?,
+            Part::Session(..) | Part::Acl(..) => {}
         }
     }
 }

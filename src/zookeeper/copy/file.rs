@@ -1,6 +1,7 @@
 //! The file of a snapshot, as servers write and load it (`FileSnap`, `SnapStream`): the tree between a head and a seal, then its
 //! digest with a seal of its own. Knows bytes that are written and read one after the other, no folder and no name.
 
+use std::collections::BTreeSet;
 use std::io;
 use std::io::Read;
 use std::io::Write;
@@ -30,7 +31,10 @@ const DATABASE: i64 = -1;
 /// The version of the digest (`DigestCalculator.DIGEST_VERSION`).
 const DIGEST_VERSION: i32 = 2;
 
-/// How much is read at once.
+/// The number of the access list that allows everything, which no snapshot has (`ReferenceCountedACLCache`).
+const OPEN: i64 = -1;
+
+/// How much is read or written at once.
 const PIECE: usize = 64 << 10;
 
 /// Why a file is no snapshot, or no longer one.
@@ -61,6 +65,8 @@ pub struct Writer<W> {
     output: W,
     sum: Adler32,
     digest: u64,
+    /// What is not written yet.
+    next: Encoder,
 }
 
 impl<W: Write> Writer<W> {
@@ -73,11 +79,11 @@ impl<W: Write> Writer<W> {
             output,
             sum: Adler32::new(),
             digest: 0,
+            next: Encoder::default(),
         };
-        let mut encoder = Encoder::default();
-        encoder.int(MAGIC).int(VERSION).long(DATABASE);
-        head.encode(&mut encoder);
-        writer.put(&encoder)?;
+        writer.next.int(MAGIC).int(VERSION).long(DATABASE);
+        head.encode(&mut writer.next);
+        writer.put()?;
         Ok(writer)
     }
 
@@ -87,9 +93,11 @@ impl<W: Write> Writer<W> {
     /// It cannot be written.
     pub fn node(&mut self, node: &Node) -> io::Result<()> {
         self.digest = self.digest.wrapping_add(node.digest());
-        let mut encoder = Encoder::default();
-        node.encode(&mut encoder);
-        self.put(&encoder)
+        node.encode(&mut self.next);
+        if PIECE <= self.next.bytes().len() {
+            self.put()?;
+        }
+        Ok(())
     }
 
     /// Ends it, without a digest: a server with digests switched off cannot read what is behind one. Gives its digest.
@@ -97,8 +105,8 @@ impl<W: Write> Writer<W> {
     /// # Errors
     /// It cannot be written.
     pub fn end(mut self) -> io::Result<(W, u64)> {
-        self.end_tree()?;
-        self.output.flush()?;
+        end(&mut self.next);
+        self.seal()?;
         Ok((self.output, self.digest))
     }
 
@@ -107,36 +115,27 @@ impl<W: Write> Writer<W> {
     /// # Errors
     /// It cannot be written.
     pub fn end_at(mut self, zxid: i64) -> io::Result<(W, u64)> {
-        self.end_tree()?;
-        let mut encoder = Encoder::default();
-        encoder
-            .long(zxid)
-            .int(DIGEST_VERSION)
-            .long(self.digest.cast_signed());
-        self.put(&encoder)?;
+        end(&mut self.next);
         self.seal()?;
-        self.output.flush()?;
+        let digest = self.digest.cast_signed();
+        self.next.long(zxid).int(DIGEST_VERSION).long(digest);
+        self.seal()?;
         Ok((self.output, self.digest))
-    }
-
-    fn end_tree(&mut self) -> io::Result<()> {
-        let mut encoder = Encoder::default();
-        end(&mut encoder);
-        self.put(&encoder)?;
-        self.seal()
     }
 
     /// The sum of all before it.
     fn seal(&mut self) -> io::Result<()> {
-        let mut encoder = Encoder::default();
-        encoder.long(self.sum.finish().into());
-        end(&mut encoder);
-        self.put(&encoder)
+        self.put()?;
+        end(self.next.long(self.sum.finish().into()));
+        self.put()?;
+        self.output.flush()
     }
 
-    fn put(&mut self, encoder: &Encoder) -> io::Result<()> {
-        self.sum.write(encoder.bytes());
-        self.output.write_all(encoder.bytes())
+    fn put(&mut self) -> io::Result<()> {
+        self.sum.write(self.next.bytes());
+        self.output.write_all(self.next.bytes())?;
+        self.next.clear();
+        Ok(())
     }
 }
 
@@ -148,6 +147,9 @@ pub struct Reader<R> {
     order: Order,
     /// The last node's path: the parent of the next is on the way to it.
     last: Option<String>,
+    /// The numbers of the access lists, and the first node that has none of them.
+    acls: BTreeSet<i64>,
+    unlisted: Option<String>,
     digest: u64,
 }
 
@@ -174,6 +176,8 @@ impl<R: Read> Reader<R> {
             incoming: Incoming::default(),
             order: Order::default(),
             last: None,
+            acls: BTreeSet::from([OPEN]),
+            unlisted: None,
             digest: 0,
         };
         let head = reader.next(|decoder| Ok((decoder.int()?, decoder.int()?, decoder.long()?)))?;
@@ -193,11 +197,17 @@ impl<R: Read> Reader<R> {
         let read = self.next(|decoder| order.read(decoder))?;
         let (part, next) = read.ok_or(BadSnapshot::Cut)?;
         self.order = next;
-        if let Part::Node(node) = &part {
-            self.follow(&node.path)?;
-            self.digest = self.digest.wrapping_add(node.digest());
+        match &part {
+            Part::Acl(number, _) => drop(self.acls.insert(*number)),
+            Part::Node(node) => self.follow(node)?,
+            Part::Session(..) | Part::End => {}
         }
         Ok(part)
+    }
+
+    /// The first node so far whose access list is missing. In a server's own snapshot that is no damage: its log has the list.
+    pub fn unlisted(&self) -> Option<&str> {
+        self.unlisted.as_deref()
     }
 
     /// What follows the end of the tree; nothing in the files of servers before ZooKeeper 3.6.
@@ -231,7 +241,8 @@ impl<R: Read> Reader<R> {
     }
 
     /// Servers write a node's descendants behind it, before its siblings.
-    fn follow(&mut self, path: &str) -> Result<(), BadSnapshot> {
+    fn follow(&mut self, node: &Node) -> Result<(), BadSnapshot> {
+        let path = &node.path;
         let follows = match (&self.last, parent(path)) {
             (None, None) => true,
             (Some(last), Some(parent)) => {
@@ -241,9 +252,13 @@ impl<R: Read> Reader<R> {
             _ => false,
         };
         if !follows {
-            return Err(BadSnapshot::Orphan(path.to_owned()));
+            return Err(BadSnapshot::Orphan(path.clone()));
         }
-        self.last = Some(path.to_owned());
+        self.last.get_or_insert_default().clone_from(path);
+        if !self.acls.contains(&node.acl) {
+            self.unlisted.get_or_insert_with(|| path.clone());
+        }
+        self.digest = self.digest.wrapping_add(node.digest());
         Ok(())
     }
 

@@ -12,6 +12,7 @@ pub(crate) const LONGEST: usize = 64 << 20;
 pub struct Incoming {
     bytes: Vec<u8>,
     at: usize,
+    /// Of the bytes before these.
     sum: Adler32,
 }
 
@@ -28,6 +29,7 @@ impl Default for Incoming {
 impl Incoming {
     /// More have come.
     pub fn push(&mut self, bytes: &[u8]) {
+        self.sum.write(&self.bytes[..self.at]);
         self.bytes.drain(..self.at);
         self.at = 0;
         self.bytes.extend_from_slice(bytes);
@@ -46,7 +48,6 @@ impl Incoming {
         match read(&mut decoder) {
             Ok(record) => {
                 let taken = rest.len() - decoder.left();
-                self.sum.write(&rest[..taken]);
                 self.at += taken;
                 Ok(Some(record))
             }
@@ -59,7 +60,9 @@ impl Incoming {
 
     /// Adler-32 of all that was taken.
     pub fn sum(&self) -> i64 {
-        self.sum.finish().into()
+        let mut sum = self.sum.clone();
+        sum.write(&self.bytes[..self.at]);
+        sum.finish().into()
     }
 
     /// Whether all that came was taken.

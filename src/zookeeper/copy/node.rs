@@ -81,24 +81,37 @@ pub fn parent(path: &str) -> Option<&str> {
 }
 
 impl Node {
+    /// Its path as clients write it: that of the root is `/`.
+    pub fn name(&self) -> &str {
+        if self.path.is_empty() {
+            "/"
+        } else {
+            &self.path
+        }
+    }
+
+    /// Whether it is the node of this path, or below it.
+    pub fn is_within(&self, path: &str) -> bool {
+        let rest = self.path.strip_prefix(path);
+        rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+    }
+
     /// What it adds to the digest of its tree, which is the wrapping sum of all.
     pub fn digest(&self) -> u64 {
         if self.path.starts_with(OWN) {
             return 0;
         }
         let stat = &self.stat;
-        let mut numbers = Encoder::default();
-        numbers.long(stat.czxid).long(stat.mzxid).long(stat.pzxid);
-        numbers.long(stat.ctime).long(stat.mtime);
-        numbers
-            .int(stat.version)
-            .int(stat.cversion)
-            .int(stat.aversion);
-        numbers.long(stat.owner);
+        let longs = [stat.czxid, stat.mzxid, stat.pzxid, stat.ctime, stat.mtime];
+        let ints = [stat.version, stat.cversion, stat.aversion];
+        let mut numbers = [0; 60];
+        numbers[..40].copy_from_slice(longs.map(i64::to_be_bytes).as_flattened());
+        numbers[40..52].copy_from_slice(ints.map(i32::to_be_bytes).as_flattened());
+        numbers[52..].copy_from_slice(&stat.owner.to_be_bytes());
         let mut sum = crc32fast::Hasher::new();
         sum.update(self.path.as_bytes());
         sum.update(self.data.as_deref().unwrap_or_default());
-        sum.update(numbers.bytes());
+        sum.update(&numbers);
         sum.finalize().into()
     }
 

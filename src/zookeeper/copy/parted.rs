@@ -1,7 +1,6 @@
 //! A snapshot without the sessions that it knows and the nodes that end with them. In another ensemble, a client whose session is in
 //! the data would go on with it, and see its data go back without a word; one whose session is unknown opens a new one.
 
-use std::io::BufWriter;
 use std::io::Read;
 use std::io::Write;
 
@@ -31,7 +30,7 @@ pub fn write(
             first => break first,
         }
     };
-    let mut writer = Writer::new(BufWriter::new(output), &head)?;
+    let mut writer = Writer::new(output, &head)?;
     let mut contents = Contents::default();
     while let Part::Node(node) = next {
         if node.stat.session().is_none() {

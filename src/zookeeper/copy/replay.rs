@@ -48,6 +48,11 @@ impl<'a> Replay<'a> {
         }
     }
 
+    /// Whether any node may change.
+    pub fn touches_nodes(&self) -> bool {
+        !self.nodes.is_empty()
+    }
+
     /// A node of the tree.
     pub fn found(&mut self, node: Node) {
         if let Some(known) = self.nodes.get_mut(&node.path) {

@@ -115,6 +115,11 @@ impl Transaction {
     }
 }
 
+/// Whether no transaction is missing between these two. With each leader their numbers begin anew, at 1 below its epoch.
+pub fn follows(last: i64, next: i64) -> bool {
+    next == last.wrapping_add(1) || next >> 32 != last >> 32 && next & 0xffff_ffff == 1
+}
+
 fn changes(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<Vec<Change>, Malformed> {
     match kind {
         code::MULTI => several(session, decoder),

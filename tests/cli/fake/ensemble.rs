@@ -284,7 +284,9 @@ impl Zoo {
             Mood::Refuses => Ok(Box::new(Nobody)),
             Mood::Away => Err(Unreachable::TimedOut),
             _ if port == 8080 && !server.admin => Ok(Box::new(Nobody)),
-            _ if port == 2888 && !server.leads => Ok(Box::new(Nobody)),
+            _ if port == 2888 && (!server.leads || server.sends != leader::Sends::Stream) => {
+                Ok(Box::new(Nobody))
+            }
             _ => {
                 let (near, far) = tokio::io::duplex(1 << 20);
                 tokio::spawn(self.clone().talk(pod.to_owned(), port, far));

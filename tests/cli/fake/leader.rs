@@ -16,6 +16,42 @@ const ZXID: i64 = 0x1_0000_0004;
 const BEFORE: usize = 16;
 const BEHIND: usize = 13;
 
+/// How a leader gives its data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Sends {
+    /// To an observer.
+    Stream,
+    /// Only by its AdminServer.
+    Snapshot,
+    /// So, and clients wrote meanwhile.
+    FuzzySnapshot,
+    /// So, and the connection breaks.
+    HalfSnapshot,
+    /// Not at all, as ZooKeeper 3.8.
+    Nothing,
+}
+
+/// The AdminServer's answer to `snapshot`, if it knows that.
+pub(crate) fn snapshot(sends: Sends) -> Option<Vec<u8>> {
+    let (mut file, _) = written().end_at(ZXID).unwrap();
+    let head = format!(
+        "HTTP/1.1 200 OK\r\nlast_zxid: {ZXID:#x}\r\nsnapshot_size: {}\r\n\r\n",
+        file.len()
+    );
+    match sends {
+        Sends::Stream | Sends::Nothing => return None,
+        Sends::Snapshot => {}
+        Sends::HalfSnapshot => file.truncate(file.len() / 2),
+        Sends::FuzzySnapshot => {
+            let seal = file.len() - BEHIND;
+            file[seal - 1] ^= 1;
+            let sum = i64::from(simd_adler32::adler32(&&file[..seal]));
+            file[seal..seal + 8].copy_from_slice(&sum.to_be_bytes());
+        }
+    }
+    Some([head.as_bytes(), &file].concat())
+}
+
 /// Answers whoever sends an observer's first words, of which the first were read already.
 pub(crate) async fn serve(stream: &mut DuplexStream) {
     let mut words = [0; 256];
@@ -56,6 +92,11 @@ fn packet(kind: i32, zxid: i64, data: &[u8]) -> Vec<u8> {
 
 /// Its bytes, and its digest.
 fn tree() -> (Vec<u8>, u64) {
+    let (file, digest) = written().end().unwrap();
+    (file[BEFORE..file.len() - BEHIND].to_vec(), digest)
+}
+
+fn written() -> Writer<Vec<u8>> {
     let head = Head {
         sessions: vec![(7, 4000)],
         ..Head::default()
@@ -70,6 +111,5 @@ fn tree() -> (Vec<u8>, u64) {
         };
         tree.node(&node).unwrap();
     }
-    let (file, digest) = tree.end().unwrap();
-    (file[BEFORE..file.len() - BEHIND].to_vec(), digest)
+    tree
 }

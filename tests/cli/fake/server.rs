@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use crate::fake::ensemble::Mood;
+use crate::fake::leader::Sends;
 
 /// One server.
 #[derive(Clone, Debug)]
@@ -18,6 +19,8 @@ pub(crate) struct Server {
     pub(crate) unlisted: &'static [&'static str],
     /// Whether the AdminServer answers.
     pub(crate) admin: bool,
+    /// How it gives its data, if it leads.
+    pub(crate) sends: Sends,
     /// What stands at the end of every line of its answers.
     pub(crate) tail: &'static str,
     /// The list it goes by, where it is not simply so many voters.
@@ -43,6 +46,7 @@ impl Server {
             zxid: "0x100000004",
             unlisted: &[],
             admin: true,
+            sends: Sends::Stream,
             tail: "",
             lines: None,
             observes: false,

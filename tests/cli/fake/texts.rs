@@ -8,6 +8,7 @@ use std::sync::LazyLock;
 use std::sync::Mutex;
 
 use crate::fake::ensemble::Mood;
+use crate::fake::leader;
 use crate::fake::server::Server;
 
 const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving requests\n";
@@ -57,6 +58,11 @@ pub(crate) fn admin(server: &Server, request: &str) -> Vec<u8> {
         .rsplit('/')
         .next()
         .unwrap();
+    if let Some(snapshot) =
+        leader::snapshot(server.sends).filter(|_| command.starts_with("snapshot"))
+    {
+        return snapshot;
+    }
     let file = match command {
         "server_stats" | "ruok" | "monitor" | "leader" => format!("admin-{command}"),
         _ => "admin-nosuchcommand".to_owned(),

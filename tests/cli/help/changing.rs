@@ -92,9 +92,13 @@ fn of_create() {
           --network-policy[=<true|false>]
               Let only members reach the peer and election ports [possible values: true, false]
           --from <FILE>
-              Start with the data of this backup, and with its settings unless flags say otherwise; -
-              for standard input. Needs the rights of `restore`, too, and refuses an ensemble that is
-              complete
+              Start with the data of this backup, and with its settings unless flags say otherwise; also
+              s3://BUCKET/KEY, or - for standard input. Needs the rights of `restore`, too, and refuses
+              an ensemble that is complete
+          --s3-endpoint <URL>
+              The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given
+          --allow-inexact
+              Accept a backup that is not exact: it mixes older and newer nodes
           --discard-data
               Throw away the data of a deleted ensemble of this name, and start over
           --dry-run[=<none|client|server>]
@@ -209,10 +213,9 @@ fn of_repair() {
           --quorum                          Start an ensemble without a quorum again, from the disks
                                             that are left
           --lost <N,N>                      With --quorum, the servers whose disks are given up unread
-          --save-to <FOLDER>                With --quorum, where the servers' data is copied [default:
-                                            .]
-          --confirm <NAME>                  With --quorum, go ahead without a question: the ensemble's
-                                            name once more
+          --confirm <NAME>                  Replace the ensemble's data without a question: its name
+                                            once more
+          --save-to <FOLDER>                Where its data is copied before it is replaced [default: .]
           --dry-run[=<none|client|server>]  Only show the steps that would be taken, and change nothing
                                             [possible values: none, client, server]
       -o, --output <FORMAT>                 Output format: the status if not given; json, yaml,

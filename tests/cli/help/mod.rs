@@ -28,6 +28,7 @@ fn of_the_plugin() {
       replace             Replace a server whose disk or node is gone
       repair              Fix a lost quorum or the addresses in the member list
       restore             Restore a backup
+      clone               Create an ensemble with the data and the settings of another
       delete              Delete an ensemble
 
     Inspect and use ensembles:

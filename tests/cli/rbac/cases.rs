@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 use serde_json::json;
 
+use crate::clone::ready;
 use crate::fake::Outcome;
 use crate::fake::World;
 use crate::fake::controllers::Fate;
@@ -116,6 +117,7 @@ const RESTORE: [Case; 3] = [
         "restore zk --from tests/cli/restore/nodes.tgz --path /app",
     ),
 ];
+const CLONE: [Case; 1] = [after(ALL_OF_IT, ready, "clone zk new")];
 const DELETE: [Case; 3] = [
     on(ALL_OF_IT, "delete zk --yes"),
     on(ALL_OF_IT, "delete zk --yes --delete-data"),
@@ -144,6 +146,7 @@ pub(super) fn cases(verb: &str) -> &'static [Case] {
         "replace" => &REPLACE,
         "repair" => &REPAIR,
         "restore" => &RESTORE,
+        "clone" => &CLONE,
         "delete" => &DELETE,
         "connection-string" => &CONNECTION_STRING,
         _ => &[],

@@ -96,6 +96,7 @@ hold! {
     of_replace: "replace",
     of_repair: "repair",
     of_restore: "restore",
+    of_clone: "clone",
     of_delete: "delete",
     of_connection_string: "connection-string",
 }

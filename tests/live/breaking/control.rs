@@ -72,7 +72,7 @@ fn went_on_or_told(run: &Run, what: &str) {
 
 /// Waits until the API server answers, and until pods can be made and placed.
 #[track_caller]
-fn is_back(namespace: &Namespace) {
+pub(super) fn is_back(namespace: &Namespace) {
     await_until("the API server answers", || {
         let probe = ["create", "configmap", "probe", "--dry-run=server"];
         namespace.kubectl(&probe).code == Some(0)

@@ -5,6 +5,7 @@
 //! own Java client does. It knows nothing of Kubernetes: it is given addresses.
 
 mod client;
+mod fill;
 mod journal;
 mod run;
 mod verify;
@@ -49,7 +50,12 @@ enum Command {
         /// Milliseconds between two writes
         #[arg(long, default_value = "5")]
         pause: u64,
+        /// With each node, one multi over eight folders and a queue, below PATH-multis
+        #[arg(long)]
+        multis: bool,
     },
+    /// Make PATH with so many children of so many random bytes
+    Fill { count: u32, size: usize },
     /// Read back what was acknowledged
     Verify {
         /// Give up after so many seconds
@@ -82,13 +88,16 @@ async fn go(cli: Cli) -> Result<String, String> {
             count,
             seconds,
             pause,
+            multis,
         } => {
             let journal = Journal::create(&cli.journal).map_err(|error| error.to_string())?;
             let pause = Duration::from_millis(pause);
-            let work = Work::new(client, journal, cli.path, pause);
+            let mut work = Work::new(client, journal, cli.path, pause);
+            work.multis = multis;
             let limit = seconds.map_or(Duration::MAX, Duration::from_secs);
             run::run(work, count, limit).await
         }
+        Command::Fill { count, size } => fill::fill(client, &cli.path, count, size).await,
         Command::Verify { seconds } => {
             let text = std::fs::read_to_string(&cli.journal).map_err(|error| error.to_string())?;
             let reading = verify::verify(client, &cli.path, &text);

@@ -5,17 +5,23 @@ use std::time::Duration;
 use kubectl_zk::zookeeper::error::Code;
 use kubectl_zk::zookeeper::error::SessionError;
 use kubectl_zk::zookeeper::message::CreateMode;
+use kubectl_zk::zookeeper::message::Request;
+use kubectl_zk::zookeeper::message::batch::Batch;
 use kubectl_zk::zookeeper::message::record::Acl;
 use tokio::signal::unix::SignalKind;
 use tokio::signal::unix::signal;
 use tokio::time::sleep;
 
 use crate::client::Client;
+use crate::fill::create;
 use crate::journal::Event;
 use crate::journal::Journal;
 
 /// The counter's name; the nodes' names begin with `n-`.
 pub(crate) const COUNTER: &str = "counter";
+
+/// How many nodes a multi changes, each in a folder of its own: a snapshot passes them at different moments.
+const FOLDERS: u8 = 8;
 
 /// What is being written, and where.
 pub(crate) struct Work {
@@ -23,6 +29,8 @@ pub(crate) struct Work {
     journal: Journal,
     path: String,
     pause: Duration,
+    /// Whether a multi goes with each node.
+    pub(crate) multis: bool,
     nodes: u32,
     /// Value and version as they were last read or set; none when they must be read.
     counter: Option<(u64, i32)>,
@@ -55,6 +63,7 @@ impl Work {
             journal,
             path,
             pause,
+            multis: false,
             nodes: 0,
             counter: None,
         }
@@ -63,12 +72,53 @@ impl Work {
     async fn write(&mut self, count: u32) -> Result<(), String> {
         self.make(&self.path.clone(), b"").await?;
         self.make(&format!("{}/{COUNTER}", self.path), b"0").await?;
+        if self.multis {
+            self.make_folders().await?;
+        }
         while self.nodes < count {
+            if self.multis {
+                self.multi().await?;
+            }
             self.next_node().await?;
             self.count_up().await?;
             sleep(self.pause).await;
         }
         Ok(())
+    }
+
+    async fn make_folders(&mut self) -> Result<(), String> {
+        let folders = (0..FOLDERS).flat_map(|it| [format!("/{it}"), format!("/{it}/value")]);
+        for path in [String::new(), "/queue".to_owned()]
+            .into_iter()
+            .chain(folders)
+        {
+            self.make(&format!("{}-multis{path}", self.path), b"")
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// Changes the value in each folder, and adds a sequential node to the queue: all of it, or nothing.
+    async fn multi(&mut self) -> Result<(), String> {
+        let (mut batch, root) = (Batch::default(), format!("{}-multis", self.path));
+        for folder in 0..FOLDERS {
+            batch.add(&Request::SetData {
+                path: &format!("{root}/{folder}/value"),
+                data: Some(&self.nodes.to_be_bytes()),
+                version: -1,
+            });
+        }
+        create(
+            &mut batch,
+            &format!("{root}/queue/n-"),
+            b"",
+            CreateMode::PersistentSequential,
+        );
+        match self.client.session().await.multi(&batch).await {
+            Ok(None) => Ok(()),
+            Ok(Some((_, code))) => Err(format!("the server answered {code}")),
+            Err(why) => self.fails(&why),
+        }
     }
 
     /// Makes a node that may be there already.

@@ -38,7 +38,7 @@ impl Pod {
     }
 
     /// Whether its container runs for longer than one that ends again and again.
-    pub(super) fn stays_up(&self, now: i64) -> bool {
+    pub(crate) fn stays_up(&self, now: i64) -> bool {
         let since = self.running_since.unwrap_or_default();
         self.running && self.has_started() && READING < now - since
     }

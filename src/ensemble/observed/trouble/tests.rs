@@ -82,6 +82,7 @@ fn pods_without_a_node() {
         false,
     );
     let claim = Claim {
+        uuid: None,
         version: String::new(),
         name: "data".to_owned(),
         uid: String::new(),

@@ -13,6 +13,7 @@ fn found(rule: &Rule, monitor: Monitor) -> Vec<String> {
     fixture::answer_mut(member).monitor = Some(monitor);
     member.pod.as_mut().unwrap().running_since = Some(10_000);
     member.claim = Some(Claim {
+        uuid: None,
         name: "data-zk-server-1-0".to_owned(),
         uid: String::new(),
         version: String::new(),

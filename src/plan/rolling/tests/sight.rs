@@ -114,6 +114,7 @@ impl World {
 
 fn claim(id: ServerId, server: &Server) -> Claim {
     Claim {
+        uuid: None,
         version: String::new(),
         name: format!("data-zk-server-{id}-0"),
         uid: server.disk.uid.to_string(),

@@ -268,9 +268,9 @@ proptest! {
         let mut file = tree.end_at(7).unwrap().0.into_inner();
         let at = at.index(file.len());
         file[at] ^= 1_u8 << bit;
-        let whole = parts(&mut Cursor::new(&file), |_| Ok(()));
+        let whole = each(&mut Cursor::new(&file), |_| Ok(()));
         prop_assert!(whole.is_err(), "byte {at} of {}", file.len());
-        let cut = parts(&mut Cursor::new(&file[..at]), |_| Ok(()));
+        let cut = each(&mut Cursor::new(&file[..at]), |_| Ok(()));
         // Without the digest and its seal it is as ZooKeeper 3.5 wrote them.
         let is_old = at == file.len() - 33;
         prop_assert!(is_old || cut.is_err(), "cut at {at} of {}", file.len());

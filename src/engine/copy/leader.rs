@@ -16,14 +16,13 @@ use crate::error::Kind;
 use crate::zookeeper::four_letter::srvr::Srvr;
 use crate::zookeeper::four_letter::word::Word;
 
-/// What helps where no leader can send its data.
-pub(super) const COPY: &str = "use a copy of its folder version-2: --from FOLDER";
-
-/// The server that leads.
+/// The server that leads, or is alone.
 pub(super) struct Leader {
     pub(super) id: ServerId,
     pub(super) pod: Pod,
     pub(super) version: Option<Version>,
+    /// Whether it runs standalone, and so takes no observer.
+    pub(super) is_alone: bool,
 }
 
 /// Asks them all at once.
@@ -33,6 +32,7 @@ pub(super) struct Leader {
 pub(super) async fn leader(context: &Context<'_>, seen: &Observed) -> Result<Leader, Error> {
     let dial = context.cluster.dial(&seen.namespace);
     let servers = with_pods(seen, &[])?;
+    let is_one = servers.len() == 1;
     let asked = servers.into_iter().map(|id| {
         let pod = seen.members[&id].pod.clone().unwrap_or_default();
         let dial = dial.clone();
@@ -48,13 +48,23 @@ pub(super) async fn leader(context: &Context<'_>, seen: &Observed) -> Result<Lea
             .await?;
             let said = Srvr::parse(&String::from_utf8_lossy(&answer));
             let (mode, version) = (said.mode, said.version);
-            Ok::<_, Error>((mode, Leader { id, pod, version }))
+            let is_alone = mode == Some(Mode::Standalone);
+            Ok::<_, Error>((
+                mode,
+                Leader {
+                    id,
+                    pod,
+                    version,
+                    is_alone,
+                },
+            ))
         }
     });
     let (mut alone, mut failed) = (None, None);
     for answer in join_all(asked).await {
         match answer {
             Ok((Some(Mode::Leader), leader)) => return Ok(leader),
+            Ok((Some(Mode::Standalone), server)) if is_one => return Ok(server),
             Ok((Some(Mode::Standalone), server)) => alone = Some(server.id),
             Ok(_) => {}
             Err(error) => failed = Some(error),
@@ -79,9 +89,9 @@ fn none(
     match (alone, failed) {
         (Some(id), _) => Error::new(
             Kind::Refused,
-            format!("{begins}: server {id} runs standalone, and only a leader sends its data"),
+            format!("{begins}: server {id} runs standalone, apart from the others"),
         )
-        .hint(COPY),
+        .hint(status),
         (None, Some(error)) if error.lacks.is_some() => error,
         (None, Some(error)) => {
             let text =

@@ -3,13 +3,13 @@
 
 use std::fs::File;
 use std::io;
-use std::io::BufWriter;
 use std::path::Path;
 use std::time::Duration;
 
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::NoSession;
+use crate::engine::copy::leader::Leader;
 use crate::ui::Progress;
 use crate::ui::Ui;
 use crate::ui::format::age::size;
@@ -23,7 +23,7 @@ use crate::zookeeper::copy::tree::Part;
 use crate::zookeeper::error::SessionError;
 
 /// How long a leader may send nothing.
-const SILENCE: Duration = Duration::from_secs(30);
+pub(super) const SILENCE: Duration = Duration::from_secs(30);
 
 /// A node that is nowhere.
 const NOWHERE: &str = "/zookeeper/nowhere";
@@ -34,6 +34,8 @@ pub(super) struct Received {
     pub(super) tree: File,
     /// What was committed since it began.
     pub(super) since: Since,
+    /// Of a tree without transactions: whether it is of one moment.
+    pub(super) holds: Option<bool>,
 }
 
 /// Why it did not.
@@ -41,6 +43,10 @@ pub(super) struct Received {
 pub(super) enum NotReceived {
     #[error("its port for followers cannot be reached: {0}")]
     Unreachable(Unreachable),
+    #[error("it runs standalone")]
+    Alone,
+    #[error(transparent)]
+    Refused(LearnerError),
     #[error(transparent)]
     Learner(#[from] LearnerError),
     #[error(transparent)]
@@ -49,14 +55,27 @@ pub(super) enum NotReceived {
     Disk(String, #[source] io::Error),
 }
 
+impl NotReceived {
+    /// Whether the leader may never let it begin.
+    pub(super) fn is_refusal(&self) -> bool {
+        !matches!(self, Self::Learner(_) | Self::Disk(..))
+    }
+}
+
 /// Receives everything that was acknowledged before. `folder` has room for the data.
 pub(super) async fn receive(
     ui: &Ui,
     server: Access<'_>,
+    leader: &Leader,
     folder: &Path,
 ) -> Result<Received, NotReceived> {
+    if leader.is_alone {
+        return Err(NotReceived::Alone);
+    }
     let stream = server.leader().await.map_err(NotReceived::Unreachable)?;
-    let mut learner = Learner::join(stream, SILENCE).await?;
+    let mut learner = Learner::join(stream, SILENCE)
+        .await
+        .map_err(NotReceived::Refused)?;
     let mut since = Since {
         zxid: learner.last(),
         ..Since::default()
@@ -76,7 +95,8 @@ pub(super) async fn receive(
     }
     // If it fails, the session ends by itself.
     let _ = session.close().await;
-    Ok(Received { tree, since })
+    let holds = None;
+    Ok(Received { tree, since, holds })
 }
 
 async fn tree(
@@ -94,15 +114,14 @@ async fn tree(
         }
     };
     let file = tempfile::tempfile_in(folder).map_err(full)?;
-    let mut tree = Writer::new(BufWriter::new(file), &head).map_err(full)?;
+    let mut tree = Writer::new(file, &head).map_err(full)?;
     let mut meter = Meter::new(ui);
     while let Part::Node(node) = next {
         meter.count(&node);
         tree.node(&node).map_err(full)?;
         next = learner.part().await?;
     }
-    let (file, _) = tree.end().map_err(full)?;
-    file.into_inner().map_err(|error| full(error.into_error()))
+    Ok(tree.end().map_err(full)?.0)
 }
 
 /// Says how much has come.

@@ -1,5 +1,7 @@
-//! How full a server's volumes are, by `df` and `du` in its container: the only use of `pods/exec`. Must not run anything that
-//! writes.
+//! What only a shell in a server's container can do, the only use of `pods/exec`: measure its volumes, and delete what a restore put
+//! aside. Must not touch what the server uses.
+
+use std::time::Duration;
 
 use futures::StreamExt as _;
 use k8s_openapi::api::core::v1;
@@ -16,6 +18,12 @@ use crate::ensemble::observed::inspection::Volumes;
 /// Three lines a path, as POSIX has them. `du` fails at `lost+found`, and still prints its sum.
 const SCRIPT: &str = r#"for path; do df -Pk "$path" && du -skx "$path"; done"#;
 
+/// The folders of `swap.sh` and `fill.sh`. `du` prints a total also where none exists.
+const ASIDE: &str = r#"cd /data || exit; [ "$1" != true ] || rm -rf before seed seed.*; LC_ALL=C du -sck before seed seed.*"#;
+
+/// How long that may take.
+const DELETING: Duration = Duration::from_secs(120);
+
 /// The channel of standard output (Kubernetes: `channel.k8s.io`).
 const STDOUT: u8 = 1;
 
@@ -25,7 +33,8 @@ const LONGEST: usize = 16 << 10;
 impl Cluster {
     /// Measures them. Starting a process takes a node longer than a server takes to answer.
     pub(crate) async fn volumes(&self, pod: &Pod) -> Volumes {
-        match tokio::time::timeout(self.deadline() * 3, self.df(pod)).await {
+        match tokio::time::timeout(self.deadline() * 3, self.shell(pod, SCRIPT, &pod.mounts)).await
+        {
             Ok(Ok(said)) => read(&pod.mounts, &said)
                 .ok_or_else(|| "sh, df or du failed in its container".to_owned()),
             Ok(Err(fault)) if fault.is_forbidden() => {
@@ -36,10 +45,19 @@ impl Cluster {
         }
     }
 
-    async fn df(&self, pod: &Pod) -> Result<String, Fault> {
-        let command = ["sh", "-c", SCRIPT, "df"]
-            .into_iter()
-            .chain(pod.mounts.iter().map(String::as_str));
+    /// The bytes that a restore has put aside on its disk, after it `deletes` them.
+    pub(crate) async fn put_aside(&self, pod: &Pod, deletes: bool) -> Result<u64, Fault> {
+        let flag = [deletes.to_string()];
+        let said = tokio::time::timeout(DELETING, self.shell(pod, ASIDE, &flag)).await;
+        let said = said.unwrap_or(Ok(String::new()))?;
+        let total = said.lines().last().and_then(|it| it.strip_suffix("total"));
+        let bytes = total.and_then(|it| it.trim().parse::<u64>().ok()?.checked_mul(1024));
+        bytes.ok_or_else(|| Fault::Answer(format!("du did not answer in pod {}", pod.name)))
+    }
+
+    async fn shell(&self, pod: &Pod, script: &str, words: &[String]) -> Result<String, Fault> {
+        let command = ["sh", "-c", script, "sh"].into_iter();
+        let command = command.chain(words.iter().map(String::as_str));
         let params = AttachParams::default().container(&pod.container);
         let pods = Request::new(v1::Pod::url_path(&(), Some(&self.namespace)));
         let request = pods

@@ -1,0 +1,150 @@
+//! Sends the library's requests by the same HTTP client, proxies and TLS as those to the API server, each with a deadline. Must not
+//! know what they are for.
+
+use std::sync::Arc;
+use std::sync::Mutex;
+use std::sync::PoisonError;
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures::future::BoxFuture;
+use http::Response;
+use http::Uri;
+use http_body_util::BodyExt as _;
+use kube::Client;
+use kube::client::Body;
+use object_store::ClientOptions;
+use object_store::client::HttpClient;
+use object_store::client::HttpConnector;
+use object_store::client::HttpError;
+use object_store::client::HttpErrorKind;
+use object_store::client::HttpRequest;
+use object_store::client::HttpResponse;
+use object_store::client::HttpService;
+use tower::BoxError;
+
+use crate::cluster::access::client::certificates;
+use crate::cluster::access::client::client_for;
+use crate::cluster::access::env::Env;
+
+/// How long a request may take: one piece, over a slow line.
+const DEADLINE: Duration = Duration::from_secs(120);
+
+/// Where a machine of AWS is told its credentials, and how long that may take: elsewhere nothing answers.
+const METADATA: (&str, Duration) = ("169.254.169.254", Duration::from_secs(1));
+
+/// The way to S3, and to whatever gives credentials.
+#[derive(Clone)]
+pub(super) struct Transport {
+    env: Env,
+    authority: Option<Vec<Vec<u8>>>,
+    /// The server that was asked last, and the connections to it.
+    last: Arc<Mutex<Option<(String, Client)>>>,
+}
+
+impl Transport {
+    /// `authority` is a file of certificates.
+    ///
+    /// # Errors
+    /// It cannot be read.
+    pub(super) fn new(env: Env, authority: Option<&str>) -> Result<Self, String> {
+        let read = |path| {
+            let pem = std::fs::read(path).map_err(|why| why.to_string());
+            let all = pem.and_then(|pem| certificates(&pem));
+            all.map_err(|why| format!("cannot read the CA bundle {path}: {why}"))
+        };
+        Ok(Self {
+            env,
+            authority: authority.map(read).transpose()?,
+            last: Arc::default(),
+        })
+    }
+
+    fn client(&self, uri: &Uri) -> Result<Client, BoxError> {
+        let server = format!("{:?} {:?}", uri.scheme(), uri.authority());
+        let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
+        let client = match last.take().filter(|(known, _)| *known == server) {
+            Some((_, client)) => client,
+            None => client_for(uri, self.authority.clone(), &self.env)?,
+        };
+        Ok(last.insert((server, client)).1.clone())
+    }
+
+    async fn send(&self, request: HttpRequest) -> Result<HttpResponse, BoxError> {
+        let (head, body) = request.into_parts();
+        let (client, body) = (self.client(&head.uri)?, body.collect().await?.to_bytes());
+        let request = http::Request::from_parts(head, Body::from(body));
+        let (head, body) = client.send(request).await?.into_parts();
+        let mut body = body.collect_bytes().await?;
+        if !head.status.is_success() {
+            body = reason(&body);
+        }
+        Ok(Response::from_parts(head, body.into()))
+    }
+
+    async fn in_time(&self, request: HttpRequest) -> Result<HttpResponse, HttpError> {
+        let host = request.uri().host().unwrap_or_default().to_owned();
+        let deadline = Some(METADATA.1).filter(|_| host == METADATA.0);
+        let deadline = deadline.unwrap_or(DEADLINE);
+        let why = match tokio::time::timeout(deadline, self.send(request)).await {
+            Ok(Ok(response)) => return Ok(response),
+            Ok(Err(error)) => std::iter::successors(error.source(), |it| it.source())
+                .last()
+                .map_or_else(|| error.to_string(), ToString::to_string),
+            Err(_) => format!("no answer within {deadline:?}"),
+        };
+        let why = format!("cannot reach {host}: {why}");
+        Err(HttpError::new_boxed(HttpErrorKind::Request, why.into()))
+    }
+}
+
+/// The code and the message of a refusal. The rest may repeat the request, and a session's token with it.
+fn reason(body: &[u8]) -> Bytes {
+    let text = String::from_utf8_lossy(body);
+    let part = |tag| {
+        let (_, rest) = text.split_once(tag)?;
+        Some(rest.split_once('<')?.0)
+    };
+    let parts: Vec<&str> = ["<Code>", "<Message>"]
+        .into_iter()
+        .filter_map(part)
+        .collect();
+    parts.join(": ").into()
+}
+
+impl HttpConnector for Transport {
+    fn connect(&self, _: &ClientOptions) -> object_store::Result<HttpClient> {
+        Ok(HttpClient::new(self.clone()))
+    }
+}
+
+impl HttpService for Transport {
+    fn call<'a, 'b>(
+        &'a self,
+        request: HttpRequest,
+    ) -> BoxFuture<'b, Result<HttpResponse, HttpError>>
+    where
+        'a: 'b,
+    {
+        Box::pin(self.in_time(request))
+    }
+}
+
+/// Not its environment, in which keys are.
+impl std::fmt::Debug for Transport {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Transport")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_refusal_does_not_repeat_the_token() {
+        let said = b"<Error><Code>ExpiredToken</Code><Message>It has expired.</Message><Token-0>s3cret</Token-0></Error>";
+        assert_eq!(reason(said), "ExpiredToken: It has expired.");
+        assert_eq!(reason(b"<html>s3cret</html>"), "");
+    }
+}

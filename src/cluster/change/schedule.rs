@@ -1,0 +1,157 @@
+//! The objects that make an ensemble's backups on a schedule, and the record of the last backup. Must not know what is in them.
+
+use std::fmt;
+
+use k8s_openapi::api::batch::v1::CronJob;
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Secret;
+use k8s_openapi::api::core::v1::ServiceAccount;
+use k8s_openapi::api::rbac::v1::Role;
+use k8s_openapi::api::rbac::v1::RoleBinding;
+use kube::Api;
+use kube::api::ApiResource;
+use kube::api::DeleteParams;
+use kube::api::DynamicObject;
+use kube::api::Patch;
+use kube::api::PatchParams;
+use kube::api::Preconditions;
+use serde_json::Value;
+use serde_json::json;
+
+use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::facts;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::intent::labels;
+use crate::ensemble::observed::backups::LastBackup;
+use crate::manifest::backup_job::LAST;
+use crate::manifest::backup_job::Schedule;
+use crate::manifest::backup_job::Store;
+use crate::rights::Holder;
+use crate::rights::binding_name;
+
+/// An object that has the name of one of a schedule.
+pub(crate) struct Scheduled {
+    kind: ApiResource,
+    name: String,
+    uid: Option<String>,
+    /// Whether it is one.
+    pub(crate) is_ours: bool,
+}
+
+/// Their kinds, in the order of deletion. The CronJob is last: earlier versions labelled no Role, and it vouches for one.
+fn kinds() -> [ApiResource; 5] {
+    [
+        ApiResource::erase::<RoleBinding>(&()),
+        ApiResource::erase::<Role>(&()),
+        ApiResource::erase::<ServiceAccount>(&()),
+        ApiResource::erase::<ConfigMap>(&()),
+        ApiResource::erase::<CronJob>(&()),
+    ]
+}
+
+impl Cluster {
+    /// What has the names of the schedule's objects, in the order of deletion.
+    pub(crate) async fn scheduled(&self, ensemble: &EnsembleName) -> Result<Vec<Scheduled>, Fault> {
+        let (mut all, mut has_job) = (Vec::new(), false);
+        for kind in kinds().into_iter().rev() {
+            let name = self.scheduled_name(&kind, ensemble);
+            let Some(there) = self.any(&kind).get_opt(&name).await? else {
+                continue;
+            };
+            let about = there.metadata;
+            let is_labelled = facts::label(&about, labels::MANAGED_BY) == Some(labels::MANAGER);
+            has_job |= is_labelled && kind.kind == "CronJob";
+            let is_ours = match kind.kind.as_str() {
+                // The intent of an ensemble `zk-backup` has that name, too.
+                "ConfigMap" => facts::is_ours(&about, ensemble),
+                _ => is_labelled || has_job,
+            };
+            all.insert(
+                0,
+                Scheduled {
+                    kind,
+                    name,
+                    uid: about.uid,
+                    is_ours,
+                },
+            );
+        }
+        Ok(all)
+    }
+
+    fn scheduled_name(&self, kind: &ApiResource, ensemble: &EnsembleName) -> String {
+        let (namespace, name) = (self.namespace.clone(), ensemble.backup_job());
+        match kind.kind.as_str() {
+            "RoleBinding" => {
+                binding_name(&name.clone(), &Holder::ServiceAccount { namespace, name })
+            }
+            _ => name,
+        }
+    }
+
+    /// The claim or the Secret that its jobs would wait for, if it is known to be missing.
+    pub(crate) async fn lacks_for(&self, schedule: &Schedule<'_>) -> Option<String> {
+        let (kind, name) = match schedule.store {
+            Store::Claim(claim) => (ApiResource::erase::<PersistentVolumeClaim>(&()), &**claim),
+            Store::Bucket(_) => (ApiResource::erase::<Secret>(&()), schedule.secret?),
+        };
+        let there = self.any(&kind).get_metadata_opt(name).await.ok()?;
+        there.is_none().then(|| format!("{} {name:?}", kind.kind))
+    }
+
+    /// Applies the objects. The last, which is the CronJob, is tried out first: only the API server can judge its times.
+    pub(crate) async fn apply_schedule(&self, documents: &[Value]) -> Result<(), Fault> {
+        let params = PatchParams::apply(labels::MANAGER).force();
+        let tried = documents.last().map(|it| (it, params.clone().dry_run()));
+        let applied = documents.iter().map(|it| (it, params.clone()));
+        for (document, params) in tried.into_iter().chain(applied) {
+            let name = document["metadata"]["name"].as_str().unwrap_or_default();
+            for kind in kinds().iter().filter(|it| document["kind"] == it.kind) {
+                self.any(kind)
+                    .patch(name, &params, &Patch::Apply(document))
+                    .await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Removes one, unless another has taken its name; the jobs of a CronJob go with it.
+    pub(crate) async fn remove_scheduled(&self, object: &Scheduled) -> Result<(), Fault> {
+        let params = DeleteParams::background().preconditions(Preconditions {
+            uid: object.uid.clone(),
+            resource_version: None,
+        });
+        let removed = self.any(&object.kind).delete(&object.name, &params).await;
+        match removed.map_err(Fault::from) {
+            Err(fault) if !fault.is_not_found() => Err(fault),
+            _ => Ok(()),
+        }
+    }
+
+    /// Notes a backup where `status` finds it.
+    pub(crate) async fn record_backup(
+        &self,
+        name: &EnsembleName,
+        last: &LastBackup,
+    ) -> Result<(), Fault> {
+        let patch = Patch::Merge(json!({"data": {LAST: json!(last).to_string()}}));
+        let api = self.api::<ConfigMap>();
+        api.patch(&name.backup_job(), &PatchParams::default(), &patch)
+            .await?;
+        Ok(())
+    }
+
+    fn any(&self, kind: &ApiResource) -> Api<DynamicObject> {
+        Api::namespaced_with(self.client.clone(), &self.namespace, kind)
+    }
+}
+
+/// `cronjob.batch/zk-backup`
+impl fmt::Display for Scheduled {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let kind = format!("{}.{}", self.kind.kind.to_lowercase(), self.kind.group);
+        write!(f, "{}/{}", kind.trim_end_matches('.'), self.name)
+    }
+}

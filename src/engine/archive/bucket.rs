@@ -1,0 +1,43 @@
+//! A bucket that the user named, and what is said where it cannot be used. Must not know what is in it.
+
+use std::path::Path;
+
+use crate::cluster::Env;
+use crate::cluster::bucket::Bucket;
+use crate::cluster::bucket::BucketError;
+use crate::cluster::bucket::address::Address;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::backup::Endpoint;
+
+/// The address that stands in the place of a path, if one does.
+///
+/// # Errors
+/// It only begins as one.
+pub(crate) fn address(path: &Path) -> Result<Option<Address>, Error> {
+    let text = path.to_string_lossy();
+    let wrong = |why| Error::new(Kind::Usage, format!("invalid address {text:?}: {why}"));
+    Address::of(&text).map_err(wrong)
+}
+
+/// Its bucket.
+///
+/// # Errors
+/// There are no credentials, or the settings of the AWS tools make no sense.
+pub(crate) async fn open(address: &Address, endpoint: &Endpoint) -> Result<Bucket, Error> {
+    let opened = Bucket::open(address, endpoint.url.as_ref(), Env::from_process()).await;
+    opened.map_err(|why| failed("use", address, why))
+}
+
+/// `cannot read s3://…`, with the cause.
+pub(crate) fn failed(what: &str, address: &Address, why: BucketError) -> Error {
+    let error = |kind| Error::new(kind, format!("cannot {what} {address}"));
+    match why {
+        BucketError::NoCredentials(_) => error(Kind::Usage)
+            .hint("set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE"),
+        BucketError::Server(_) => error(Kind::Cluster)
+            .hint("check the name, the credentials, AWS_REGION and --s3-endpoint"),
+        BucketError::Settings(_) | BucketError::Io(_) => error(Kind::Usage),
+    }
+    .caused_by(why)
+}

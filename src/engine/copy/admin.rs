@@ -1,0 +1,132 @@
+//! The data from a server's AdminServer (ZooKeeper 3.9), where it takes no observer. Such a snapshot is exact only if no client
+//! writes while it is made, which its digest tells. Each one also stays on the server's disk until that is purged, so few are asked
+//! for. Must not know why it takes no observer.
+
+use std::fs::File;
+use std::io;
+use std::io::Seek as _;
+use std::path::Path;
+use std::time::Duration;
+
+use secrecy::SecretString;
+
+use crate::cluster::Unreachable;
+use crate::cluster::server::access::Access;
+use crate::engine::Context;
+use crate::engine::archive::compression::uncompressed;
+use crate::engine::copy::leader::Leader;
+use crate::engine::copy::receive::NotReceived;
+use crate::engine::copy::receive::Received;
+use crate::engine::copy::receive::SILENCE;
+use crate::ensemble::EnsembleName;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::zookeeper::admin;
+use crate::zookeeper::admin::AdminError;
+use crate::zookeeper::copy::exact::Since;
+use crate::zookeeper::copy::file::BadSnapshot;
+use crate::zookeeper::copy::file::Reader;
+use crate::zookeeper::copy::tree::Part;
+
+/// How many snapshots are asked for at most.
+const TRIES: u32 = 3;
+
+/// How long between two: a server refuses one that follows another at once.
+const PAUSE: Duration = Duration::from_millis(500);
+
+/// A port-forward ends at the pod's loopback address.
+const LISTENS: &str =
+    "its servers need quorumListenOnAllIPs=true (bitnami's listenOnAllIPs), and no TLS among them";
+
+/// What helps where no server can send its data.
+const COPY: &str = "use a copy of its folder version-2: --from FOLDER";
+
+/// Why there is no snapshot.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum NoSnapshot {
+    #[error(transparent)]
+    Unreachable(#[from] Unreachable),
+    #[error(transparent)]
+    Admin(#[from] AdminError),
+    #[error(transparent)]
+    Bad(#[from] BadSnapshot),
+    #[error(transparent)]
+    Io(#[from] io::Error),
+}
+
+/// The first that is exact, or else the last.
+pub(super) async fn snapshot(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    server: Access<'_>,
+    folder: &Path,
+) -> Result<Received, NoSnapshot> {
+    let says = "the server takes no observer: asking its AdminServer for a snapshot";
+    context.ui.status(says);
+    sync(server).await;
+    let password = context.cluster.password(name).await.ok();
+    let mut last = one(server, password.as_ref(), folder).await?;
+    for _ in 1..TRIES {
+        if last.holds == Some(true) {
+            break;
+        }
+        tokio::time::sleep(PAUSE).await;
+        last = one(server, password.as_ref(), folder).await.unwrap_or(last);
+    }
+    Ok(last)
+}
+
+/// Has it apply what others have acknowledged. One that opens no session, as with SASL, is behind by no more than its own queue.
+async fn sync(server: Access<'_>) {
+    if let Ok(mut session) = server.session().await {
+        drop(session.sync("/").await);
+        drop(session.close().await);
+    }
+}
+
+async fn one(
+    server: Access<'_>,
+    password: Option<&SecretString>,
+    folder: &Path,
+) -> Result<Received, NoSnapshot> {
+    let (mut sent, mut tree) = (
+        tempfile::tempfile_in(folder)?,
+        tempfile::tempfile_in(folder)?,
+    );
+    let user = Access::admin_user(password);
+    let began = admin::snapshot(server.admin().await?, &user, SILENCE, &mut sent).await?;
+    sent.rewind()?;
+    io::copy(&mut uncompressed(sent)?, &mut tree)?;
+    let moment = moment(&mut tree)?;
+    let since = Since {
+        zxid: moment.unwrap_or(began),
+        ..Since::default()
+    };
+    let holds = Some(moment.is_some());
+    Ok(Received { tree, since, holds })
+}
+
+/// The transaction after which the tree was so, if there is one.
+fn moment(tree: &mut File) -> Result<Option<i64>, BadSnapshot> {
+    tree.rewind()?;
+    let mut reader = Reader::new(tree)?;
+    while reader.part()? != Part::End {}
+    let is_whole = reader.unlisted().is_none();
+    let digest = reader.digest()?.filter(|it| it.holds && is_whole);
+    Ok(digest.map(|it| it.zxid))
+}
+
+/// Neither way gives the data.
+pub(super) fn neither(leader: &Leader, first: &NotReceived, second: NoSnapshot) -> Error {
+    let (id, cause) = (
+        leader.id,
+        format!("{first}; and its AdminServer sends no snapshot"),
+    );
+    let error = Error::new(
+        Kind::Cluster,
+        format!("cannot copy the data of server {id}: {cause}"),
+    );
+    let error = error.caused_by(second);
+    let listens = (!leader.is_alone).then_some(LISTENS);
+    listens.into_iter().chain([COPY]).fold(error, Error::hint)
+}

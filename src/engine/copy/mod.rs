@@ -1,0 +1,182 @@
+//! A copy of an ensemble's data with its manifest: from the leader as to an observer, else from an AdminServer, or from a server's
+//! disk. Must not know what becomes of it.
+
+mod admin;
+mod leader;
+mod receive;
+
+use std::path::Path;
+use std::time::Duration;
+
+use jiff::Timestamp;
+use serde_json::Value;
+
+use crate::cluster::server::access::Access;
+use crate::engine::Context;
+use crate::engine::archive;
+use crate::engine::archive::Backup;
+use crate::engine::archive::folder::Files;
+use crate::engine::archive::given::Given;
+use crate::engine::archive::no_backup::NoBackup;
+use crate::engine::copy::leader::Leader;
+use crate::engine::copy::leader::leader;
+use crate::engine::copy::receive::NotReceived;
+use crate::engine::copy::receive::Received;
+use crate::engine::copy::receive::receive;
+use crate::engine::target::not_found_by;
+use crate::engine::target::unseen;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Right;
+use crate::ensemble::observed::Intent;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::poll;
+use crate::rights::verb::Verb;
+use crate::view::backup::Source;
+
+/// How often it begins when another server leads in the meantime.
+const TRIES: u32 = 3;
+
+/// How long it takes at most until another one leads.
+const ELECTION: Duration = Duration::from_secs(60);
+
+/// A copy that is to be made.
+pub(crate) struct Copying<'a> {
+    pub(crate) context: &'a Context<'a>,
+    pub(crate) name: &'a EnsembleName,
+    /// The verb that it is for.
+    pub(crate) verb: &'a Verb,
+    /// Where there is room for the data, twice.
+    pub(crate) folder: &'a Path,
+    /// When it began.
+    pub(crate) now: Timestamp,
+}
+
+impl Copying<'_> {
+    /// Of the ensemble as it serves.
+    ///
+    /// # Errors
+    /// There is no such ensemble, none of its servers leads, or the data does not come in time.
+    pub(crate) async fn of_leader(&self, timeout: Duration) -> Result<Backup, Error> {
+        // Before the long part: if it may not be seen, that is said at once.
+        let mut source = self.source(false).await;
+        let received = tokio::time::timeout(timeout, Box::pin(self.received())).await;
+        let (leader, received) = received.unwrap_or_else(|_| Err(late(self.name)))?;
+        source.version = leader.version.map(|it| it.to_string());
+        self.made(source, received)
+    }
+
+    /// Of what a server has on its disk.
+    ///
+    /// # Errors
+    /// It is damaged, or something else.
+    pub(crate) async fn of_disk(&self, given: &Given) -> Result<Backup, Error> {
+        let source = self.source(true).await;
+        let read = Files::of(given).map_err(NoBackup::Io).and_then(Files::read);
+        let (tree, since) = read.map_err(|why| {
+            let text = format!("cannot read the data of a server from {}", given.name());
+            Error::new(Kind::Usage, text).caused_by(why)
+        })?;
+        let holds = None;
+        self.made(source, Received { tree, since, holds })
+    }
+
+    fn made(&self, source: Source<'_>, mut received: Received) -> Result<Backup, Error> {
+        let made = archive::made(source, &mut received.tree, &received.since, self.folder);
+        let mut backup = made.map_err(|error| {
+            let text = format!("cannot write the data to {}", self.folder.display());
+            Error::new(Kind::Usage, text).caused_by(error)
+        })?;
+        if let Some(holds) = received.holds {
+            (backup.manifest.exact, backup.manifest.verified) = (holds, holds.then_some(true));
+        }
+        Ok(backup)
+    }
+
+    /// Begins again where the leader went away: another leads soon. One that refuses twice takes no observer.
+    async fn received(&self) -> Result<(Leader, Received), Error> {
+        let (context, mut refused, mut tries) = (self.context, None, 0);
+        let dial = context.cluster.dial(&context.cluster.namespace);
+        let mut leader = self.leader().await?;
+        loop {
+            let server = Access::seen(&*dial, &leader.pod, context.cluster.deadline());
+            let why = match receive(context.ui, server, &leader, self.folder).await {
+                Ok(received) => return Ok((leader, received)),
+                Err(why) => why,
+            };
+            let before = std::mem::replace(&mut refused, why.is_refusal().then_some(leader.id));
+            if leader.is_alone || refused.is_some() && refused == before {
+                let snapshot = admin::snapshot(context, self.name, server, self.folder).await;
+                let received = snapshot.map_err(|also| admin::neither(&leader, &why, also))?;
+                return Ok((leader, received));
+            }
+            let error = unreceived(&leader, why);
+            tries += 1;
+            if tries == TRIES || error.kind != Kind::Cluster {
+                return Err(error);
+            }
+            context.ui.status(&format!("{error}: beginning again"));
+            let leads = || async { Ok::<_, Error>(self.leader().await.ok()) };
+            leader = match poll::within(ELECTION, leads).await {
+                Ok(leader) => leader,
+                Err(_) => self.leader().await?,
+            };
+        }
+    }
+
+    async fn leader(&self) -> Result<Leader, Error> {
+        match self.context.cluster.observe_pods(self.name).await? {
+            Some(seen) => leader(self.context, &seen).await,
+            None => Err(not_found_by(self.context, self.name, self.verb).await),
+        }
+    }
+
+    async fn source(&self, from_disk: bool) -> Source<'_> {
+        let (ensemble, uid) = self.settings(from_disk).await;
+        Source {
+            name: self.name.as_str(),
+            namespace: &self.context.cluster.namespace,
+            uid,
+            taken_at: self.now.strftime("%Y-%m-%dT%H:%M:%SZ").to_string(),
+            version: None,
+            ensemble,
+        }
+    }
+
+    /// How the ensemble is meant to be, and the uid of the object that says so; nothing if it was made by hand, or cannot be seen.
+    /// With `from_disk`, it may be gone.
+    async fn settings(&self, from_disk: bool) -> (Option<Value>, Option<String>) {
+        let (cluster, name) = (self.context.cluster, self.name);
+        let why = match cluster.intent(name).await {
+            Ok((Intent::Known(it), uid)) => return (serde_json::to_value(it).ok(), uid),
+            Ok((Intent::Absent, _)) if !from_disk => return (None, None),
+            Ok((Intent::Absent, _)) => {
+                format!(
+                    "namespace {} has none of an ensemble {name}",
+                    cluster.namespace
+                )
+            }
+            Ok((Intent::Unreadable(why), _)) => why,
+            Err(fault) if fault.is_forbidden() => unseen(vec![Right::new("get", "configmaps")]),
+            Err(fault) => fault.to_string(),
+        };
+        let text = format!("the ensemble's settings are not in the backup: {why}");
+        self.context.ui.warning(&text);
+        (None, None)
+    }
+}
+
+fn unreceived(leader: &Leader, why: NotReceived) -> Error {
+    let text = format!("cannot copy the data of server {}, which leads", leader.id);
+    let kind = match why {
+        NotReceived::Disk(..) => Kind::Usage,
+        _ => Kind::Cluster,
+    };
+    Error::new(kind, text).caused_by(why)
+}
+
+fn late(name: &EnsembleName) -> Error {
+    let text = format!("could not copy the data of ensemble {name} in time");
+    Error::new(Kind::Deadline, text)
+        .hint("give it more time with --timeout, or run it closer to the cluster")
+}

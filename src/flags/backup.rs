@@ -1,0 +1,44 @@
+//! The flags of the verbs that read or write a backup. Must not know what is in one.
+
+use std::path::PathBuf;
+
+use clap::Args;
+use http::Uri;
+
+/// Where `s3://` leads.
+#[derive(Args, Clone, Debug, Default)]
+pub(crate) struct Endpoint {
+    /// The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given
+    #[arg(long = "s3-endpoint", id = "s3_endpoint", value_name = "URL", value_parser = url)]
+    pub(crate) url: Option<Uri>,
+}
+
+/// How the backup of --from is read.
+#[derive(Args, Debug, Default)]
+pub(crate) struct Reading {
+    #[command(flatten)]
+    pub(crate) endpoint: Endpoint,
+    /// Accept a backup that is not exact: it mixes older and newer nodes
+    #[arg(long, requires = "from")]
+    pub(crate) allow_inexact: bool,
+}
+
+/// How the data of an existing ensemble is replaced.
+#[derive(Args, Debug)]
+pub(crate) struct Replacing {
+    /// Replace the ensemble's data without a question: its name once more
+    #[arg(long, value_name = "NAME")]
+    pub(crate) confirm: Option<String>,
+    /// Where its data is copied before it is replaced
+    #[arg(long, default_value = ".", value_name = "FOLDER", value_hint = clap::ValueHint::DirPath)]
+    pub(crate) save_to: PathBuf,
+}
+
+/// A password in it would end in a CronJob, and in errors.
+fn url(text: &str) -> Result<Uri, &'static str> {
+    let is_plain = |it: &Uri| {
+        matches!(it.scheme_str(), Some("http" | "https")) && !text.contains(['@', '?', '#'])
+    };
+    let url = text.parse().ok().filter(is_plain);
+    url.ok_or("expected a URL such as https://s3.example.com:9000")
+}

@@ -1,0 +1,200 @@
+//! `clone`: a new ensemble with the data and the settings of another. Must not know how an ensemble is created from a backup.
+
+use std::time::Duration;
+
+use clap::Args;
+use jiff::Timestamp;
+
+use crate::cluster::Connection;
+use crate::engine::Context;
+use crate::engine::archive::Backup;
+use crate::engine::copy::Copying;
+use crate::ensemble::EnsembleName;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::error::Kind;
+use crate::flags::ensemble::Wish;
+use crate::flags::parse;
+use crate::flags::parse::duration;
+use crate::rights::need::ASKS;
+use crate::rights::need::BUDGETS;
+use crate::rights::need::DISKS;
+use crate::rights::need::FORWARD;
+use crate::rights::need::POLICIES;
+use crate::rights::need::SETS;
+use crate::rights::need::fails;
+use crate::rights::verb::Group;
+use crate::rights::verb::Verb;
+
+const FREE: &str = "whether the new name is free";
+const MADE: &str = "the new ensemble's objects";
+const FILLS: &str = "a pod that fills the first disk";
+
+/// This verb.
+pub const VERB: Verb = Verb {
+    name: "clone",
+    group: Group::Change,
+    place: 5,
+    examples: &[
+        ("A copy beside the original", "clone zk zk2"),
+        (
+            "A single server with the same data, to test with",
+            "clone zk zk --to-namespace test --replicas 1",
+        ),
+        (
+            "A copy in another cluster",
+            "clone zk zk --to-context staging",
+        ),
+    ],
+    needs: &[
+        fails("pods", "list", "the servers"),
+        fails(FORWARD, "get", ASKS),
+        fails(FORWARD, "create", ASKS),
+        fails("configmaps", "get", "the settings of the original"),
+        fails(SETS, "list", FREE),
+        fails("services", "list", FREE),
+        fails(POLICIES, "list", FREE),
+        fails(POLICIES, "get", FREE),
+        fails(BUDGETS, "list", FREE),
+        fails(BUDGETS, "get", FREE),
+        fails(DISKS, "list", FREE),
+        fails("secrets", "get", FREE),
+        fails("configmaps", "list", FREE),
+        fails(DISKS, "get", "whether an earlier run made the first disk"),
+        fails(DISKS, "create", "the first disk"),
+        fails("pods", "get", FILLS),
+        fails("pods", "create", FILLS),
+        fails("pods", "delete", FILLS),
+        fails(DISKS, "patch", "marks the disks"),
+        fails("configmaps", "create", MADE),
+        fails("configmaps", "patch", MADE),
+        fails(BUDGETS, "patch", MADE),
+        fails(BUDGETS, "create", MADE),
+        fails(POLICIES, "patch", MADE),
+        fails(POLICIES, "create", MADE),
+        fails("services", "patch", MADE),
+        fails("services", "create", MADE),
+        fails("secrets", "create", MADE),
+        fails(SETS, "patch", MADE),
+        fails(SETS, "create", MADE),
+    ],
+    formats: &[],
+};
+
+/// Create an ensemble with the data and the settings of another
+///
+/// The copy is exact, as that of `backup`, and the original goes on serving. Sessions are not copied, nor nodes that end with a
+/// session, nor how the original is reached from outside. The flags of `create` say what shall differ. If interrupted, run the
+/// same command again.
+#[derive(Args, Debug)]
+pub struct CloneArgs {
+    /// The original
+    #[arg(value_parser = parse::any_ensemble)]
+    pub name: EnsembleName,
+    /// The name of the new ensemble
+    #[arg(value_name = "NEW")]
+    new: EnsembleName,
+    /// The namespace of the new ensemble; that of -n or of its context if not given
+    #[arg(long, value_name = "NAME", value_parser = parse::namespace)]
+    to_namespace: Option<String>,
+    /// The kubeconfig context of the new ensemble; that of the original if not given
+    #[arg(long, value_name = "NAME")]
+    to_context: Option<String>,
+    #[command(flatten)]
+    wish: Wish,
+    /// Accept a copy that is not exact, from a server that takes no observer
+    #[arg(long)]
+    allow_inexact: bool,
+    /// How long each of these may take: the copy, filling the disk, and the start of the servers
+    #[arg(long, default_value = "10m", value_name = "DURATION", value_parser = duration)]
+    timeout: Duration,
+}
+
+/// What an ensemble is to be created from.
+pub(crate) struct Original {
+    pub(crate) backup: Backup,
+    /// What tells it from every other, in each run.
+    pub(crate) mark: String,
+    pub(crate) allow_inexact: bool,
+}
+
+impl CloneArgs {
+    /// The way to the new ensemble. Server and credentials that flags name are meant for the original's context alone.
+    pub(crate) fn destination(&self, original: Connection) -> Connection {
+        let namespace = self.to_namespace.clone().or(original.namespace.clone());
+        match self.to_context.clone() {
+            None => Connection {
+                namespace,
+                ..original
+            },
+            context => Connection {
+                kubeconfig: original.kubeconfig,
+                request_timeout: original.request_timeout,
+                context,
+                namespace,
+                ..Connection::default()
+            },
+        }
+    }
+}
+
+/// Runs it. `create` creates the new ensemble, in so much time.
+///
+/// # Errors
+/// Those of `backup` and of `create --from`.
+pub(crate) async fn run(
+    from: &Context<'_>,
+    to: &Context<'_>,
+    args: CloneArgs,
+    create: impl AsyncFnOnce(&EnsembleName, Original, Wish, Duration) -> Result<Exit, Error>,
+) -> Result<Exit, Error> {
+    let place = |it: &Context<'_>| format!("{}/{}", it.cluster.context, it.cluster.namespace);
+    if place(from) == place(to) && args.name == args.new {
+        let error = Error::new(
+            Kind::Usage,
+            "the copy cannot take the place of the original",
+        );
+        return Err(error.hint("choose another name, or add --to-namespace or --to-context"));
+    }
+    // Without them it would be another ensemble than was asked for.
+    let (_, uid) = from.cluster.intent(&args.name).await?;
+    let original = Original {
+        backup: copy(from, &args).await?,
+        mark: format!("{}/{} {}", place(from), args.name, uid.unwrap_or_default()),
+        allow_inexact: args.allow_inexact,
+    };
+    let created = create(&args.new, original, args.wish, args.timeout).await;
+    created.map_err(|error| in_context(error, args.to_context.as_deref()))
+}
+
+async fn copy(context: &Context<'_>, args: &CloneArgs) -> Result<Backup, Error> {
+    let copying = Copying {
+        context,
+        name: &args.name,
+        verb: &VERB,
+        folder: &std::env::temp_dir(),
+        now: Timestamp::now(),
+    };
+    let backup = copying.of_leader(args.timeout).await?;
+    if backup.manifest.verified == Some(false) {
+        let text = "the copy differs from the leader's data: their digests are not the same";
+        return Err(Error::new(Kind::Cluster, text).hint("run the same command again"));
+    }
+    Ok(backup)
+}
+
+/// Typed as it is, a hint would reach the original's cluster, where an ensemble may have the same name.
+fn in_context(error: Error, context: Option<&str>) -> Error {
+    let mut error = error.with_role_for(&VERB);
+    error.lacks = None;
+    let Some(context) = context else { return error };
+    let quoted = format!(" --context '{}' -n ", context.replace('\'', r"'\''"));
+    for hint in &mut error.hints {
+        *hint = hint.replace(" -n ", &quoted);
+        *hint = hint.replace(
+            "| kubectl apply ",
+            &format!("| kubectl apply{}", quoted.trim_end_matches("-n ")),
+        );
+    }
+    error
+}

@@ -1,0 +1,78 @@
+//! The first half of `create --from` and of `clone`: the first disk, with the data. Must not know how servers are started.
+
+use std::path::Path;
+use std::time::Duration;
+
+use crate::engine::Context;
+use crate::engine::archive::given::Given;
+use crate::engine::refused::create::refused;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::backup::Reading;
+use crate::flags::ensemble::Wish;
+use crate::flags::file::is_standard_input;
+use crate::plan::create::begin::in_the_way;
+use crate::verbs::restore::VERB;
+use crate::verbs::restore::whole::Unpacked;
+
+/// The first half of `create --from`, unless an earlier run has done it. Gives the ensemble that is meant, and the UUID on its disk.
+///
+/// # Errors
+/// Those of `restore`; a flag that makes no sense.
+pub(crate) async fn from_file(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    file: &Path,
+    reading: &Reading,
+    wish: Wish,
+    timeout: Duration,
+) -> Result<(Ensemble, String), Error> {
+    let ui = context.ui;
+    let texts = [&wish.change.config_file, &wish.change.pod_template];
+    if is_standard_input(file) && texts.into_iter().flatten().any(|it| is_standard_input(it)) {
+        return Err(Error::new(
+            Kind::Usage,
+            "only one flag can read standard input",
+        ));
+    }
+    let given = Given::new(ui, file, &reading.endpoint).await?;
+    let unpacked = Unpacked::new(ui, &given, reading.allow_inexact)?;
+    let restored = first_disk(context, name, unpacked, wish, timeout).await;
+    // The Role of `create` would not help.
+    restored.map_err(|error| Error {
+        lacks: None,
+        ..error.with_role_for(&VERB)
+    })
+}
+
+/// The same, once the data is read.
+///
+/// # Errors
+/// The same.
+pub(crate) async fn first_disk(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    unpacked: Unpacked,
+    wish: Wish,
+    timeout: Duration,
+) -> Result<(Ensemble, String), Error> {
+    let ui = context.ui;
+    let ensemble = wish.over(unpacked.former(ui, name)?)?.founded_by_one();
+    ensemble.advice().iter().for_each(|it| ui.warning(it));
+    let survey = context.cluster.survey(name, |_| ensemble.clone()).await?;
+    if let Some(refusal) = in_the_way(&ensemble, &survey.ground) {
+        return Err(refused(context, &ensemble, false, refusal));
+    }
+    if let Some(uuid) = context
+        .cluster
+        .awaits_create(&ensemble, &unpacked.mark)
+        .await?
+    {
+        ui.status("an earlier run filled the disk of server 1: continuing with that disk");
+        return Ok((ensemble, uuid));
+    }
+    let uuid = unpacked.write(context, &ensemble, timeout).await?;
+    Ok((ensemble, uuid))
+}

@@ -1,0 +1,52 @@
+//! How far the data of a server without a quorum goes, by the votes in its log (`FastLeaderElection.WorkerReceiver`): no four-letter
+//! word tells it then. Must not know what is decided by it.
+
+use crate::ensemble::ServerId;
+use crate::ensemble::Zxid;
+use crate::ensemble::zxid::hexadecimal;
+
+/// What a server offers in an election.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Vote {
+    /// That of the last leader that it was in sync with.
+    pub(crate) epoch: u64,
+    /// Its last transaction.
+    pub(crate) zxid: Zxid,
+}
+
+/// The last vote for this server in a log. Each election begins with its own; one without data has none.
+pub(crate) fn last_for(id: ServerId, log: &str) -> Option<Vote> {
+    let mark = format!("n.state:LOOKING, n.leader:{id},");
+    let line = log.lines().rev().find(|line| line.contains(&mark))?;
+    let number = |name: &str| {
+        let (digits, _) = line.split_once(name)?.1.split_once(',')?;
+        hexadecimal(digits).filter(|it| 0 <= it.cast_signed())
+    };
+    Some(Vote {
+        epoch: number("n.peerEpoch:0x")?,
+        zxid: Zxid(number("n.zxid:0x")?),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_last_vote_for_it_and_for_no_other() {
+        let line = |leader: u8, zxid: &str| {
+            format!(
+                "INFO  [WorkerReceiver[myid=1]] - Notification: my state:LOOKING; n.sid:1, n.state:LOOKING, n.leader:{leader}, n.round:0x1, n.peerEpoch:0x5, n.zxid:0x{zxid}, message format version:0x2\n"
+            )
+        };
+        let log = [
+            (1, "0"),
+            (1, "500000342"),
+            (12, "500000999"),
+            (2, "ffffffffffffffff"),
+        ];
+        let log = log.map(|(id, zxid)| line(id, zxid)).concat();
+        let of = |id| last_for(ServerId::any(id), &log).map(|it| (it.epoch, it.zxid.0));
+        assert_eq!([1, 2, 3].map(of), [Some((5, 0x5_0000_0342)), None, None]);
+    }
+}

@@ -1,0 +1,155 @@
+//! `backup verify`, `show` and `diff`: of every kind of file, and against an ensemble.
+
+use std::fs;
+
+use kubectl_zk::error::Exit;
+use serde_json::Value;
+
+use crate::backup::log;
+use crate::fake::World;
+
+async fn said(line: &str) -> String {
+    let line = line.replace("FILE", "tests/cli/restore/nodes.tgz");
+    World::default()
+        .zk(&format!("backup {line}"))
+        .await
+        .succeeded()
+        .stdout
+        .clone()
+}
+
+#[tokio::test(start_paused = true)]
+async fn counts_tree_and_access_lists() {
+    insta::assert_snapshot!(said("show FILE /app -o wide").await, @"
+    backup:   zk at 2026-12-23T09:15:19Z, transaction 0x100000005
+    node:     /app, version 0, modified 1970-01-01T00:00:01.000Z
+    acl:      world:anyone:cdrwa
+    in all:   2 nodes with 8 bytes of data
+    large:    /app, 5 bytes
+    large:    /app/a, 3 bytes
+
+    PATH     NODES   DATA
+    /app/a   1       3
+    ");
+    insta::assert_snapshot!(said("show FILE /app --tree").await, @"
+    /app
+    /app/a
+    ");
+    let all: Value = serde_json::from_str(&said("show FILE -o json").await).unwrap();
+    assert_eq!(all["nodes"], all["backup"]["nodes"]);
+    assert_eq!(
+        (&all["node"]["path"], &all["backup"]["exact"]),
+        (&"/".into(), &true.into())
+    );
+    let none = World::default()
+        .zk("backup show tests/cli/restore/nodes.tgz /ap --children")
+        .await;
+    assert!(
+        none.failed().stderr.contains("has no node \"/ap\""),
+        "{none}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn zstd_by_the_flag_or_by_the_name() {
+    let (world, folder) = (World::with_zk().await, tempfile::tempdir().unwrap());
+    let place = folder.path().display();
+    for flags in [
+        format!("{place}/ --compression zstd"),
+        format!("-o {place}/a.tar.zst"),
+    ] {
+        world.zk(&format!("backup zk {flags}")).await.succeeded();
+    }
+    let files: Vec<_> = fs::read_dir(folder.path())
+        .unwrap()
+        .map(|it| it.unwrap().path())
+        .collect();
+    assert_eq!(files.len(), 2);
+    for path in files {
+        let (mut bytes, name) = (fs::read(&path).unwrap(), path.display().to_string());
+        assert!(
+            name.ends_with(".tar.zst") && bytes.starts_with(b"\x28\xb5\x2f\xfd"),
+            "{name}"
+        );
+        assert!(said(&format!("verify {name}")).await.starts_with("4 nodes"));
+        bytes.truncate(bytes.len() / 2);
+        fs::write(&path, bytes).unwrap();
+        assert_eq!(
+            world.zk(&format!("backup verify {name}")).await.exit,
+            Exit::Usage
+        );
+    }
+    assert_eq!(
+        world.zk(&format!("backup zk {place}/none/")).await.exit,
+        Exit::Usage
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_single_log() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let name = file.path().display();
+    let entry = |zxid| log(zxid)[16..log(zxid).len() - 64].to_vec();
+    fs::write(&file, [&log(5)[..16], &entry(5), &entry(6)].concat()).unwrap();
+    assert_eq!(
+        said(&format!("verify {name}")).await,
+        "2 transactions, from 0x5 to 0x6\n"
+    );
+    insta::assert_snapshot!(said(&format!("show {name}")).await, @"
+    0x5 1970-01-01T00:00:00.000Z 0x7 create /late
+    0x6 1970-01-01T00:00:00.000Z 0x7 create /late
+    ");
+    fs::write(&file, [&log(5)[..16], &entry(5), &entry(7)].concat()).unwrap();
+    let gap = World::default().zk(&format!("backup verify {name}")).await;
+    assert!(
+        gap.failed().stderr.contains("lacks transactions after 0x5"),
+        "{gap}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn against_an_ensemble() {
+    let (world, file) = (
+        World::with_zk().await,
+        tempfile::NamedTempFile::new().unwrap(),
+    );
+    let name = file.path().display();
+    world.zk(&format!("backup zk -o {name}")).await.succeeded();
+    assert_eq!(
+        world
+            .zk(&format!("backup diff {name} zk"))
+            .await
+            .succeeded()
+            .stdout,
+        ""
+    );
+    let other = world.zk("backup diff tests/cli/restore/zk.tgz zk").await;
+    assert!(other.failed().stdout.contains("+ /app/a\n"), "{other}");
+    let none = world.zk(&format!("backup diff {name} zk2")).await;
+    assert!(
+        none.failed().stderr.contains("ensemble \"zk2\" not found"),
+        "{none}"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_is_no_place_in_a_bucket_is_found_first() {
+    let (world, mut all) = (World::with_zk().await, String::new());
+    for line in [
+        "zk -o s3://",
+        "zk -o s3://b/zk.tgz --keep 1",
+        "zk -o s3://b/ --s3-endpoint s3.example.com",
+        "verify s3://b/",
+    ] {
+        let said = world.zk(&format!("backup {line}")).await;
+        assert_eq!(said.exit, Exit::Usage, "{said}");
+        all.extend([said.stderr.lines().next().unwrap(), "\n"]);
+    }
+    insta::assert_snapshot!(all, @r#"
+    error: invalid address "s3://": expected s3://BUCKET/KEY
+    error: --keep needs an existing folder: -o s3://b/zk.tgz
+    error: invalid argument "s3.example.com" for "--s3-endpoint" flag: expected a URL such as https://s3.example.com:9000
+    error: s3://b/ is a folder: name a file in it
+    "#);
+    assert_eq!(world.api.log(), "");
+}

@@ -1,0 +1,79 @@
+//! A backup of 200 MB whose leader, or whose API server, is killed in the middle; and an older release that starts from it.
+
+use std::path::Path;
+
+use crate::backup::acknowledged;
+use crate::backup::is_exact;
+use crate::bed;
+use crate::breaking::control::is_back;
+use crate::ensemble::Written;
+use crate::namespace::Namespace;
+use crate::run::Running;
+use crate::run::await_until;
+
+/// 400 nodes of so many bytes.
+const NODE: u64 = 500_000;
+
+#[test]
+fn the_leader_and_the_api_server_killed_in_the_middle() {
+    let namespace = Namespace::alone("large");
+    let large = ["--memory=1Gi", "--storage=2Gi"];
+    namespace.zk(&[&["create", "zk"], &large[..]].concat()).ok();
+    let zk = namespace.ensemble("zk");
+    let written = zk.write(100);
+    zk.fill("/large", 400, NODE);
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("zk.tgz");
+    let leader = zk.leader();
+    survives(&namespace, &file, &written, || {
+        zk.in_pod(leader, &["pkill", "-KILL", "java"]);
+    });
+    survives(&namespace, &file, &written, || {
+        bed::control_killed("kube-apiserver");
+    });
+    is_back(&namespace);
+    namespace
+        .zk(&["delete", "zk", "--delete-data", "--yes"])
+        .ok();
+    let from = file.to_str().unwrap();
+    let older = [
+        "create",
+        "old",
+        "--from",
+        from,
+        "--image=zookeeper:3.8.6",
+        "--replicas=1",
+    ];
+    namespace.zk(&older).ok();
+    namespace.ensemble("old").runs("3.8.6");
+    assert_eq!(namespace.zk(&["backup", "diff", from, "old"]).ok(), "");
+}
+
+/// The command is held while `fault` happens, so that this is in the middle for certain. It begins again, and ends well.
+#[track_caller]
+fn survives(namespace: &Namespace, file: &Path, written: &Written, fault: impl FnOnce()) {
+    let backup = [
+        "backup",
+        "zk",
+        "--probe-timeout=10s",
+        "-o",
+        file.to_str().unwrap(),
+    ];
+    let before = file.metadata().ok().map(|it| it.len());
+    let backup = Running::start(namespace.zk_command(bed::kubeconfig(), &backup));
+    await_until("data arrives", || NODE < backup.bytes_written());
+    backup.signal("-STOP");
+    fault();
+    assert_eq!(
+        file.metadata().ok().map(|it| it.len()),
+        before,
+        "no half file"
+    );
+    backup.signal("-CONT");
+    backup.end().ends_with(0).says("beginning again");
+    let nodes = is_exact(file, &acknowledged(written));
+    assert_eq!(
+        nodes.keys().filter(|it| it.starts_with("/large/")).count(),
+        400
+    );
+}

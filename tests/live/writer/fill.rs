@@ -1,0 +1,54 @@
+//! Much data, or many nodes, as fast as a server takes them. Notes nothing: it is not meant to meet a fault.
+
+use kubectl_zk::zookeeper::message::CreateMode;
+use kubectl_zk::zookeeper::message::Request;
+use kubectl_zk::zookeeper::message::batch::Batch;
+use kubectl_zk::zookeeper::message::record::Acl;
+
+use crate::client::Client;
+
+/// How much is sent at once; servers take 1 MiB.
+const LARGEST: usize = 900 << 10;
+
+/// Makes the node `path`, and so many children of so many random bytes.
+pub(crate) async fn fill(
+    mut client: Client,
+    path: &str,
+    count: u32,
+    size: usize,
+) -> Result<String, String> {
+    let (mut batch, mut data) = (Batch::default(), vec![0; size]);
+    create(&mut batch, path, &[], CreateMode::Persistent);
+    for number in 1..=count {
+        getrandom::fill(&mut data).map_err(|why| why.to_string())?;
+        create(
+            &mut batch,
+            &format!("{path}/{number}"),
+            &data,
+            CreateMode::Persistent,
+        );
+        if number == count || LARGEST < batch.size() + size {
+            match client
+                .session()
+                .await
+                .multi(&std::mem::take(&mut batch))
+                .await
+            {
+                Ok(None) => {}
+                other => return Err(format!("node {number}: {other:?}")),
+            }
+        }
+    }
+    client.close().await;
+    Ok(format!("made {count} nodes"))
+}
+
+/// Adds a node that is open to all.
+pub(crate) fn create(batch: &mut Batch, path: &str, data: &[u8], mode: CreateMode) {
+    batch.add(&Request::Create {
+        path,
+        data: Some(data),
+        acl: &[Acl::world(Acl::ALL)],
+        mode,
+    });
+}
