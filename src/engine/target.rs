@@ -70,11 +70,14 @@ pub(crate) async fn with_identity(
     asking: Asking,
 ) -> Result<Observed, Error> {
     let cluster = context.cluster;
-    let (seen, identity) = join!(cluster.observe_any(name, asking), cluster.identity(name));
+    let (seen, identity) = join!(
+        cluster.observe_any(name, asking),
+        cluster.identity(&cluster.namespace, name)
+    );
     match seen? {
         Some(seen) if seen.maker.is_some() => Ok(seen),
         Some(seen) if seen.has_schedule() => {
-            let backups = cluster.backups(name).await;
+            let backups = cluster.backups(&cluster.namespace, name).await;
             Ok(Observed {
                 identity,
                 backups,
@@ -97,7 +100,7 @@ pub(crate) async fn whole(context: &Context<'_>, name: &EnsembleName) -> Result<
     };
     let (seen, backups) = join!(
         with_identity(context, name, asking),
-        context.cluster.backups(name)
+        context.cluster.backups(&context.cluster.namespace, name)
     );
     Ok(inspected(context, Observed { backups, ..seen? }).await)
 }

@@ -4,6 +4,7 @@
 pub mod answer;
 pub mod backups;
 pub mod foreign;
+pub mod identity;
 pub mod inspection;
 pub mod maker;
 mod pod;
@@ -34,6 +35,7 @@ pub use crate::ensemble::observed::foreign::Foreign;
 pub use crate::ensemble::observed::foreign::Part;
 pub use crate::ensemble::observed::foreign::Relabelled;
 pub use crate::ensemble::observed::foreign::Stranger;
+use crate::ensemble::observed::identity::Identity;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Volumes;
 use crate::ensemble::observed::inspection::Znodes;
@@ -77,8 +79,8 @@ pub struct Observed {
     pub config_maps: Fact<BTreeSet<String>>,
     /// The addresses of its servers' Services that are written down for servers that start; none where nothing is.
     pub addresses: Fact<Option<BTreeMap<ServerId, String>>>,
-    /// When its identity was created, in seconds since 1970; none if there is none. Only `status` looks at it.
-    pub identity: Fact<Option<i64>>,
+    /// Its identity; none if there is none. Only `status` looks at it.
+    pub identity: Fact<Option<Identity>>,
     /// Its scheduled backups; none if there is no schedule. Only `status` and `check` look at them.
     pub backups: Fact<Option<Backups>>,
     /// The last of them.

@@ -66,9 +66,19 @@ const OLDEST: Version = Version(3, 8, 0);
 /// # Errors
 /// It is too old.
 pub(crate) fn check_release(image: &str) -> Result<(), Error> {
-    let Some(old) = Version::of_image(image).filter(|to| *to < OLDEST) else {
+    // The tag of a whole release line, `3.7` or `3.7-temurin`, stands for its last release.
+    let tag = image::tag(image).unwrap_or_default();
+    let old = tag.split('-').next().unwrap_or_default();
+    let line = format!("{old}.99")
+        .parse()
+        .ok()
+        .filter(|_| old.starts_with("3."));
+    if Version::of_image(image)
+        .or(line)
+        .is_none_or(|to| OLDEST <= to)
+    {
         return Ok(());
-    };
+    }
     let text = format!(
         "ZooKeeper {old} is too old: its release line gets no more fixes, and has known defects that lose data and were fixed later"
     );

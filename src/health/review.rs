@@ -202,6 +202,7 @@ fn has_no_latencies(member: &Member) -> bool {
 mod tests {
     use super::*;
     use crate::ensemble::observed::fixture;
+    use crate::ensemble::observed::identity::Identity;
 
     /// How many rules say what: fine, found, unknown, skipped.
     fn counts(seen: &Observed) -> [usize; 4] {
@@ -226,7 +227,7 @@ mod tests {
     /// Of a settled ensemble that reports everything.
     fn whole() -> Observed {
         let mut seen = fixture::ensemble(3, 3);
-        (seen.sealed, seen.identity) = (Fact::Known(true), Fact::Known(Some(0)));
+        (seen.sealed, seen.identity) = (Fact::Known(true), Fact::Known(Some(Identity::default())));
         for member in seen.members.values_mut() {
             let monitor = &mut fixture::answer_mut(member).monitor;
             monitor.get_or_insert_default().slow_write = Some(0);

@@ -224,11 +224,16 @@ async fn all(
         selector: args.selector.clone().filter(|text| !text.is_empty()),
         chunk: args.chunk_size,
     };
-    let (seen, others) = join!(
+    let (seen, others, identities) = join!(
         context.cluster.observe_all(&scope, asking),
-        context.cluster.observe_others(&scope, asking)
+        context.cluster.observe_others(&scope, asking),
+        context.cluster.identities(&scope)
     );
     let (mut seen, others) = (seen?, others?);
+    context
+        .cluster
+        .add_guarded(&mut seen, identities.as_ref())
+        .await;
     say_unseen(context, args, &scope, &seen).await?;
     seen.extend(others);
     seen.sort_by(|one, other| (&one.namespace, &one.name).cmp(&(&other.namespace, &other.name)));

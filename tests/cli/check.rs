@@ -47,6 +47,7 @@ async fn a_healthy_ensemble() {
       ok        every server has its StatefulSet
       ok        the configuration that the servers start with is there
       ok        the identity is there
+      ok        the identity is that of the disks
       ok        the identity is older than the servers
       ok        servers that start find the others without DNS
       ok        the StatefulSets have the ensemble's image
@@ -103,7 +104,7 @@ async fn a_healthy_ensemble() {
       ok        no NetworkPolicy keeps the servers from each other
       ok        every server has a readiness probe
 
-    64 ok, 7 unknown, 6 skipped
+    65 ok, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -185,7 +186,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    32 ok, 1 warning, 1 info, 37 unknown, 6 skipped
+    33 ok, 1 warning, 1 info, 37 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

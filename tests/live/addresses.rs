@@ -1,5 +1,6 @@
 //! A server's Service is made again with another address: `status` tells, `scale` refuses, `repair --addresses` mends.
 
+use crate::causes::typed;
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::await_until;
@@ -18,6 +19,33 @@ fn a_followers_service_and_the_leaders_made_again() {
     moved_and_mended(&zk, leader);
     writers.lap("the leader's address, with its restart");
     writers.stop("addresses repaired");
+    with_a_new_secret(&zk, followers[0]);
+}
+
+/// No server knows the password that `repair` needs, and `restart` refuses while an address differs: the hint is no circle.
+#[track_caller]
+pub(crate) fn with_a_new_secret(zk: &Ensemble<'_>, id: u8) {
+    zk.namespace
+        .kubectl(&["delete", "secret", "zk-identity"])
+        .ok();
+    await_until("the list of ensembles tells", || {
+        !zk.namespace.zk(&["status"]).ok().contains("healthy")
+    });
+    assert_eq!(zk.status()["findings"][0]["id"], "no-identity");
+    typed(zk.status()["findings"][0]["fix"].as_str().unwrap());
+    zk.move_service(id);
+    let repair = ["repair", "zk", "--addresses"];
+    typed(
+        zk.namespace
+            .zk(&repair)
+            .ends_with(1)
+            .hinted()
+            .last()
+            .unwrap(),
+    );
+    zk.namespace.zk(&["status", "zk", "--wait=synced"]).ok();
+    zk.namespace.zk(&repair).ok();
+    zk.await_healthy();
 }
 
 /// Whoever joins learns the list with the old address, and could not reach the leader there.

@@ -39,10 +39,32 @@ const HARMLESS: &str = r#"--overrides={"spec":{
         {"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}}]
 }}"#;
 const UNTRUE: &str = r#"{"data":{"addresses":"ZK_PEER_1_SERVICE_HOST=10.1.1.1\n"}}"#;
+const ANOTHERS: &str = r#"{"stringData":{"ensemble":"0a"}}"#;
 const GARBLED: &str = r#"{"data":{"ensemble.json":"{"}}"#;
 
 /// Of each kind of object one; after it, nothing is left of it.
-const TROUBLES: [Trouble<'_>; 20] = [
+const TROUBLES: [Trouble<'_>; 23] = [
+    Trouble {
+        made: &["patch", "secret", "zk-identity", "-p", ANOTHERS],
+        id: "other-identity",
+        steps: 1,
+    },
+    Trouble {
+        made: &["patch", "pdb", "zk", "-p", r#"{"spec":{"minAvailable":1}}"#],
+        id: "low-budget",
+        steps: 1,
+    },
+    Trouble {
+        made: &[
+            "label",
+            "pdb",
+            "zk",
+            "app.kubernetes.io/instance=other",
+            "--overwrite",
+        ],
+        id: "relabelled",
+        steps: 1,
+    },
     Trouble {
         made: &["delete", "service", "zk-client"],
         id: "client-service",
@@ -267,6 +289,11 @@ fn heals(zk: &Ensemble<'_>, trouble: &Trouble<'_>) {
     zk.namespace.kubectl(trouble.made).ok();
     await_until("it is told", || gravest(zk)["id"] == trouble.id);
     assert_ne!(zk.status()["verdict"], "healthy", "{:?}", trouble.made);
+    let message = gravest(zk)["message"].to_string();
+    assert!(
+        trouble.id != "image-differs" || message.contains("set by kubectl-set"),
+        "{message}"
+    );
     fits_80_columns(zk);
     let critical = gravest(zk)["severity"] == "critical";
     let fails = ["status", "zk", "--fail-on", "critical"];

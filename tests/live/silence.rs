@@ -50,8 +50,14 @@ fn no_answer_is_no_word_against_the_quorum() {
         let answer = typed(&shows).stdout;
         assert!(answer.contains("127.0.0.1"), "{answer}");
     }
-    let more = ["update", "zk", "--config", "maxClientCnxns=0"];
-    namespace.zk(&more).ends_with(0);
+    let lift = format!(
+        "kubectl zk update zk --config maxClientCnxns=0 -n {}",
+        namespace.name
+    );
+    await_until("status says how to lift the limit", || {
+        namespace.zk(&["status", "zk"]).ok().contains(&lift)
+    });
+    typed(&lift);
     for (_, held) in held {
         held.end();
     }

@@ -1,5 +1,6 @@
 //! One server, and servers without disks.
 
+use crate::addresses::with_a_new_secret;
 use crate::namespace::Namespace;
 
 #[test]
@@ -10,6 +11,7 @@ fn one_server_keeps_its_data() {
     assert_eq!(zk.status()["verdict"], "healthy");
     zk.delete_pods();
     zk.await_healthy();
+    with_a_new_secret(&zk, 1);
     zk.verify(&written);
 }
 

@@ -1,27 +1,21 @@
 //! What may not be seen. Knows how to find out by asking for it; what is missing for want of a right is for others to say.
 
+mod guarded;
+
 use k8s_openapi::api::authorization::v1::ResourceAttributes;
 use k8s_openapi::api::authorization::v1::SelfSubjectAccessReview;
 use k8s_openapi::api::authorization::v1::SelfSubjectAccessReviewSpec;
-use k8s_openapi::api::batch::v1::CronJob;
 use k8s_openapi::api::core::v1::Event;
-use k8s_openapi::api::core::v1::Secret;
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::Api;
 use kube::api::ListParams;
 use kube::api::PostParams;
-use kube::core::PartialObjectMeta;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::causes::is_unplaced;
-use crate::cluster::observe::facts;
 use crate::cluster::observe::lists::Scope;
-use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Right;
-use crate::ensemble::observed::Fact;
-use crate::ensemble::observed::backups::Backups;
 
 /// For so many seconds nothing is late that was only just asked for.
 const YOUNG: i64 = 3;
@@ -68,33 +62,6 @@ impl Cluster {
         let reviews = Api::<SelfSubjectAccessReview>::all(self.client.clone());
         let answer = reviews.create(&PostParams::default(), &asked).await?;
         Ok(answer.status.is_some_and(|status| status.allowed))
-    }
-
-    /// When the identity was created, in seconds since 1970; none if there is none. Unknown without the right to read it, which
-    /// who only looks should not have. Its metadata alone is asked for: no password leaves the API server.
-    pub async fn identity(&self, name: &EnsembleName) -> Fact<Option<i64>> {
-        let found = self
-            .api::<Secret>()
-            .get_metadata_opt(&name.identity())
-            .await;
-        let created = |it: PartialObjectMeta<Secret>| facts::created(&it.metadata).unwrap_or(0);
-        found.map_or(Fact::Unknown, |found| Fact::Known(found.map(created)))
-    }
-
-    /// What is known of scheduled backups; none if there is no schedule. Unknown without the right to read it.
-    pub async fn backups(&self, name: &EnsembleName) -> Fact<Option<Backups>> {
-        let job = self.api::<CronJob>().get_opt(&name.backup_job()).await;
-        let seconds = |time: Option<Time>| time.map(|time| time.0.as_second());
-        let known = |job: CronJob| {
-            let status = job.status.unwrap_or_default();
-            Backups {
-                suspended: job.spec.and_then(|spec| spec.suspend) == Some(true),
-                active: status.active.is_some_and(|jobs| !jobs.is_empty()),
-                due: seconds(status.last_schedule_time),
-                made: seconds(status.last_successful_time),
-            }
-        };
-        job.map_or(Fact::Unknown, |job| Fact::Known(job.map(known)))
     }
 
     /// Events tell why a server has no pod, or its disk no volume. Where one is without a cause they may be forbidden.

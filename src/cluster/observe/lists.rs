@@ -160,7 +160,7 @@ impl Scope {
         Ok(())
     }
 
-    fn api<K>(&self, client: &Client) -> Api<K>
+    pub(super) fn api<K>(&self, client: &Client) -> Api<K>
     where
         K: Resource<DynamicType = (), Scope = k8s_openapi::NamespaceResourceScope>,
     {
@@ -170,7 +170,7 @@ impl Scope {
         }
     }
 
-    fn params(&self) -> ListParams {
+    pub(super) fn params(&self) -> ListParams {
         ListParams::default().limit(self.chunk)
     }
 

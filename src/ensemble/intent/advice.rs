@@ -28,6 +28,9 @@ impl Ensemble {
         if image::is_other(&self.image) {
             advice.push(format!("{} is not configured in the way of the official image, and its servers will not start: use zookeeper:{}", self.image, image::tag(&self.image).unwrap_or("3.9.5")));
         }
+        if image::is_loose(&self.image) {
+            advice.push(format!("the image {} can be another release tomorrow, and a server that restarts would run it: name a release, as in zookeeper:3.9.5", self.image));
+        }
         for flag in heap::without_effect(&self.jvm_flags) {
             advice.push(format!(
                 "{flag} has no effect: the servers are started with -Xmx{}m; use --heap",
@@ -38,5 +41,21 @@ impl Ensemble {
             advice.push(format!("ZooKeeper 3.9 documents no setting {key}: it will be set as the system property zookeeper.{key}"));
         }
         advice
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_image_that_names_no_release() {
+        let warns = |image: &str| {
+            let usual = Ensemble::new("zk".parse().unwrap());
+            let image = image.to_owned();
+            !Ensemble { image, ..usual }.unwise().is_empty()
+        };
+        assert!(warns("zookeeper") && warns("host:5000/zookeeper:latest"));
+        assert!(!warns("zookeeper:3.9.5") && !warns("zookeeper@sha256:0a"));
     }
 }

@@ -38,6 +38,11 @@ pub fn is_other(image: &str) -> bool {
     })
 }
 
+/// Whether it names no release, and so can be another one tomorrow.
+pub fn is_loose(image: &str) -> bool {
+    matches!(parts(image), (_, None | Some("latest"), None))
+}
+
 /// An image's tag, without a digest.
 pub fn tag(image: &str) -> Option<&str> {
     parts(image).1

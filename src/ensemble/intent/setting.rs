@@ -116,17 +116,19 @@ fn parse_line(line: &str) -> Result<(&str, &str), InvalidSetting> {
 /// Flags for the server's JVM, validated: what no setting may change, no system property may either.
 ///
 /// # Errors
-/// A system property of ZooKeeper's that is fixed.
+/// A system property of ZooKeeper's that is fixed, or has a value that the setting could not have.
 pub fn check_jvm_flags(flags: &str) -> Result<(), InvalidSetting> {
     for flag in flags.split_whitespace() {
         let property = flag.strip_prefix("-Dzookeeper.").unwrap_or_default();
-        let key = property.split('=').next().unwrap_or_default();
+        let (key, value) = property.split_once('=').unwrap_or((property, ""));
         if let Some((_, instead)) = fixed(key) {
             return Err(InvalidSetting::Fixed {
                 key: format!("zookeeper.{key}"),
                 instead,
             });
         }
+        check_value(key, value)?;
+        check_words(key, value)?;
     }
     Ok(())
 }

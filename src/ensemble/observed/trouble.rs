@@ -101,8 +101,12 @@ impl Member {
         // A restart would run what somebody else wants.
         let other = seen.is_altered(self.id);
         if matches!(self.probe, Probe::UsedUp(_)) && !seen.is_uncounted(self.id) {
+            let (name, namespace) = (&seen.name, &seen.namespace);
+            let lift = format!(
+                "; to lift the limit: kubectl zk update {name} --config maxClientCnxns=0 -n {namespace}"
+            );
             return Trouble {
-                what,
+                what: what + if seen.is_ours() { &lift } else { "" },
                 lasting: false,
                 fix: Some(format!(
                     "kubectl zk exec {} cons --id {}",

@@ -1,6 +1,8 @@
 //! What others set in an ensemble's objects: it comes to bear at the next restart, or it does already. And what poses as
 //! one of its servers.
 
+pub(super) mod image;
+
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 

@@ -1,9 +1,12 @@
 //! The identity, without which no pod starts, and whose password changes the member list.
 
+use std::collections::BTreeSet;
+
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::identity::Identity;
 use crate::ensemble::text::servers;
 use crate::health::checks::objects::is_settled;
 use crate::health::finding::Severity;
@@ -31,6 +34,43 @@ fn no_identity(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).mended_by(create_again(seen))]
 }
 
+pub(super) const OTHER_IDENTITY: Rule = Rule {
+    id: "other-identity",
+    severity: Severity::Critical,
+    fine: "the identity is that of the disks",
+    sees: &[Source::Settled, Source::Identity, Source::Disks],
+    check: other_identity,
+};
+
+/// Somebody wrote a UUID into it that no disk has, and all disks agree.
+fn other_identity(seen: &Observed) -> Vec<Case> {
+    let Fact::Known(Some(Identity {
+        edited: Some((by, has)),
+        ..
+    })) = &seen.identity
+    else {
+        return Vec::new();
+    };
+    let claims = seen.members.values().filter_map(|it| it.claim.as_ref());
+    let marks: BTreeSet<&String> = claims.filter_map(|it| it.uuid.as_ref()).collect();
+    let agreed = marks.first().filter(|it| marks.len() == 1 && **it != has);
+    let Some(uuid) = agreed.filter(|it| is_settled(seen) && is_plain(it)) else {
+        return Vec::new();
+    };
+    let name = seen.name.identity();
+    let what = format!(
+        "Secret {name}, which {by} wrote, does not have the UUID of the disks: a server that restarts refuses its disk"
+    );
+    let patch =
+        format!(r#"kubectl patch secret {name} -p '{{"stringData":{{"ensemble":"{uuid}"}}}}'"#);
+    vec![Case::new(what).mended_by(in_namespace(seen, &patch))]
+}
+
+/// It comes from an annotation, and goes into a command.
+fn is_plain(uuid: &str) -> bool {
+    uuid.chars().all(|it| it.is_ascii_hexdigit() || it == '-')
+}
+
 pub(super) const NEW_IDENTITY: Rule = Rule {
     id: "new-identity",
     severity: Severity::Info,
@@ -41,21 +81,22 @@ pub(super) const NEW_IDENTITY: Rule = Rule {
 
 /// Servers that started before it was created: with what password is not known.
 fn new_identity(seen: &Observed) -> Vec<Case> {
-    let Fact::Known(Some(made)) = seen.identity else {
+    let Fact::Known(Some(identity)) = &seen.identity else {
         return Vec::new();
     };
     let is_older = |member: &&Member| {
         let started = member.pod.as_ref().and_then(|pod| pod.running_since);
-        started.is_some_and(|started| started < made)
+        started.is_some_and(|started| started < identity.since)
     };
     let older = seen.members.values().filter(is_older);
     let older: Vec<ServerId> = older.map(|member| member.id).collect();
-    if older.is_empty() || !is_settled(seen) {
+    if older.is_empty() || !is_settled(seen) || !other_identity(seen).is_empty() {
         return Vec::new();
     }
     let (name, whose) = (seen.name.identity(), servers(older.iter().copied()));
+    let how = identity.edited.as_ref().map_or("created", |_| "written");
     let what = format!(
-        "Secret {name} was created after {whose} started: if its password is new, they refuse changes of the member list until they restart"
+        "Secret {name} was {how} after {whose} started: if its password is new, they refuse changes of the member list until they restart"
     );
     let restart = in_namespace(seen, &format!("kubectl zk restart {}", seen.name));
     vec![Case::new(what).about(older).mended_by(restart)]
@@ -64,10 +105,18 @@ fn new_identity(seen: &Observed) -> Vec<Case> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ensemble::observed::Claim;
     use crate::ensemble::observed::fixture;
     use crate::health::checks::tests::told;
 
-    fn with(identity: Fact<Option<i64>>) -> Observed {
+    fn with(since: Fact<Option<i64>>) -> Observed {
+        let identity = match since {
+            Fact::Known(since) => Fact::Known(since.map(|since| Identity {
+                since,
+                edited: None,
+            })),
+            Fact::Unknown => Fact::Unknown,
+        };
         let mut seen = fixture::ensemble(3, 3);
         for (member, started) in seen.members.values_mut().zip([10, 20, 30]) {
             member.pod.as_mut().unwrap().running_since = Some(started);
@@ -87,6 +136,35 @@ mod tests {
         for there in [Fact::Unknown, Fact::Known(Some(5))] {
             assert!(told(&NO_IDENTITY, &with(there)).is_empty());
         }
+    }
+
+    #[test]
+    fn one_with_another_uuid() {
+        let found = |has: &str, marks: [&str; 3]| {
+            let mut seen = with(Fact::Unknown);
+            let edited = Some(("kubectl-edit".to_owned(), has.to_owned()));
+            seen.identity = Fact::Known(Some(Identity { since: 0, edited }));
+            for (member, mark) in seen.members.values_mut().zip(marks) {
+                let uuid = Some(mark.to_owned());
+                member.claim = Some(Claim {
+                    uuid,
+                    ..Claim::default()
+                });
+            }
+            told(&OTHER_IDENTITY, &seen)
+        };
+        assert_eq!(
+            found("b", ["a"; 3]),
+            [
+                r#"other-identity: Secret zk-identity, which kubectl-edit wrote, does not have the UUID of the disks: a server that restarts refuses its disk [kubectl patch secret zk-identity -p '{"stringData":{"ensemble":"a"}}' -n default]"#
+            ]
+        );
+        assert!(found("a", ["a"; 3]).is_empty());
+        assert!(
+            found("b", ["b", "a", "a"]).is_empty(),
+            "old disks that came back"
+        );
+        assert!(found("b", ["'; rm"; 3]).is_empty());
     }
 
     #[test]

@@ -222,34 +222,6 @@ fn bad_intent(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).mended_by(fix)]
 }
 
-pub(super) const IMAGE_DIFFERS: Rule = Rule {
-    id: "image-differs",
-    severity: Severity::Warning,
-    fine: "the StatefulSets have the ensemble's image",
-    sees: &[Source::Sets, Source::Intent],
-    check: image_differs,
-};
-
-/// StatefulSets with another image than the ensemble's: a restart would run it.
-fn image_differs(seen: &Observed) -> Vec<Case> {
-    let mut images: BTreeMap<String, Vec<ServerId>> = BTreeMap::new();
-    for (id, image) in seen.other_images() {
-        images.entry(image).or_default().push(id);
-    }
-    let Some(ensemble) = seen.ensemble() else {
-        return Vec::new();
-    };
-    let case = |(image, ids): (String, Vec<ServerId>)| {
-        let whose = servers(ids.iter().copied());
-        let what = format!(
-            "the image of {whose} is {image} in Kubernetes, and the ensemble's is {}: do not restart before that is changed back",
-            ensemble.image
-        );
-        Case::new(what).about(ids).mended_by(take_back(seen))
-    };
-    images.into_iter().map(case).collect()
-}
-
 /// The Services of an ensemble of ours that is there to stay, where they may be listed.
 fn routes(seen: &Observed) -> Option<&BTreeMap<String, Route>> {
     match &seen.routes {

@@ -88,6 +88,9 @@ fn not_ready(seen: &Observed) -> Vec<Case> {
         );
         let fix = match &pod.other {
             Some(other) => pod.look_at(other),
+            None if seen.is_ours() && !seen.is_altered(member.id) => {
+                format!("kubectl zk restart {} --id {}", seen.name, member.id)
+            }
             None => format!("kubectl describe pod {}", pod.name),
         };
         let fix = in_namespace(seen, &fix);

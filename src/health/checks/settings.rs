@@ -62,8 +62,6 @@ pub(super) const LOOSE_IMAGE: Rule = Rule {
 
 /// An image that is another one tomorrow: a restart would be an update that nobody asked for.
 fn loose_image(seen: &Observed) -> Vec<Case> {
-    let is_loose =
-        |image: &str| !image.contains('@') && matches!(image::tag(image), None | Some("latest"));
     let case = |image: &String| {
         let what = format!(
             "the image {image} can be another release tomorrow, and a server that restarts would run it"
@@ -78,8 +76,8 @@ fn loose_image(seen: &Observed) -> Vec<Case> {
     let image = seen
         .ensemble()
         .map(|it| &it.image)
-        .or_else(|| run.find(|it| is_loose(it)));
-    let loose = image.filter(|it| is_loose(it));
+        .or_else(|| run.find(|it| image::is_loose(it)));
+    let loose = image.filter(|it| image::is_loose(it));
     loose.map(case).into_iter().collect()
 }
 

@@ -219,6 +219,10 @@ async fn how_far(context: &Context<'_>, seen: &Observed, id: ServerId) -> String
         vote::last_for(id, &log)
     };
     match vote.await {
+        // A leader votes with the first number of its epoch, which no transaction has.
+        Some(Vote { epoch, zxid }) if zxid.counter() == 0 => {
+            format!("server {id} is at epoch {epoch}, before its first transaction, by its log\n")
+        }
         Some(Vote { epoch, zxid }) => {
             format!("server {id} is at epoch {epoch}, transaction {zxid}, by its log\n")
         }

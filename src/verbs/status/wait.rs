@@ -70,12 +70,13 @@ pub(super) async fn wait(
     timeout: Duration,
 ) -> Result<(), Error> {
     let progress = RefCell::new(Progress::new(context.ui));
-    let (pace, last) = (Pace::default(), RefCell::new(String::new()));
+    let pace = Pace::told_by(context.cluster.news(name));
+    let last = RefCell::new(String::new());
     let looking = Again::new(context.cluster, name, asking);
     let step = || async {
         let summed = |seen: &Observed| health::assess(seen).summary;
         let waits = |summary: &Summary| !goal.is_reached(summary);
-        let (seen, next) = match looking.decided(summed, waits, |_| false).await {
+        let (mut seen, mut next) = match looking.decided(summed, waits, |_| false).await {
             Ok(Some(Decided { seen, next, .. })) => (seen, next),
             Ok(None) => match context.cluster.observe_other(name, asking).await? {
                 Some(seen) => {
@@ -90,6 +91,13 @@ pub(super) async fn wait(
             }
             Err(fault) => return Err(fault.into()),
         };
+        if goal == Goal::Healthy && goal.is_reached(&next) {
+            context
+                .cluster
+                .add_guarded(std::slice::from_mut(&mut seen), None)
+                .await;
+            next = summed(&seen);
+        }
         pace.saw(stages(&seen));
         progress.borrow_mut().update(&lines(&seen));
         *last.borrow_mut() = next.line();

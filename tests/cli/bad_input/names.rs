@@ -35,6 +35,7 @@ async fn names() {
         ("create zk --image Zookeeper:3.9", "error: \"Zookeeper:3.9\" is not a valid image name\nhint: for example --image zookeeper:3.9.5"),
         ("create zk --image zookeeper@sha256:abc", "error: \"zookeeper@sha256:abc\" is not a valid image name\nhint: for example --image zookeeper:3.9.5"),
         ("create zk --image zookeeper:3.7.2", "error: ZooKeeper 3.7.2 is too old: its release line gets no more fixes, and has known defects that lose data and were fixed later\nhint: for example --image zookeeper:3.9.5"),
+        ("create zk --image zookeeper:3.7-temurin", "error: ZooKeeper 3.7 is too old: its release line gets no more fixes, and has known defects that lose data and were fixed later\nhint: for example --image zookeeper:3.9.5"),
         ("create zk --image Zookeeper", "error: \"Zookeeper\" is not a valid image name\nhint: for example --image zookeeper:3.9.5"),
     ])
     .await;

@@ -99,6 +99,12 @@ fn no_system_property_does_what_no_setting_may() {
         let refused = check_jvm_flags(flags).unwrap_err().to_string();
         assert!(refused.starts_with("zookeeper."), "{refused}");
     }
+    for flags in [
+        "-Dzookeeper.snapCount=many",
+        "-Dzookeeper.4lw.commands.whitelist=ruok",
+    ] {
+        assert!(check_jvm_flags(flags).is_err(), "{flags}");
+    }
     for flags in ["", "-Djute.maxbuffer=4194304 -Dzookeeper.snapCount=5"] {
         assert_eq!(check_jvm_flags(flags), Ok(()));
     }

@@ -7,6 +7,7 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::fixture;
 use crate::health::assess;
+use crate::health::checks::foreign::image::IMAGE_DIFFERS;
 use crate::health::checks::tests::told;
 use crate::health::verdict::Verdict;
 
@@ -235,7 +236,7 @@ fn an_image_of_somebody() {
         &IMAGE_DIFFERS,
         other,
         &[
-            "image-differs: the image of server 2 is zookeeper:9.9.9 in Kubernetes, and the ensemble's is zookeeper:3.9.5: do not restart before that is changed back [kubectl zk update zk --force-conflicts -n default]",
+            "image-differs: the image of server 2 is zookeeper:9.9.9 in Kubernetes, and the ensemble's is zookeeper:3.9.5: do not restart before that is changed back; to adopt it instead: kubectl zk update zk --image zookeeper:9.9.9 --force-conflicts -n default [kubectl zk update zk --force-conflicts -n default]",
         ],
     );
     // Not even if it hangs.

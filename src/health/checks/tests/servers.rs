@@ -140,7 +140,7 @@ fn servers_that_serve_and_get_no_clients() {
     check(
         |seen| unready(seen, 121, None),
         &[
-            "not-ready: server 3 serves, but its pod is not ready yet, so Services send it no clients: its readiness probe has not passed [kubectl describe pod zk-server-3-0 -n default]",
+            "not-ready: server 3 serves, but its pod is not ready yet, so Services send it no clients: its readiness probe has not passed [kubectl zk restart zk --id 3 -n default]",
         ],
     );
     let mesh = |has_ended| {

@@ -1,0 +1,151 @@
+//! What the Role of `status` does not let anybody see: the identity, and the CronJob of a schedule. Each is unknown without the
+//! right. Must not know what follows from them.
+
+use std::collections::BTreeMap;
+
+use futures::StreamExt as _;
+use futures::stream;
+use k8s_openapi::api::batch::v1::CronJob;
+use k8s_openapi::api::core::v1::Secret;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ManagedFieldsEntry;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+use kube::Api;
+use kube::core::ObjectMeta;
+
+use crate::cluster::Cluster;
+use crate::cluster::observe::facts;
+use crate::cluster::observe::lists::Scope;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::intent::labels;
+use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::backups::Backups;
+use crate::ensemble::observed::identity::Identity;
+use crate::manifest::identity::ENSEMBLE;
+
+/// For how many ensembles they are asked for at once.
+const AT_ONCE: usize = 16;
+
+/// The identities that only the plugin has written, by namespace and name.
+pub(crate) struct Untouched(BTreeMap<(String, String), Identity>);
+
+impl Cluster {
+    /// The identity; none if there is none. Its metadata alone is asked for, unless somebody else wrote its data.
+    pub(crate) async fn identity(
+        &self,
+        namespace: &str,
+        name: &EnsembleName,
+    ) -> Fact<Option<Identity>> {
+        let secrets: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
+        let found = match secrets.get_metadata_opt(&name.identity()).await {
+            Ok(Some(it)) if editor(&it.metadata).is_some() => {
+                let whole = secrets.get_opt(&name.identity()).await;
+                whole.map(|it| it.as_ref().map(edited))
+            }
+            found => found.map(|it| it.map(|it| untouched(&it.metadata))),
+        };
+        found.map_or(Fact::Unknown, Fact::Known)
+    }
+
+    /// Those of a whole scope in one list, for a user who may list Secrets.
+    pub(crate) async fn identities(&self, scope: &Scope) -> Option<Untouched> {
+        let secrets: Api<Secret> = scope.api(&self.client);
+        let ours = format!("{}={}", labels::MANAGED_BY, labels::MANAGER);
+        let (mut params, mut all) = (scope.params().labels(&ours), Vec::new());
+        loop {
+            let page = secrets.list_metadata(&params).await.ok()?;
+            let metadata = page.items.into_iter().map(|it| it.metadata);
+            all.extend(metadata.filter_map(if_untouched));
+            match page.metadata.continue_.filter(|token| !token.is_empty()) {
+                Some(token) => params = params.continue_token(&token),
+                None => return Some(Untouched(all.into_iter().collect())),
+            }
+        }
+    }
+
+    /// Adds both to the plugin's ensembles. Without `listed`, each identity is asked for, unless the first may not be seen.
+    pub(crate) async fn add_guarded(&self, all: &mut [Observed], listed: Option<&Untouched>) {
+        let mut ours: Vec<&mut Observed> = all.iter_mut().filter(|it| it.is_ours()).collect();
+        let mut asks = listed.is_some();
+        if let Some(first) = ours.first_mut().filter(|_| !asks) {
+            first.identity = self.identity(&first.namespace, &first.name).await;
+            asks = first.identity != Fact::Unknown;
+        }
+        let each = stream::iter(ours).for_each_concurrent(AT_ONCE, |seen| async move {
+            let key = (seen.namespace.clone(), seen.name.identity());
+            if let Some(known) = listed.and_then(|it| it.0.get(&key)) {
+                seen.identity = Fact::Known(Some(known.clone()));
+            } else if asks && seen.identity == Fact::Unknown {
+                seen.identity = self.identity(&seen.namespace, &seen.name).await;
+            }
+            if seen.has_schedule() {
+                seen.backups = self.backups(&seen.namespace, &seen.name).await;
+            }
+        });
+        each.await;
+    }
+
+    /// What is known of scheduled backups; none if there is no schedule.
+    pub(crate) async fn backups(
+        &self,
+        namespace: &str,
+        name: &EnsembleName,
+    ) -> Fact<Option<Backups>> {
+        let jobs: Api<CronJob> = Api::namespaced(self.client.clone(), namespace);
+        let job = jobs.get_opt(&name.backup_job()).await;
+        job.map_or(Fact::Unknown, |job| Fact::Known(job.map(backups)))
+    }
+}
+
+fn backups(job: CronJob) -> Backups {
+    let status = job.status.unwrap_or_default();
+    Backups {
+        suspended: job.spec.and_then(|spec| spec.suspend) == Some(true),
+        active: status.active.is_some_and(|jobs| !jobs.is_empty()),
+        due: seconds(status.last_schedule_time.as_ref()),
+        made: seconds(status.last_successful_time.as_ref()),
+    }
+}
+
+/// The last of the others that manage some of its data.
+fn editor(metadata: &ObjectMeta) -> Option<&ManagedFieldsEntry> {
+    let writes = |entry: &&ManagedFieldsEntry| {
+        let fields = entry.fields_v1.as_ref();
+        entry.manager.as_deref() != Some(labels::MANAGER)
+            && fields.is_some_and(|it| it.0.get("f:data").is_some())
+    };
+    let others = metadata.managed_fields.iter().flatten().filter(writes);
+    others.max_by_key(|entry| seconds(entry.time.as_ref()))
+}
+
+fn if_untouched(metadata: ObjectMeta) -> Option<((String, String), Identity)> {
+    let identity = editor(&metadata).is_none().then(|| untouched(&metadata))?;
+    Some(((metadata.namespace?, metadata.name?), identity))
+}
+
+fn untouched(metadata: &ObjectMeta) -> Identity {
+    Identity {
+        since: facts::created(metadata).unwrap_or(0),
+        edited: None,
+    }
+}
+
+fn edited(secret: &Secret) -> Identity {
+    let (made, editor) = (untouched(&secret.metadata), editor(&secret.metadata));
+    let uuid = secret.data.as_ref().and_then(|data| data.get(ENSEMBLE));
+    let uuid = uuid.map(|it| String::from_utf8_lossy(&it.0).into_owned());
+    let changed = editor.and_then(|it| seconds(it.time.as_ref()));
+    Identity {
+        since: made.since.max(changed.unwrap_or(0)),
+        edited: editor.map(|it| {
+            (
+                it.manager.clone().unwrap_or_default(),
+                uuid.unwrap_or_default(),
+            )
+        }),
+    }
+}
+
+fn seconds(time: Option<&Time>) -> Option<i64> {
+    time.map(|time| time.0.as_second())
+}

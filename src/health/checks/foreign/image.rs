@@ -1,0 +1,60 @@
+//! An image that somebody else gave to a StatefulSet: who did, and the two ways to agree again.
+
+use std::collections::BTreeMap;
+
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::intent::image;
+use crate::ensemble::text::servers;
+use crate::health::checks::objects::take_back;
+use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
+use crate::health::rule::Case;
+use crate::health::rule::Rule;
+use crate::health::rule::Source;
+
+pub(crate) const IMAGE_DIFFERS: Rule = Rule {
+    id: "image-differs",
+    severity: Severity::Warning,
+    fine: "the StatefulSets have the ensemble's image",
+    sees: &[Source::Sets, Source::Intent],
+    check: image_differs,
+};
+
+/// StatefulSets with another image than the ensemble's: a restart would run it.
+fn image_differs(seen: &Observed) -> Vec<Case> {
+    let mut images: BTreeMap<String, Vec<ServerId>> = BTreeMap::new();
+    for (id, image) in seen.other_images() {
+        images.entry(image).or_default().push(id);
+    }
+    let Some(ensemble) = seen.ensemble() else {
+        return Vec::new();
+    };
+    let case = |(image, ids): (String, Vec<ServerId>)| {
+        let whose = servers(ids.iter().copied());
+        let (by, adopt) = (setter(seen, &ids), adopting(seen, &image));
+        let what = format!(
+            "the image of {whose} is {image} in Kubernetes,{by} and the ensemble's is {}: do not restart before that is changed back{adopt}",
+            ensemble.image
+        );
+        Case::new(what).about(ids).mended_by(take_back(seen))
+    };
+    images.into_iter().map(case).collect()
+}
+
+fn setter(seen: &Observed, ids: &[ServerId]) -> String {
+    let images = seen.foreign.iter();
+    let mut images = images.filter(|it| it.field.rsplit('.').next() == Some("image"));
+    let field = images.find(|it| it.server.is_some_and(|id| ids.contains(&id)));
+    field.map_or_else(String::new, |it| format!(" set by {},", it.by))
+}
+
+/// Only a valid name goes into a command.
+fn adopting(seen: &Observed, image: &str) -> String {
+    let update = format!(
+        "kubectl zk update {} --image {image} --force-conflicts",
+        seen.name
+    );
+    let update = image::is_valid(image).then(|| in_namespace(seen, &update));
+    update.map_or_else(String::new, |it| format!("; to adopt it instead: {it}"))
+}
