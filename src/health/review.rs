@@ -71,7 +71,7 @@ fn outcome(group: &Group, rule: &Rule, seen: &Observed) -> Outcome {
     if !seen.is_ours() && rule.sees.iter().any(|it| it.is_ours()) {
         return Outcome::Skipped("the ensemble was made by hand");
     }
-    if rule.sees.contains(&Source::Backups) && seen.backups.is(&None) {
+    if rule.sees.contains(&Source::Backups) && seen.backups.is(&None) && !seen.has_schedule() {
         return Outcome::Skipped("there is no schedule");
     }
     if rule.sees.contains(&Source::Zones) && seen.zones.is(&BTreeMap::new()) {

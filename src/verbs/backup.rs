@@ -3,6 +3,7 @@
 mod args;
 mod diff;
 mod log;
+mod name;
 mod offline;
 mod output;
 mod prune;
@@ -33,8 +34,10 @@ use crate::view::backup::BackupView;
 /// # Errors
 /// There is no such ensemble, none of its servers leads, the leader does not send its data, or the file cannot be written.
 pub async fn run(context: &Context<'_>, args: BackupArgs) -> Result<Exit, Error> {
-    if let Some((before, name)) = args.offline.as_ref().and_then(|it| it.against_ensemble()) {
-        return diff::with_ensemble(context, before, &name, &VERB, args.timeout).await;
+    if let Some((before, name, timeout)) =
+        args.offline.as_ref().and_then(|it| it.against_ensemble())
+    {
+        return diff::with_ensemble(context, before, &name, &VERB, timeout).await;
     }
     match (&args.name, &args.schedule.at) {
         (None, _) => Ok(Exit::Success),
@@ -49,8 +52,7 @@ async fn back_up(
     args: &BackupArgs,
 ) -> Result<Exit, Error> {
     let (ui, now) = (context.ui, Timestamp::now());
-    let stem = format!("{name}-backup-{}", now.strftime("%Y%m%d-%H%M%S"));
-    let place = Place::new(ui, args, &stem).await?;
+    let place = Place::new(ui, args, name.as_str(), now).await?;
     let copying = Copying {
         context,
         name,
@@ -69,10 +71,21 @@ async fn back_up(
     let written = place.write(&mut backup, now).await?;
     say(context, &backup.manifest, written.map(|_| &place));
     is_whole(&backup.manifest, args.from.is_some())?;
+    if !backup.manifest.exact && (args.record || args.needs_exact) {
+        let error = Error::new(
+            Kind::Cluster,
+            "the backup is kept, but an exact one is needed",
+        );
+        return Err(error.hint("run the same command again"));
+    }
     if let Some(size) = written.filter(|_| args.record) {
         record(context, name, &place, now, size).await;
     }
-    prune(ui, &place, &backup.manifest, args.keep).await?;
+    match prune(ui, &place, &backup.manifest, args.keep).await {
+        // A job that fails is run again, and would make one more.
+        Err(error) if args.record && error.kind == Kind::Cluster => ui.error(&error, &[]),
+        pruned => pruned?,
+    }
     Ok(Exit::Success)
 }
 

@@ -85,7 +85,7 @@ pub const VERB: Verb = Verb {
 ///
 /// The copy is exact, as that of `backup`, and the original goes on serving. Sessions are not copied, nor nodes that end with a
 /// session, nor how the original is reached from outside. The flags of `create` say what shall differ. If interrupted, run the
-/// same command again.
+/// same command again: it continues unless the original's data has changed since.
 #[derive(Args, Debug)]
 pub struct CloneArgs {
     /// The original
@@ -113,8 +113,6 @@ pub struct CloneArgs {
 /// What an ensemble is to be created from.
 pub(crate) struct Original {
     pub(crate) backup: Backup,
-    /// What tells it from every other, in each run.
-    pub(crate) mark: String,
     pub(crate) allow_inexact: bool,
 }
 
@@ -157,10 +155,9 @@ pub(crate) async fn run(
         return Err(error.hint("choose another name, or add --to-namespace or --to-context"));
     }
     // Without them it would be another ensemble than was asked for.
-    let (_, uid) = from.cluster.intent(&args.name).await?;
+    from.cluster.intent(&args.name).await?;
     let original = Original {
         backup: copy(from, &args).await?,
-        mark: format!("{}/{} {}", place(from), args.name, uid.unwrap_or_default()),
         allow_inexact: args.allow_inexact,
     };
     let created = create(&args.new, original, args.wish, args.timeout).await;

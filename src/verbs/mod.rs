@@ -129,7 +129,7 @@ async fn create_copy(
     wish: Wish,
     timeout: Duration,
 ) -> Result<Exit, Error> {
-    let data = Unpacked::of(context.ui, of.backup, of.mark, of.allow_inexact)?;
+    let data = Unpacked::of(context.ui, of.backup, of.allow_inexact)?;
     let (ensemble, uuid) = Box::pin(restore::for_create::first_disk(
         context, name, data, wish, timeout,
     ))

@@ -40,7 +40,7 @@ async fn with_its_settings_unless_flags_say_otherwise() {
     assert_eq!(world.zk("clone zk zk").await.exit, Exit::Usage);
 }
 
-/// Clients write meanwhile, so each run has another copy.
+/// Each run has another file, of the same nodes.
 #[tokio::test(start_paused = true)]
 async fn cut_off_anywhere_it_continues_and_fills_the_disk_once() {
     for request in ["create pods", "create configmaps", "patch statefulsets"] {

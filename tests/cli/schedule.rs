@@ -226,13 +226,13 @@ async fn the_newest_are_kept() {
     for name in [
         ".backup-x",
         "renamed.tgz",
-        "zk-backup-1.tgz",
-        "zk-backup-2.tgz",
+        "zk-backup-20200101-000001.tgz",
+        "zk-backup-20200101-000002.tgz",
     ] {
         fs::write(file(name), &backup).unwrap();
     }
     let others = "tests/cli/restore/zk.tgz";
-    fs::copy(others, file("zk-backup-other.tgz")).unwrap();
+    fs::copy(others, file("zk-backup-30000101-000000.tgz")).unwrap();
     fs::write(file("notes.txt"), "of the same folder").unwrap();
     let place = folder.path().display();
     let outcome = world.zk(&format!("backup zk -o {place} --keep 2")).await;
@@ -248,7 +248,7 @@ async fn the_newest_are_kept() {
     let left = names(folder.path());
     assert_eq!(left[..3], [".backup-x", "notes.txt", "renamed.tgz"]);
     assert!(left.len() == 5 && left[3].starts_with("zk-backup-2"));
-    assert_eq!(left[4], "zk-backup-other.tgz");
+    assert_eq!(left[4], "zk-backup-30000101-000000.tgz");
     let outcome = world.zk("backup zk -o zk.tgz --keep 1").await;
     insta::assert_snapshot!(outcome.stderr, @"error: --keep needs an existing folder: -o zk.tgz");
 }

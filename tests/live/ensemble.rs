@@ -14,6 +14,7 @@ use tempfile::TempPath;
 
 use crate::bed;
 use crate::namespace::Namespace;
+use crate::read::read;
 use crate::run::Run;
 use crate::run::await_some;
 use crate::run::await_until;
@@ -181,9 +182,9 @@ impl Ensemble<'_> {
     /// The addresses of the servers' own Services.
     #[track_caller]
     pub(crate) fn addresses(&self) -> BTreeSet<String> {
-        let list = self.namespace.kubectl(&["get", "services", "-o", "json"]);
-        let list = list.ok();
-        let list: Value = serde_json::from_str(&list).unwrap();
+        let list = await_some("the Services are listed", || {
+            read(&self.namespace.name, "service", "")
+        });
         let peer = format!("{}-peer-", self.name);
         let services = list["items"].as_array().unwrap().iter();
         let peers = services.filter(|service| {

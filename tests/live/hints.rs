@@ -43,7 +43,12 @@ const ANOTHERS: &str = r#"{"stringData":{"ensemble":"0a"}}"#;
 const GARBLED: &str = r#"{"data":{"ensemble.json":"{"}}"#;
 
 /// Of each kind of object one; after it, nothing is left of it.
-const TROUBLES: [Trouble<'_>; 23] = [
+const TROUBLES: [Trouble<'_>; 24] = [
+    Trouble {
+        made: &["label", "pdb", "zk", UNLABELLED],
+        id: "no-budget",
+        steps: 1,
+    },
     Trouble {
         made: &["patch", "secret", "zk-identity", "-p", ANOTHERS],
         id: "other-identity",
@@ -57,8 +62,8 @@ const TROUBLES: [Trouble<'_>; 23] = [
     Trouble {
         made: &[
             "label",
-            "pdb",
-            "zk",
+            "statefulset",
+            "zk-server-2",
             "app.kubernetes.io/instance=other",
             "--overwrite",
         ],
@@ -191,11 +196,23 @@ fn each_is_healed_by_what_is_printed() {
             steps: 1,
         },
     );
+    a_wrong_secret_does_not_reach_the_disks(&zk);
     what_others_added_goes(&zk);
     a_finalizer_is_told(&zk);
     zk.verify(&written);
     everything_is_gone(&zk);
     zk.verify(&written);
+}
+
+/// Every change marks the disks anew, but not with a UUID that none of them has.
+fn a_wrong_secret_does_not_reach_the_disks(zk: &Ensemble<'_>) {
+    let uuid = zk.identity();
+    zk.namespace
+        .kubectl(&["patch", "secret", "zk-identity", "-p", ANOTHERS])
+        .ok();
+    zk.namespace.zk(&["update", "zk", "--label", "team=a"]);
+    assert_eq!(gravest(zk)["id"], "other-identity");
+    assert_eq!((mend(zk), zk.identity()), (1, uuid));
 }
 
 /// Whatever is added to a StatefulSet is told, with who did it; `diff` shows it; `update` leaves it alone until it is told

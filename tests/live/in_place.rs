@@ -30,7 +30,7 @@ fn a_backup_and_then_the_last_disk() {
     let since = write(&zk, "/since");
     zk.verify_at(3, &since);
     the_dead_come_back(&zk, &kept);
-    repair(&zk).says("--lost 1,2");
+    repair(&zk).says("--lost 1 --lost 2");
     with_a_list_of_nobodys(&zk);
     for written in [&early, &last, &since] {
         (1..=3).for_each(|id| zk.verify_at(id, written));

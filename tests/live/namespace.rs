@@ -7,6 +7,7 @@ use std::sync::atomic::Ordering;
 use serde_json::Value;
 
 use crate::bed;
+use crate::read;
 use crate::run::Run;
 use crate::run::await_until;
 use crate::run::run;
@@ -97,13 +98,19 @@ impl Namespace {
 
     /// An object, or null.
     pub(crate) fn get(&self, kind: &str, name: &str) -> Value {
-        let got = self.kubectl(&["get", kind, name, "-o", "json"]);
-        serde_json::from_str(&got.stdout).unwrap_or_default()
+        read::read(&self.name, kind, &format!("/{name}")).unwrap_or_else(|| {
+            let got = self.kubectl(&["get", kind, name, "-o", "json"]);
+            serde_json::from_str(&got.stdout).unwrap_or_default()
+        })
     }
 
     /// One field of an object, found by `kubectl -o jsonpath`.
     #[track_caller]
     pub(crate) fn field(&self, kind: &str, name: &str, path: &str) -> String {
+        let object = read::read(&self.name, kind, &format!("/{name}"));
+        if let Some(field) = object.and_then(|it| read::field(&it, path)) {
+            return field;
+        }
         let path = format!("jsonpath={{{path}}}");
         self.kubectl(&["get", kind, name, "-o", &path]).ok()
     }
@@ -113,6 +120,9 @@ impl Namespace {
     pub(crate) fn objects(&self) -> Vec<String> {
         let kinds = "pods,services,statefulsets,configmaps,secrets,persistentvolumeclaims,poddisruptionbudgets,networkpolicies";
         let labels = "app.kubernetes.io/managed-by=kubectl-zk";
+        if let Some(names) = read::names(&self.name, labels) {
+            return names;
+        }
         let list = self.kubectl(&["get", kinds, "-l", labels, "-o", "name"]);
         list.ok().lines().map(str::to_owned).collect()
     }

@@ -59,7 +59,7 @@ fn the_budget_is_honoured() {
     });
     let before = zk.uids();
     let waited = namespace
-        .zk(&["restart", "zk", "--timeout", "30s"])
+        .zk(&["restart", "zk", "--timeout", "15s"])
         .ends_with(124);
     waited
         .says("Cannot evict pod as it would violate the pod's disruption budget")

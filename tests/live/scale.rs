@@ -1,4 +1,5 @@
-//! `scale` through all sizes under writers, and as its dry run said; and with disks kept from before.
+//! `scale` through all sizes under writers, and as its dry run said; and with disks kept from before, whose member
+//! lists do not name their servers any more (elsewhere: "My id 4 not in the peer list", and a crash loop).
 
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
@@ -8,16 +9,19 @@ fn up_and_down_through_all_sizes() {
     let namespace = Namespace::new("scale");
     let zk = namespace.create("zk", &["--replicas", "1"]);
     let writers = zk.start_writers(1..=1);
-    let mut before = 1;
-    for voters in [3, 5, 7, 5, 3, 1] {
+    let (mut before, mut kept) = (1, 1);
+    for voters in [3, 5, 3, 7, 5, 1] {
         as_told(&zk, &format!("--replicas {voters}"));
         writers.lap(&format!("{before}→{voters}"));
         zk.is_whole(voters, 0);
-        let kept = if voters < before { 7 } else { voters };
+        for id in before + 1..=kept.min(voters) {
+            assert_eq!(zk.restarts(id), "0", "server {id} with its old disk");
+        }
+        kept = kept.max(voters);
         assert_eq!(zk.disks(), (1..=kept).collect(), "disks are kept");
         before = voters;
     }
-    writers.stop("1→3→5→7→5→3→1");
+    writers.stop("1→3→5→3→7→5→1");
 }
 
 /// The steps are those that the dry run told; and there is nothing left to do.

@@ -99,15 +99,19 @@ fn every_minute(zk: &Ensemble<'_>, s3: &S3) {
 /// Only an older backup of this ensemble is deleted; a refusal shows no secret, and leaves no file.
 fn by_hand(zk: &Ensemble<'_>, s3: &S3, written: &Written) {
     let run = |line: &str| s3.zk(zk.namespace, line, &[]);
-    run("backup zk -o s3://backups/own/zk-backup-1.tgz").ok();
-    std::fs::copy("tests/cli/restore/zk.tgz", s3.path("own/zk-backup-2.tgz")).unwrap();
-    let deleted = "deleted s3://backups/own/zk-backup-1.tgz\n";
+    run("backup zk -o s3://backups/own/zk-backup-20200101-000001.tgz").ok();
+    std::fs::copy(
+        "tests/cli/restore/zk.tgz",
+        s3.path("own/zk-backup-20200101-000002.tgz"),
+    )
+    .unwrap();
+    let deleted = "deleted s3://backups/own/zk-backup-20200101-000001.tgz\n";
     run("backup zk s3://backups/own/ --keep 1 --compression zstd")
         .ends_with(0)
         .says(deleted);
     let names = s3.names("own");
     assert!(
-        names.len() == 2 && names[0] == "zk-backup-2.tgz",
+        names.len() == 2 && names[0] == "zk-backup-20200101-000002.tgz",
         "{names:?}"
     );
     let wrong = [

@@ -6,6 +6,9 @@ use std::io::Write as _;
 use std::sync::Condvar;
 use std::sync::Mutex;
 use std::sync::MutexGuard;
+use std::sync::Once;
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering;
 use std::thread;
 use std::time::Duration;
 use std::time::Instant;
@@ -15,31 +18,40 @@ use crate::failures;
 /// How many ensembles run at once: on two cores more only take longer, each.
 const AT_ONCE: usize = 3;
 
-/// The load of each core of a machine that is busy with one less: what is waited for takes many times as long then, and no test
-/// ends sooner.
-const BUSY: f64 = 6.0;
+/// The share of the processors that must be idle for the last of them to begin: on a machine that is busy with one less, what is
+/// waited for takes many times as long, and no test ends sooner.
+const IDLE: f64 = 0.05;
 
-/// How often those that wait look at the load.
-const OFTEN: Duration = Duration::from_secs(5);
+/// For how long that is measured.
+const OFTEN: Duration = Duration::from_secs(2);
 
 /// A line for each test: its seconds, those it waited before, its name.
 const TIMES: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/live-times");
 
 /// Those that run longest, in their order: what begins last is what the others wait for in the end. `hack/live` tells which.
-const LONGEST: [&str; 7] = [
+const LONGEST: [&str; 14] = [
     "transcripts::of_the_verbs",
-    "scale_kept::back_and_forth_with_kept_disks",
+    "in_place::a_backup_and_then_the_last_disk",
     "restart::all_and_one_and_one_that_is_down",
     "scale::up_and_down_through_all_sizes",
-    "update::releases_there_and_back",
-    "scale_by_hand::pods_deleted_at_random",
     "update_bad::an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses",
+    "hints::each_is_healed_by_what_is_printed",
+    "update::releases_there_and_back",
+    "transcripts::of_the_tour",
+    "others::of_nobody_with_tls",
+    "releases::of_b31775b",
+    "others::of_the_tutorial_of_kubernetes",
+    "scale_frozen::nothing_is_begun_while_a_server_that_stays_is_frozen",
+    "backup::exact_while_clients_write",
+    "others::of_nobody",
 ];
 
 static STATE: Mutex<State> = Mutex::new(State {
     running: 0,
     waiting: Vec::new(),
 });
+static HAS_ROOM: AtomicBool = AtomicBool::new(false);
+static WATCHED: Once = Once::new();
 static CHANGED: Condvar = Condvar::new();
 
 struct State {
@@ -61,10 +73,15 @@ pub(crate) struct Turn {
 pub(crate) fn one() -> Turn {
     let came = Instant::now();
     let rank = rank();
+    lock().waiting.push(rank);
+    // Meanwhile all others come, so that the longest are first.
+    WATCHED.call_once(|| {
+        thread::spawn(watch);
+        thread::sleep(OFTEN / 2);
+    });
     let mut state = lock();
-    state.waiting.push(rank);
     while is_full(state.running) || state.waiting.iter().any(|other| *other < rank) {
-        state = CHANGED.wait_timeout(state, OFTEN).unwrap().0;
+        state = CHANGED.wait(state).unwrap();
     }
     let place = state.waiting.iter().position(|other| *other == rank);
     state.waiting.swap_remove(place.unwrap());
@@ -84,14 +101,24 @@ pub(crate) fn alone() -> Turn {
 
 /// Whether one more has to wait.
 fn is_full(running: usize) -> bool {
-    let busy = || {
-        let loads = std::fs::read_to_string("/proc/loadavg").unwrap();
-        let load: f64 = loads.split(' ').next().unwrap().parse().unwrap();
-        let cores =
-            f64::from(u32::try_from(thread::available_parallelism().unwrap().get()).unwrap());
-        BUSY * cores < load
+    AT_ONCE <= running || running == AT_ONCE - 1 && !HAS_ROOM.load(Ordering::Relaxed)
+}
+
+/// Notes for ever whether the processors have room.
+fn watch() {
+    let ticks = || {
+        let stat = std::fs::read_to_string("/proc/stat").unwrap();
+        let all = stat.split_whitespace().skip(1).take(8);
+        let all: Vec<f64> = all.map(|it| it.parse().unwrap()).collect();
+        (all[3] + all[4], all.iter().sum::<f64>())
     };
-    AT_ONCE <= running || running == AT_ONCE - 1 && busy()
+    loop {
+        let before = ticks();
+        thread::sleep(OFTEN);
+        let (idle, all) = ticks();
+        HAS_ROOM.store(IDLE * (all - before.1) < idle - before.0, Ordering::Relaxed);
+        CHANGED.notify_all();
+    }
 }
 
 /// The place of the test that asks among the longest; after them for all others.

@@ -65,6 +65,8 @@ impl Settings {
             ("region", region),
         ]);
         let set = all.filter_map(|(key, it)| Some((key.parse::<AmazonS3ConfigKey>().ok()?, it?)));
+        let set = set.map(|(key, value)| checked(key, &value));
+        let set = set.collect::<Result<Vec<_>, _>>()?.into_iter();
         // Not every server can delete several files with one request.
         let usual = AmazonS3Builder::new().with_disable_bulk_delete(true);
         Ok(Self {
@@ -72,6 +74,30 @@ impl Settings {
             authority: either(&["AWS_CA_BUNDLE"], "ca_bundle"),
         })
     }
+}
+
+/// Without the line's end that `echo` leaves in a Secret. The library panics at what cannot be part of a request; the value may
+/// be a secret, and is not repeated.
+fn checked(key: AmazonS3ConfigKey, value: &str) -> Result<(AmazonS3ConfigKey, String), String> {
+    let value = value.trim();
+    let is_url = |it: Uri| {
+        matches!(it.scheme_str(), Some("http" | "https")) && !value.contains(['?', '#', '@'])
+    };
+    let (is_valid, wanted) = match key {
+        AmazonS3ConfigKey::Endpoint | AmazonS3ConfigKey::StsEndpoint => (
+            value.parse().is_ok_and(is_url),
+            "a URL such as https://s3.example.com:9000",
+        ),
+        AmazonS3ConfigKey::Region => (
+            value
+                .chars()
+                .all(|it| it.is_ascii_alphanumeric() || "-_.".contains(it)),
+            "a name such as eu-west-1",
+        ),
+        _ => (!value.contains(char::is_control), "one line"),
+    };
+    let wrong = || format!("the AWS setting {} must be {wanted}", key.as_ref());
+    is_valid.then(|| (key, value.to_owned())).ok_or_else(wrong)
 }
 
 fn variable(env: &Env, key: &str) -> Option<String> {
@@ -155,6 +181,14 @@ mod tests {
         assert_eq!(read(("AWS_REGION", "r")), "A T r -");
         assert_eq!(read(("AWS_ACCESS_KEY_ID", "E")), "E - eu-west-1 -");
         assert_eq!(read(("AWS_PROFILE", "own")), "B - - http://own");
+        assert_eq!(read(("AWS_ACCESS_KEY_ID", "E\n")), "E - eu-west-1 -");
+        for wrong in [
+            ("AWS_ENDPOINT_URL", "minio:9000"),
+            ("AWS_REGION", "eu west"),
+            ("AWS_ACCESS_KEY_ID", "a\nb"),
+        ] {
+            assert!(read(wrong).starts_with("the AWS setting "), "{wrong:?}");
+        }
         assert!(read(("AWS_PROFILE", "sso")).contains("export-credentials"));
         assert_eq!(read(("AWS_PROFILE", "x")), "there is no AWS profile \"x\"");
     }

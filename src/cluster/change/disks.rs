@@ -73,13 +73,21 @@ impl Cluster {
         marking: &Marking<'_>,
     ) -> Result<(), Fault> {
         let claims = self.disks(name).await?;
-        let any = claims
+        let uuids = claims
             .iter()
-            .any(|claim| claim.annotations().contains_key(labels::FOUNDED));
-        if any && !marking.committed {
+            .filter_map(|it| it.annotations().get(labels::FOUNDED));
+        let uuids: BTreeSet<&String> = uuids.collect();
+        if !uuids.is_empty() && !marking.committed {
             return Ok(());
         }
-        let marks = marking.annotations();
+        let mut marks = marking.annotations();
+        // Where all disks agree, a Secret that differs is what is wrong: their marks are the only way to mend it.
+        if let Some(agreed) = uuids
+            .first()
+            .filter(|it| uuids.len() == 1 && !it.is_empty())
+        {
+            marks.insert(labels::FOUNDED.to_owned(), (*agreed).clone());
+        }
         let differs = |claim: &&PersistentVolumeClaim| {
             let have = claim.annotations();
             marks

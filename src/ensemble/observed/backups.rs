@@ -25,4 +25,20 @@ pub struct Backups {
     pub due: Option<i64>,
     /// When the last one was finished.
     pub made: Option<i64>,
+    /// By when the next one is due at the latest: Kubernetes notes nothing if it cannot create a job.
+    pub next: Option<i64>,
+}
+
+/// A day, in seconds.
+pub const DAY: i64 = 24 * 60 * 60;
+
+/// How long it can be from one time of a crontab's line to the next, in seconds; none if it is rarer than monthly.
+pub fn longest_pause(schedule: &str) -> Option<i64> {
+    let days = match schedule.split_whitespace().collect::<Vec<_>>()[..] {
+        ["@hourly" | "@daily" | "@midnight"] | [_, _, "*", "*", "*"] => 1,
+        ["@weekly"] | [_, _, "*", "*", _] => 7,
+        ["@monthly"] | [_, _, _, "*", _] => 62,
+        _ => return None,
+    };
+    Some(days * DAY)
 }

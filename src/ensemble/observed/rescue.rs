@@ -63,7 +63,7 @@ impl Observed {
                 .members
                 .values()
                 .filter_map(|it| it.claim.as_ref()?.uuid.as_ref());
-            (member.answer().is_none() && marks.any(|it| wanted.starts_with(it)))
+            (member.answer().is_none() && marks.any(|it| !it.is_empty() && wanted.starts_with(it)))
                 .then_some(member.id)
         };
         self.members.values().filter_map(refuses).collect()

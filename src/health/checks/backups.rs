@@ -2,6 +2,7 @@
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::backups::DAY;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -10,8 +11,6 @@ use crate::health::rule::Source;
 
 /// How long a backup may take, in seconds.
 const LONGEST: i64 = 60 * 60;
-
-const DAY: i64 = 24 * 60 * 60;
 
 pub(super) const LATE_BACKUP: Rule = Rule {
     id: "late-backup",
@@ -23,6 +22,14 @@ pub(super) const LATE_BACKUP: Rule = Rule {
 
 /// One that was due and failed, or is not there an hour later.
 fn late_backup(seen: &Observed) -> Vec<Case> {
+    if seen.backups.is(&None) && seen.has_schedule() {
+        let (name, job) = (&seen.name, seen.name.backup_job());
+        let what = format!(
+            "CronJob {job} is missing, so no backups are made: run `backup --schedule` again, or end the schedule"
+        );
+        let end = format!("kubectl zk backup {name} --schedule none");
+        return vec![Case::new(what).mended_by(in_namespace(seen, &end))];
+    }
     let Fact::Known(Some(backups)) = seen.backups else {
         return Vec::new();
     };
@@ -32,7 +39,9 @@ fn late_backup(seen: &Observed) -> Vec<Case> {
     }
     let failed = |due: i64| !backups.active || due + LONGEST < seen.now;
     let is_late = |due: i64| backups.made < Some(due) && failed(due);
-    if !backups.due.is_some_and(is_late) {
+    // An hour for the backup, and one for summer time.
+    let never_began = |next: i64| next + 2 * LONGEST < seen.now && backups.made < Some(next);
+    if !backups.due.is_some_and(is_late) && !backups.next.is_some_and(never_began) {
         return Vec::new();
     }
     let newest = match backups.made.map(|made| (seen.now - made) / DAY) {
@@ -41,15 +50,19 @@ fn late_backup(seen: &Observed) -> Vec<Case> {
         Some(1) => "the newest is 1 day old".to_owned(),
         Some(days) => format!("the newest is {days} days old"),
     };
-    let what = format!("the last scheduled backup was not made; {newest}");
-    let job = format!("kubectl describe cronjob {}", seen.name.backup_job());
-    vec![Case::new(what).mended_by(in_namespace(seen, &job))]
+    let why = in_namespace(
+        seen,
+        &format!("kubectl describe cronjob {}", seen.name.backup_job()),
+    );
+    let what = format!("the last scheduled backup was not made; {newest}; to see why: {why}");
+    vec![Case::new(what).mended_by(in_namespace(seen, &seen.name.backup_now(seen.now)))]
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::ensemble::observed::backups::Backups;
+    use crate::ensemble::observed::backups::longest_pause;
     use crate::ensemble::observed::fixture;
     use crate::health::checks::tests::told;
 
@@ -71,12 +84,31 @@ mod tests {
     }
 
     #[test]
+    fn one_whose_job_was_never_created() {
+        let found = |schedule| {
+            let next = longest_pause(schedule).map(|it| 5 * DAY + it);
+            let (due, made) = (Some(5 * DAY), Some(5 * DAY + 60));
+            of(Backups {
+                due,
+                made,
+                next,
+                ..Backups::default()
+            })
+            .len()
+        };
+        assert_eq!(
+            ["0 3 * * *", "@daily", "0 3 * * 1", "@yearly"].map(found),
+            [1, 1, 0, 0]
+        );
+    }
+
+    #[test]
     fn one_that_was_not_made() {
         let due = Some(10 * DAY - 2 * LONGEST);
         assert_eq!(
             found(due, Some(7 * DAY)),
             [
-                "late-backup: the last scheduled backup was not made; the newest is 3 days old [kubectl describe cronjob zk-backup -n default]"
+                "late-backup: the last scheduled backup was not made; the newest is 3 days old; to see why: kubectl describe cronjob zk-backup -n default [kubectl create job zk-backup-d2f00 --from=cronjob/zk-backup -n default]"
             ]
         );
         assert!(found(due, None)[0].contains("there is none yet"));

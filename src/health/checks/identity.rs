@@ -46,11 +46,18 @@ pub(super) const OTHER_IDENTITY: Rule = Rule {
 fn other_identity(seen: &Observed) -> Vec<Case> {
     let Fact::Known(Some(Identity {
         edited: Some((by, has)),
-        ..
+        since,
     })) = &seen.identity
     else {
         return Vec::new();
     };
+    // A server that started with this Secret, and serves, shows that it is the marks that are wrong.
+    let mut started = seen
+        .serving()
+        .filter_map(|(it, _)| it.pod.as_ref()?.running_since);
+    if started.any(|it| *since < it) {
+        return Vec::new();
+    }
     let claims = seen.members.values().filter_map(|it| it.claim.as_ref());
     let marks: BTreeSet<&String> = claims.filter_map(|it| it.uuid.as_ref()).collect();
     let agreed = marks.first().filter(|it| marks.len() == 1 && **it != has);
@@ -143,7 +150,7 @@ mod tests {
         let found = |has: &str, marks: [&str; 3]| {
             let mut seen = with(Fact::Unknown);
             let edited = Some(("kubectl-edit".to_owned(), has.to_owned()));
-            seen.identity = Fact::Known(Some(Identity { since: 0, edited }));
+            seen.identity = Fact::Known(Some(Identity { since: 40, edited }));
             for (member, mark) in seen.members.values_mut().zip(marks) {
                 let uuid = Some(mark.to_owned());
                 member.claim = Some(Claim {

@@ -66,6 +66,9 @@ pub struct BackupArgs {
     /// Note the backup where `status` finds it, as the jobs of a schedule do
     #[arg(long, hide = true, conflicts_with = "at")]
     pub(super) record: bool,
+    /// Whether one that is not exact is a failure.
+    #[arg(skip)]
+    pub(super) needs_exact: bool,
 }
 
 /// Which backups stay: each that either flag keeps.
@@ -116,6 +119,9 @@ pub(crate) enum Offline {
         /// The newer one; if there is no such file, the name of an ensemble
         #[arg(value_name = "FILE|NAME", value_hint = ValueHint::AnyPath)]
         after: PathBuf,
+        /// How long an ensemble may take to send its data
+        #[arg(long, default_value = "10m", value_name = "DURATION", value_parser = duration)]
+        timeout: Duration,
     },
     /// The earlier form of --schedule with --dry-run
     #[command(hide = true)]
@@ -175,12 +181,13 @@ pub(crate) struct Printing {
 }
 
 impl BackupArgs {
-    /// That of `backup NAME -o FOLDER`.
+    /// That of `backup NAME -o FOLDER`, before its data is replaced.
     pub(crate) fn of(name: &EnsembleName, folder: PathBuf, timeout: Duration) -> Self {
         Self {
             name: Some(name.clone()),
             file: Some(folder),
             timeout,
+            needs_exact: true,
             ..Self::default()
         }
     }
@@ -207,13 +214,18 @@ impl Keep {
 }
 
 impl Offline {
-    /// The backup and the ensemble that `diff` compares, if it does: only then is a cluster needed.
-    pub(crate) fn against_ensemble(&self) -> Option<(&Named, EnsembleName)> {
-        let Self::Diff { before, after } = self else {
+    /// The backup and the ensemble that `diff` compares, and its timeout, if it does: only then is a cluster needed.
+    pub(crate) fn against_ensemble(&self) -> Option<(&Named, EnsembleName, Duration)> {
+        let Self::Diff {
+            before,
+            after,
+            timeout,
+        } = self
+        else {
             return None;
         };
         let name = after.to_str().filter(|_| !after.exists())?;
-        Some((before, parse::ensemble(name).ok()?))
+        Some((before, parse::ensemble(name).ok()?, *timeout))
     }
 }
 

@@ -45,6 +45,11 @@ pub(super) async fn with_ensemble(
         now: Timestamp::now(),
     };
     let now = copying.of_leader(timeout).await?;
+    if !now.manifest.exact || now.manifest.verified == Some(false) {
+        context.ui.warning(
+            "the copy of the ensemble is not exact: some differences may be false, or missing",
+        );
+    }
     diff(context.ui, &before, &Given::of(name.as_str(), now.snapshot))
 }
 

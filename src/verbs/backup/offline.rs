@@ -46,7 +46,7 @@ pub(crate) async fn offline(
             let file = given(&args.backup).await?;
             Log::of(&file).map_or_else(|| show(ui, &file, args), |log| log.show(ui, args))?;
         }
-        Offline::Diff { before, after } => {
+        Offline::Diff { before, after, .. } => {
             let after = Given::new(ui, after, &before.endpoint).await?;
             return diff(ui, &given(before).await?, &after);
         }

@@ -27,6 +27,7 @@ use crate::ui::Ui;
 use crate::ui::UiError;
 use crate::ui::format::age::size;
 use crate::verbs::backup::args::BackupArgs;
+use crate::verbs::backup::name;
 
 /// Where it shall go.
 pub(super) struct Place<'a> {
@@ -54,8 +55,13 @@ pub(super) enum Way {
 }
 
 impl<'a> Place<'a> {
-    /// It must be possible to write there. In a folder, its name begins with `stem`.
-    pub(super) async fn new(ui: &'a Ui, args: &BackupArgs, stem: &str) -> Result<Self, Error> {
+    /// It must be possible to write there. In a folder, its name is that of the ensemble and the time.
+    pub(super) async fn new(
+        ui: &'a Ui,
+        args: &BackupArgs,
+        ensemble: &str,
+        now: Timestamp,
+    ) -> Result<Self, Error> {
         let named = args.place().unwrap_or(Path::new(""));
         let address = bucket::address(named)?;
         let is_folder = address
@@ -67,6 +73,10 @@ impl<'a> Place<'a> {
         }
         let promised = (!is_folder).then(|| Compression::of(named));
         let compression = args.compression.or(promised).unwrap_or_default();
+        let stem = match address {
+            Some(_) => name::shared_stem(ensemble, now),
+            None => name::stem(ensemble, now),
+        };
         let name = is_folder.then(|| format!("{stem}.{}", compression.extension()));
         let (path, way) = match address {
             Some(address) => in_bucket(address, name, args).await?,

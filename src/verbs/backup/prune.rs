@@ -13,6 +13,7 @@ use crate::error::Kind;
 use crate::poll::signal;
 use crate::ui::Ui;
 use crate::verbs::backup::args::Keep;
+use crate::verbs::backup::name::is_given;
 use crate::verbs::backup::output::Place;
 use crate::verbs::backup::output::Way;
 use crate::view::backup::BackupView;
@@ -34,7 +35,7 @@ pub(super) async fn prune(
         return Ok(());
     }
     let work = async {
-        for name in going(others(place, made).await?, made, keep) {
+        for name in going(others(ui, place, made).await?, made, keep) {
             remove(place, &name).await?;
             ui.status(&format!(
                 "deleted {}",
@@ -59,7 +60,7 @@ fn going(mut others: Vec<(String, BackupView)>, made: &BackupView, keep: Keep) -
     });
     let goes = |(before, (name, it)): (u32, (String, BackupView))| {
         let newer = before + u32::from(made.exact || !is_good(&it));
-        (!keeps(keep, newer, &it.taken_at, &made.taken_at)).then_some(name)
+        (0 < newer && !keeps(keep, newer, &it.taken_at, &made.taken_at)).then_some(name)
     };
     (0..).zip(others).filter_map(goes).collect()
 }
@@ -77,17 +78,19 @@ fn keeps(keep: Keep, newer: u32, taken_at: &str, now: &str) -> bool {
 
 /// The other backups of the same ensemble, by their names.
 async fn others(
+    ui: &Ui,
     place: &Place<'_>,
     made: &BackupView,
 ) -> Result<Vec<(String, BackupView)>, BucketError> {
-    let begins = format!("{}-backup-", made.name);
     let of = |it: &BackupView| (it.name.clone(), it.namespace.clone(), it.uid.clone());
     let mut others = Vec::new();
     for name in names(place).await? {
-        if name.starts_with(&begins) && !place.path.ends_with(&name) {
-            let manifest = manifest(place, &name)
-                .await?
-                .filter(|it| of(it) == of(made));
+        if is_given(&name, &made.name) && !place.path.ends_with(&name) {
+            let manifest = manifest(place, &name).await.unwrap_or_else(|why| {
+                ui.warning(&format!("{name} stays, as it cannot be read: {why}"));
+                None
+            });
+            let manifest = manifest.filter(|it| of(it) == of(made));
             others.extend(manifest.map(|it| (name, it)));
         }
     }
@@ -171,5 +174,6 @@ mod tests {
         let others = || vec![on(1, true), on(2, true), on(3, false)];
         assert_eq!(going(others(), &on(4, true).1, keep(1, 0)), ["2", "1", "3"]);
         assert_eq!(going(others(), &on(4, false).1, keep(1, 0)), ["1", "3"]);
+        assert_eq!(going(others(), &on(9, false).1, keep(0, 1)), ["1", "3"]);
     }
 }

@@ -112,6 +112,9 @@ async fn begin(
     context.ui.status(&format!(
         "ensemble/{name}: backups are scheduled at {at:?} to {store}, with {flags}"
     ));
+    if matches!(store, Store::Bucket(_)) && !flags.contains("--s3-endpoint") {
+        context.ui.hint("the jobs do not get your AWS settings: they write to AWS, unless you add --s3-endpoint, or their Secret has AWS_ENDPOINT_URL");
+    }
     context.ui.hint(&format!(
         "make one now, to see that it works: {}",
         context.in_namespace(&name.backup_now(context.cluster.now()))

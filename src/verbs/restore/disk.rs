@@ -38,7 +38,8 @@ pub(super) async fn disk(fill: &Fill<'_>, uuid: &str) -> Result<String, Error> {
             let create = context.in_namespace(&format!("kubectl zk create {name}"));
             Err(refused(name, &format!("its disk {disk} has data already"))
                 .hint(format!("create the ensemble from it: {create}"))
-                .hint("or choose another name"))
+                .hint("or choose another name")
+                .hint(format!("or, if nobody needs that data any more: {delete}")))
         }
         Prepared::Differs => {
             let why = format!("its disk {disk} was begun with another size or StorageClass");

@@ -55,16 +55,12 @@ impl Unpacked {
         Ok(unpacked)
     }
 
-    /// The same of a copy that was just made. Another run makes another copy, so it needs a mark that stays the same.
-    pub(crate) fn of(
-        ui: &Ui,
-        mut copy: Backup,
-        mark: String,
-        allow_inexact: bool,
-    ) -> Result<Self, Error> {
+    /// The same of a copy that was just made. Another run makes another file of the same nodes, so its mark is their digest.
+    pub(crate) fn of(ui: &Ui, mut copy: Backup, allow_inexact: bool) -> Result<Self, Error> {
         may_restore(ui, &copy.manifest, allow_inexact)?;
         let unpacked = unpacked(&copy.manifest, &mut copy.snapshot);
         let unpacked = unpacked.map_err(|why| unfit(&copy.manifest.name, why))?;
+        let mark = format!("digest {:x}", unpacked.exact.digest);
         Ok(Self { mark, ..unpacked })
     }
 

@@ -15,6 +15,7 @@ use crate::engine::quorum::stages;
 use crate::engine::target::not_found;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::ensemble::observed::Fact;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::health;
@@ -96,6 +97,8 @@ pub(super) async fn wait(
                 .cluster
                 .add_guarded(std::slice::from_mut(&mut seen), None)
                 .await;
+            // Waiting does not make a backup.
+            seen.backups = Fact::Unknown;
             next = summed(&seen);
         }
         pace.saw(stages(&seen));
@@ -125,7 +128,6 @@ fn late(context: &Context<'_>, name: &EnsembleName, goal: Goal, error: Error, la
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::fixture;
 
     fn reached(serving: u8) -> [bool; 3] {

@@ -17,7 +17,8 @@ const NODE: u64 = 500_000;
 #[test]
 fn the_leader_and_the_api_server_killed_in_the_middle() {
     let namespace = Namespace::alone("large");
-    let large = ["--memory=1Gi", "--storage=2Gi"];
+    // A server keeps its last 500 transactions in memory, too.
+    let large = ["--memory=2Gi", "--storage=2Gi"];
     namespace.zk(&[&["create", "zk"], &large[..]].concat()).ok();
     let zk = namespace.ensemble("zk");
     let written = zk.write(100);

@@ -20,6 +20,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backups::Backups;
+use crate::ensemble::observed::backups::longest_pause;
 use crate::ensemble::observed::identity::Identity;
 use crate::manifest::identity::ENSEMBLE;
 
@@ -99,10 +100,14 @@ impl Cluster {
 
 fn backups(job: CronJob) -> Backups {
     let status = job.status.unwrap_or_default();
+    let due = seconds(status.last_schedule_time.as_ref());
+    let pause = job.spec.as_ref().and_then(|it| longest_pause(&it.schedule));
+    let last = due.or(facts::created(&job.metadata));
     Backups {
+        next: last.zip(pause).map(|(last, pause)| last + pause),
         suspended: job.spec.and_then(|spec| spec.suspend) == Some(true),
         active: status.active.is_some_and(|jobs| !jobs.is_empty()),
-        due: seconds(status.last_schedule_time.as_ref()),
+        due,
         made: seconds(status.last_successful_time.as_ref()),
     }
 }

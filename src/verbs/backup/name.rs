@@ -1,0 +1,48 @@
+//! The name that a backup gets in a folder, by which it is known again there. Must not know what is in it.
+
+use clap::ValueEnum as _;
+use jiff::Timestamp;
+
+use crate::engine::archive::compression::Compression;
+
+/// `zk-backup-20261225-030000`.
+pub(super) fn stem(ensemble: &str, now: Timestamp) -> String {
+    format!("{ensemble}-backup-{}", now.strftime("%Y%m%d-%H%M%S"))
+}
+
+/// The same with six more digits: in a bucket, jobs of several clusters may write in the same second.
+pub(super) fn shared_stem(ensemble: &str, now: Timestamp) -> String {
+    format!("{}-{:06}", stem(ensemble, now), now.subsec_microsecond())
+}
+
+/// Whether a file has exactly such a name. One that somebody renamed is to stay.
+pub(super) fn is_given(file: &str, ensemble: &str) -> bool {
+    let rest = file.strip_prefix(&format!("{ensemble}-backup-"));
+    let (time, extension) = rest.and_then(|it| it.split_once('.')).unwrap_or_default();
+    let form = time.replace(|it: char| it.is_ascii_digit(), "0");
+    let mut known = Compression::value_variants().iter();
+    ["00000000-000000", "00000000-000000-000000"].contains(&form.as_str())
+        && known.any(|it| it.extension() == extension)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_its_own_names_are_known_again() {
+        let now = "2026-12-25T03:00:00.25Z".parse().unwrap();
+        assert!(is_given(&format!("{}.tgz", stem("zk", now)), "zk"));
+        assert!(is_given(
+            &format!("{}.tar.zst", shared_stem("zk", now)),
+            "zk"
+        ));
+        for end in ["-before-upgrade.tgz", ".tgz.keep", "", "1.tgz"] {
+            assert!(
+                !is_given(&format!("{}{end}", stem("zk", now)), "zk"),
+                "{end}"
+            );
+        }
+        assert!(!is_given("zk-backup-golden.tgz", "zk"));
+    }
+}
