@@ -57,9 +57,12 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> Exit {
         .build();
     // It needs no cluster, so nobody is asked to log in to one.
     let prints = matches!(&cli.command, Command::Create(it) if it.dry_run == DryRun::Client);
-    let reach = async |connection| match prints {
-        true => reach_alone(connection).await,
-        false => reach(connection).await,
+    let reach = async |connection| {
+        if prints {
+            reach_alone(connection).await
+        } else {
+            reach(connection).await
+        }
     };
     match runtime {
         Ok(runtime) => runtime.block_on(cli.run(&ui, reach)),

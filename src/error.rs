@@ -133,9 +133,10 @@ impl Error {
             verb.name
         );
         let again = "then run the same command again";
-        match verb.changes() {
-            true => self.hint(told).hint(again),
-            false => self.hint(told),
+        if verb.changes() {
+            self.hint(told).hint(again)
+        } else {
+            self.hint(told)
         }
     }
 

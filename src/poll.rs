@@ -233,9 +233,10 @@ mod tests {
         let began = Instant::now();
         let tell = move |at: &u64| tokio::time::sleep_until(began + Duration::from_millis(*at));
         let news = futures::stream::iter(times).then(tell).boxed();
-        let news = match ends {
-            true => news,
-            false => news.chain(futures::stream::pending()).boxed(),
+        let news = if ends {
+            news
+        } else {
+            news.chain(futures::stream::pending()).boxed()
         };
         let (pace, looks) = (Pace::told_by(news), RefCell::new(Vec::new()));
         let done: Result<(), Ended> = until_at(&pace, Duration::from_secs(99), || async {

@@ -101,9 +101,10 @@ impl Question {
     ) -> String {
         let (candidates, directive) = self.candidates(reach).await;
         let unfinished = |candidate: &Candidate| candidate.value.ends_with('=');
-        let directive = match candidates.iter().any(unfinished) {
-            true => directive | NO_SPACE,
-            false => directive,
+        let directive = if candidates.iter().any(unfinished) {
+            directive | NO_SPACE
+        } else {
+            directive
         };
         let lines = candidates
             .iter()
@@ -173,9 +174,10 @@ fn connection(typed: &Typed<'_>) -> Option<Connection> {
     let flags = global.filter_map(|(arg, value)| {
         let long = arg.get_long()?;
         // A switch may have a value: `--insecure-skip-tls-verify=false`.
-        Some(match arg.get_action().takes_values() || !value.is_empty() {
-            true => format!("--{long}={value}"),
-            false => format!("--{long}"),
+        Some(if arg.get_action().takes_values() || !value.is_empty() {
+            format!("--{long}={value}")
+        } else {
+            format!("--{long}")
         })
     });
     let flags: Vec<OsString> = flags.map(OsString::from).collect();
@@ -186,9 +188,10 @@ fn connection(typed: &Typed<'_>) -> Option<Connection> {
 /// A candidate's line. What comes from the cluster sends nothing to the terminal but text.
 fn line(candidate: &Candidate, described: bool) -> String {
     let value = escape::cell(&candidate.value);
-    match candidate.meaning.is_empty() || !described {
-        true => format!("{value}\n"),
-        false => format!("{value}\t{}\n", escape::cell(&candidate.meaning)),
+    if candidate.meaning.is_empty() || !described {
+        format!("{value}\n")
+    } else {
+        format!("{value}\t{}\n", escape::cell(&candidate.meaning))
     }
 }
 

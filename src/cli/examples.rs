@@ -13,9 +13,10 @@ pub(crate) fn paragraph(verb: &str) -> String {
         .iter()
         .map(|(what, line)| format!("  # {what}\n  kubectl zk {line}\n"));
     let lines: Vec<String> = lines.collect();
-    match lines.is_empty() {
-        true => String::new(),
-        false => format!("Examples:\n{}\n", lines.join("\n")),
+    if lines.is_empty() {
+        String::new()
+    } else {
+        format!("Examples:\n{}\n", lines.join("\n"))
     }
 }
 

@@ -49,10 +49,7 @@ pub(crate) fn with_help(command: Command) -> Command {
                     flag.allow_hyphen_values(hyphens)
                 })
                 .mut_subcommands(with_help_flag);
-            let verb = match STAYS.contains(&verb.get_name()) {
-                true => verb.mut_args(without_default),
-                false => verb,
-            };
+            let verb = if STAYS.contains(&verb.get_name()) { verb.mut_args(without_default) } else { verb };
             let examples = paragraph(verb.get_name());
             with_help_flag(verb).after_help(format!("{examples}{OPTIONS}"))
         })

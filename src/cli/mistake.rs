@@ -103,9 +103,10 @@ fn unknown_command(error: &clap::Error) -> String {
         Some(near) => vec![near.to_owned()],
         None => all(error, ContextKind::SuggestedSubcommand),
     };
-    match near.is_empty() {
-        true => told,
-        false => format!("{told}\n\nDid you mean this?\n\t{}", near.join("\n\t")),
+    if near.is_empty() {
+        told
+    } else {
+        format!("{told}\n\nDid you mean this?\n\t{}", near.join("\n\t"))
     }
 }
 
@@ -126,9 +127,10 @@ fn invalid(error: &clap::Error, flag: &str) -> String {
         None => format!("must be one of {}", valid.join(", ")),
     };
     let value = first(error, ContextKind::InvalidValue);
-    match flag.starts_with('-') {
-        true => format!("invalid argument {value:?} for {flag:?} flag: {why}"),
-        false => why,
+    if flag.starts_with('-') {
+        format!("invalid argument {value:?} for {flag:?} flag: {why}")
+    } else {
+        why
     }
 }
 
@@ -182,11 +184,12 @@ fn meant(error: &clap::Error) -> Option<String> {
 
 /// `--selector` of `--selector <LABELS>`, `NAME` of `[NAME]` and of `<NAME>...`.
 fn bare(argument: &str) -> &str {
-    match argument.starts_with('-') {
-        true => argument.split([' ', '=', '[']).next().unwrap_or_default(),
-        false => argument
+    if argument.starts_with('-') {
+        argument.split([' ', '=', '[']).next().unwrap_or_default()
+    } else {
+        argument
             .trim_end_matches('.')
-            .trim_matches(['<', '>', '[', ']']),
+            .trim_matches(['<', '>', '[', ']'])
     }
 }
 

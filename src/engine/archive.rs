@@ -223,8 +223,9 @@ pub(crate) fn read<T, E: From<NoBackup>>(
     let mut snapshot = Summed::new(snapshot);
     let result = read(&manifest, &mut snapshot)?;
     let (_, file) = snapshot.into_file(manifest.snapshot.name.clone());
-    match file == manifest.snapshot {
-        true => Ok(result),
-        false => Err(NoBackup::Sum.into()),
+    if file == manifest.snapshot {
+        Ok(result)
+    } else {
+        Err(NoBackup::Sum.into())
     }
 }

@@ -157,9 +157,10 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
                 Next::Refuse(refusal) => {
                     note(&memory, &progress, &seen, refusal.to_string());
                     let since = *memory.borrow_mut().refused.get_or_insert_with(Instant::now);
-                    match refusal.may_pass() && since.elapsed() < GRACE {
-                        true => Ok(None),
-                        false => Err(refused(self.context, &seen, &refusal, &self.doing).await),
+                    if refusal.may_pass() && since.elapsed() < GRACE {
+                        Ok(None)
+                    } else {
+                        Err(refused(self.context, &seen, &refusal, &self.doing).await)
                     }
                 }
                 Next::Do(step) => {
@@ -254,9 +255,10 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
             "could not {} ensemble {} in time",
             self.doing.what, self.name
         );
-        match last.is_empty() {
-            true => late,
-            false => format!("{late}: {last}"),
+        if last.is_empty() {
+            late
+        } else {
+            format!("{late}: {last}")
         }
     }
 
@@ -267,13 +269,15 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
         let Memory {
             last, missing, run, ..
         } = memory;
-        let again = match run.acted {
-            true => &self.doing.again,
-            false => RUN_AGAIN,
+        let again = if run.acted {
+            &self.doing.again
+        } else {
+            RUN_AGAIN
         };
-        let error = match missing.is_empty() || error.lacks.is_some() {
-            true => error,
-            false => error.hint(unseen(missing)),
+        let error = if missing.is_empty() || error.lacks.is_some() {
+            error
+        } else {
+            error.hint(unseen(missing))
         };
         match error.kind {
             Kind::Deadline => Error {

@@ -56,12 +56,11 @@ pub(crate) fn done(
 ) -> Result<(), Error> {
     let Driven { seen, steps } = driven;
     say(context, seen, changed(steps, what));
-    match output.is_for_people() {
-        true => {
-            let status = EnsembleStatus::new(seen, &health::assess(seen));
-            show(context, output, &status)
-        }
-        false => show(context, output, &StepsView::new(seen, steps.clone(), false)),
+    if output.is_for_people() {
+        let status = EnsembleStatus::new(seen, &health::assess(seen));
+        show(context, output, &status)
+    } else {
+        show(context, output, &StepsView::new(seen, steps.clone(), false))
     }
 }
 

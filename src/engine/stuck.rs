@@ -115,8 +115,9 @@ pub(crate) fn explained(
 /// Nothing was seen yet where the time was too short for a look.
 fn late(name: &EnsembleName, last: &str) -> String {
     let late = format!("ensemble {name} has no verified quorum yet");
-    match last.is_empty() {
-        true => late,
-        false => format!("{late}: {last}"),
+    if last.is_empty() {
+        late
+    } else {
+        format!("{late}: {last}")
     }
 }

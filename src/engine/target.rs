@@ -54,9 +54,10 @@ pub(crate) async fn ours(
         }
         _ => {}
     }
-    match seen.is_ours() {
-        true => Ok(seen),
-        false => Err(by_hand::refused(context, &seen, verb)),
+    if seen.is_ours() {
+        Ok(seen)
+    } else {
+        Err(by_hand::refused(context, &seen, verb))
     }
 }
 
@@ -151,13 +152,15 @@ async fn not_found_with(
     let mut missing = context.cluster.unseen(&scope).await.unwrap_or_default();
     let all = missing.len();
     missing.retain(counts);
-    let error = match missing.len() < all {
-        true => error.hint("an ensemble without pods cannot be seen with your rights"),
-        false => error,
+    let error = if missing.len() < all {
+        error.hint("an ensemble without pods cannot be seen with your rights")
+    } else {
+        error
     };
-    let error = match missing.is_empty() {
-        true => error,
-        false => error.hint(unseen(missing)),
+    let error = if missing.is_empty() {
+        error
+    } else {
+        error.hint(unseen(missing))
     };
     let names: Vec<&str> = there.iter().map(|seen| seen.name.as_str()).collect();
     match nearest(name.as_str(), names.iter().copied()) {
@@ -192,10 +195,7 @@ pub(crate) fn with_pods(seen: &Observed, ids: &[ServerId]) -> Result<Vec<ServerI
         let has = format!("it has {}", servers(there.iter().copied()));
         return Err(Error::new(Kind::NotFound, what).hint(has));
     }
-    Ok(match ids.is_empty() {
-        true => there,
-        false => ids.to_vec(),
-    })
+    Ok(if ids.is_empty() { there } else { ids.to_vec() })
 }
 
 /// It existed, but is gone now.

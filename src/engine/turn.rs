@@ -62,9 +62,10 @@ pub(crate) async fn take<'a>(
     let follows_seeding = before.as_ref().is_some_and(|it| it.aim.verb.seeds());
     let taken = Taken::new(context, name, change, goes_on || follows_seeding);
     // A finished change has seen all its requests arrive: after it, only disks are written to, which costs least.
-    let relied = match before.is_some() && !goes_on {
-        true => relied,
-        false => Relied::Disks,
+    let relied = if before.is_some() && !goes_on {
+        relied
+    } else {
+        Relied::Disks
     };
     taken.leaving_on_error(taken.fence(relied)).await?;
     Ok(taken)

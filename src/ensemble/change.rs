@@ -183,9 +183,10 @@ impl Aim {
 
     /// As in "server 1 is being replaced".
     pub fn is_being_done(&self) -> String {
-        let named = match self.servers.is_empty() {
-            true => "it".to_owned(),
-            false => servers(self.servers.iter().copied()),
+        let named = if self.servers.is_empty() {
+            "it".to_owned()
+        } else {
+            servers(self.servers.iter().copied())
         };
         let is = if 1 < self.servers.len() { "are" } else { "is" };
         let (voters, observers) = (self.voters.unwrap_or(0), self.observers.unwrap_or(0));

@@ -35,12 +35,13 @@ fn settings(text: &str) -> Result<BTreeMap<String, String>, Vec<String>> {
             Err(error) => wrong.push(format!("line {number}: {error}")),
         }
     }
-    match wrong.is_empty() {
-        true => Ok(found
+    if wrong.is_empty() {
+        Ok(found
             .into_iter()
             .map(|(key, (value, _))| (key, value))
-            .collect()),
-        false => Err(wrong),
+            .collect())
+    } else {
+        Err(wrong)
     }
 }
 

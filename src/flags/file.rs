@@ -11,9 +11,10 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// What a message calls it.
 pub(crate) fn name(path: &Path) -> String {
-    match is_standard_input(path) {
-        true => "standard input".to_owned(),
-        false => path.display().to_string(),
+    if is_standard_input(path) {
+        "standard input".to_owned()
+    } else {
+        path.display().to_string()
     }
 }
 
@@ -22,9 +23,10 @@ pub(crate) fn name(path: &Path) -> String {
 /// # Errors
 /// It cannot be read.
 pub(super) fn text(path: &Path) -> Result<String, Error> {
-    let text = match is_standard_input(path) {
-        true => io::read_to_string(io::stdin()),
-        false => std::fs::read_to_string(path),
+    let text = if is_standard_input(path) {
+        io::read_to_string(io::stdin())
+    } else {
+        std::fs::read_to_string(path)
     };
     let unreadable = || Error::new(Kind::Usage, format!("cannot read {}", name(path)));
     let text = text.map_err(|error| unreadable().caused_by(error))?;

@@ -95,9 +95,10 @@ pub(crate) fn keyed(text: &str) -> Result<Edit, String> {
         (None, Some(key)) => (key, None),
         (None, None) => ("", None),
     };
-    match key.is_empty() {
-        true => Err("expected KEY=VALUE".to_owned()),
-        false => Ok((label_key(key)?, value)),
+    if key.is_empty() {
+        Err("expected KEY=VALUE".to_owned())
+    } else {
+        Ok((label_key(key)?, value))
     }
 }
 
@@ -115,31 +116,30 @@ pub(crate) fn label(text: &str) -> Result<Edit, String> {
 
 /// An annotation of an object on which the plugin keeps marks of its own.
 pub(crate) fn annotation(text: &str) -> Result<Edit, String> {
-    match text.starts_with("kubectl-zk/") {
-        true => {
-            Err("annotations that begin with kubectl-zk/ are reserved for the plugin".to_owned())
-        }
-        false => keyed(text),
+    if text.starts_with("kubectl-zk/") {
+        Err("annotations that begin with kubectl-zk/ are reserved for the plugin".to_owned())
+    } else {
+        keyed(text)
     }
 }
 
 /// The name of an object.
 pub(crate) fn object_name(text: &str) -> Result<String, String> {
-    match labels::is_object_name(text) {
-        true => Ok(text.to_owned()),
-        false => Err(
-            "an object name may contain only lower-case letters, digits, '-' and '.'".to_owned(),
-        ),
+    if labels::is_object_name(text) {
+        Ok(text.to_owned())
+    } else {
+        Err("an object name may contain only lower-case letters, digits, '-' and '.'".to_owned())
     }
 }
 
 /// A label's key.
 pub(crate) fn label_key(text: &str) -> Result<String, String> {
-    match labels::is_label_key(text) {
-        true => Ok(text.to_owned()),
-        false => Err(format!(
+    if labels::is_label_key(text) {
+        Ok(text.to_owned())
+    } else {
+        Err(format!(
             "{text:?} is not a valid key: use [DOMAIN/]NAME, a name of at most 63 letters, digits, '-', '_' and '.'"
-        )),
+        ))
     }
 }
 

@@ -51,9 +51,10 @@ impl Run {
             (self.version, self.since) = (version, elapsed);
         }
         self.elapsed = elapsed;
-        self.leaderless = match seen.leaders().is_empty() {
-            true => self.leaderless.or(Some(elapsed)),
-            false => None,
+        self.leaderless = if seen.leaders().is_empty() {
+            self.leaderless.or(Some(elapsed))
+        } else {
+            None
         };
         let goal = seen.ensemble().map(|it| (it.replicas, it.observers));
         self.found.extend(goal);

@@ -138,9 +138,10 @@ fn finish(seeded: &Seeded, site: &Site) -> Next {
 }
 
 fn dropped(site: &Site, ids: BTreeSet<ServerId>) -> Next {
-    match ids.iter().all(|id| site.disks[id].going) {
-        true => Next::Wait(format!("the disk of {}", servers(ids.into_iter().take(1)))),
-        false => Next::Drop(ids),
+    if ids.iter().all(|id| site.disks[id].going) {
+        Next::Wait(format!("the disk of {}", servers(ids.into_iter().take(1))))
+    } else {
+        Next::Drop(ids)
     }
 }
 

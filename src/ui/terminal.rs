@@ -101,9 +101,10 @@ impl Ui {
 
     /// Writes what a server said to stdout: verbatim, but on a terminal control characters are shown, not sent.
     pub fn bytes(&self, bytes: &[u8]) -> Result<(), UiError> {
-        match self.stdout_is_terminal() {
-            true => self.data(&escape::text(&String::from_utf8_lossy(bytes))),
-            false => self.write(bytes),
+        if self.stdout_is_terminal() {
+            self.data(&escape::text(&String::from_utf8_lossy(bytes)))
+        } else {
+            self.write(bytes)
         }
     }
 

@@ -103,9 +103,10 @@ pub async fn run(
     });
     health.findings = found.flatten().collect();
     let view = CheckView::new(&seen, &health.summary, &reviewed);
-    let view = match args.output.is_for_people() {
-        true => view.with_log(&last_words(context, &seen, &health.findings).await),
-        false => view,
+    let view = if args.output.is_for_people() {
+        view.with_log(&last_words(context, &seen, &health.findings).await)
+    } else {
+        view
     };
     show(context, &view, &args.output, args.fails.at(&health))
 }
@@ -142,8 +143,9 @@ fn show(
     context.pass_on_warnings();
     let text = render(view, output, true, context.ui.paper())?;
     context.ui.data(&text)?;
-    Ok(match fails {
-        true => Exit::Unhealthy,
-        false => Exit::Success,
+    Ok(if fails {
+        Exit::Unhealthy
+    } else {
+        Exit::Success
     })
 }

@@ -81,9 +81,10 @@ pub(crate) fn install(ui: &Ui, place: Place) -> Result<Exit, Error> {
     let at = link::at(&dir, LINK);
     let beside = link::at(&dir, "kubectl-zk");
     // A bare file name stays valid after a package upgrade; a path may not.
-    let target = match link::is_same(&beside, &program) {
-        true => PathBuf::from(beside.file_name().unwrap_or_default()),
-        false => program.clone(),
+    let target = if link::is_same(&beside, &program) {
+        PathBuf::from(beside.file_name().unwrap_or_default())
+    } else {
+        program.clone()
     };
     let did = match link::look(&at, &program) {
         Found::Ours(old) if old == target => "unchanged",
@@ -139,13 +140,14 @@ fn directory(place: Place, program: &Path) -> Result<PathBuf, Error> {
     let krews = || krew(program).map(|root| root.join("bin"));
     let dir = place.dir.or_else(krews).or_else(|| found(program));
     let dir = dir.unwrap_or(beside.to_owned());
-    match dir.is_dir() {
-        true => Ok(dir),
-        false => Err(Error::new(
+    if dir.is_dir() {
+        Ok(dir)
+    } else {
+        Err(Error::new(
             Kind::NotFound,
             format!("{} is not a directory", dir.display()),
         )
-        .hint("name one that kubectl searches: --dir DIR, one of $PATH")),
+        .hint("name one that kubectl searches: --dir DIR, one of $PATH"))
     }
 }
 

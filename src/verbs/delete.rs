@@ -236,9 +236,10 @@ fn ask(
         "Delete ensemble {name}{data} in namespace {}, context {}? {clients} clients are connected.",
         context.cluster.namespace, context.cluster.context
     );
-    match context.ui.confirm(&question)? {
-        true => Ok(()),
-        false => Err(Error::new(Kind::Refused, "nothing was deleted")),
+    if context.ui.confirm(&question)? {
+        Ok(())
+    } else {
+        Err(Error::new(Kind::Refused, "nothing was deleted"))
     }
 }
 

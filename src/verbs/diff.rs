@@ -100,9 +100,10 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
     context
         .ui
         .data(&render(&view, &args.output, true, context.ui.paper())?)?;
-    match differs {
-        true => Ok(Exit::Failure),
-        false => Ok(Exit::Success),
+    if differs {
+        Ok(Exit::Failure)
+    } else {
+        Ok(Exit::Success)
     }
 }
 

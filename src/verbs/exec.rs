@@ -142,9 +142,10 @@ fn confirm(context: &Context<'_>, args: &ExecArgs, servers: &[ServerId]) -> Resu
         context.cluster.namespace,
         context.cluster.context
     );
-    match context.ui.confirm(&question)? {
-        true => Ok(()),
-        false => Err(Error::new(Kind::Refused, "nothing was reset")),
+    if context.ui.confirm(&question)? {
+        Ok(())
+    } else {
+        Err(Error::new(Kind::Refused, "nothing was reset"))
     }
 }
 

@@ -170,9 +170,10 @@ fn show(context: &Context<'_>, args: &LogsArgs, line: &Line, of_many: bool) -> R
         context.ui.data(&value::json_line(&view)?)?;
         return Ok(());
     }
-    let whose = match of_many {
-        true => format!("server {server} | "),
-        false => String::new(),
+    let whose = if of_many {
+        format!("server {server} | ")
+    } else {
+        String::new()
     };
     context
         .ui

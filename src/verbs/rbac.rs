@@ -131,9 +131,10 @@ fn split<'a>(
 }
 
 fn no_holder(word: &str) -> Error {
-    let text = match KINDS.contains(&word) {
-        true => format!("--for {word}: a name is missing"),
-        false => format!("--for {word}: unknown kind of subject"),
+    let text = if KINDS.contains(&word) {
+        format!("--for {word}: a name is missing")
+    } else {
+        format!("--for {word}: unknown kind of subject")
     };
     Error::new(Kind::Usage, text)
         .hint("--for user NAME, --for group NAME, or --for serviceaccount [NAMESPACE:]NAME")
@@ -167,12 +168,13 @@ fn account(text: &str, here: &str) -> Result<Holder, Error> {
 /// A Role's name is a part of a path, and anything that may be one (apimachinery's `ValidatePathSegmentName`).
 fn role_name(name: String) -> Result<String, Error> {
     let bad = ["", ".", ".."].contains(&name.as_str()) || name.contains(['/', '%']);
-    match bad {
-        true => Err(Error::new(
+    if bad {
+        Err(Error::new(
             Kind::Usage,
             format!("--name {name:?} cannot name a Role: / and % are not allowed"),
-        )),
-        false => Ok(name),
+        ))
+    } else {
+        Ok(name)
     }
 }
 
@@ -189,15 +191,16 @@ fn needing(names: &[String], all: &[&'static Verb]) -> Result<Vec<&'static Verb>
             )),
         }
     })?;
-    match verbs.is_empty() {
-        true => Err(Error::new(
+    if verbs.is_empty() {
+        Err(Error::new(
             Kind::Usage,
             format!(
                 "there is nothing to grant: {} needs no rights",
                 names.join(", ")
             ),
-        )),
-        false => Ok(verbs),
+        ))
+    } else {
+        Ok(verbs)
     }
 }
 

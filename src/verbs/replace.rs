@@ -169,9 +169,10 @@ fn ask(
         context.cluster.context,
         name.claim(*id),
     );
-    match context.ui.confirm(&question)? {
-        true => Ok(()),
-        false => Err(Error::new(Kind::Refused, "nothing was changed")),
+    if context.ui.confirm(&question)? {
+        Ok(())
+    } else {
+        Err(Error::new(Kind::Refused, "nothing was changed"))
     }
 }
 

@@ -239,9 +239,10 @@ impl Report<'_> {
     }
 
     fn lacks(&mut self, right: &str, resource: &str, fault: &Fault) {
-        match fault.is_forbidden() {
-            true => self.missing.push(Right::new(right, resource)),
-            false => self.faults.push(format!("{resource}: {fault}")),
+        if fault.is_forbidden() {
+            self.missing.push(Right::new(right, resource))
+        } else {
+            self.faults.push(format!("{resource}: {fault}"))
         }
     }
 
@@ -254,11 +255,11 @@ impl Report<'_> {
         for text in &missing {
             self.context.ui.warning(text);
         }
-        match missing.is_empty() {
-            true => Ok(()),
-            false => self
-                .archive
-                .text("missing.txt", &(missing.join("\n") + "\n")),
+        if missing.is_empty() {
+            Ok(())
+        } else {
+            self.archive
+                .text("missing.txt", &(missing.join("\n") + "\n"))
         }
     }
 }

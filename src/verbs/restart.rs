@@ -108,9 +108,10 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
         servers: ids.clone(),
         ..Aim::of(Verb::Restart)
     };
-    let whom = match ids.is_empty() {
-        true => Whom::All,
-        false => Whom::These(ids),
+    let whom = if ids.is_empty() {
+        Whom::All
+    } else {
+        Whom::These(ids)
     };
     let drive = Drive {
         context,

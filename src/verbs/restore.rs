@@ -188,9 +188,10 @@ pub(crate) async fn run(
         keeps_settings(&args)?;
         return in_place.restore(unpacked).await;
     }
-    let former = match args.default_settings {
-        true => Ensemble::new(args.name.clone()),
-        false => unpacked.former(context.ui, &args.name)?,
+    let former = if args.default_settings {
+        Ensemble::new(args.name.clone())
+    } else {
+        unpacked.former(context.ui, &args.name)?
     };
     unpacked
         .write(context, &wished(&args, former), args.timeout)

@@ -247,17 +247,19 @@ fn ask(context: &Context<'_>, args: &ScaleArgs, steps: &[Step]) -> Result<(), Er
     for step in steps {
         context.ui.status(&format!("  {step}"));
     }
-    let disks = match args.delete_data {
-        true => "THE DISKS of removed servers WILL BE DELETED",
-        false => "The disks of removed servers are kept",
+    let disks = if args.delete_data {
+        "THE DISKS of removed servers WILL BE DELETED"
+    } else {
+        "The disks of removed servers are kept"
     };
     let question = format!(
         "Scale down ensemble {} in namespace {}, context {}, as listed above? {disks}.",
         args.name, context.cluster.namespace, context.cluster.context
     );
-    match context.ui.confirm(&question)? {
-        true => Ok(()),
-        false => Err(Error::new(Kind::Refused, "nothing was changed")),
+    if context.ui.confirm(&question)? {
+        Ok(())
+    } else {
+        Err(Error::new(Kind::Refused, "nothing was changed"))
     }
 }
 

@@ -177,9 +177,10 @@ async fn show(context: &Context<'_>, args: &StatusArgs) -> Result<Exit, Error> {
     };
     context.pass_on_warnings();
     context.ui.data(&text)?;
-    Ok(match judged.iter().any(|it| args.fails.at(it)) {
-        true => Exit::Unhealthy,
-        false => Exit::Success,
+    Ok(if judged.iter().any(|it| args.fails.at(it)) {
+        Exit::Unhealthy
+    } else {
+        Exit::Success
     })
 }
 
@@ -191,9 +192,10 @@ async fn one(
 ) -> Result<(String, Vec<Health>), Error> {
     let seen = with_identity(context, name, asking).await?;
     let (view, health) = judge(&seen);
-    let view = match args.no_logs || !args.output.is_for_people() {
-        true => view,
-        false => view.with_log(&last_words(context, &seen, &health.findings).await),
+    let view = if args.no_logs || !args.output.is_for_people() {
+        view
+    } else {
+        view.with_log(&last_words(context, &seen, &health.findings).await)
     };
     let text = render(&view, &args.output, !args.no_headers, context.ui.paper())?;
     Ok((head(context, args, &seen) + &text, vec![health]))

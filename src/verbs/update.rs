@@ -67,9 +67,10 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         name: &args.name,
         doing: Doing {
             what: "update",
-            stuck: match args.undo {
-                true => format!("once the cause is fixed: {}", by_name(context, &args)),
-                false => format!("to go back: {undo}"),
+            stuck: if args.undo {
+                format!("once the cause is fixed: {}", by_name(context, &args))
+            } else {
+                format!("to go back: {undo}")
             },
             again: again(context, &args),
         },
@@ -137,9 +138,10 @@ async fn look_again(
 
 /// How to continue: running `--undo` again would undo the undo.
 fn again(context: &Context<'_>, args: &UpdateArgs) -> String {
-    match args.undo {
-        true => go_on(context, args),
-        false => RUN_AGAIN.to_owned(),
+    if args.undo {
+        go_on(context, args)
+    } else {
+        RUN_AGAIN.to_owned()
     }
 }
 
@@ -197,9 +199,10 @@ async fn changes(
         };
         if known { &mut same } else { &mut templates }.insert(*id);
     }
-    let left = match args.force_conflicts {
-        true => BTreeSet::new(),
-        false => update::left(seen, &templates),
+    let left = if args.force_conflicts {
+        BTreeSet::new()
+    } else {
+        update::left(seen, &templates)
     };
     let objects = compared
         .into_iter()
@@ -234,11 +237,12 @@ async fn disks(
 fn no_growth(fault: Fault, size: &Quantity) -> Error {
     let fixed = fault.to_string().contains("must support resize");
     let error = Error::from(fault);
-    match fixed {
-        true => error.hint(format!(
-            "the disks cannot grow to {size}: their StorageClass has no allowVolumeExpansion (kubectl get storageclass)"
-        )),
-        false => error,
+    if fixed {
+        error.hint(format!(
+        "the disks cannot grow to {size}: their StorageClass has no allowVolumeExpansion (kubectl get storageclass)"
+    ))
+    } else {
+        error
     }
 }
 

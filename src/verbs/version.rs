@@ -69,9 +69,10 @@ pub async fn run(
             .to_owned(),
         server_version: None,
     };
-    let server = match args.client {
-        true => Ok(None),
-        false => theirs(reach).await.map(Some),
+    let server = if args.client {
+        Ok(None)
+    } else {
+        theirs(reach).await.map(Some)
     };
     let failed = server.map(|server| view.server_version = server).err();
     ui.data(&match args.output {

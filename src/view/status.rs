@@ -170,9 +170,10 @@ impl EnsembleStatus {
         let (table, render) = (self.table(look.wide), |it: Table| {
             it.render(look.headers, look.paper())
         });
-        match look.wide && look.headers && look.width.is_some() {
-            true => table.split_at(HEADS.len()).map(render).join("\n"),
-            false => render(table),
+        if look.wide && look.headers && look.width.is_some() {
+            table.split_at(HEADS.len()).map(render).join("\n")
+        } else {
+            render(table)
         }
     }
 

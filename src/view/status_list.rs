@@ -108,12 +108,13 @@ impl View for EnsembleList {
     /// The mark is for terminals: a script compares the verdict.
     fn text(&self, look: Look) -> String {
         let any = self.items.iter().any(|it| !it.findings.is_empty());
-        let (mark, note) = match any && look.width.is_some() && look.headers && !look.wide {
-            true => (
+        let (mark, note) = if any && look.width.is_some() && look.headers && !look.wide {
+            (
                 "*",
                 "\n* has findings: `kubectl zk status NAME` shows them\n",
-            ),
-            false => ("", ""),
+            )
+        } else {
+            ("", "")
         };
         self.rows(look.wide, mark)
             .render(look.headers, look.paper())

@@ -21,9 +21,12 @@ fn read(path: &str) -> String {
 fn sources(folder: &Path) -> String {
     let entries = fs::read_dir(folder).unwrap();
     let paths = entries.map(|entry| entry.unwrap().path());
-    let texts = paths.map(|path| match path.is_dir() {
-        true => sources(&path),
-        false => fs::read_to_string(&path).unwrap(),
+    let texts = paths.map(|path| {
+        if path.is_dir() {
+            sources(&path)
+        } else {
+            fs::read_to_string(&path).unwrap()
+        }
     });
     texts.collect()
 }

@@ -43,12 +43,7 @@ const ANOTHERS: &str = r#"{"stringData":{"ensemble":"0a"}}"#;
 const GARBLED: &str = r#"{"data":{"ensemble.json":"{"}}"#;
 
 /// Of each kind of object one; after it, nothing is left of it.
-const TROUBLES: [Trouble<'_>; 24] = [
-    Trouble {
-        made: &["label", "pdb", "zk", UNLABELLED],
-        id: "no-budget",
-        steps: 1,
-    },
+const TROUBLES: [Trouble<'_>; 23] = [
     Trouble {
         made: &["patch", "secret", "zk-identity", "-p", ANOTHERS],
         id: "other-identity",

@@ -128,9 +128,10 @@ impl Ways {
             server.write_all(&bytes[..length])?;
         }
         self.gone.store(true, Ordering::SeqCst);
-        match self.awaited.load(Ordering::SeqCst) {
-            true => Ok(()),
-            false => server.shutdown(Shutdown::Both),
+        if self.awaited.load(Ordering::SeqCst) {
+            Ok(())
+        } else {
+            server.shutdown(Shutdown::Both)
         }
     }
 

@@ -61,9 +61,10 @@ pub(crate) fn of(verb: &str, arg: &Arg, again: bool) -> Offer {
 /// Verbs that change nothing work with ensembles of other tools, too; but those have no intent that `diff` could compare.
 fn ensembles(verb: &str) -> Wanted {
     let only_looks = |verb: &Verb| !verb.changes() && verb.name != "diff" || verb.name == "clone";
-    match verbs::named(verb).is_some_and(only_looks) {
-        true => Wanted::AnyEnsembles,
-        false => Wanted::Ensembles,
+    if verbs::named(verb).is_some_and(only_looks) {
+        Wanted::AnyEnsembles
+    } else {
+        Wanted::Ensembles
     }
 }
 

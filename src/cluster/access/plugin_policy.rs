@@ -39,12 +39,13 @@ pub(crate) fn allow(command: &str, env: &Env) -> Result<(), BadCredentials> {
         Some("Allowlist") => {
             let found = look_up(command, env);
             let mut list = preference.credential_plugin_allowlist.into_iter().flatten();
-            match list.any(|allowed| look_up(&allowed.name, env) == found) {
-                true => Ok(()),
-                false => denied(format!(
+            if list.any(|allowed| look_up(&allowed.name, env) == found) {
+                Ok(())
+            } else {
+                denied(format!(
                     "plugin path \"{}\" is not permitted by the credential plugin allowlist",
                     found.display()
-                )),
+                ))
             }
         }
         Some(policy) => denied(format!(

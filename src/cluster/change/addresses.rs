@@ -108,9 +108,10 @@ impl Cluster {
                 ..making
             };
             let (_, created) = self.apply_one(&wanted, making).await?;
-            change = match created {
-                true => Change::Created,
-                false => Change::Configured,
+            change = if created {
+                Change::Created
+            } else {
+                Change::Configured
             };
         }
         let object = described(&wanted);

@@ -62,9 +62,10 @@ impl Cluster {
         change: Option<&Change>,
     ) -> Result<Set, Fault> {
         let now = self.api::<ConfigMap>().get(&name.intent()).await?;
-        match assemble::change(&now).as_ref() == before {
-            true => self.announce_in(&now, change).await,
-            false => Ok(Set::Stale),
+        if assemble::change(&now).as_ref() == before {
+            self.announce_in(&now, change).await
+        } else {
+            Ok(Set::Stale)
         }
     }
 
@@ -95,9 +96,10 @@ impl Cluster {
         by: Option<&Change>,
     ) -> Result<Option<Set>, Fault> {
         let now = self.api::<ConfigMap>().get(&ours.name.intent()).await?;
-        match assemble::change(&now).is_some_and(|change| change.id == ours.id) {
-            true => self.announce_in(&now, by).await.map(Some),
-            false => Ok(None),
+        if assemble::change(&now).is_some_and(|change| change.id == ours.id) {
+            self.announce_in(&now, by).await.map(Some)
+        } else {
+            Ok(None)
         }
     }
 
@@ -119,12 +121,13 @@ impl Cluster {
             Err(fault) if fault.is_not_found() => None,
             announced => announced?,
         };
-        match announced.is_some_and(|change| change.id == held.id) {
-            true => Ok(()),
-            false => Err(Fault::Conflict {
+        if announced.is_some_and(|change| change.id == held.id) {
+            Ok(())
+        } else {
+            Err(Fault::Conflict {
                 message: "another change of the ensemble has been announced".to_owned(),
                 owners: Vec::new(),
-            }),
+            })
         }
     }
 

@@ -87,9 +87,10 @@ impl Cluster {
             config,
             stateful_sets: _,
         } = objects;
-        let former = match before.is_empty() {
-            true => Addresses::new(),
-            false => self.written(ensemble).await?.former(),
+        let former = if before.is_empty() {
+            Addresses::new()
+        } else {
+            self.written(ensemble).await?.former()
         };
         let mut made = vec![self.made(budget, before, making).await?];
         if let Some(policy) = network_policy {
@@ -136,9 +137,10 @@ impl Cluster {
     /// # Errors
     /// Any fault; [`Fault::Conflict`] where it is not.
     pub async fn hold_before(&self, making: Making<'_>) -> Result<(), Fault> {
-        match making.seen {
-            true => Ok(()),
-            false => self.hold_if(making.held).await,
+        if making.seen {
+            Ok(())
+        } else {
+            self.hold_if(making.held).await
         }
     }
 
@@ -179,9 +181,10 @@ impl Cluster {
 
     /// With force, what others set goes first.
     async fn take_back_if<K: Object>(&self, object: &K, making: Making<'_>) -> Result<bool, Fault> {
-        match making.force && !making.dry_run {
-            true => Box::pin(self.take_back(object, making.held)).await,
-            false => Ok(false),
+        if making.force && !making.dry_run {
+            Box::pin(self.take_back(object, making.held)).await
+        } else {
+            Ok(false)
         }
     }
 

@@ -41,9 +41,10 @@ impl Cluster {
         wish: &Ensemble,
         leaving: &BTreeSet<ServerId>,
     ) -> Result<Set, Fault> {
-        let list = match leaving.is_empty() {
-            true => Value::Null,
-            false => identity::id_list(leaving.iter().copied()).into(),
+        let list = if leaving.is_empty() {
+            Value::Null
+        } else {
+            identity::id_list(leaving.iter().copied()).into()
         };
         self.write_intent(seen, wish, None, json!({labels::LEAVING: list}))
             .await

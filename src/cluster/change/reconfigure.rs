@@ -79,9 +79,10 @@ impl From<SessionError> for Undone {
             ),
             _ => true,
         };
-        match passes || error.leaves_outcome_unknown() {
-            true => Self::Look(error),
-            false => Self::Never(error),
+        if passes || error.leaves_outcome_unknown() {
+            Self::Look(error)
+        } else {
+            Self::Never(error)
         }
     }
 }

@@ -62,9 +62,10 @@ impl Cluster {
         let found = prepared(&there, claim);
         if found == Prepared::Disk {
             let mark = json!({labels::RESTORING: claim.annotations().get(labels::RESTORING)});
-            return match self.annotate(&there, &mark).await? {
-                true => Ok(Prepared::Disk),
-                false => Ok(Prepared::Changes),
+            return if self.annotate(&there, &mark).await? {
+                Ok(Prepared::Disk)
+            } else {
+                Ok(Prepared::Changes)
             };
         }
         Ok(found)

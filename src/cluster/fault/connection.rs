@@ -46,9 +46,10 @@ pub(crate) fn fault(server: &str, error: &(dyn Error + 'static)) -> Fault {
 /// Why a connection broke that was there.
 pub(crate) fn broken(error: &(dyn Error + 'static)) -> String {
     let said = chain(error);
-    match CUT.iter().any(|word| said.contains(word)) {
-        true => "EOF".to_owned(),
-        false => said,
+    if CUT.iter().any(|word| said.contains(word)) {
+        "EOF".to_owned()
+    } else {
+        said
     }
 }
 

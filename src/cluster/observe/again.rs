@@ -170,12 +170,13 @@ impl<'a> Again<'a> {
         let differs = |(uid, said): (&String, &Said)| {
             known.get(uid).is_none_or(|before| before.differs(said))
         };
-        let others = match fresh.iter().any(differs) {
-            true => self.asked(&still).await,
-            false => still
+        let others = if fresh.iter().any(differs) {
+            self.asked(&still).await
+        } else {
+            still
                 .iter()
                 .filter_map(|pod| Some((uid(pod).to_owned(), known.get(uid(pod))?.clone())))
-                .collect(),
+                .collect()
         };
         others.into_iter().chain(fresh).collect()
     }

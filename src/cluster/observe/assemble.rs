@@ -183,9 +183,10 @@ fn add_pods(
 ) {
     let prefix = format!("{}-", seen.name);
     for pod in &world.pods {
-        let id = match of_it(&pod.about) {
-            true => pod.about.server,
-            false => by_hand::server(seen, pod),
+        let id = if of_it(&pod.about) {
+            pod.about.server
+        } else {
+            by_hand::server(seen, pod)
         };
         let Some(id) = id else {
             continue;

@@ -36,9 +36,10 @@ impl Parts {
     /// All that says something of this ensemble, once.
     pub(crate) fn take(&mut self, namespace: &str, name: &str) -> World {
         let key = (namespace.to_owned(), name.to_owned());
-        let part = match self.by_hand.contains(&key) {
-            true => self.whole.get(namespace).cloned(),
-            false => self.labelled.remove(&key),
+        let part = if self.by_hand.contains(&key) {
+            self.whole.get(namespace).cloned()
+        } else {
+            self.labelled.remove(&key)
         };
         part.unwrap_or_else(|| self.nothing.clone())
     }

@@ -65,9 +65,10 @@ pub(crate) fn server(seen: &Observed, pod: &Kept<Pod>) -> Option<ServerId> {
         return None;
     }
     let labelled = pod.about.server;
-    let is = |id: ServerId, service: &PeerService| match service.selector.is_empty() {
-        true => labelled == Some(id),
-        false => {
+    let is = |id: ServerId, service: &PeerService| {
+        if service.selector.is_empty() {
+            labelled == Some(id)
+        } else {
             labelled.is_none_or(|label| label == id)
                 && services::selects(&service.selector, &pod.fact.labels)
         }

@@ -80,9 +80,10 @@ impl Cluster {
         asking: Asking,
     ) -> Result<Option<Observed>, Fault> {
         let pods = self.pods(&self.of(name)).await?;
-        let other = match pods.is_empty() {
-            true => Box::pin(self.observe_other(name, asking)).await?,
-            false => None,
+        let other = if pods.is_empty() {
+            Box::pin(self.observe_other(name, asking)).await?
+        } else {
+            None
         };
         match other.as_ref().and_then(|seen| seen.maker.as_ref()) {
             Some(maker) if maker.reach.is_some() && !maker.has_namesake => Ok(other),

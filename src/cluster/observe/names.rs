@@ -40,9 +40,10 @@ impl Cluster {
         };
         let pods = scope.pods(&self.client).await?;
         let by_hand = pods.iter().any(|pod| pod.about.instance.is_none());
-        let services = match by_hand {
-            true => self.services().await?,
-            false => Vec::new(),
+        let services = if by_hand {
+            self.services().await?
+        } else {
+            Vec::new()
         };
         let world = World {
             pods,

@@ -52,9 +52,10 @@ pub(crate) async fn report(
         Some(limit) => serde_json::json!({"max_client_cnxns": limit}),
         None => told(server, "configuration").await?,
     };
-    let snapshot = match said.zxid.counter() < AdminReport::FAR_BEHIND {
-        true => None,
-        false => told(server, "last_snapshot").await,
+    let snapshot = if said.zxid.counter() < AdminReport::FAR_BEHIND {
+        None
+    } else {
+        told(server, "last_snapshot").await
     };
     Some(AdminReport {
         crowd: most(&connections, &CONNECTIONS, &configuration, |_| true)?,
@@ -63,9 +64,10 @@ pub(crate) async fn report(
             .and_then(|it| hexadecimal(it["zxid"].as_str()?))
             .map(Zxid),
         silent: silent(&connections),
-        digests: match with_digests {
-            true => digests(server).await.unwrap_or_default(),
-            false => BTreeMap::new(),
+        digests: if with_digests {
+            digests(server).await.unwrap_or_default()
+        } else {
+            BTreeMap::new()
         },
         watches: share(server, counted.watches, WATCHES).await,
         ephemerals: share(server, ephemerals, EPHEMERALS).await,

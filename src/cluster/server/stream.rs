@@ -35,10 +35,13 @@ impl fmt::Display for Unreachable {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NoPod => f.write_str("no running pod"),
-            Self::Forbidden(denied) => match denied.right.is_named() {
-                true => write!(f, "forbidden; this right is missing: {}", denied.right),
-                false => write!(f, "forbidden: {denied}"),
-            },
+            Self::Forbidden(denied) => {
+                if denied.right.is_named() {
+                    write!(f, "forbidden; this right is missing: {}", denied.right)
+                } else {
+                    write!(f, "forbidden: {denied}")
+                }
+            }
             Self::Refused => f.write_str("connection refused"),
             Self::TimedOut => f.write_str("no answer in time"),
             Self::Node(text) => write!(f, "node unreachable: {text}"),

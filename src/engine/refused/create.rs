@@ -32,9 +32,10 @@ pub(crate) fn refused(
             None => error,
         };
         let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
-        return error.hint(match exists {
-            true => format!("or delete all data, permanently: {delete}"),
-            false => "or start over with --discard-data: all data is lost permanently".to_owned(),
+        return error.hint(if exists {
+            format!("or delete all data, permanently: {delete}")
+        } else {
+            "or start over with --discard-data: all data is lost permanently".to_owned()
         });
     }
     with_hints(context, error, name, refusal)

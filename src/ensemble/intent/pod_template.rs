@@ -241,9 +241,10 @@ fn named<'a>(
 }
 
 fn own(kind: &'static str, name: &str, is_own: bool) -> Result<(), InvalidTemplate> {
-    match is_own {
-        true => Err(InvalidTemplate::Own(kind, name.to_owned())),
-        false => Ok(()),
+    if is_own {
+        Err(InvalidTemplate::Own(kind, name.to_owned()))
+    } else {
+        Ok(())
     }
 }
 

@@ -19,9 +19,12 @@ pub type Roles = BTreeMap<ServerId, Role>;
 /// The roles in an ensemble of so many voters and observers.
 pub fn roles(voters: Size, observers: u8) -> Roles {
     let last = voters.get().saturating_add(observers.min(MOST_OBSERVERS));
-    let role = |number| match number <= voters.get() {
-        true => Role::Participant,
-        false => Role::Observer,
+    let role = |number| {
+        if number <= voters.get() {
+            Role::Participant
+        } else {
+            Role::Observer
+        }
     };
     (1..=last)
         .filter_map(|number| Some((ServerId::try_from(number).ok()?, role(number))))

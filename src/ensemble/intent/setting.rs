@@ -168,9 +168,10 @@ fn check_words(key: &str, value: &str) -> Result<(), InvalidSetting> {
     let words: Vec<&str> = value.split(',').map(str::trim).collect();
     let lacks = |word: &&str| !words.contains(word) && !words.contains(&"*");
     let missing: Vec<&'static str> = ASKED.into_iter().filter(lacks).collect();
-    match bare == "4lw.commands.whitelist" && !missing.is_empty() {
-        true => Err(InvalidSetting::Words(missing)),
-        false => Ok(()),
+    if bare == "4lw.commands.whitelist" && !missing.is_empty() {
+        Err(InvalidSetting::Words(missing))
+    } else {
+        Ok(())
     }
 }
 

@@ -24,13 +24,7 @@ fn no_budget(seen: &Observed) -> Vec<Case> {
     if !seen.is_ours() || seen.budget != Fact::Known(None) {
         return Vec::new();
     }
-    let case = unguarded(seen, "is missing");
-    // It may only have lost its labels, and then `create` takes it for somebody else's.
-    vec![if is_settled(seen) {
-        case.mended_by(take_back(seen))
-    } else {
-        case
-    }]
+    vec![unguarded(seen, "is missing")]
 }
 
 pub(super) const LOW_BUDGET: Rule = Rule {

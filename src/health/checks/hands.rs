@@ -32,9 +32,10 @@ fn disks_going(seen: &Observed) -> Vec<Case> {
             "the disk of server {id}, PersistentVolumeClaim {},",
             claim.name
         );
-        let what = match claim.deleting {
-            true => format!("{disk} is being deleted: its data is gone once its pod is"),
-            false => format!("{disk} has lost its volume"),
+        let what = if claim.deleting {
+            format!("{disk} is being deleted: its data is gone once its pod is")
+        } else {
+            format!("{disk} has lost its volume")
         };
         let alone = majority == Some(false);
         let copy = seen.copied(id).filter(|_| alone && seen.is_ours());
@@ -148,12 +149,13 @@ fn without_intent(seen: &Observed) -> Vec<Case> {
     let kept = seen.disks.iter().any(|id| !seen.members.contains_key(id));
     let lives = kept || seen.serving().next().is_some() || seen.members.keys().any(marked);
     let missing = format!("ConfigMap {name} (the intent) is missing, but its StatefulSets exist");
-    let (what, fix) = match lives {
-        true => (missing, format!("kubectl zk create {name}")),
-        false => (
+    let (what, fix) = if lives {
+        (missing, format!("kubectl zk create {name}"))
+    } else {
+        (
             format!("{missing}: a delete and a create collided, and nothing was written yet"),
             format!("kubectl zk delete {name} --delete-data"),
-        ),
+        )
     };
     vec![Case::new(what).mended_by(in_namespace(seen, &fix))]
 }

@@ -117,19 +117,21 @@ fn unfinished_update(seen: &Observed) -> Vec<Case> {
         return Vec::new();
     }
     let old = old(seen);
-    let left = match old.is_empty() {
-        true => String::new(),
-        false => format!(", {} not been updated yet", have(&old)),
+    let left = if old.is_empty() {
+        String::new()
+    } else {
+        format!(", {} not been updated yet", have(&old))
     };
     let update = format!("kubectl zk update {}", seen.name);
     let undo = in_namespace(seen, &format!("{update} --undo"));
     let update = in_namespace(seen, &update);
-    let (other, fix) = match is_stuck(seen) {
-        true => (
+    let (other, fix) = if is_stuck(seen) {
+        (
             format!("to continue once the cause is fixed: {update}"),
             undo,
-        ),
-        false => (format!("to go back: {undo}"), update),
+        )
+    } else {
+        (format!("to go back: {undo}"), update)
     };
     let what = format!("an update is not finished{left}; {other}");
     vec![Case::new(what).about(old).mended_by(fix)]
@@ -196,9 +198,10 @@ fn co_located(seen: &Observed) -> Vec<Case> {
     let shared = nodes.into_iter().filter(|(_, ids)| 1 < ids.len());
     shared
         .map(|(node, ids)| {
-            let lost = match has_majority_without(seen, &ids) {
-                true => "",
-                false => ", and the others are no majority",
+            let lost = if has_majority_without(seen, &ids) {
+                ""
+            } else {
+                ", and the others are no majority"
             };
             let what = format!(
                 "servers {} are on the same node {node}: they would fail together{lost}",

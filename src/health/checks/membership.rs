@@ -67,9 +67,10 @@ fn configurations(seen: &Observed) -> Vec<Case> {
             ),
         };
         let ours = config.version == committed.version && seen.is_ours();
-        let fix = match ours {
-            true => format!("kubectl zk repair {} --addresses", seen.name),
-            false => format!("kubectl zk exec {} conf", seen.name),
+        let fix = if ours {
+            format!("kubectl zk repair {} --addresses", seen.name)
+        } else {
+            format!("kubectl zk exec {} conf", seen.name)
         };
         let fix = in_namespace(seen, &fix);
         Some(Case::new(what).about([member.id]).mended_by(fix))

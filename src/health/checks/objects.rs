@@ -215,9 +215,10 @@ fn bad_intent(seen: &Observed) -> Vec<Case> {
     let edit = in_namespace(seen, &format!("kubectl edit configmap {name}"));
     let delete = in_namespace(seen, &format!("kubectl delete configmap {name}"));
     let quiet = seen.change.is_none() && seen.leaving.is_empty() && !seen.updating;
-    let fix = match quiet && seen.remembered {
-        true => format!("{delete} && {}", create_again(seen)),
-        false => edit,
+    let fix = if quiet && seen.remembered {
+        format!("{delete} && {}", create_again(seen))
+    } else {
+        edit
     };
     vec![Case::new(what).mended_by(fix)]
 }

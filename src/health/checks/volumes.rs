@@ -42,9 +42,10 @@ fn data_in_pods(seen: &Observed) -> Vec<Case> {
     let whose = servers(without.iter().copied());
     let what = format!("{whose} {keep}: when {each} is deleted, its data is gone");
     let case = Case::new(what).about(without);
-    vec![match is_asked_for {
-        true => case.rated(Severity::Info),
-        false => case,
+    vec![if is_asked_for {
+        case.rated(Severity::Info)
+    } else {
+        case
     }]
 }
 

@@ -58,9 +58,10 @@ pub fn next(seen: &Observed, run: &Run) -> Next {
 
 /// What was begun waits; what was not is refused.
 fn undecided(run: &Run, refusal: Refusal, reason: Reason) -> Next {
-    match run.changed {
-        true => Next::Wait(reason),
-        false => Next::Refuse(refusal),
+    if run.changed {
+        Next::Wait(reason)
+    } else {
+        Next::Refuse(refusal)
     }
 }
 
@@ -84,9 +85,10 @@ fn restate(seen: &Observed, id: ServerId, version: u64, leader: ServerId) -> Nex
     }
     let others = seen.voters_in_sync();
     let other = others.into_iter().find(|other| *other != leader);
-    let via = match id == leader {
-        true => other.unwrap_or(leader),
-        false => leader,
+    let via = if id == leader {
+        other.unwrap_or(leader)
+    } else {
+        leader
     };
     Next::Do(Step::Restate {
         server: id,

@@ -263,9 +263,10 @@ impl Look<'_> {
         let of = |there: &BTreeSet<ServerId>| ids.intersection(there).copied().collect();
         Step::Remove {
             services: of(&self.seen.services),
-            disks: match self.goal.delete_data {
-                true => of(&self.seen.disks),
-                false => BTreeSet::new(),
+            disks: if self.goal.delete_data {
+                of(&self.seen.disks)
+            } else {
+                BTreeSet::new()
             },
         }
     }

@@ -97,9 +97,10 @@ fn may_empty(id: ServerId, seen: &Observed) -> Option<Next> {
         return refuse(Refusal::NoMonitor);
     };
     let silent = seen.answer_of(id).is_none() && all.contains(&id);
-    match silent && others.len() as u64 <= followers {
-        true => refuse(Refusal::StillThere(id)),
-        false => None,
+    if silent && others.len() as u64 <= followers {
+        refuse(Refusal::StillThere(id))
+    } else {
+        None
     }
 }
 

@@ -113,9 +113,10 @@ fn removals(services: &BTreeSet<ServerId>, disks: &BTreeSet<ServerId>) -> String
         part("the disks of", disks),
     ];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
-    match parts.is_empty() {
-        true => "clear the record of the removed servers".to_owned(),
-        false => format!("remove {}", parts.join(" and ")),
+    if parts.is_empty() {
+        "clear the record of the removed servers".to_owned()
+    } else {
+        format!("remove {}", parts.join(" and "))
     }
 }
 

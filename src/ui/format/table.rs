@@ -195,9 +195,10 @@ impl Tone {
     /// A text in this tone, where there is colour.
     pub fn paint(self, text: &str, color: bool) -> String {
         let style = self.style();
-        match color {
-            true => format!("{}{text}{}", style.render(), style.render_reset()),
-            false => text.to_owned(),
+        if color {
+            format!("{}{text}{}", style.render(), style.render_reset())
+        } else {
+            text.to_owned()
         }
     }
 

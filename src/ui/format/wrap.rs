@@ -30,9 +30,10 @@ pub fn command(indent: &str, text: &str, width: Option<usize>) -> String {
         let quote = cut.quote.map(String::from).unwrap_or_default();
         lines.extend([&lead, line, &quote, "\\\n"]);
         // A space before the rest of a word would make two of it.
-        lead = match cut.is_between_words {
-            true => format!("{indent}  "),
-            false => String::new(),
+        lead = if cut.is_between_words {
+            format!("{indent}  ")
+        } else {
+            String::new()
         };
         rest = quote + after;
     }

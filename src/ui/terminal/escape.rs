@@ -46,9 +46,10 @@ pub fn json(document: &str) -> String {
 pub(crate) fn quoted(document: &str) -> String {
     let mut shown = String::with_capacity(document.len());
     for c in document.chars() {
-        match is_deceptive(c) {
-            true => push_visible(&mut shown, c),
-            false => shown.push(c),
+        if is_deceptive(c) {
+            push_visible(&mut shown, c)
+        } else {
+            shown.push(c)
         }
     }
     shown

@@ -59,12 +59,11 @@ pub(crate) fn label(label: &str, color: bool) -> String {
 
 /// Who writes, before what is written: each number in its colour.
 pub(crate) fn whose(number: usize, whose: &str, color: bool) -> String {
-    match color && !whose.is_empty() {
-        true => {
-            let style = COLORS[number % COLORS.len()].on_default();
-            format!("{style}{whose}{style:#}")
-        }
-        false => whose.to_owned(),
+    if color && !whose.is_empty() {
+        let style = COLORS[number % COLORS.len()].on_default();
+        format!("{style}{whose}{style:#}")
+    } else {
+        whose.to_owned()
     }
 }
 

@@ -80,9 +80,10 @@ pub(super) fn diff(ui: &Ui, before: &Given, after: &Given) -> Result<Exit, Error
         let path = if path.is_empty() { "/" } else { path };
         ui.data(&format!("{sign} {}\n", escape::text(path)))?;
     }
-    match differs.is_empty() {
-        true => Ok(Exit::Success),
-        false => Ok(Exit::Failure),
+    if differs.is_empty() {
+        Ok(Exit::Success)
+    } else {
+        Ok(Exit::Failure)
     }
 }
 

@@ -149,9 +149,10 @@ async fn service_of(context: &Context<'_>, other: &Observed) -> Result<ClientSer
     let service = context.cluster.service_of_other(other).await?;
     service.ok_or_else(|| {
         let has_pods = other.members.values().any(|it| it.pod.is_some());
-        let what = match has_pods {
-            true => "no Service for clients that selects its pods",
-            false => "no pods, by which its Service is found",
+        let what = if has_pods {
+            "no Service for clients that selects its pods"
+        } else {
+            "no pods, by which its Service is found"
         };
         let text = format!("ensemble {} has {what}", other.name);
         let services = context.in_namespace("kubectl get services");

@@ -136,11 +136,10 @@ fn not_exposed(
     let port = service.port.unwrap_or(CLIENT_PORT);
     let (is_ours, service) = (service.is_ours, &service.name);
     let forward = format!("kubectl port-forward service/{service} {port}");
-    let expose = match is_ours {
-        true => format!("kubectl zk update {name} --service-type LoadBalancer"),
-        false => {
-            format!(r#"kubectl patch service {service} -p '{{"spec":{{"type":"LoadBalancer"}}}}'"#)
-        }
+    let expose = if is_ours {
+        format!("kubectl zk update {name} --service-type LoadBalancer")
+    } else {
+        format!(r#"kubectl patch service {service} -p '{{"spec":{{"type":"LoadBalancer"}}}}'"#)
     };
     Error::new(
         Kind::NotFound,

@@ -159,9 +159,10 @@ impl Before<'_> {
 
     fn has_no_new_disks(&self) -> Option<&'static str> {
         let kept = self.survey.is_some_and(|it| !it.ground.claims.is_empty());
-        match self.ensemble.is_ephemeral() {
-            true => Some("with --ephemeral, there are none"),
-            false => kept.then_some("there are some already"),
+        if self.ensemble.is_ephemeral() {
+            Some("with --ephemeral, there are none")
+        } else {
+            kept.then_some("there are some already")
         }
     }
 
@@ -249,9 +250,10 @@ impl Before<'_> {
         let advice = self.ensemble.advice().into_iter();
         let warnings = advice.map(|what| CheckedView::before(id, CheckResult::Warning, what, None));
         let warnings: Vec<CheckedView> = warnings.collect();
-        match warnings.is_empty() {
-            true => vec![judged(id, fine, Ok(()))],
-            false => warnings,
+        if warnings.is_empty() {
+            vec![judged(id, fine, Ok(()))]
+        } else {
+            warnings
         }
     }
 }

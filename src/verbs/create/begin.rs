@@ -129,9 +129,12 @@ pub(super) async fn decided(context: &Context<'_>, survey: &Survey) -> Result<Be
 /// Whether another change is in the way.
 pub(super) fn turn(context: &Context<'_>, wish: &Ensemble, survey: &Survey) -> Result<Turn, Error> {
     let now = context.cluster.now();
-    let stand = |change: &Change| match change.is_driven(now) {
-        true => Stand::Driven,
-        false => Stand::Left,
+    let stand = |change: &Change| {
+        if change.is_driven(now) {
+            Stand::Driven
+        } else {
+            Stand::Left
+        }
     };
     let announced = survey.ground.change.as_ref();
     let turn = beside(&Aim::of(Verb::Create), announced, stand);
@@ -215,13 +218,14 @@ async fn relied_on(
     if existed {
         return Ok(Some((decided(context, &again).await?, again)));
     }
-    match again.ground.claims == *disks {
-        true => Ok(None),
-        false => Err(Error::new(
+    if again.ground.claims == *disks {
+        Ok(None)
+    } else {
+        Err(Error::new(
             Kind::Refused,
             format!("the disks of ensemble {} keep changing", wish.name),
         )
-        .hint("run the same command again")),
+        .hint("run the same command again"))
     }
 }
 

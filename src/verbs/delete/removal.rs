@@ -43,9 +43,10 @@ pub(super) async fn run(
     let rest = [Stage::Servers, Stage::Rest, Stage::Intent];
     for stage in first.into_iter().chain(rest) {
         let sweep = async || sweep(context, args, taken, (stage, going)).await;
-        match args.no_wait {
-            true => drop(sweep().await??),
-            false => await_gone(context, args, sweep).await?,
+        if args.no_wait {
+            drop(sweep().await??)
+        } else {
+            await_gone(context, args, sweep).await?
         }
     }
     Ok(())

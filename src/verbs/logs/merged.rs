@@ -79,9 +79,10 @@ impl<S: Stream<Item = Line> + Unpin> Merged<S> {
         let is_open = |log: &One<S>| log.next.is_none() && log.state == State::Speaks;
         let has_line = self.logs.iter().any(|log| log.next.is_some());
         let is_over = self.logs.iter().all(|log| log.state == State::Ended);
-        match !self.logs.iter().any(is_open) && (has_line || is_over) {
-            true => Poll::Ready(()),
-            false => Poll::Pending,
+        if !self.logs.iter().any(is_open) && (has_line || is_over) {
+            Poll::Ready(())
+        } else {
+            Poll::Pending
         }
     }
 }

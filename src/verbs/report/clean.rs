@@ -94,9 +94,10 @@ fn without_named(value: &mut Value) {
         .flatten()
         .for_each(without_named);
     for (key, value) in value.as_object_mut().into_iter().flatten() {
-        match NAMED.is_match(key) {
-            true => *value = LEFT_OUT.into(),
-            false => without_named(value),
+        if NAMED.is_match(key) {
+            *value = LEFT_OUT.into()
+        } else {
+            without_named(value)
         }
     }
 }
@@ -106,9 +107,10 @@ fn list(items: &mut [Value]) {
     let is_flag = |it: &str| it.starts_with('-') && !it.contains('=') && NAMED.is_match(it);
     let mut is_secret = false;
     for item in items {
-        match std::mem::replace(&mut is_secret, item.as_str().is_some_and(is_flag)) {
-            true => *item = LEFT_OUT.into(),
-            false => object(item),
+        if std::mem::replace(&mut is_secret, item.as_str().is_some_and(is_flag)) {
+            *item = LEFT_OUT.into()
+        } else {
+            object(item)
         }
     }
 }

@@ -192,12 +192,13 @@ pub(super) async fn of_quorum(context: &Context<'_>, seen: &Observed, aim: &Aim)
         .await
         .concat();
     let left = servers(left.into_iter());
-    let lost = match aim.servers.is_empty() {
-        true => String::new(),
-        false => format!(
+    let lost = if aim.servers.is_empty() {
+        String::new()
+    } else {
+        format!(
             "given up, with all data: {}\n",
             servers(aim.servers.iter().copied())
-        ),
+        )
     };
     format!(
         "{far}{lost}all servers stop, and the data of {left} is copied to this machine; the ensemble continues with the newest, and all sessions end\nnothing can stop servers that still run behind a broken network: make sure that none does\nWRITES THAT ARE ON NONE OF THESE DISKS ARE LOST."

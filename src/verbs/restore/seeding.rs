@@ -69,9 +69,10 @@ impl Seeding<'_> {
             let found = context.cluster.found(&ensemble.name).await?;
             self.hold().await?;
             let next = seed::next(&self.taken.change(), &found.site(), &self.data);
-            match last.replace(next.clone()).as_ref() == Some(&next) {
-                true => tokio::time::sleep(AGAIN).await,
-                false => context.ui.status(&words(&next)),
+            if last.replace(next.clone()).as_ref() == Some(&next) {
+                tokio::time::sleep(AGAIN).await
+            } else {
+                context.ui.status(&words(&next))
             }
             self.step(&next, &found).await?;
             if let Next::Start(uuid) = next {

@@ -165,9 +165,10 @@ fn ask(context: &Context<'_>, args: &RestoreArgs, others: usize) -> Result<(), E
         "Overwrite the data of {others} nodes of ensemble {} in namespace {}, context {}, with older data?",
         args.name, context.cluster.namespace, context.cluster.context
     );
-    match context.ui.confirm(&question)? {
-        true => Ok(()),
-        false => Err(Error::new(Kind::Refused, "nothing was restored")),
+    if context.ui.confirm(&question)? {
+        Ok(())
+    } else {
+        Err(Error::new(Kind::Refused, "nothing was restored"))
     }
 }
 

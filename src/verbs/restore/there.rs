@@ -31,9 +31,10 @@ impl Look<'_, '_> {
             let (above, name) = node.path.rsplit_once('/').unwrap_or_default();
             let list = lists.get(above);
             let is_missing = list.is_some_and(|names| !names.contains(name));
-            let there = match is_missing || missing.contains(above) {
-                true => There::Nothing,
-                false => self.node(node, list.is_none(), &mut lists).await?,
+            let there = if is_missing || missing.contains(above) {
+                There::Nothing
+            } else {
+                self.node(node, list.is_none(), &mut lists).await?
             };
             if there == There::Nothing {
                 missing.insert(node.path.as_str());
@@ -72,9 +73,10 @@ impl Look<'_, '_> {
             return Ok(There::Node(had));
         }
         let (data, stat) = self.session.get_data(&node.path).await?;
-        match data == node.data.as_deref().unwrap_or_default() {
-            true => Ok(There::Node(had)),
-            false => Ok(There::Other(had, stat.version)),
+        if data == node.data.as_deref().unwrap_or_default() {
+            Ok(There::Node(had))
+        } else {
+            Ok(There::Other(had, stat.version))
         }
     }
 }

@@ -115,9 +115,10 @@ fn late(context: &Context<'_>, name: &EnsembleName, goal: Goal, error: Error, la
     if error.kind != Kind::Deadline {
         return error;
     }
-    let what = match last.is_empty() {
-        true => format!("ensemble {name} could not be looked at"),
-        false => format!("ensemble {name} {}: {last}", goal.missed()),
+    let what = if last.is_empty() {
+        format!("ensemble {name} could not be looked at")
+    } else {
+        format!("ensemble {name} {}: {last}", goal.missed())
     };
     let status = context.in_namespace(&format!("kubectl zk status {name}"));
     Error::new(Kind::Deadline, what)

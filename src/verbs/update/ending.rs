@@ -66,9 +66,10 @@ async fn look(
     let now = context.cluster.observe(&args.name, Asking::default());
     let now = Box::pin(now).await?;
     let now = now.ok_or_else(|| gone(context, &args.name))?;
-    match now.ensemble() == Some(wish) {
-        true => Ok(now),
-        false => Err(refused(context, args, &Refusal::Overtaken.to_string())),
+    if now.ensemble() == Some(wish) {
+        Ok(now)
+    } else {
+        Err(refused(context, args, &Refusal::Overtaken.to_string()))
     }
 }
 

@@ -50,9 +50,10 @@ async fn before(
     };
     let largest = context.cluster.largest_disk(&have).await?;
     let grown = matches!((largest, disk(&before)), (Some(largest), Some(was)) if *was < largest);
-    let storage = match grown {
-        true => have.storage,
-        false => before.storage.clone(),
+    let storage = if grown {
+        have.storage
+    } else {
+        before.storage.clone()
     };
     Ok(Ensemble {
         replicas: have.replicas,

@@ -272,9 +272,10 @@ impl<R: Read> Reader<R> {
     }
 
     fn over<T>(self, result: T) -> Result<T, BadSnapshot> {
-        match self.incoming.is_empty() {
-            true => Ok(result),
-            false => Err(BadSnapshot::Behind),
+        if self.incoming.is_empty() {
+            Ok(result)
+        } else {
+            Err(BadSnapshot::Behind)
         }
     }
 

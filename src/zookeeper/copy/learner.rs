@@ -174,9 +174,10 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
 
     async fn expect(&mut self, kind: i32, what: &'static str) -> Result<Packet, LearnerError> {
         let packet = self.packet().await?;
-        match packet.kind == kind {
-            true => Ok(packet),
-            false => Err(LearnerError::Packet(packet.kind, what)),
+        if packet.kind == kind {
+            Ok(packet)
+        } else {
+            Err(LearnerError::Packet(packet.kind, what))
         }
     }
 

@@ -100,9 +100,10 @@ impl Transaction {
         decoder.int()?;
         let (zxid, time, kind) = (decoder.long()?, decoder.long()?, decoder.int()?);
         let changes = changes(kind, session, &mut decoder)?;
-        let digest = match decoder.left() < DIGEST {
-            true => None,
-            false => Some((decoder.int()?, decoder.long()?)),
+        let digest = if decoder.left() < DIGEST {
+            None
+        } else {
+            Some((decoder.int()?, decoder.long()?))
         };
         let known = digest.filter(|(version, _)| *version == DIGEST_VERSION);
         Ok(Self {
@@ -199,9 +200,10 @@ fn create(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<Change, 
 /// Where nothing is said of its nodes, nothing but a digest follows.
 fn ended(decoder: &mut Decoder<'_>) -> Result<Option<Vec<String>>, Malformed> {
     let digest_alone = decoder.left() == DIGEST && decoder.clone().int() == Ok(DIGEST_VERSION);
-    match decoder.left() == 0 || digest_alone {
-        true => Ok(None),
-        false => decoder.vector(text).map(Some),
+    if decoder.left() == 0 || digest_alone {
+        Ok(None)
+    } else {
+        decoder.vector(text).map(Some)
     }
 }
 

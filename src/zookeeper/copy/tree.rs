@@ -59,9 +59,10 @@ impl Order {
                 Next::Session(count) | Next::Acl(count) => return Err(Malformed::Length(count)),
                 Next::Node => {
                     let path = text(decoder)?;
-                    let part = match path == END {
-                        true => Part::End,
-                        false => Part::Node(Node::decode(path, decoder)?),
+                    let part = if path == END {
+                        Part::End
+                    } else {
+                        Part::Node(Node::decode(path, decoder)?)
                     };
                     return Ok((part, Self(Next::Node)));
                 }

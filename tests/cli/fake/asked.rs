@@ -141,9 +141,10 @@ impl fmt::Display for Asked {
         for (key, value) in &self.query {
             write!(f, " {key}={}", value.replace("app.kubernetes.io/", ""))?;
         }
-        let options = match self.body["deleteOptions"].is_object() {
-            true => &self.body["deleteOptions"],
-            false => &self.body,
+        let options = if self.body["deleteOptions"].is_object() {
+            &self.body["deleteOptions"]
+        } else {
+            &self.body
         };
         if let Some(uid) = options["preconditions"]["uid"].as_str() {
             write!(f, " uid={}", without_hash(uid))?;

@@ -252,12 +252,11 @@ impl Dial for Zoo {
         let address = format!("{host}:{port}");
         let answers = self.0.lock().unwrap().outside.contains(&address);
         Box::pin(async move {
-            match answers {
-                true => {
-                    let mut opened = self.dial(&address, &[port], deadline).await?;
-                    Ok(opened.remove(0))
-                }
-                false => Err(Unreachable::TimedOut),
+            if answers {
+                let mut opened = self.dial(&address, &[port], deadline).await?;
+                Ok(opened.remove(0))
+            } else {
+                Err(Unreachable::TimedOut)
             }
         })
     }

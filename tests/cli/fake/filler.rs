@@ -32,9 +32,10 @@ pub(crate) fn seen(pod: &mut Value, zoo: &Zoo) -> Value {
             .or_insert(filled.into())
             .clone();
         let is_done = before != filled || !pod["spec"].to_string().contains("SHA256");
-        let state = match is_done {
-            true => json!({"terminated": {"exitCode": 0}}),
-            false => json!({"running": {}}),
+        let state = if is_done {
+            json!({"terminated": {"exitCode": 0}})
+        } else {
+            json!({"running": {}})
         };
         pod["status"] = json!({"containerStatuses": [{
             "name": "restore", "image": "", "imageID": "", "ready": true, "restartCount": 0, "state": state,

@@ -132,9 +132,10 @@ impl Store {
         if let Some(stale) = stale(&asked.body["metadata"], self.objects.get(&key)) {
             return stale;
         }
-        let last = match asked.is_dry() {
-            true => self.applied.get(&key).cloned(),
-            false => self.applied.insert(key.clone(), wished(&asked.body)),
+        let last = if asked.is_dry() {
+            self.applied.get(&key).cloned()
+        } else {
+            self.applied.insert(key.clone(), wished(&asked.body))
         };
         let Some(before) = self.objects.get(&key).cloned() else {
             return (201, self.keep(asked, &key, &asked.body));

@@ -177,9 +177,10 @@ impl Disks {
         let others = self.servers.values().filter(|it| it.synced);
         let outside = others.filter(|it| !self.list.lines.contains_key(&it.id));
         Some(Server {
-            mood: match server.synced {
-                true => Mood::Serves,
-                false => Mood::Looks(9),
+            mood: if server.synced {
+                Mood::Serves
+            } else {
+                Mood::Looks(9)
             },
             late: voters.iter().filter(|id| !synced(id)).count(),
             lines: Some(self.list.text()),

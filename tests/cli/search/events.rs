@@ -27,9 +27,10 @@ pub(crate) fn thing(kind: &str) -> Thing {
 
 /// What an answer depends on, but for the objects.
 pub(crate) fn question(asked: &Asked, text: &str) -> String {
-    match asked.is_dry() {
-        true => format!("{text} {}", asked.body),
-        false => text.to_owned(),
+    if asked.is_dry() {
+        format!("{text} {}", asked.body)
+    } else {
+        text.to_owned()
     }
 }
 

@@ -178,16 +178,18 @@ impl<'a> Explorer<'a> {
     /// Runs a schedule, if its turn comes.
     fn choose(&mut self, schedule: &Schedule, torn: bool) -> Option<Run> {
         let depth = schedule.switches.len();
-        let stride = match torn {
-            true => self.strides.torn[depth],
-            false => self.strides.switches[depth],
+        let stride = if torn {
+            self.strides.torn[depth]
+        } else {
+            self.strides.switches[depth]
         };
         let run = self
             .is_its_turn(schedule, stride)
             .then(|| self.run(schedule));
-        let count = match torn {
-            true => &mut self.counts.torn[depth],
-            false => &mut self.counts.switches[depth],
+        let count = if torn {
+            &mut self.counts.torn[depth]
+        } else {
+            &mut self.counts.switches[depth]
         };
         count.0 += 1;
         count.1 += usize::from(run.is_some());

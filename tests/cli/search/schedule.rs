@@ -164,9 +164,10 @@ fn typed(world: &Shared) -> &'static str {
     let world = world.lock();
     let mut disks = all(&world.store, "persistentvolumeclaims");
     let founded = "/metadata/annotations/kubectl-zk~1founded";
-    match disks.any(|(_, disk)| disk.pointer(founded).is_some()) {
-        true => "create zk",
-        false => "delete zk --delete-data --yes",
+    if disks.any(|(_, disk)| disk.pointer(founded).is_some()) {
+        "create zk"
+    } else {
+        "delete zk --delete-data --yes"
     }
 }
 

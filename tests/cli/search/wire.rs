@@ -49,9 +49,10 @@ impl Dial for Ways {
         let wire = |_| Box::new(self.wire(pod)) as Box<dyn Stream>;
         let wires = ports.iter().map(wire).collect();
         Box::pin(async move {
-            match there {
-                true => Ok(wires),
-                false => Err(Unreachable::NoPod),
+            if there {
+                Ok(wires)
+            } else {
+                Err(Unreachable::NoPod)
             }
         })
     }

@@ -105,11 +105,14 @@ impl Other {
 
     /// All servers, also those that were stopped.
     fn start(&self) {
-        let part = |part: &str| match part.contains("ORDINAL") {
-            true => (0..3)
-                .map(|n| part.replace("ORDINAL", &n.to_string()))
-                .collect(),
-            false => vec![part.to_owned()],
+        let part = |part: &str| {
+            if part.contains("ORDINAL") {
+                (0..3)
+                    .map(|n| part.replace("ORDINAL", &n.to_string()))
+                    .collect()
+            } else {
+                vec![part.to_owned()]
+            }
         };
         let parts: Vec<String> = self.layout.manifest.split("---\n").flat_map(part).collect();
         let manifest = parts
@@ -355,9 +358,10 @@ impl Other {
         let status = user
             .zk(&["status", self.layout.name, "--probe-timeout", "10s"])
             .ok();
-        let is_right = match self.layout.only_tls {
-            true => status.starts_with("unknown") && status.contains("you may not get Secret tls"),
-            false => status.starts_with("healthy"),
+        let is_right = if self.layout.only_tls {
+            status.starts_with("unknown") && status.contains("you may not get Secret tls")
+        } else {
+            status.starts_with("healthy")
         };
         assert!(is_right, "{status}");
     }

@@ -177,9 +177,10 @@ fn failure(status: &ContainerStatus) -> Option<(String, bool)> {
 
 /// One that has ended well has nothing to say.
 fn not_ready(status: &ContainerStatus) -> String {
-    match runs(status) {
-        true => "it is not ready".to_owned(),
-        false => String::new(),
+    if runs(status) {
+        "it is not ready".to_owned()
+    } else {
+        String::new()
     }
 }
 

@@ -179,9 +179,10 @@ fn observed(group: Group) -> Observed {
         seen.members.entry(*id).or_insert_with(|| Member::new(*id));
     }
     seen.maker = Some(maker);
-    match lists.is_empty() {
-        true => count(&mut seen),
-        false => level(&mut seen),
+    if lists.is_empty() {
+        count(&mut seen)
+    } else {
+        level(&mut seen)
     }
     seen
 }

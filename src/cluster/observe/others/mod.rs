@@ -143,9 +143,12 @@ impl Cluster {
 
     /// The pods that look like servers; and their StatefulSets, `always` or if there is any such pod.
     async fn candidates(&self, scope: &Scope, always: bool) -> Result<Candidates, Fault> {
-        let sets = async |wanted: bool| match wanted {
-            true => scope.with_labels::<Set>(&self.client, OTHERS).await,
-            false => Ok(Vec::new()),
+        let sets = async |wanted: bool| {
+            if wanted {
+                scope.with_labels::<Set>(&self.client, OTHERS).await
+            } else {
+                Ok(Vec::new())
+            }
         };
         let (early, pods) = futures::join!(sets(always), scope.with_labels(&self.client, OTHERS));
         let pods = kept::servers(pods?);

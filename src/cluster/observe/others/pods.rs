@@ -75,9 +75,10 @@ impl Pods {
         let distance = ids.iter().find_map(far).unwrap_or(usual);
         for number in numbers {
             // A pod that is there has a server, whatever its id; one that is not there need not be another one's.
-            let last = match self.servers.contains_key(&number) {
-                true => 255,
-                false => number + distance,
+            let last = if self.servers.contains_key(&number) {
+                255
+            } else {
+                number + distance
             };
             let guesses = (number + distance..=last).filter_map(|id| u8::try_from(id).ok());
             let mut free = guesses.map(ServerId::any).filter(|id| !taken.contains(id));

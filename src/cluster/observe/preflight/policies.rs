@@ -83,12 +83,13 @@ fn barriers(policies: &[NetworkPolicy], labels: &Labels, way: &str) -> Vec<Strin
         let mut rules = governing.iter().flat_map(|(_, spec)| rules(spec, way));
         rules.any(|(peers, ports)| is_for(peers, labels) && has(ports, port))
     };
-    match is_open(PEER) && is_open(ELECTION) {
-        true => Vec::new(),
-        false => governing
+    if is_open(PEER) && is_open(ELECTION) {
+        Vec::new()
+    } else {
+        governing
             .iter()
             .map(|(policy, _)| policy.name_any())
-            .collect(),
+            .collect()
     }
 }
 

@@ -47,9 +47,10 @@ async fn read(server: Access<'_>, stream: Box<dyn Stream>) -> Option<Config> {
     let (session, list) = session::config::read(stream, server.deadline()).await?;
     let [id, ..] = session.to_be_bytes();
     let needs_sasl = matches!(list, Some(Err(Code::SessionClosedRequireSaslAuth)));
-    let list = match needs_sasl {
-        true => voters(server).await,
-        false => list.and_then(Result::ok),
+    let list = if needs_sasl {
+        voters(server).await
+    } else {
+        list.and_then(Result::ok)
     };
     Some(Config {
         list: list.filter(|it| !it.servers.is_empty()),

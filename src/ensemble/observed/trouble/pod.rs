@@ -69,9 +69,10 @@ impl Pod {
 
     /// Where to look for what is the matter with the container of another.
     pub fn look_at(&self, other: &Other) -> String {
-        match other.has_ended {
-            true => format!("kubectl logs {} -c {}", self.name, other.name),
-            false => self.describe(),
+        if other.has_ended {
+            format!("kubectl logs {} -c {}", self.name, other.name)
+        } else {
+            self.describe()
         }
     }
 
@@ -88,20 +89,21 @@ impl Pod {
         }
         let lasting = self.due.is_some_and(|due| due + PATIENCE < now);
         let what = format!("its pod has ended, and the finalizer {finalizers} holds it");
-        Some(match lasting {
-            false => Trouble {
-                what,
-                lasting,
-                fix: Some(self.describe()),
-            },
-            true => Trouble {
+        Some(if lasting {
+            Trouble {
                 what: format!("{what}: if what set that does not run any more, take it off"),
                 lasting,
                 fix: Some(format!(
                     "kubectl patch pod {} --type merge -p '{{\"metadata\":{{\"finalizers\":null}}}}'",
                     self.name
                 )),
-            },
+            }
+        } else {
+            Trouble {
+                what,
+                lasting,
+                fix: Some(self.describe()),
+            }
         })
     }
 
@@ -180,9 +182,10 @@ impl Pod {
 
     /// The server's log.
     pub(super) fn log(&self) -> String {
-        match self.after_others {
-            true => format!("kubectl logs {} -c {}", self.name, self.container),
-            false => format!("kubectl logs {}", self.name),
+        if self.after_others {
+            format!("kubectl logs {} -c {}", self.name, self.container)
+        } else {
+            format!("kubectl logs {}", self.name)
         }
     }
 

@@ -107,9 +107,10 @@ fn evicted(maker: &Maker, budgets: &[Budget], list: &Membership) -> usize {
 
 /// How many voters may fail, whichever they are.
 fn survives(list: &Membership) -> usize {
-    match list.votes.are_equal() {
-        true => voters(list).len().saturating_sub(list.quorum()),
-        false => list.votes.survive(&voters(list)).unwrap_or(0),
+    if list.votes.are_equal() {
+        voters(list).len().saturating_sub(list.quorum())
+    } else {
+        list.votes.survive(&voters(list)).unwrap_or(0)
     }
 }
 
@@ -230,9 +231,10 @@ fn running_with(seen: &Observed, is_set: fn(&Properties) -> bool) -> BTreeSet<Se
 
 /// One case about all of these servers, if there are any.
 fn about(ids: BTreeSet<ServerId>, what: fn(&str) -> String) -> Vec<Case> {
-    match ids.is_empty() {
-        true => Vec::new(),
-        false => vec![Case::new(what(&servers(ids.iter().copied()))).about(ids)],
+    if ids.is_empty() {
+        Vec::new()
+    } else {
+        vec![Case::new(what(&servers(ids.iter().copied()))).about(ids)]
     }
 }
 

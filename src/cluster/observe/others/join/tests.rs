@@ -74,9 +74,12 @@ fn ids_of(seen: &Observed) -> Vec<u8> {
 #[test]
 fn lists_that_say_the_same() {
     let list = |own: usize| {
-        let host = |id| match id == own {
-            true => ITSELF.to_owned(),
-            false => format!("cp-{}.cp-headless.d", id - 1),
+        let host = |id| {
+            if id == own {
+                ITSELF.to_owned()
+            } else {
+                format!("cp-{}.cp-headless.d", id - 1)
+            }
         };
         let lines = (1..=3).map(|id| format!("server.{id}={}:2888:3888\n", host(id)));
         lines.collect::<String>() + "version=0"

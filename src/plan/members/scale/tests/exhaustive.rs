@@ -91,9 +91,10 @@ pub(crate) fn subsets(all: &[ServerId]) -> impl Iterator<Item = BTreeSet<ServerI
 pub(crate) fn leaders(from: Goal, down: &BTreeSet<ServerId>) -> Vec<Option<ServerId>> {
     let voters = from.voters.ids();
     let up: Vec<Option<ServerId>> = voters.filter(|id| !down.contains(id)).map(Some).collect();
-    match from.voters.quorum() <= up.len() {
-        true => up,
-        false => vec![None],
+    if from.voters.quorum() <= up.len() {
+        up
+    } else {
+        vec![None]
     }
 }
 

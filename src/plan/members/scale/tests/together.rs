@@ -164,9 +164,10 @@ impl Race {
     /// superseded.
     fn check(&mut self) {
         let [first, second] = &self.runners;
-        let (winner, loser) = match is_intended(&self.world.seen, first.plan.goal) {
-            true => (first, second),
-            false => (second, first),
+        let (winner, loser) = if is_intended(&self.world.seen, first.plan.goal) {
+            (first, second)
+        } else {
+            (second, first)
         };
         let told = format!("{:#?}", self.runners);
         assert_eq!(winner.end, Some(End::Done), "{told}");
@@ -175,9 +176,10 @@ impl Race {
             loser.end == Some(End::Done) || superseded(&loser.end),
             "{told}"
         );
-        match self.late {
-            false => arrived(&self.world, winner.plan.goal),
-            true => drop(arrive(winner.plan.goal, &mut self.world)),
+        if self.late {
+            drop(arrive(winner.plan.goal, &mut self.world));
+        } else {
+            arrived(&self.world, winner.plan.goal);
         }
     }
 }
