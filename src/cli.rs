@@ -14,7 +14,7 @@ use std::ffi::OsString;
 use clap::CommandFactory as _;
 
 pub use crate::cli::arguments::Cli;
-pub use crate::cli::arguments::Stop;
+pub(crate) use crate::cli::arguments::Stop;
 use crate::cli::complete::Question;
 use crate::cli::help::options;
 use crate::cli::help::with_help;

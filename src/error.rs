@@ -106,7 +106,10 @@ impl Error {
 
     /// Says what made it fail.
     #[must_use]
-    pub fn caused_by(mut self, error: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> Self {
+    pub(crate) fn caused_by(
+        mut self,
+        error: impl Into<Box<dyn std::error::Error + Send + Sync>>,
+    ) -> Self {
         self.source = Some(error.into());
         self
     }
@@ -120,7 +123,7 @@ impl Error {
 
     /// Where a right was missing, how to have all that a verb of the plugin needs.
     #[must_use]
-    pub fn with_role_for(self, verb: &Verb) -> Self {
+    pub(crate) fn with_role_for(self, verb: &Verb) -> Self {
         let Some(role) = self
             .lacks
             .as_ref()

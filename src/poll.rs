@@ -20,7 +20,7 @@ const FIRST: Duration = Duration::from_millis(150);
 const LONGEST: Duration = Duration::from_secs(1);
 
 /// Tells that something may have changed; it ends where nobody can tell.
-pub type News = BoxStream<'static, ()>;
+pub(crate) type News = BoxStream<'static, ()>;
 
 /// How long after one look the next one is: longer each time, and short again after a change. News of a change end the wait.
 pub struct Pace {
@@ -41,7 +41,7 @@ impl Default for Pace {
 
 impl Pace {
     /// The pace of one who is told of changes: between them it looks less often.
-    pub fn told_by(news: News) -> Self {
+    pub(crate) fn told_by(news: News) -> Self {
         Self {
             news: RefCell::new(Some(news)),
             ..Self::default()
@@ -49,7 +49,7 @@ impl Pace {
     }
 
     /// What was seen, as text that differs after a change.
-    pub fn saw(&self, now: String) {
+    pub(crate) fn saw(&self, now: String) {
         if self.seen.replace(now) != *self.seen.borrow() {
             self.next.set(FIRST);
         }
@@ -116,7 +116,7 @@ where
 ///
 /// # Errors
 /// The step's own, or why the loop ended.
-pub async fn until_at<T, E, F>(
+pub(crate) async fn until_at<T, E, F>(
     pace: &Pace,
     timeout: Duration,
     step: impl FnMut() -> F,

@@ -50,7 +50,7 @@ pub enum Holder {
 
 /// Which rights are granted, where and to which subject.
 #[derive(Clone, Debug)]
-pub struct Grant {
+pub(crate) struct Grant {
     /// For which verbs of the plugin.
     pub verbs: Vec<&'static Verb>,
     /// Whether these are all that need any right.
@@ -89,7 +89,7 @@ impl fmt::Display for Holder {
 
 impl Grant {
     /// The Role and, if there is a holder, its binding.
-    pub fn rights(&self) -> Rights {
+    pub(crate) fn rights(&self) -> Rights {
         let rules = Some(rules(&self.verbs, self.ensemble.as_ref()));
         let name = self.role_name();
         let holder = self.holder.as_ref();
@@ -122,7 +122,7 @@ impl Grant {
 
     /// The Role's name says what it is for, `kubectl-zk-exec`, `kubectl-zk-exec:zk`: a Role for other verbs or of another ensemble
     /// never takes its place. For all verbs, `kubectl-zk`.
-    pub fn role_name(&self) -> String {
+    pub(crate) fn role_name(&self) -> String {
         let words = || {
             let verbs = self.verbs.iter().map(|verb| verb.name);
             let words: Vec<&str> = verbs.take_while(|_| !self.all).collect();
@@ -184,7 +184,7 @@ fn add(
 }
 
 /// The first object of an ensemble for which a Role that is restricted to it gives this right; none where it cannot be restricted.
-pub fn first_object(
+pub(crate) fn first_object(
     ensemble: &EnsembleName,
     right: &str,
     (_, resource): (&str, &str),

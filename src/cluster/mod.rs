@@ -16,14 +16,14 @@ pub mod server;
 
 pub use crate::cluster::access::client::Connected;
 pub use crate::cluster::access::client::connect;
-pub use crate::cluster::access::env::Env;
+pub(crate) use crate::cluster::access::env::Env;
 pub use crate::cluster::access::flags::Connection;
 pub use crate::cluster::access::resolve::namespace;
 pub use crate::cluster::access::warnings::Warnings;
 pub use crate::cluster::fault::Fault;
 pub use crate::cluster::server::dial::Dial;
-pub use crate::cluster::server::patience::Patience;
-pub use crate::cluster::server::port_forward::PortForward;
+pub(crate) use crate::cluster::server::patience::Patience;
+pub(crate) use crate::cluster::server::port_forward::PortForward;
 pub use crate::cluster::server::stream::Unreachable;
 
 use std::fmt::Debug;
@@ -77,7 +77,7 @@ pub struct Cluster {
 }
 
 /// Makes the seam for a namespace: port-forwards in production, servers in memory in tests.
-pub type Dialer = Arc<dyn Fn(&str) -> Arc<dyn Dial> + Send + Sync>;
+pub(crate) type Dialer = Arc<dyn Fn(&str) -> Arc<dyn Dial> + Send + Sync>;
 
 impl Cluster {
     /// The cluster at the end of this connection.
@@ -103,7 +103,7 @@ impl Cluster {
 
     /// The same, with as much patience with its servers.
     #[must_use]
-    pub fn with_patience(self, patience: Patience) -> Self {
+    pub(crate) fn with_patience(self, patience: Patience) -> Self {
         Self { patience, ..self }
     }
 

@@ -35,14 +35,14 @@ pub struct Context<'a> {
 
 impl Context<'_> {
     /// Shows the API server's warnings.
-    pub fn pass_on_warnings(&self) {
+    pub(crate) fn pass_on_warnings(&self) {
         for warning in self.cluster.warnings.drain() {
             self.ui.warning(&warning);
         }
     }
 
     /// `-n NAMESPACE`, for commands that a hint names.
-    pub fn in_namespace(&self, command: &str) -> String {
+    pub(crate) fn in_namespace(&self, command: &str) -> String {
         format!("{command} -n {}", self.cluster.namespace)
     }
 }

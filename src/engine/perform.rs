@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use jiff::Timestamp;
 use tokio::time::Instant;
 
 use crate::cluster::Cluster;
@@ -175,7 +176,7 @@ async fn mark(
     servers: &BTreeSet<ServerId>,
 ) -> Result<(), Fault> {
     let announced = seen.change.as_ref().and_then(|change| change.mark.clone());
-    let mark = announced.unwrap_or_else(|| cluster.mark_of_now());
+    let mark = announced.unwrap_or_else(|| Timestamp::now().to_string());
     cluster.mark_templates(&seen.name, servers, &mark).await
 }
 

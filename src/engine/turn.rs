@@ -5,6 +5,8 @@ mod taken;
 
 use std::cell::RefCell;
 
+use jiff::Timestamp;
+
 use crate::cluster::Fault;
 use crate::cluster::change::announce::Relied;
 use crate::cluster::change::intent::Set;
@@ -166,7 +168,7 @@ pub(crate) async fn change_for(
         seeded: announced
             .filter(|it| it.aim.verb.seeds())
             .and_then(|it| it.seeded.clone()),
-        mark: (aim.verb == Verb::Restart).then(|| context.cluster.mark_of_now()),
+        mark: (aim.verb == Verb::Restart).then(|| Timestamp::now().to_string()),
         by: context.cluster.who().await,
         left: false,
     })

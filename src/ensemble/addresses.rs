@@ -31,7 +31,7 @@ pub fn drifted(seen: &Observed, config: &Membership) -> BTreeSet<ServerId> {
 
 /// Whether two texts are one host: an IPv6 address has many spellings, and Java's (`fd00:0:0:0:0:0:0:1`) is not Kubernetes'
 /// (`fd00::1`).
-pub fn is_same_host(one: &str, other: &str) -> bool {
+pub(crate) fn is_same_host(one: &str, other: &str) -> bool {
     let address = |text: &str| text.parse::<IpAddr>().ok();
     one == other || (address(one).is_some() && address(one) == address(other))
 }

@@ -13,7 +13,7 @@ use crate::ensemble::text::servers;
 
 /// How long after its last sign of life a command is still taken for one that runs, in seconds: longer than any request of
 /// its may take.
-pub const SILENCE: i64 = 60;
+pub(crate) const SILENCE: i64 = 60;
 
 /// An announced change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -115,14 +115,14 @@ fn is_false(value: &bool) -> bool {
 
 impl Verb {
     /// Whether it stops all servers, and starts them again from one disk.
-    pub fn seeds(self) -> bool {
+    pub(crate) fn seeds(self) -> bool {
         matches!(self, Self::Restore | Self::Quorum)
     }
 }
 
 impl Change {
     /// An announcement that cannot be read: a different release of the plugin wrote it.
-    pub fn unreadable() -> Self {
+    pub(crate) fn unreadable() -> Self {
         Self {
             id: String::new(),
             aim: Aim::default(),
@@ -156,7 +156,7 @@ impl Change {
     }
 
     /// Whether a command drives it, as far as is known `now`, in seconds since 1970.
-    pub fn is_driven(&self, now: i64) -> bool {
+    pub(crate) fn is_driven(&self, now: i64) -> bool {
         !self.left && now - self.seen < SILENCE
     }
 }
@@ -182,7 +182,7 @@ impl Aim {
     }
 
     /// As in "server 1 is being replaced".
-    pub fn is_being_done(&self) -> String {
+    pub(crate) fn is_being_done(&self) -> String {
         let named = if self.servers.is_empty() {
             "it".to_owned()
         } else {

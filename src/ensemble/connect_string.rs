@@ -6,11 +6,10 @@ use std::fmt;
 use std::net::Ipv6Addr;
 
 use crate::ensemble::Chroot;
-use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 
 /// The client port, unless it was chosen otherwise.
-pub const CLIENT_PORT: u16 = 2181;
+pub(crate) const CLIENT_PORT: u16 = 2181;
 
 /// A host and a port.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,7 +47,7 @@ impl Address {
     }
 
     /// The host as it stands before a colon and a port: an IPv6 address in brackets.
-    pub fn bracketed(&self) -> String {
+    pub(crate) fn bracketed(&self) -> String {
         if self.is_ipv6() {
             format!("[{}]", self.host)
         } else {
@@ -57,7 +56,7 @@ impl Address {
     }
 
     /// Whether the host is an IPv6 address.
-    pub fn is_ipv6(&self) -> bool {
+    pub(crate) fn is_ipv6(&self) -> bool {
         is_ipv6(&self.host)
     }
 }
@@ -74,7 +73,7 @@ fn is_ipv6(host: &str) -> bool {
 }
 
 /// Whether a text is a DNS name, or an IPv4 address, which has the form of one.
-pub fn is_dns_name(text: &str) -> bool {
+pub(crate) fn is_dns_name(text: &str) -> bool {
     let letter = |c: char| c.is_ascii_alphanumeric();
     let label = |label: &str| {
         !label.is_empty()
@@ -87,14 +86,9 @@ pub fn is_dns_name(text: &str) -> bool {
 }
 
 /// The DNS name of a Service: `zk-client.prod.svc`, with the cluster's domain where one is wanted.
-pub fn service_host(service: &str, namespace: &str, domain: Option<&str>) -> String {
+pub(crate) fn service_host(service: &str, namespace: &str, domain: Option<&str>) -> String {
     let domain = domain.map_or_else(String::new, |domain| format!(".{domain}"));
     format!("{service}.{namespace}.svc{domain}")
-}
-
-/// The host that the clients of an ensemble in the cluster use: that of its client Service.
-pub fn client_host(name: &EnsembleName, namespace: &str, domain: Option<&str>) -> String {
-    service_host(&name.client_service(), namespace, domain)
 }
 
 /// An address, the Service that gives it, and the server behind it, where there is but one.
@@ -219,15 +213,5 @@ mod tests {
     fn one_port_or_none() {
         assert_eq!(string(&["a:1", "b:1"], "/").port(), Some(1));
         assert_eq!(string(&["a:1", "b:2"], "/").port(), None);
-    }
-
-    #[test]
-    fn names_of_services() {
-        let name = "zk".parse().unwrap();
-        assert_eq!(client_host(&name, "prod", None), "zk-client.prod.svc");
-        assert_eq!(
-            client_host(&name, "prod", Some("cluster.local")),
-            "zk-client.prod.svc.cluster.local"
-        );
     }
 }

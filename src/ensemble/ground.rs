@@ -30,7 +30,7 @@ pub struct Ground {
 
 impl Ground {
     /// Whether an ensemble of this name has had a quorum that was seen: it may hold what was written.
-    pub fn is_founded(&self) -> bool {
+    pub(crate) fn is_founded(&self) -> bool {
         self.sealed || self.claims.values().any(|disk| disk.founded.is_some())
     }
 }
@@ -46,7 +46,7 @@ pub struct Stranger {
 
 impl Stranger {
     /// Whether it is the peer Service of a server of this ensemble, by the convention's names.
-    pub fn is_peer_service(&self, ensemble: &EnsembleName) -> bool {
+    pub(crate) fn is_peer_service(&self, ensemble: &EnsembleName) -> bool {
         let id = self.name.strip_prefix(&format!("{ensemble}-peer-"));
         self.kind == "Service" && id.is_some()
     }

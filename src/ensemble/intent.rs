@@ -29,7 +29,7 @@ use crate::ensemble::intent::service::Exposure;
 use crate::ensemble::intent::service::ServiceType;
 
 /// The image of ensembles that name none: the newest release without known defects that lose data.
-pub const DEFAULT_IMAGE: &str = "zookeeper:3.9.5";
+pub(crate) const DEFAULT_IMAGE: &str = "zookeeper:3.9.5";
 
 /// The part of the memory that the heap takes by default, in percent: the rest is for the JVM and its buffers.
 const HEAP_PERCENT: i128 = 60;
@@ -167,7 +167,7 @@ pub enum InvalidIntent {
 }
 
 /// The size of a disk if none is given.
-pub fn default_storage() -> Quantity {
+pub(crate) fn default_storage() -> Quantity {
     Quantity::of_mebibytes(8 << 10)
 }
 
@@ -220,7 +220,7 @@ impl Ensemble {
     }
 
     /// Java's heap in MiB.
-    pub fn heap_mebibytes(&self) -> i128 {
+    pub(crate) fn heap_mebibytes(&self) -> i128 {
         match &self.heap {
             Some(heap) => heap.mebibytes(),
             None => self.memory.mebibytes() * HEAP_PERCENT / 100,
@@ -228,12 +228,12 @@ impl Ensemble {
     }
 
     /// The same, or what the JVM's flags put in its place.
-    pub fn real_heap_mebibytes(&self) -> i128 {
+    pub(crate) fn real_heap_mebibytes(&self) -> i128 {
         heap::given(&self.jvm_flags).unwrap_or_else(|| self.heap_mebibytes())
     }
 
     /// Whether the data outlives the pods.
-    pub fn is_ephemeral(&self) -> bool {
+    pub(crate) fn is_ephemeral(&self) -> bool {
         self.storage == Storage::Ephemeral
     }
 
@@ -287,7 +287,7 @@ impl Ensemble {
     ///
     /// # Errors
     /// The first flag with which no server starts, or none for long.
-    pub fn check_jvm_heap(&self) -> Result<(), heap::Unfit> {
+    pub(crate) fn check_jvm_heap(&self) -> Result<(), heap::Unfit> {
         heap::check(&self.jvm_flags, self.heap_mebibytes(), self.heap_limit())
     }
 }

@@ -15,7 +15,7 @@ use crate::ensemble::membership::votes::Votes;
 use crate::ensemble::zxid::hexadecimal;
 
 /// What a server may call itself in its own file; for others it is no address.
-pub const ITSELF: &str = "0.0.0.0";
+pub(crate) const ITSELF: &str = "0.0.0.0";
 
 /// The servers of an ensemble and the version of that list.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -119,7 +119,7 @@ impl Membership {
 /// Reads the content of `/zookeeper/config`, of a `zoo.cfg.dynamic.*` file, or the end of `conf`'s answer.
 ///
 /// The lines may be in any order, end in CR LF, and the last one may lack its newline. Other keys are passed over.
-pub fn parse_config(text: &str) -> Result<Membership, InvalidMembership> {
+pub(crate) fn parse_config(text: &str) -> Result<Membership, InvalidMembership> {
     let mut membership = Membership::default();
     for line in text.lines().map(str::trim) {
         let Some((key, value)) = line.split_once('=') else {
@@ -166,12 +166,12 @@ impl fmt::Display for Membership {
 
 impl ServerLine {
     /// The whole line, `server.N=…`, as a reconfiguration wants it.
-    pub fn with_id(&self, id: ServerId) -> String {
+    pub(crate) fn with_id(&self, id: ServerId) -> String {
         format!("server.{id}={self}")
     }
 
     /// A voter's line with the convention's ports (design: "The world it makes").
-    pub fn of_convention(host: String) -> Self {
+    pub(crate) fn of_convention(host: String) -> Self {
         Self {
             host,
             peer_port: 2888,
@@ -179,11 +179,6 @@ impl ServerLine {
             role: Role::Participant,
             client: Some("2181".to_owned()),
         }
-    }
-
-    /// The port that clients connect to.
-    pub fn client_port(&self) -> Option<u16> {
-        port(self.client.as_deref()?.rsplit(':').next()?)
     }
 
     fn parse(text: &str) -> Option<Self> {

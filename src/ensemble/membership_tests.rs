@@ -61,14 +61,14 @@ fn a_majority_of_voters_is_a_quorum() {
 #[test]
 fn every_form_of_a_line() {
     let line = check("h:2888:3888", "h:2888:3888:participant");
-    assert_eq!((line.client.as_deref(), line.client_port()), (None, None));
+    assert_eq!(line.client, None);
     let line = check(
         "10.96.0.7:2888:3888:observer;2181",
         "10.96.0.7:2888:3888:observer;2181",
     );
     assert_eq!(
-        (line.role, line.client_port()),
-        (Role::Observer, Some(2181))
+        (line.role, line.client.as_deref()),
+        (Role::Observer, Some("2181"))
     );
     check("h:2888:3888:OBSERVER;h:2181", "h:2888:3888:observer;h:2181");
     check(" h:2888:3888 ; 2181 ", "h:2888:3888:participant;2181");
@@ -77,8 +77,8 @@ fn every_form_of_a_line() {
         "[fd00::7]:2888:3888:participant;[::]:2181",
     );
     assert_eq!(
-        (line.host.as_str(), line.client_port()),
-        ("fd00::7", Some(2181))
+        (line.host.as_str(), line.client.as_deref()),
+        ("fd00::7", Some("[::]:2181"))
     );
     let line = check(
         "a:2888:3888|[fd00::1]:2889:3889;2181",

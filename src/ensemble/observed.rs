@@ -25,26 +25,26 @@ use crate::ensemble::PeerService;
 use crate::ensemble::Right;
 use crate::ensemble::ServerId;
 use crate::ensemble::change::Change;
-pub use crate::ensemble::fact::Fact;
+pub(crate) use crate::ensemble::fact::Fact;
 pub use crate::ensemble::observed::answer::Answer;
-pub use crate::ensemble::observed::answer::Monitor;
-pub use crate::ensemble::observed::answer::Probe;
+pub(crate) use crate::ensemble::observed::answer::Monitor;
+pub(crate) use crate::ensemble::observed::answer::Probe;
 use crate::ensemble::observed::backups::Backups;
 use crate::ensemble::observed::backups::LastBackup;
-pub use crate::ensemble::observed::foreign::Foreign;
+pub(crate) use crate::ensemble::observed::foreign::Foreign;
 pub use crate::ensemble::observed::foreign::Part;
-pub use crate::ensemble::observed::foreign::Relabelled;
-pub use crate::ensemble::observed::foreign::Stranger;
+pub(crate) use crate::ensemble::observed::foreign::Relabelled;
+pub(crate) use crate::ensemble::observed::foreign::Stranger;
 use crate::ensemble::observed::identity::Identity;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Volumes;
 use crate::ensemble::observed::inspection::Znodes;
-pub use crate::ensemble::observed::maker::Maker;
+pub(crate) use crate::ensemble::observed::maker::Maker;
 pub use crate::ensemble::observed::pod::End;
 pub use crate::ensemble::observed::pod::Other;
 pub use crate::ensemble::observed::pod::Pod;
-pub use crate::ensemble::observed::rescue::Claim;
-pub use crate::ensemble::observed::route::Route;
+pub(crate) use crate::ensemble::observed::rescue::Claim;
+pub(crate) use crate::ensemble::observed::route::Route;
 
 /// One ensemble, as seen.
 #[derive(Clone, Debug)]
@@ -156,7 +156,7 @@ impl Member {
     }
 
     /// Whether its pod was made from an older template than its StatefulSet has now.
-    pub fn is_old(&self) -> bool {
+    pub(crate) fn is_old(&self) -> bool {
         let wanted = self.workload.as_ref().and_then(|it| it.revision.as_ref());
         let have = self.pod.as_ref().and_then(|pod| pod.revision.as_ref());
         wanted.is_some() && have.is_some() && wanted != have
@@ -202,17 +202,17 @@ pub struct Workload {
 
 impl Observed {
     /// Whether it has the ConfigMap in which scheduled backups are noted.
-    pub fn has_schedule(&self) -> bool {
+    pub(crate) fn has_schedule(&self) -> bool {
         matches!(&self.config_maps, Fact::Known(all) if all.contains(&self.name.backup_job()))
     }
 
     /// Whether the plugin made it.
-    pub fn is_ours(&self) -> bool {
+    pub(crate) fn is_ours(&self) -> bool {
         !matches!(self.intent, Intent::Absent)
     }
 
     /// Whether any server counted a transaction after which its digest was not the leader's.
-    pub fn counts_mismatches(&self) -> bool {
+    pub(crate) fn counts_mismatches(&self) -> bool {
         let counted = |it: &Member| it.answer()?.monitor.as_ref()?.digest_mismatches;
         self.members.values().any(|it| Some(0) < counted(it))
     }

@@ -29,7 +29,7 @@ impl Right {
 
     /// By the resource as RBAC names it, beside its group. Over WebSocket, servers before 1.35 ask for `get`, later ones for
     /// `create` too.
-    pub fn in_group(verb: &str, resource: &str, group: &str) -> Self {
+    pub(crate) fn in_group(verb: &str, resource: &str, group: &str) -> Self {
         let verbs = match resource {
             "pods/exec" | "pods/portforward" | "pods/attach" => vec!["get", "create"],
             _ => vec![verb],
@@ -47,7 +47,7 @@ impl Right {
     }
 
     /// Whether it is one on this resource, as kubectl names it: `statefulsets.apps`.
-    pub fn is_on(&self, wanted: &str) -> bool {
+    pub(crate) fn is_on(&self, wanted: &str) -> bool {
         match self {
             Self::Rule {
                 resource, group, ..
@@ -62,7 +62,7 @@ impl Right {
     }
 
     /// As a part of a sentence: `the verbs get, create on pods/exec`.
-    pub fn in_words(&self) -> String {
+    pub(crate) fn in_words(&self) -> String {
         match self {
             Self::Rule {
                 verbs,
@@ -93,7 +93,7 @@ impl fmt::Display for Right {
 }
 
 /// Each once, sorted as they read.
-pub fn each_once(rights: impl IntoIterator<Item = Right>) -> Vec<Right> {
+pub(crate) fn each_once(rights: impl IntoIterator<Item = Right>) -> Vec<Right> {
     let texts = rights.into_iter().map(|right| (right.to_string(), right));
     texts.collect::<BTreeMap<_, _>>().into_values().collect()
 }

@@ -27,7 +27,7 @@ impl Version {
 
     /// Whether it can lose committed transactions because of defects that 3.8.5 and 3.9.4 fix (ZOOKEEPER-4785, 4394, 4643, 4646,
     /// 4712, 4925), or because its line gets no fixes any more.
-    pub fn loses_data(self) -> bool {
+    pub(crate) fn loses_data(self) -> bool {
         self < Self(3, 8, 5) || (Self(3, 9, 0)..Self(3, 9, 4)).contains(&self)
     }
 }

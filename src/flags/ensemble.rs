@@ -15,7 +15,7 @@ use crate::flags::parse::User;
 use crate::flags::parse::check_release;
 use crate::flags::parse::object_name;
 use crate::flags::parse::user;
-pub use crate::flags::unset::Unset;
+pub(crate) use crate::flags::unset::Unset;
 
 /// The desired ensemble. The defaults are [`Ensemble::new`]'s.
 #[derive(Args, Debug, Default, PartialEq)]
@@ -83,7 +83,7 @@ impl Wish {
     }
 
     /// Whether no flag was given: a name alone means the existing ensemble with that name.
-    pub fn says_nothing(&self) -> bool {
+    pub(crate) fn says_nothing(&self) -> bool {
         *self == Self::default()
     }
 }

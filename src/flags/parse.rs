@@ -86,7 +86,7 @@ pub(crate) fn check_release(image: &str) -> Result<(), Error> {
 }
 
 /// A key and its value; none where it is to be removed, as `kubectl label` has it.
-pub type Edit = (String, Option<String>);
+pub(crate) type Edit = (String, Option<String>);
 
 /// `KEY=VALUE`, or `KEY-`, with a key that a label or an annotation may have.
 pub(crate) fn keyed(text: &str) -> Result<Edit, String> {

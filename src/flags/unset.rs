@@ -6,7 +6,7 @@ use crate::ensemble::Ensemble;
 
 /// A flag of `create` that can be reset to its default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum Unset {
+pub(crate) enum Unset {
     /// The plugin's default
     Image,
     /// Kubernetes' default
@@ -57,7 +57,7 @@ pub enum Unset {
 
 impl Unset {
     /// The intent without it.
-    pub fn from(self, wish: &mut Ensemble) {
+    pub(crate) fn from(self, wish: &mut Ensemble) {
         let usual = Ensemble::new(wish.name.clone());
         let (placement, usually) = (&mut wish.placement, usual.placement);
         match self {

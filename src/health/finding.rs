@@ -47,7 +47,7 @@ pub struct Finding {
 
 /// The command that recreates missing objects: with only the name, it keeps the current settings, or those that the disks
 /// remember.
-pub fn create_again(seen: &Observed) -> String {
+pub(crate) fn create_again(seen: &Observed) -> String {
     // Without it, a field that somebody else changed is a conflict.
     let force = if seen.foreign.is_empty() {
         ""
@@ -58,12 +58,12 @@ pub fn create_again(seen: &Observed) -> String {
 }
 
 /// A command for the ensemble's namespace: `kubectl scale statefulset zk-server-1 --replicas 1 -n default`.
-pub fn in_namespace(seen: &Observed, command: &str) -> String {
+pub(crate) fn in_namespace(seen: &Observed, command: &str) -> String {
     format!("{command} -n {}", seen.namespace)
 }
 
 /// The command that doubles the servers' memory and heap. None while an update is unfinished, or if the JVM's flags set the heap.
-pub fn more_memory(seen: &Observed) -> Option<String> {
+pub(crate) fn more_memory(seen: &Observed) -> Option<String> {
     let ensemble = seen
         .ensemble()
         .filter(|it| !seen.updating && heap::given(&it.jvm_flags).is_none())?;

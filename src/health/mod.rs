@@ -26,7 +26,7 @@ pub struct Health {
 
 /// Judges what was seen. Nothing is healthy of which there is more to say than for information: all may serve now, and clients
 /// or the next restart fail.
-pub fn assess(seen: &Observed) -> Health {
+pub(crate) fn assess(seen: &Observed) -> Health {
     let groups = checks::GROUPS.iter().filter(|group| group.is_of_status);
     let rules = groups.flat_map(|group| group.rules);
     let found = rules.flat_map(|rule| rule.findings(seen));

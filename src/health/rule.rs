@@ -202,14 +202,14 @@ impl Case {
 
     /// Mended by this command.
     #[must_use]
-    pub fn mended_by(mut self, command: impl Into<Option<String>>) -> Self {
+    pub(crate) fn mended_by(mut self, command: impl Into<Option<String>>) -> Self {
         self.fix = command.into();
         self
     }
 
     /// As grave as this, whatever its rule says.
     #[must_use]
-    pub fn rated(mut self, severity: Severity) -> Self {
+    pub(crate) fn rated(mut self, severity: Severity) -> Self {
         self.severity = Some(severity);
         self
     }

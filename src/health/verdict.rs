@@ -72,7 +72,7 @@ pub struct Summary {
 /// Judges the quorum. The servers' own words count first: where so many say no, or do not run, that the others are no majority,
 /// a leader has only not noticed yet. Otherwise a leader that serves is a quorum, and what it counts of those that could not
 /// be asked counts. That a server could not be asked says nothing.
-pub fn summarize(seen: &Observed) -> Summary {
+pub(crate) fn summarize(seen: &Observed) -> Summary {
     let voters = voter_count(seen);
     let serving = seen.members.values().filter(|it| serves(it)).count();
     let untold = 0 < serving && !seen.knows_voters();

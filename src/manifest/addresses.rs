@@ -12,7 +12,7 @@ use crate::ensemble::intent::labels;
 use crate::manifest::services;
 
 /// Its key, and the file's name.
-pub const ADDRESSES: &str = "addresses";
+pub(crate) const ADDRESSES: &str = "addresses";
 
 /// What the line begins with that says whose they are: in a copy of the ensemble in another namespace, they are the
 /// original's.

@@ -14,13 +14,13 @@ use crate::ensemble::intent::setting;
 use crate::ensemble::text::hex;
 
 /// The key of the intent.
-pub const INTENT: &str = "ensemble.json";
+pub(crate) const INTENT: &str = "ensemble.json";
 
 /// The key of the intent before the last `update`, which `--undo` goes back to.
 pub const BEFORE: &str = "before.json";
 
 /// The start script (design: "The start script").
-pub const START: &str = include_str!("files/start.sh");
+pub(crate) const START: &str = include_str!("files/start.sh");
 
 /// What a server logs: not the probes' questions.
 const LOGBACK: &str = include_str!("files/logback.xml");
@@ -44,7 +44,7 @@ pub fn intent(ensemble: &Ensemble, before: Option<&Ensemble>) -> ConfigMap {
 }
 
 /// An intent that announces a change, as the text of [`CHANGE`](labels::CHANGE) says it.
-pub fn announcing(mut intent: ConfigMap, change: &str) -> ConfigMap {
+pub(crate) fn announcing(mut intent: ConfigMap, change: &str) -> ConfigMap {
     let annotations = intent.metadata.annotations.get_or_insert_default();
     annotations.insert(labels::CHANGE.to_owned(), change.to_owned());
     intent

@@ -32,7 +32,7 @@ pub fn budget(ensemble: &Ensemble, servers: usize) -> PodDisruptionBudget {
 }
 
 /// Peer and election ports from members only; clients and metrics from everywhere.
-pub fn network_policy(ensemble: &Ensemble) -> Option<NetworkPolicy> {
+pub(crate) fn network_policy(ensemble: &Ensemble) -> Option<NetworkPolicy> {
     let members = NetworkPolicyPeer {
         pod_selector: Some(labels::matching(labels::selector(&ensemble.name))),
         ..NetworkPolicyPeer::default()

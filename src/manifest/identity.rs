@@ -18,7 +18,7 @@ use crate::ensemble::intent::labels;
 /// The keys of the Secret.
 pub const ENSEMBLE: &str = "ensemble";
 /// The superuser's password in clear: read by the plugin, never given to a pod.
-pub const PASSWORD: &str = "password";
+pub(crate) const PASSWORD: &str = "password";
 /// What servers compare it with.
 pub const DIGEST: &str = "superDigest";
 
@@ -67,7 +67,7 @@ fn super_digest(password: &str) -> String {
 }
 
 /// Ids as the annotation has them: `1,2,3`.
-pub fn id_list(ids: impl Iterator<Item = ServerId>) -> String {
+pub(crate) fn id_list(ids: impl Iterator<Item = ServerId>) -> String {
     ids.map(|id| id.to_string()).collect::<Vec<_>>().join(",")
 }
 

@@ -53,7 +53,7 @@ pub struct Role<'a> {
 }
 
 /// What a server's labels are: its pod's, which Services select by.
-pub fn pod_labels(ensemble: &Ensemble, id: ServerId) -> labels::Labels {
+pub(crate) fn pod_labels(ensemble: &Ensemble, id: ServerId) -> labels::Labels {
     let mut labels = ensemble.pod_labels.clone();
     labels.extend(labels::versioned(ensemble));
     labels.extend(labels::server_selector(&ensemble.name, id));

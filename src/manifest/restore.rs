@@ -29,7 +29,7 @@ pub const PORT: u16 = 9000;
 pub const READY: &[u8] = b"ready";
 
 /// What it is told before the data: only then is the disk emptied.
-pub const GO: &[u8] = b"go\n";
+pub(crate) const GO: &[u8] = b"go\n";
 
 /// How far the epoch jumps: clients and servers of the old ensemble may have seen some elections more than the backup.
 const JUMP: i64 = 1000;
@@ -60,10 +60,10 @@ pub struct Filling<'a> {
 }
 
 /// The name of its container.
-pub const CONTAINER: &str = "restore";
+pub(crate) const CONTAINER: &str = "restore";
 
 /// The pod's name.
-pub fn pod_name(name: &EnsembleName) -> String {
+pub(crate) fn pod_name(name: &EnsembleName) -> String {
     name.restoring_pod()
 }
 

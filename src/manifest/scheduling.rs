@@ -62,7 +62,7 @@ pub fn spread(ensemble: &Ensemble) -> Option<Vec<TopologySpreadConstraint>> {
 }
 
 /// The taints that are tolerated.
-pub fn tolerations(placement: &Placement) -> Option<Vec<Toleration>> {
+pub(crate) fn tolerations(placement: &Placement) -> Option<Vec<Toleration>> {
     let toleration = |wish: &placement::Toleration| Toleration {
         key: wish.key.clone(),
         operator: Some(

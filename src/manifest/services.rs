@@ -14,15 +14,13 @@ use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::service::ServiceType;
 
 /// ZooKeeper's ports by the names that containers and Services give them.
-pub const CLIENT: (&str, i32) = ("client", 2181);
+pub(crate) const CLIENT: (&str, i32) = ("client", 2181);
 /// Where followers connect to the leader.
-pub const PEER: (&str, i32) = ("peer", 2888);
+pub(crate) const PEER: (&str, i32) = ("peer", 2888);
 /// Where leaders are elected.
-pub const ELECTION: (&str, i32) = ("election", 3888);
-/// The AdminServer, on the pod's loopback address.
-pub const ADMIN: (&str, i32) = ("admin", 8080);
+pub(crate) const ELECTION: (&str, i32) = ("election", 3888);
 /// Prometheus' metrics.
-pub const METRICS: (&str, i32) = ("metrics", 7000);
+pub(crate) const METRICS: (&str, i32) = ("metrics", 7000);
 
 /// `zk-peer-N`: carries both ports of the server line, which has room for one host, and the client port for clients that
 /// follow the ensemble's own configuration. `peer` is first: `ZK_PEER_N_SERVICE_PORT` is a Service's first port.

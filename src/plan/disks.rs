@@ -57,7 +57,7 @@ pub(crate) fn refused(seen: &Observed, spared: &BTreeSet<ServerId>) -> Option<Re
 
 /// Refuses to keep disks as an ensemble's data of which too few stay: a majority of the voters' disks has all that was ever
 /// acknowledged, in sync or not.
-pub fn not_kept(seen: &Observed) -> Option<Refusal> {
+pub(crate) fn not_kept(seen: &Observed) -> Option<Refusal> {
     let (going, voters) = (going(seen), voters(seen).len());
     let lasting = voters - going.len();
     let refused = !going.is_empty() && lasting < size::quorum(voters);

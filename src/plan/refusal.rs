@@ -191,7 +191,7 @@ fn arithmetic(voters: usize, synced: usize) -> String {
 
 impl Refusal {
     /// Whether it may change in a moment: an election, a server that is just coming back, a cause that was just fixed.
-    pub fn may_pass(&self) -> bool {
+    pub(crate) fn may_pass(&self) -> bool {
         matches!(
             self,
             Self::NoQuorum(_)

@@ -78,7 +78,7 @@ impl Run {
     }
 
     /// For how long no leader was seen, in seconds. Time in which nothing could be seen before does not count.
-    pub fn leaderless(&self) -> i64 {
+    pub(crate) fn leaderless(&self) -> i64 {
         self.leaderless.map_or(0, |since| self.elapsed - since)
     }
 

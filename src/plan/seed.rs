@@ -147,7 +147,7 @@ fn dropped(site: &Site, ids: BTreeSet<ServerId>) -> Next {
 
 /// The new UUID, if the same command has handed over to a `create` that is not finished, and the data is still there: clients may
 /// have written since.
-pub fn only_starts(aim: &Aim, seen: &Observed, site: &Site) -> Option<String> {
+pub(crate) fn only_starts(aim: &Aim, seen: &Observed, site: &Site) -> Option<String> {
     let change = seen
         .change
         .as_ref()
@@ -160,7 +160,7 @@ pub fn only_starts(aim: &Aim, seen: &Observed, site: &Site) -> Option<String> {
 
 /// Why its servers must not be stopped for that.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Refusal {
+pub(crate) enum Refusal {
     /// The intent cannot be read, or has no disks.
     #[error("it does not keep its data on disks, or its intent cannot be read")]
     NoDisks,
@@ -191,7 +191,7 @@ pub enum Refusal {
 }
 
 /// The first reason against it.
-pub fn refusal(aim: &Aim, seen: &Observed) -> Option<Refusal> {
+pub(crate) fn refusal(aim: &Aim, seen: &Observed) -> Option<Refusal> {
     let Some(ensemble) = seen.ensemble().filter(|it| !it.is_ephemeral()) else {
         return Some(Refusal::NoDisks);
     };

@@ -73,7 +73,7 @@ pub fn plan(
 }
 
 /// What a step makes of the world at once.
-pub fn perform(seen: &mut Observed, step: &Step) {
+pub(crate) fn perform(seen: &mut Observed, step: &Step) {
     match step {
         Step::Seal => {
             seen.sealed = Fact::Known(true);

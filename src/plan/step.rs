@@ -184,7 +184,7 @@ pub enum Reason {
 
 impl Reason {
     /// Whether its end shows in a pod, or in what a server says.
-    pub fn shows_in_pods(&self) -> bool {
+    pub(crate) fn shows_in_pods(&self) -> bool {
         !matches!(self, Self::Template(_))
     }
 }
@@ -195,7 +195,7 @@ fn because(why: Option<&String>) -> String {
 
 impl Step {
     /// Whether servers lose their vote, or data goes: to be asked about before it is done.
-    pub fn takes_away(&self, seen: &Observed) -> bool {
+    pub(crate) fn takes_away(&self, seen: &Observed) -> bool {
         let votes = |id: &ServerId| {
             let config = seen.committed();
             config.is_some_and(|config| config.voters().any(|(voter, _)| voter == *id))

@@ -79,12 +79,12 @@ pub enum FormatError {
 
 impl Format {
     /// Whether it is for people, so that there may be more words around it.
-    pub fn is_for_people(&self) -> bool {
+    pub(crate) fn is_for_people(&self) -> bool {
         matches!(self, Self::Table | Self::Wide)
     }
 
     /// Why this format does not fit what is shown: these formats do.
-    pub fn unfit(&self, allowed: &'static str) -> FormatError {
+    pub(crate) fn unfit(&self, allowed: &'static str) -> FormatError {
         let format = match self {
             Self::Table => "table",
             Self::Wide => "wide",

@@ -109,7 +109,7 @@ impl Ui {
     }
 
     /// Writes a line to stdout, after words that say whose it is, in the colour of that number. Control characters are shown.
-    pub fn line_of(&self, number: usize, whose: &str, text: &str) -> Result<(), UiError> {
+    pub(crate) fn line_of(&self, number: usize, whose: &str, text: &str) -> Result<(), UiError> {
         let whose = voice::whose(number, whose, self.stdout_color());
         self.data(&format!("{whose}{}\n", escape::text(text)))
     }
@@ -183,17 +183,17 @@ impl Ui {
     }
 
     /// Whether a person reads stdout.
-    pub fn stdout_is_terminal(&self) -> bool {
+    pub(crate) fn stdout_is_terminal(&self) -> bool {
         self.screen().console.is_terminal(Stream::Out)
     }
 
     /// Whether a person reads stderr.
-    pub fn stderr_is_terminal(&self) -> bool {
+    pub(crate) fn stderr_is_terminal(&self) -> bool {
         self.screen().console.is_terminal(Stream::Err)
     }
 
     /// Whether stdout may be coloured.
-    pub fn stdout_color(&self) -> bool {
+    pub(crate) fn stdout_color(&self) -> bool {
         self.environment
             .allows(self.options.color, self.stdout_is_terminal())
     }
@@ -204,7 +204,7 @@ impl Ui {
     }
 
     /// What is written on stdout.
-    pub fn paper(&self) -> Paper {
+    pub(crate) fn paper(&self) -> Paper {
         let width = self.stdout_is_terminal().then(|| self.width());
         Paper {
             color: self.stdout_color(),
@@ -213,7 +213,7 @@ impl Ui {
     }
 
     /// Whether stderr may be coloured.
-    pub fn stderr_color(&self) -> bool {
+    pub(crate) fn stderr_color(&self) -> bool {
         self.environment
             .allows(self.options.color, self.stderr_is_terminal())
     }

@@ -22,7 +22,7 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::ui::format::age::size;
-pub use crate::verbs::backup::args::BackupArgs;
+pub(crate) use crate::verbs::backup::args::BackupArgs;
 pub(crate) use crate::verbs::backup::offline::offline;
 use crate::verbs::backup::output::Place;
 use crate::verbs::backup::prune::prune;

@@ -87,7 +87,7 @@ pub const VERB: Verb = Verb {
 /// session, nor how the original is reached from outside. The flags of `create` say what shall differ. If interrupted, run the
 /// same command again: it continues unless the original's data has changed since.
 #[derive(Args, Debug)]
-pub struct CloneArgs {
+pub(crate) struct CloneArgs {
     /// The original
     #[arg(value_parser = parse::any_ensemble)]
     pub name: EnsembleName,

@@ -41,7 +41,7 @@ pub const VERB: Verb = Verb {
 /// To complete `kubectl zk`, kubectl runs a program named kubectl_complete-zk; `install` puts it where kubectl finds the plugin.
 /// The shell must have kubectl's own completion enabled: see `kubectl completion --help`.
 #[derive(Args, Debug)]
-pub struct CompletionArgs {
+pub(crate) struct CompletionArgs {
     #[command(subcommand)]
     pub(crate) what: What,
 }

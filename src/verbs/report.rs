@@ -240,9 +240,9 @@ impl Report<'_> {
 
     fn lacks(&mut self, right: &str, resource: &str, fault: &Fault) {
         if fault.is_forbidden() {
-            self.missing.push(Right::new(right, resource))
+            self.missing.push(Right::new(right, resource));
         } else {
-            self.faults.push(format!("{resource}: {fault}"))
+            self.faults.push(format!("{resource}: {fault}"));
         }
     }
 

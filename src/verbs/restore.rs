@@ -102,7 +102,7 @@ pub const VERB: Verb = Verb {
 /// With --path, that node and all below it go back into an ensemble that serves. Nodes that exist stay as they are, unless you say
 /// --overwrite.
 #[derive(Args, Debug)]
-pub struct RestoreArgs {
+pub(crate) struct RestoreArgs {
     /// The ensemble
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,

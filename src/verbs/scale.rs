@@ -1,4 +1,5 @@
-//! `scale`: changes how many servers vote, and how many observe, by ZooKeeper's own reconfiguration.
+//! `scale`: changes how many servers vote, and how many observe, by ZooKeeper's own reconfiguration. Longer than 300 lines with its
+//! flags, as it is one verb.
 
 mod verb;
 
@@ -127,10 +128,8 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     // The goal is written first: what somebody else manages, and would be refused later, is found before.
     let budget = |step: &&Step| matches!(step, Step::Budget { .. });
     let budgets: Vec<Step> = plan.steps.iter().filter(budget).take(1).cloned().collect();
-    match try_out(context, &args, &seen, &wish, &budgets).await {
-        Err(fault) if !fault.may_pass() => return Err(fault.into()),
-        _ => {}
-    }
+    let tried = try_out(context, &args, &seen, &wish, &budgets).await;
+    tried.or_else(|fault| fault.may_pass().then_some(()).ok_or(fault))?;
     let taken = drive.take(&aim, Relied::All).await?;
     let work = async {
         let driven = drive.run(&taken).await?;
@@ -256,11 +255,12 @@ fn ask(context: &Context<'_>, args: &ScaleArgs, steps: &[Step]) -> Result<(), Er
         "Scale down ensemble {} in namespace {}, context {}, as listed above? {disks}.",
         args.name, context.cluster.namespace, context.cluster.context
     );
-    if context.ui.confirm(&question)? {
-        Ok(())
-    } else {
-        Err(Error::new(Kind::Refused, "nothing was changed"))
-    }
+    let refused = || Error::new(Kind::Refused, "nothing was changed");
+    context
+        .ui
+        .confirm(&question)?
+        .then_some(())
+        .ok_or_else(refused)
 }
 
 /// Marks the disks with the current voters, and shows the status.

@@ -42,7 +42,7 @@ use crate::flags::merge::disk;
 use crate::plan::rolling::update;
 use crate::plan::rolling::update::Changes;
 use crate::plan::run::Run;
-pub use crate::verbs::update::args::UpdateArgs;
+pub(crate) use crate::verbs::update::args::UpdateArgs;
 pub use crate::verbs::update::verb::VERB;
 pub(crate) use crate::verbs::update::wished::wished;
 

@@ -23,7 +23,7 @@ const TOP: usize = 20;
 #[derive(Clone, Debug, JsonSchema, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Backup", deny_unknown_fields)]
-pub struct BackupView {
+pub(crate) struct BackupView {
     /// The version of this shape.
     #[schemars(extend("const" = API_VERSION))]
     pub api_version: String,
@@ -90,7 +90,7 @@ pub struct Subtree {
 #[derive(Clone, Debug, PartialEq, Eq, JsonSchema, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "File", deny_unknown_fields)]
-pub struct FileView {
+pub(crate) struct FileView {
     /// Its name.
     pub name: String,
     /// Its size in bytes.
@@ -151,7 +151,12 @@ pub struct Source<'a> {
 
 impl BackupView {
     /// The manifest of a snapshot that was written; `leader` is the leader's digest.
-    pub fn new(source: Source<'_>, exact: &Exact, leader: Option<u64>, snapshot: FileView) -> Self {
+    pub(crate) fn new(
+        source: Source<'_>,
+        exact: &Exact,
+        leader: Option<u64>,
+        snapshot: FileView,
+    ) -> Self {
         let contents = &exact.contents;
         Self {
             api_version: API_VERSION.to_owned(),

@@ -27,7 +27,7 @@ use crate::view::log::below;
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Check", deny_unknown_fields)]
-pub struct CheckView {
+pub(crate) struct CheckView {
     /// The version of this shape.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
@@ -95,7 +95,7 @@ pub struct CheckedView {
 
 impl CheckView {
     /// The view of what every rule says.
-    pub fn new(seen: &Observed, summary: &Summary, reviewed: &[Reviewed]) -> Self {
+    pub(crate) fn new(seen: &Observed, summary: &Summary, reviewed: &[Reviewed]) -> Self {
         Self {
             api_version: API_VERSION,
             kind: "Check",
@@ -110,7 +110,7 @@ impl CheckView {
 
     /// With what servers that do not serve warned of last, for people.
     #[must_use]
-    pub fn with_log(mut self, words: &LastWords) -> Self {
+    pub(crate) fn with_log(mut self, words: &LastWords) -> Self {
         let down = self.checks.iter_mut().filter(|it| it.id == SERVER_DOWN.id);
         down.for_each(|it| it.log = words.of(&it.servers));
         self

@@ -18,7 +18,7 @@ use crate::view::API_VERSION;
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Diff", deny_unknown_fields)]
-pub struct DiffView {
+pub(crate) struct DiffView {
     /// The version of this shape.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
@@ -39,7 +39,7 @@ pub struct DiffView {
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "DifferentObject", deny_unknown_fields)]
-pub struct ObjectView {
+pub(crate) struct ObjectView {
     /// As `-o name` has it.
     pub object: String,
     /// `missing`, `differs`, or `unwanted`: there, and not to be.
@@ -54,7 +54,7 @@ pub struct ObjectView {
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "DifferentField", deny_unknown_fields)]
-pub struct FieldView {
+pub(crate) struct FieldView {
     /// Its path.
     pub field: String,
     /// As it is.
@@ -86,7 +86,7 @@ impl From<Compared> for ObjectView {
 
 impl DiffView {
     /// The view of these differences.
-    pub fn new(seen: &Observed, intent: Vec<Difference>, objects: Vec<Compared>) -> Self {
+    pub(crate) fn new(seen: &Observed, intent: Vec<Difference>, objects: Vec<Compared>) -> Self {
         Self {
             api_version: API_VERSION,
             kind: "Diff",
@@ -98,7 +98,7 @@ impl DiffView {
     }
 
     /// Whether anything does.
-    pub fn differs(&self) -> bool {
+    pub(crate) fn differs(&self) -> bool {
         !self.intent.is_empty() || !self.objects.is_empty()
     }
 

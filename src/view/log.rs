@@ -11,7 +11,7 @@ use crate::view::API_VERSION;
 
 /// What servers that do not serve warned of last, by their ids.
 #[derive(Clone, Debug, Default)]
-pub struct LastWords(pub BTreeMap<ServerId, Vec<String>>);
+pub(crate) struct LastWords(pub BTreeMap<ServerId, Vec<String>>);
 
 impl LastWords {
     /// Those of one of these servers.

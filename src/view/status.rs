@@ -156,7 +156,7 @@ impl EnsembleStatus {
 
     /// With what servers that do not serve warned of last, for people.
     #[must_use]
-    pub fn with_log(mut self, words: &LastWords) -> Self {
+    pub(crate) fn with_log(mut self, words: &LastWords) -> Self {
         let down = self
             .findings
             .iter_mut()

@@ -17,7 +17,7 @@ use crate::view::status::EnsembleStatus;
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "EnsembleStatusList", deny_unknown_fields)]
-pub struct EnsembleList {
+pub(crate) struct EnsembleList {
     /// The version of this shape.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
@@ -32,7 +32,7 @@ pub struct EnsembleList {
 
 impl EnsembleList {
     /// A list, with the namespace of each where there are several.
-    pub fn new(items: Vec<EnsembleStatus>, with_namespace: bool) -> Self {
+    pub(crate) fn new(items: Vec<EnsembleStatus>, with_namespace: bool) -> Self {
         Self {
             api_version: API_VERSION,
             kind: "EnsembleStatusList",

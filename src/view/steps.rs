@@ -17,7 +17,7 @@ use crate::view::API_VERSION;
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Steps", deny_unknown_fields)]
-pub struct StepsView {
+pub(crate) struct StepsView {
     /// The version of this shape.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
@@ -40,7 +40,7 @@ pub struct StepsView {
 /// One step.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[schemars(rename = "Step", deny_unknown_fields)]
-pub struct StepView {
+pub(crate) struct StepView {
     #[serde(flatten)]
     step: Step,
     /// As people read it.
@@ -49,7 +49,7 @@ pub struct StepView {
 
 impl StepsView {
     /// The view of these steps.
-    pub fn new(seen: &Observed, steps: Vec<Step>, dry_run: bool) -> Self {
+    pub(crate) fn new(seen: &Observed, steps: Vec<Step>, dry_run: bool) -> Self {
         Self {
             dry_run,
             ..Self::done(&seen.name, &seen.namespace, steps, None)
@@ -57,7 +57,7 @@ impl StepsView {
     }
 
     /// Those that were done, and the error that came then.
-    pub fn done(
+    pub(crate) fn done(
         name: &EnsembleName,
         namespace: &str,
         steps: Vec<Step>,

@@ -11,7 +11,8 @@ use crate::ui::terminal::escape;
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Versions", deny_unknown_fields)]
-pub struct VersionView {
+#[expect(clippy::struct_field_names, reason = "they are kubectl's")]
+pub(crate) struct VersionView {
     /// The plugin.
     pub client_version: ClientVersion,
     /// The ZooKeeper of ensembles that name no image.
@@ -26,7 +27,7 @@ pub struct VersionView {
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
-pub struct ClientVersion {
+pub(crate) struct ClientVersion {
     /// `0` of `v0.1.2`.
     pub major: String,
     /// `1` of `v0.1.2`.
@@ -43,7 +44,7 @@ pub struct ClientVersion {
 
 impl VersionView {
     /// For people: a line for each.
-    pub fn lines(&self) -> String {
+    pub(crate) fn lines(&self) -> String {
         let client = &self.client_version.git_version;
         let ours = format!(
             "Client Version: {client}\nDefault ZooKeeper Version: {}\n",

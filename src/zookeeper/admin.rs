@@ -76,7 +76,7 @@ where
 }
 
 /// The same, and what time it is there, to the second.
-pub async fn dated<S>(
+pub(crate) async fn dated<S>(
     mut stream: S,
     name: &str,
     deadline: Duration,

@@ -16,14 +16,14 @@ use crate::zookeeper::message::record::Credentials;
 use crate::zookeeper::wire::Encoder;
 
 /// The xid that a server's watch events carry.
-pub const WATCH_XID: i32 = -1;
+pub(crate) const WATCH_XID: i32 = -1;
 /// The xid of pings, both ways.
-pub const PING_XID: i32 = -2;
+pub(crate) const PING_XID: i32 = -2;
 /// The xid of authentication, both ways.
-pub const AUTH_XID: i32 = -4;
+pub(crate) const AUTH_XID: i32 = -4;
 
 /// The node that holds the membership.
-pub const CONFIG_NODE: &str = "/zookeeper/config";
+pub(crate) const CONFIG_NODE: &str = "/zookeeper/config";
 
 /// One request. It has no `Debug`, as one of them holds a password.
 #[derive(Clone, Copy)]
@@ -149,7 +149,7 @@ impl Request<'_> {
     }
 
     /// The whole request as it goes on the wire, answered under the same `xid`.
-    pub fn frame(&self, xid: i32) -> Vec<u8> {
+    pub(crate) fn frame(&self, xid: i32) -> Vec<u8> {
         let mut encoder = Encoder::default();
         encoder.int(xid).int(self.operation().1);
         self.encode(&mut encoder);
@@ -262,7 +262,7 @@ fn comma_list<T: ToString>(items: impl IntoIterator<Item = T>) -> Option<String>
 }
 
 /// The first message on a connection, which has no xid.
-pub struct Connect<'a> {
+pub(crate) struct Connect<'a> {
     /// How long the session may be silent, in milliseconds; the server chooses within its bounds.
     pub timeout_ms: i32,
     /// The session to go on with, or none for a new one.
@@ -275,7 +275,7 @@ pub struct Connect<'a> {
 
 impl Connect<'_> {
     /// The whole message as it goes on the wire.
-    pub fn frame(&self) -> Vec<u8> {
+    pub(crate) fn frame(&self) -> Vec<u8> {
         let id = self.resume.map_or(0, |credentials| credentials.id);
         let password = self
             .resume

@@ -60,7 +60,7 @@ impl Encoder {
     }
 
     /// Appends a `vector`, each item by `write`.
-    pub fn vector<T>(&mut self, items: &[T], write: impl Fn(&mut Self, &T)) -> &mut Self {
+    pub(crate) fn vector<T>(&mut self, items: &[T], write: impl Fn(&mut Self, &T)) -> &mut Self {
         self.length(items.len());
         for item in items {
             write(self, item);
@@ -74,7 +74,7 @@ impl Encoder {
     }
 
     /// All that was appended, behind its length: what goes on the wire.
-    pub fn frame(&self) -> Vec<u8> {
+    pub(crate) fn frame(&self) -> Vec<u8> {
         let mut frame = Self::default();
         frame.buffer(Some(&self.bytes));
         frame.bytes
@@ -149,7 +149,7 @@ impl<'a> Decoder<'a> {
     /// Reads a `vector`, each item by `read`; null is empty.
     ///
     /// A count that the bytes left cannot hold ends at the first item they lack: nothing is reserved for it.
-    pub fn vector<T>(
+    pub(crate) fn vector<T>(
         &mut self,
         mut read: impl FnMut(&mut Self) -> Result<T, Malformed>,
     ) -> Result<Vec<T>, Malformed> {

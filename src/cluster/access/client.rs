@@ -86,7 +86,7 @@ pub async fn connect(connection: &Connection, env: &Env) -> Result<Connected, Fa
 }
 
 /// kubectl's form: `kubectl-zk/VERSION (OS/ARCH)`.
-pub fn user_agent() -> String {
+pub(crate) fn user_agent() -> String {
     format!("kubectl-zk/{} ({})", env!("CARGO_PKG_VERSION"), platform())
 }
 

@@ -24,7 +24,7 @@ pub struct Env {
 
 impl Env {
     /// The environment of this process.
-    pub fn from_process() -> Self {
+    pub(crate) fn from_process() -> Self {
         Self {
             vars: std::env::vars_os().collect(),
             stdin_is_terminal: std::io::stdin().is_terminal(),
@@ -34,7 +34,7 @@ impl Env {
 
     /// The same, without a terminal for prompts.
     #[must_use]
-    pub fn without_a_terminal(self) -> Self {
+    pub(crate) fn without_a_terminal(self) -> Self {
         Self {
             stdin_is_terminal: false,
             ..self
@@ -63,7 +63,7 @@ impl Env {
     }
 
     /// `~/.kube/config`, where kubectl looks when nothing else is said.
-    pub fn default_kubeconfig(&self) -> Option<PathBuf> {
+    pub(crate) fn default_kubeconfig(&self) -> Option<PathBuf> {
         let home = self.os("HOME").or_else(|| self.os("USERPROFILE"))?;
         Some(PathBuf::from(home).join(".kube").join("config"))
     }

@@ -45,7 +45,7 @@ pub fn choose(server: &Uri, chosen: &Chosen, env: &Env) -> Result<Option<Uri>, B
 }
 
 /// User and password of a proxy's address, with their percent escapes resolved.
-pub fn user_info(proxy: &Uri) -> Option<(String, String)> {
+pub(crate) fn user_info(proxy: &Uri) -> Option<(String, String)> {
     let (info, _) = proxy.authority()?.as_str().rsplit_once('@')?;
     let (user, password) = info.split_once(':').unwrap_or((info, ""));
     Some((unescape(user), unescape(password)))

@@ -27,7 +27,7 @@ use crate::cluster::fault::connection;
 /// The deadline of a request where `--request-timeout` says nothing (kubectl has
 /// none, and hangs for minutes on a server that drops packets). Longer than an
 /// API server's own 10 s for webhooks, shorter than a user's patience.
-pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
+pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// How often a refused GET is repeated: with these waits, for some 1.4 s.
 const RETRIES: u32 = 3;

@@ -14,7 +14,7 @@ impl Cluster {
     ///
     /// # Errors
     /// It would refuse it; a right is missing; any other fault.
-    pub async fn admit_pod(&self, set: &StatefulSet) -> Result<(), Fault> {
+    pub(crate) async fn admit_pod(&self, set: &StatefulSet) -> Result<(), Fault> {
         self.admit(first_pod::pod(set)).await
     }
 
@@ -22,7 +22,7 @@ impl Cluster {
     ///
     /// # Errors
     /// As for the pod.
-    pub async fn admit_disk(&self, set: &StatefulSet) -> Result<(), Fault> {
+    pub(crate) async fn admit_disk(&self, set: &StatefulSet) -> Result<(), Fault> {
         self.admit(first_pod::disk(set)).await
     }
 

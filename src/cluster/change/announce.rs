@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 
-use jiff::Timestamp;
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::authentication::v1::SelfSubjectReview;
 use k8s_openapi::api::core::v1::ConfigMap;
@@ -55,7 +54,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault but that someone else was quicker; [`Fault::NotFound`] where there is no intent.
-    pub async fn announce(
+    pub(crate) async fn announce(
         &self,
         name: &EnsembleName,
         before: Option<&Change>,
@@ -90,7 +89,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault; [`Fault::NotFound`] where there is no intent.
-    pub async fn replace_announced(
+    pub(crate) async fn replace_announced(
         &self,
         ours: Held<'_>,
         by: Option<&Change>,
@@ -132,7 +131,7 @@ impl Cluster {
     }
 
     /// The same, of what is done for a change.
-    pub async fn hold_if(&self, held: Option<Held<'_>>) -> Result<(), Fault> {
+    pub(crate) async fn hold_if(&self, held: Option<Held<'_>>) -> Result<(), Fault> {
         match held {
             Some(held) => self.hold(held).await,
             None => Ok(()),
@@ -181,11 +180,6 @@ impl Cluster {
             }
         }
         Ok(())
-    }
-
-    /// A unique mark for templates: the current time.
-    pub fn mark_of_now(&self) -> String {
-        Timestamp::now().to_string()
     }
 
     /// Our identity, as the API server reports it: every authenticated user may ask (`system:basic-user`). Otherwise this

@@ -33,7 +33,11 @@ impl Cluster {
     ///
     /// # Errors
     /// [`Fault::AlreadyExists`], or any other.
-    pub async fn take_name(&self, intent: &ConfigMap, making: Making<'_>) -> Result<Made, Fault> {
+    pub(crate) async fn take_name(
+        &self,
+        intent: &ConfigMap,
+        making: Making<'_>,
+    ) -> Result<Made, Fault> {
         self.post(intent, making).await
     }
 
@@ -41,7 +45,11 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault but that it is there.
-    pub async fn make_identity(&self, secret: &Secret, making: Making<'_>) -> Result<Made, Fault> {
+    pub(crate) async fn make_identity(
+        &self,
+        secret: &Secret,
+        making: Making<'_>,
+    ) -> Result<Made, Fault> {
         match self.post(secret, making).await {
             Err(fault) if fault.is_already_exists() => Ok(Made {
                 object: described(secret),
@@ -118,7 +126,7 @@ impl Cluster {
     ///
     /// # Errors
     /// The first fault; what was made stays.
-    pub async fn apply_servers(
+    pub(crate) async fn apply_servers(
         &self,
         objects: &Objects,
         before: &Versions,
@@ -136,7 +144,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault; [`Fault::Conflict`] where it is not.
-    pub async fn hold_before(&self, making: Making<'_>) -> Result<(), Fault> {
+    pub(crate) async fn hold_before(&self, making: Making<'_>) -> Result<(), Fault> {
         if making.seen {
             Ok(())
         } else {

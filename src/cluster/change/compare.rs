@@ -190,7 +190,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn is_revision_of(
+    pub(crate) async fn is_revision_of(
         &self,
         revision: &str,
         template: &PodTemplateSpec,

@@ -24,7 +24,7 @@ const MARKING_TRIES: usize = 5;
 
 /// What is written on the disks of a founded ensemble.
 #[derive(Clone, Debug)]
-pub struct Marking<'a> {
+pub(crate) struct Marking<'a> {
     /// The ensemble's UUID.
     pub uuid: &'a str,
     /// The voters.
@@ -52,7 +52,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn mark_disks(
+    pub(crate) async fn mark_disks(
         &self,
         name: &EnsembleName,
         marking: &Marking<'_>,

@@ -35,7 +35,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault except that someone else was quicker.
-    pub async fn set_intent(
+    pub(crate) async fn set_intent(
         &self,
         seen: &Observed,
         wish: &Ensemble,
@@ -55,7 +55,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault except that someone else was quicker.
-    pub async fn set_wish(&self, seen: &Observed, wish: &Ensemble) -> Result<Set, Fault> {
+    pub(crate) async fn set_wish(&self, seen: &Observed, wish: &Ensemble) -> Result<Set, Fault> {
         let before = seen.ensemble().filter(|_| !seen.updating);
         self.write_intent(seen, wish, before, json!({labels::UPDATING: "true"}))
             .await
@@ -65,7 +65,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault except that someone else was quicker.
-    pub async fn end_update(&self, seen: &Observed, wish: &Ensemble) -> Result<Set, Fault> {
+    pub(crate) async fn end_update(&self, seen: &Observed, wish: &Ensemble) -> Result<Set, Fault> {
         let none = json!({labels::UPDATING: Value::Null});
         self.write_intent(seen, wish, None, none).await
     }

@@ -44,7 +44,7 @@ enum Room {
 
 /// What became of objects that were to be changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Applied {
+pub(crate) enum Applied {
     /// All are as desired.
     All,
     /// These are still being deleted, to be recreated.
@@ -56,7 +56,7 @@ impl Cluster {
     ///
     /// # Errors
     /// The first fault; earlier changes stay.
-    pub async fn apply_changed(
+    pub(crate) async fn apply_changed(
         &self,
         wish: &Ensemble,
         objects: &[String],
@@ -107,7 +107,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault; that their class does not let them grow.
-    pub async fn small_disks(
+    pub(crate) async fn small_disks(
         &self,
         wish: &Ensemble,
         size: &Quantity,
@@ -126,7 +126,10 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn largest_disk(&self, ensemble: &Ensemble) -> Result<Option<Quantity>, Fault> {
+    pub(crate) async fn largest_disk(
+        &self,
+        ensemble: &Ensemble,
+    ) -> Result<Option<Quantity>, Fault> {
         let claims = self.claims(ensemble).await?;
         Ok(claims.iter().filter_map(|(_, claim)| asked(claim)).max())
     }
@@ -148,7 +151,7 @@ impl Cluster {
     ///
     /// # Errors
     /// The first fault.
-    pub async fn grow_disks(
+    pub(crate) async fn grow_disks(
         &self,
         name: &EnsembleName,
         servers: &BTreeSet<ServerId>,
@@ -167,7 +170,10 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault; that it cannot be read.
-    pub async fn intent_before(&self, name: &EnsembleName) -> Result<Option<Ensemble>, Fault> {
+    pub(crate) async fn intent_before(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<Option<Ensemble>, Fault> {
         let map: Option<ConfigMap> = self.get(&name.intent()).await?;
         let data = map.and_then(|map| map.data).unwrap_or_default();
         let read = |text: &String| {
@@ -186,7 +192,7 @@ impl Cluster {
     ///
     /// # Errors
     /// The first fault.
-    pub async fn remove_old_configs(
+    pub(crate) async fn remove_old_configs(
         &self,
         wish: &Ensemble,
         held: Held<'_>,

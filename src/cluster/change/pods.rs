@@ -29,7 +29,7 @@ impl Cluster {
     ///
     /// # Errors
     /// The first fault; those before stay marked.
-    pub async fn mark_templates(
+    pub(crate) async fn mark_templates(
         &self,
         name: &EnsembleName,
         servers: &BTreeSet<ServerId>,
@@ -101,7 +101,11 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault but that it is gone; [`Fault::is_stale`] where it was changed since, or another has its name.
-    pub async fn delete_pod(&self, pod: &observed::Pod, grace: Option<u32>) -> Result<(), Fault> {
+    pub(crate) async fn delete_pod(
+        &self,
+        pod: &observed::Pod,
+        grace: Option<u32>,
+    ) -> Result<(), Fault> {
         let params = DeleteParams {
             grace_period_seconds: grace,
             ..exactly(&pod.uid, &pod.version)

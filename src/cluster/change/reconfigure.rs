@@ -43,7 +43,7 @@ pub enum Undone {
 
 impl Undone {
     /// Whether retrying is useless until something is fixed.
-    pub fn is_final(&self) -> bool {
+    pub(crate) fn is_final(&self) -> bool {
         match self {
             Self::Password(fault) => !fault.may_pass(),
             Self::Unreachable(why) => matches!(why, Unreachable::Forbidden(_)),
@@ -53,7 +53,7 @@ impl Undone {
     }
 
     /// Whether the server does not take us for the superuser.
-    pub fn is_denied(&self) -> bool {
+    pub(crate) fn is_denied(&self) -> bool {
         matches!(
             self,
             Self::Never(SessionError::Server(Code::NoAuth | Code::AuthFailed))
@@ -126,7 +126,7 @@ impl Cluster {
     ///
     /// # Errors
     /// It is not known to be committed.
-    pub async fn barrier(
+    pub(crate) async fn barrier(
         &self,
         name: &EnsembleName,
         via: ServerId,

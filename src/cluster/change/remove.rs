@@ -73,7 +73,7 @@ impl fmt::Display for Thing {
 
 impl Thing {
     /// Whether data is deleted with it.
-    pub fn is_data(&self) -> bool {
+    pub(crate) fn is_data(&self) -> bool {
         matches!(self.kind, Kind::Disk | Kind::Identity)
     }
 }
@@ -134,7 +134,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn pods_left(&self, name: &EnsembleName) -> Result<Vec<String>, Fault> {
+    pub(crate) async fn pods_left(&self, name: &EnsembleName) -> Result<Vec<String>, Fault> {
         let api: Api<Pod> = self.api();
         let selector = format!(
             "{}={},{}={name}",

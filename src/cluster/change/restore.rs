@@ -15,7 +15,7 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::change::pods::exactly;
-pub use crate::cluster::change::restore::filler::Filler;
+pub(crate) use crate::cluster::change::restore::filler::Filler;
 use crate::cluster::change::restore::filler::filler;
 use crate::cluster::fault::Fault;
 use crate::ensemble::Ensemble;
@@ -29,7 +29,7 @@ use crate::manifest::restore::pod_name;
 
 /// What there is in the place of the disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Prepared {
+pub(crate) enum Prepared {
     /// It, to be filled by this run and by no other.
     Disk,
     /// It changed a moment ago, or is being deleted: look again.
@@ -47,7 +47,10 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn prepare_disk(&self, claim: &PersistentVolumeClaim) -> Result<Prepared, Fault> {
+    pub(crate) async fn prepare_disk(
+        &self,
+        claim: &PersistentVolumeClaim,
+    ) -> Result<Prepared, Fault> {
         let api = self.api::<PersistentVolumeClaim>();
         let made = api.create(&PostParams::default(), claim).await;
         match made.map_err(Fault::from) {
@@ -94,7 +97,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn begin_filling(&self, pod: &Pod) -> Result<String, Fault> {
+    pub(crate) async fn begin_filling(&self, pod: &Pod) -> Result<String, Fault> {
         let made = self
             .api::<Pod>()
             .create(&PostParams::default(), pod)
@@ -116,7 +119,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any other fault.
-    pub async fn end_filling(&self, ensemble: &Ensemble) -> Result<bool, Fault> {
+    pub(crate) async fn end_filling(&self, ensemble: &Ensemble) -> Result<bool, Fault> {
         let name = pod_name(&ensemble.name);
         let pod: Option<Pod> = self.get(&name).await?;
         let ours = |pod: &Pod| {
@@ -145,7 +148,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn awaits_create(
+    pub(crate) async fn awaits_create(
         &self,
         wish: &Ensemble,
         mark: &str,
@@ -176,7 +179,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn forget_backup(&self, name: &EnsembleName) -> Result<(), Fault> {
+    pub(crate) async fn forget_backup(&self, name: &EnsembleName) -> Result<(), Fault> {
         let patch = Patch::Merge(json!({"metadata": {"annotations": {labels::RESTORED: null}}}));
         let api = self.api::<PersistentVolumeClaim>();
         api.patch(
@@ -192,7 +195,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn is_taken(&self, claim: &str, uuid: &str) -> Result<bool, Fault> {
+    pub(crate) async fn is_taken(&self, claim: &str, uuid: &str) -> Result<bool, Fault> {
         Ok(self.taken_disk(claim, uuid).await?.is_some())
     }
 
@@ -214,7 +217,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn mark_filled(
+    pub(crate) async fn mark_filled(
         &self,
         claim: &str,
         ensemble: &Ensemble,

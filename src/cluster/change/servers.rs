@@ -26,7 +26,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn set_budget(
+    pub(crate) async fn set_budget(
         &self,
         ensemble: &Ensemble,
         servers: usize,
@@ -41,7 +41,7 @@ impl Cluster {
     ///
     /// # Errors
     /// The first fault; what was made stays.
-    pub async fn start_servers(
+    pub(crate) async fn start_servers(
         &self,
         ensemble: &Ensemble,
         ids: &BTreeSet<ServerId>,
@@ -63,7 +63,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn sets_of(
+    pub(crate) async fn sets_of(
         &self,
         name: &EnsembleName,
         ids: &BTreeSet<ServerId>,
@@ -77,7 +77,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn remains_of(
+    pub(crate) async fn remains_of(
         &self,
         name: &EnsembleName,
         services: &BTreeSet<ServerId>,
@@ -96,7 +96,7 @@ impl Cluster {
     ///
     /// # Errors
     /// The first fault: a conflict, too, where one was changed since.
-    pub async fn remove_all(&self, things: &[Thing]) -> Result<(), Fault> {
+    pub(crate) async fn remove_all(&self, things: &[Thing]) -> Result<(), Fault> {
         for thing in things {
             self.remove(thing, false).await?;
         }

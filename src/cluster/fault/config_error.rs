@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 /// Why a text names no namespace.
-pub const NOT_A_NAMESPACE: &str =
+pub(crate) const NOT_A_NAMESPACE: &str =
     "at most 63 lower-case letters, digits and '-', no '-' first or last";
 
 /// Why there is no usable configuration.
@@ -87,11 +87,6 @@ fn unknown(kind: &str, name: &str) -> String {
 }
 
 impl BadConfig {
-    /// Whether kubectl puts no `error: ` before it.
-    pub fn stands_alone(&self) -> bool {
-        matches!(self, Self::Unknown { kind, .. } if *kind == "context")
-    }
-
     /// What to type next.
     pub fn hints(&self) -> Vec<String> {
         match self {

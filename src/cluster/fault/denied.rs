@@ -34,7 +34,7 @@ impl Denied {
     /// The answer to a request to switch to WebSocket: from 1.35 on the API server asks for `create`, too, and where that is
     /// missing says no more than `pods "p" is forbidden: ` (seen with 1.36).
     #[must_use]
-    pub fn of_upgrade(self, resource: &str, namespace: &str) -> Self {
+    pub(crate) fn of_upgrade(self, resource: &str, namespace: &str) -> Self {
         if !self.message.trim_end().ends_with(" is forbidden:") {
             return self;
         }

@@ -22,7 +22,7 @@ use crate::cluster::fault::plugin_error::BadCredentials;
 /// A request that did not succeed.
 ///
 /// `Display` is the whole of kubectl's line, less its `error: ` where it has one
-/// ([`Fault::stands_alone`]; kubectl's `StandardErrorMessage`).
+/// (kubectl's `StandardErrorMessage`).
 #[derive(Debug, thiserror::Error)]
 pub enum Fault {
     /// The flags or the kubeconfig cannot be used.
@@ -133,36 +133,23 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// Whether kubectl prints this line as it is; before all others it puts `error: `.
-    pub fn stands_alone(&self) -> bool {
-        match self {
-            Self::Config(bad) => bad.stands_alone(),
-            Self::Unauthorized
-            | Self::Deadline { .. }
-            | Self::Upgrade(_)
-            | Self::Closed(_)
-            | Self::Answer(_) => false,
-            _ => true,
-        }
-    }
-
     /// Whether the object (or its kind) does not exist.
-    pub fn is_not_found(&self) -> bool {
+    pub(crate) fn is_not_found(&self) -> bool {
         matches!(self, Self::NotFound { .. })
     }
 
     /// Whether a right is missing, or an admission rule forbids it.
-    pub fn is_forbidden(&self) -> bool {
+    pub(crate) fn is_forbidden(&self) -> bool {
         matches!(self, Self::Forbidden(_))
     }
 
     /// Whether another writer is in the way.
-    pub fn is_conflict(&self) -> bool {
+    pub(crate) fn is_conflict(&self) -> bool {
         matches!(self, Self::Conflict { .. })
     }
 
     /// Whether the object was changed since it was looked at, or another has its name: looking again tells.
-    pub fn is_stale(&self) -> bool {
+    pub(crate) fn is_stale(&self) -> bool {
         matches!(self, Self::Conflict { owners, .. } if owners.is_empty())
     }
 
@@ -179,12 +166,12 @@ impl Fault {
     }
 
     /// Whether an object of that name exists.
-    pub fn is_already_exists(&self) -> bool {
+    pub(crate) fn is_already_exists(&self) -> bool {
         matches!(self, Self::AlreadyExists(_))
     }
 
     /// Whether it says nothing about the outcome: the request may have been carried out.
-    pub fn is_uncertain(&self) -> bool {
+    pub(crate) fn is_uncertain(&self) -> bool {
         match self {
             Self::TimedOut { .. }
             | Self::Deadline { .. }
@@ -197,7 +184,7 @@ impl Fault {
     }
 
     /// Whether the API server may only be away, or busy, for a moment.
-    pub fn may_pass(&self) -> bool {
+    pub(crate) fn may_pass(&self) -> bool {
         self.is_uncertain() || matches!(self, Self::Refused { .. } | Self::TooManyRequests { .. })
     }
 

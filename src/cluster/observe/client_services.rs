@@ -23,7 +23,7 @@ use crate::manifest::services::selects;
 
 /// A Service by which clients reach servers.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ClientService {
+pub(crate) struct ClientService {
     /// Its name.
     pub name: String,
     /// Whether its labels or its selector say that it is this ensemble's, or one's that was made by hand.
@@ -40,7 +40,7 @@ pub struct ClientService {
 
 /// How a Service is reached from outside the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Exposure {
+pub(crate) enum Exposure {
     /// Not at all; Kubernetes' word for its type.
     Inside(String),
     /// At this port of the nodes.
@@ -51,7 +51,7 @@ pub enum Exposure {
 
 /// A pod behind a Service.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Endpoint {
+pub(crate) struct Endpoint {
     /// Its name.
     pub pod: String,
     /// Whether Kubernetes sends clients to it.
@@ -70,7 +70,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault but that it is not there.
-    pub async fn client_service(
+    pub(crate) async fn client_service(
         &self,
         name: &EnsembleName,
     ) -> Result<Option<ClientService>, Fault> {
@@ -81,7 +81,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault but that it is not there.
-    pub async fn service_called(
+    pub(crate) async fn service_called(
         &self,
         service: &str,
         name: &EnsembleName,
@@ -97,7 +97,10 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn service_of_other(&self, seen: &Observed) -> Result<Option<ClientService>, Fault> {
+    pub(crate) async fn service_of_other(
+        &self,
+        seen: &Observed,
+    ) -> Result<Option<ClientService>, Fault> {
         let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
         let Some(first) = pods.next() else {
             return Ok(None);
@@ -133,7 +136,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn peer_services(
+    pub(crate) async fn peer_services(
         &self,
         name: &EnsembleName,
     ) -> Result<BTreeMap<ServerId, ClientService>, Fault> {
@@ -153,7 +156,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn endpoints(&self, service: &ClientService) -> Result<Vec<Endpoint>, Fault> {
+    pub(crate) async fn endpoints(&self, service: &ClientService) -> Result<Vec<Endpoint>, Fault> {
         if service.selector.is_empty() {
             return Ok(Vec::new());
         }
@@ -171,7 +174,7 @@ impl Cluster {
 
 impl Exposure {
     /// Whether it answers inside the cluster only.
-    pub fn is_inside(&self) -> bool {
+    pub(crate) fn is_inside(&self) -> bool {
         matches!(self, Self::Inside(_))
     }
 }

@@ -25,7 +25,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault but a missing right.
-    pub async fn unseen(&self, scope: &Scope) -> Result<Vec<Right>, Fault> {
+    pub(crate) async fn unseen(&self, scope: &Scope) -> Result<Vec<Right>, Fault> {
         Ok(scope.rest(&self.client).await?.missing_rights)
     }
 

@@ -26,11 +26,11 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Workload;
 
 /// How many objects come with one answer (kubectl's `--chunk-size`).
-pub const CHUNK: u32 = 500;
+pub(crate) const CHUNK: u32 = 500;
 
 /// Which ensembles, and where.
 #[derive(Clone, Debug)]
-pub struct Scope {
+pub(crate) struct Scope {
     /// The namespace; none: all of them.
     pub namespace: Option<String>,
     /// One ensemble by its instance label.
@@ -150,7 +150,7 @@ impl Scope {
     ///
     /// # Errors
     /// Any fault, a missing right above all.
-    pub async fn whole(&self, client: &Client) -> Result<(), Fault> {
+    pub(crate) async fn whole(&self, client: &Client) -> Result<(), Fault> {
         let ours = self.labelled(&format!("{}={}", labels::MANAGED_BY, labels::MANAGER));
         list::<ConfigMap>(&self.api(client), &ours).await?;
         list::<StatefulSet>(&self.api(client), &ours).await?;

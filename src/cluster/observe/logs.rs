@@ -39,7 +39,7 @@ pub struct Tail {
 
 /// Which lines are wanted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Wanted {
+pub(crate) struct Wanted {
     /// Also those that are yet to be written.
     pub follow: bool,
     /// Of the container that ran before this one, not of this one.
@@ -52,7 +52,7 @@ pub struct Wanted {
 
 /// From when on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Since {
+pub(crate) enum Since {
     /// So long before now, by the node's clock.
     Ago(Duration),
     /// The second of this time, by the node's clock.
@@ -92,7 +92,11 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault; a container that has not run yet, or has no previous one.
-    pub async fn open_log(&self, container: Container<'_>, wanted: Wanted) -> Result<Log, Fault> {
+    pub(crate) async fn open_log(
+        &self,
+        container: Container<'_>,
+        wanted: Wanted,
+    ) -> Result<Log, Fault> {
         let (ago, time) = match wanted.since {
             Some(Since::Ago(ago)) => (Some(ago), None),
             Some(Since::Time(time)) => (None, Some(time)),

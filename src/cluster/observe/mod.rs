@@ -74,7 +74,7 @@ impl Cluster {
     ///
     /// # Errors
     /// The pods cannot be listed, or the API server fails.
-    pub async fn observe_any(
+    pub(crate) async fn observe_any(
         &self,
         name: &EnsembleName,
         asking: Asking,
@@ -119,7 +119,7 @@ impl Cluster {
     ///
     /// # Errors
     /// The first list that is forbidden, or any other fault.
-    pub async fn see_whole(&self, name: &EnsembleName) -> Result<(), Fault> {
+    pub(crate) async fn see_whole(&self, name: &EnsembleName) -> Result<(), Fault> {
         self.of(name).whole(&self.client).await
     }
 
@@ -135,7 +135,11 @@ impl Cluster {
     ///
     /// # Errors
     /// The pods cannot be listed, or the API server fails.
-    pub async fn observe_all(&self, scope: &Scope, asking: Asking) -> Result<Vec<Observed>, Fault> {
+    pub(crate) async fn observe_all(
+        &self,
+        scope: &Scope,
+        asking: Asking,
+    ) -> Result<Vec<Observed>, Fault> {
         let Some(chosen) = self.chosen(scope).await? else {
             return self.look(scope, asking, |_, _| true).await;
         };

@@ -72,7 +72,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault, a missing right among them.
-    pub async fn storage_classes(&self) -> Result<Vec<(String, bool)>, Fault> {
+    pub(crate) async fn storage_classes(&self) -> Result<Vec<(String, bool)>, Fault> {
         let classes: Api<StorageClass> = Api::all(self.client.clone());
         let params = ListParams::default().limit(CHUNK);
         let listed = classes.list_metadata(&params).await?;

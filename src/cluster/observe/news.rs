@@ -25,7 +25,7 @@ const FROM_MEMORY: &str = "0";
 impl Cluster {
     /// Tells when a pod of the ensemble was made, changed or deleted. Ends where that may not be watched, or the API server
     /// does not answer: no other right is needed to work without.
-    pub fn news(&self, name: &EnsembleName) -> BoxStream<'static, ()> {
+    pub(crate) fn news(&self, name: &EnsembleName) -> BoxStream<'static, ()> {
         let (key, pod, instance) = (labels::NAME, labels::POD, labels::INSTANCE);
         let params = WatchParams::default().labels(&format!("{key}={pod},{instance}={name}"));
         let pods: Api<Pod> = self.api();

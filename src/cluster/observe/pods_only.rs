@@ -28,7 +28,10 @@ impl Cluster {
     ///
     /// # Errors
     /// The pods cannot be listed, or the API server fails.
-    pub async fn observe_pods(&self, name: &EnsembleName) -> Result<Option<Observed>, Fault> {
+    pub(crate) async fn observe_pods(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<Option<Observed>, Fault> {
         let all = Scope {
             namespace: Some(self.namespace.clone()),
             ..Scope::default()

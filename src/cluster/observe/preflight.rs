@@ -40,7 +40,7 @@ use crate::manifest::identity;
 use crate::manifest::services;
 
 /// The desired and the existing objects, and their versions.
-pub struct Survey {
+pub(crate) struct Survey {
     /// The desired ensemble.
     pub ensemble: Ensemble,
     /// Its objects.
@@ -59,7 +59,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault, a missing right too: without having looked nothing may be made.
-    pub async fn survey(
+    pub(crate) async fn survey(
         &self,
         name: &EnsembleName,
         wish: impl Fn(&Intent) -> Ensemble,

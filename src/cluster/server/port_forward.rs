@@ -18,14 +18,14 @@ use crate::cluster::server::stream::Unreachable;
 
 /// Dials through the API server: `pods/portforward`.
 #[derive(Clone)]
-pub struct PortForward {
+pub(crate) struct PortForward {
     client: Client,
     namespace: String,
 }
 
 impl PortForward {
     /// Dials the pods of this namespace.
-    pub fn new(client: Client, namespace: &str) -> Self {
+    pub(crate) fn new(client: Client, namespace: &str) -> Self {
         Self {
             client,
             namespace: namespace.to_owned(),

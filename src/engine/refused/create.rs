@@ -38,7 +38,11 @@ pub(crate) fn refused(
             "or start over with --discard-data: all data is lost permanently".to_owned()
         });
     }
-    with_hints(context, error, name, refusal)
+    let may_be_ours = exists && matches!(refusal, Refusal::Strangers(_));
+    let update = context.in_namespace(&format!("kubectl zk update {name} --force-conflicts"));
+    let hint = may_be_ours.then(|| format!("or, if it only lost the ensemble's labels: {update}"));
+    hint.into_iter()
+        .fold(with_hints(context, error, name, refusal), Error::hint)
 }
 
 /// The way out that loses nothing.

@@ -8,7 +8,7 @@ use crate::ensemble::intent::setting;
 
 impl Ensemble {
     /// Warnings about what is allowed but unwise.
-    pub fn advice(&self) -> Vec<String> {
+    pub(crate) fn advice(&self) -> Vec<String> {
         let size = self.replicas.advice().into_iter();
         size.chain(self.unwise()).collect()
     }

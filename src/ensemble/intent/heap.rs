@@ -66,7 +66,7 @@ pub fn given(flags: &str) -> Option<i128> {
 }
 
 /// The flags that change nothing.
-pub fn without_effect(flags: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn without_effect(flags: &str) -> impl Iterator<Item = &str> {
     let has_none = |flag: &&str| OF_MEMORY.iter().any(|known| flag.starts_with(known));
     flags.split_whitespace().filter(has_none)
 }

@@ -16,7 +16,7 @@ const SHA256: usize = 64;
 const TAG: usize = 128;
 
 /// Whether a text may name an image: nothing else could be pulled.
-pub fn is_valid(image: &str) -> bool {
+pub(crate) fn is_valid(image: &str) -> bool {
     let (named, tag, digest) = parts(image);
     let (host, path) = match named.split_once('/') {
         Some((host, path)) if is_host(host) => (Some(host), path),
@@ -30,7 +30,7 @@ pub fn is_valid(image: &str) -> bool {
 }
 
 /// Whether it is known to be an image that is not configured as the official one.
-pub fn is_other(image: &str) -> bool {
+pub(crate) fn is_other(image: &str) -> bool {
     let (named, ..) = parts(image);
     OTHERS.iter().any(|other| {
         let before = named.strip_suffix(other);
@@ -39,17 +39,17 @@ pub fn is_other(image: &str) -> bool {
 }
 
 /// Whether it names no release, and so can be another one tomorrow.
-pub fn is_loose(image: &str) -> bool {
+pub(crate) fn is_loose(image: &str) -> bool {
     matches!(parts(image), (_, None | Some("latest"), None))
 }
 
 /// An image's tag, without a digest.
-pub fn tag(image: &str) -> Option<&str> {
+pub(crate) fn tag(image: &str) -> Option<&str> {
     parts(image).1
 }
 
 /// The image of this release from the same place.
-pub fn of_release(image: &str, release: &str) -> String {
+pub(crate) fn of_release(image: &str, release: &str) -> String {
     format!("{}:{release}", parts(image).0)
 }
 

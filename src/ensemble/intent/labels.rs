@@ -12,16 +12,16 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::image;
 
 /// Labels by key.
-pub type Labels = BTreeMap<String, String>;
+pub(crate) type Labels = BTreeMap<String, String>;
 
 /// The label that names the ensemble (Kubernetes' recommended labels).
-pub const INSTANCE: &str = "app.kubernetes.io/instance";
+pub(crate) const INSTANCE: &str = "app.kubernetes.io/instance";
 
 /// The label that names the tool.
-pub const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
+pub(crate) const MANAGED_BY: &str = "app.kubernetes.io/managed-by";
 
 /// The value of [`MANAGED_BY`] on the plugin's objects; also the field manager.
-pub const MANAGER: &str = "kubectl-zk";
+pub(crate) const MANAGER: &str = "kubectl-zk";
 
 /// The convention's label of a server's id.
 pub const SERVER: &str = "server";
@@ -33,33 +33,33 @@ pub const NAME: &str = "name";
 pub const POD: &str = "zookeeper-pod";
 
 /// The annotation of a disk whose ensemble has had a quorum: the ensemble's UUID.
-pub const FOUNDED: &str = "kubectl-zk/founded";
+pub(crate) const FOUNDED: &str = "kubectl-zk/founded";
 
 /// The annotation of a disk and of the identity: the ids that voted when it was written, `1,2,3`.
-pub const VOTERS: &str = "kubectl-zk/voters";
+pub(crate) const VOTERS: &str = "kubectl-zk/voters";
 
 /// The annotation of a disk that remembers its ensemble's intent, for when that is deleted.
-pub const INTENT: &str = "kubectl-zk/intent";
+pub(crate) const INTENT: &str = "kubectl-zk/intent";
 
 /// The annotation of a disk that is being filled with a backup, until it is: the UUID that the ensemble will have.
-pub const RESTORING: &str = "kubectl-zk/restoring";
+pub(crate) const RESTORING: &str = "kubectl-zk/restoring";
 
 /// The annotation of a disk that was filled with a backup, until `create` has finished: the SHA-256 of the snapshot.
-pub const RESTORED: &str = "kubectl-zk/restored";
+pub(crate) const RESTORED: &str = "kubectl-zk/restored";
 
 /// The annotation of the intent: the ids of servers that go for good, `4,5`, from before they are stopped until nothing is
 /// left of them.
-pub const LEAVING: &str = "kubectl-zk/leaving";
+pub(crate) const LEAVING: &str = "kubectl-zk/leaving";
 
 /// The annotation of an intent that `update` has written, until all servers run it: `true`.
-pub const UPDATING: &str = "kubectl-zk/updating";
+pub(crate) const UPDATING: &str = "kubectl-zk/updating";
 
 /// The annotation of the intent that announces a change, as JSON ([`Change`](crate::ensemble::change::Change)); on other
 /// objects, the id of the last change that relied on them: a request that was decided before finds another version.
 pub const CHANGE: &str = "kubectl-zk/change";
 
 /// The annotation of a StatefulSet that was touched so that its controller tries again: when, in seconds since 1970.
-pub const RETRIED: &str = "kubectl-zk/retried";
+pub(crate) const RETRIED: &str = "kubectl-zk/retried";
 
 /// The annotation of an object that is not applied: the owner's labels and annotations on it, as JSON. It tells which to take off.
 pub const ADDED: &str = "kubectl-zk/added";
@@ -74,7 +74,7 @@ pub fn common(name: &EnsembleName) -> Labels {
 }
 
 /// What objects carry that may change with the image. Out of selectors and claims, which cannot change.
-pub fn versioned(ensemble: &Ensemble) -> Labels {
+pub(crate) fn versioned(ensemble: &Ensemble) -> Labels {
     let mut labels = common(&ensemble.name);
     if let Some(tag) = image::tag(&ensemble.image).filter(|tag| is_label_value(tag)) {
         labels.insert("app.kubernetes.io/version".to_owned(), tag.to_owned());
@@ -88,7 +88,7 @@ pub fn selector(name: &EnsembleName) -> Labels {
 }
 
 /// Selects one server's pod.
-pub fn server_selector(name: &EnsembleName, id: ServerId) -> Labels {
+pub(crate) fn server_selector(name: &EnsembleName, id: ServerId) -> Labels {
     let mut labels = selector(name);
     labels.insert(SERVER.to_owned(), id.to_string());
     labels
@@ -103,7 +103,7 @@ pub fn matching(labels: Labels) -> LabelSelector {
 }
 
 /// The metadata of an object that is applied: these labels, and what the owner adds.
-pub fn with_owners(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta {
+pub(crate) fn with_owners(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta {
     ObjectMeta {
         annotations: Some(ensemble.annotations.clone()).filter(|it| !it.is_empty()),
         ..metadata(
@@ -114,12 +114,12 @@ pub fn with_owners(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta
 }
 
 /// The same of an object of which the API server does not record who wrote what: with [`ADDED`].
-pub fn with_record(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta {
+pub(crate) fn with_record(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta {
     with_added(ensemble, metadata(name, own))
 }
 
 /// These metadata with what the owner adds now, instead of what was added before.
-pub fn with_added(ensemble: &Ensemble, mut metadata: ObjectMeta) -> ObjectMeta {
+pub(crate) fn with_added(ensemble: &Ensemble, mut metadata: ObjectMeta) -> ObjectMeta {
     let record = metadata
         .annotations
         .as_mut()
@@ -145,7 +145,7 @@ pub fn with_added(ensemble: &Ensemble, mut metadata: ObjectMeta) -> ObjectMeta {
 }
 
 /// The value of [`ADDED`].
-pub fn added(metadata: &ObjectMeta) -> Option<&String> {
+pub(crate) fn added(metadata: &ObjectMeta) -> Option<&String> {
     metadata.annotations.as_ref()?.get(ADDED)
 }
 
@@ -159,7 +159,7 @@ pub fn metadata(name: String, labels: Labels) -> ObjectMeta {
 }
 
 /// Whether a text may be the key of a label or an annotation: `[DOMAIN/]NAME`.
-pub fn is_label_key(text: &str) -> bool {
+pub(crate) fn is_label_key(text: &str) -> bool {
     match text.split_once('/') {
         Some((domain, name)) => is_object_name(domain) && is_label_value(name),
         None => is_label_value(text),
@@ -167,7 +167,7 @@ pub fn is_label_key(text: &str) -> bool {
 }
 
 /// Whether a text may name an object (RFC 1123 subdomain).
-pub fn is_object_name(text: &str) -> bool {
+pub(crate) fn is_object_name(text: &str) -> bool {
     let valid = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     let part = |part: &str| {
         !part.is_empty()
@@ -179,12 +179,12 @@ pub fn is_object_name(text: &str) -> bool {
 }
 
 /// Whether a text may name a namespace (RFC 1123 label).
-pub fn is_namespace(text: &str) -> bool {
+pub(crate) fn is_namespace(text: &str) -> bool {
     text.len() <= 63 && !text.contains('.') && is_object_name(text)
 }
 
 /// Whether a text may be a label's value.
-pub fn is_label_value(text: &str) -> bool {
+pub(crate) fn is_label_value(text: &str) -> bool {
     let ends = |c: Option<char>| c.is_some_and(|c| c.is_ascii_alphanumeric());
     let valid = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     text.len() <= 63

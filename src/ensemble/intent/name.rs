@@ -34,7 +34,7 @@ pub enum InvalidName {
 
 impl EnsembleName {
     /// The name of what another tool made, which is any that an object has. The plugin makes none of such a name.
-    pub fn of_another(name: &str) -> Self {
+    pub(crate) fn of_another(name: &str) -> Self {
         Self(name.to_owned())
     }
 
@@ -44,22 +44,22 @@ impl EnsembleName {
     }
 
     /// The Service that carries a server's peer, election and client ports.
-    pub fn peer_service(&self, id: ServerId) -> String {
+    pub(crate) fn peer_service(&self, id: ServerId) -> String {
         format!("{self}-peer-{id}")
     }
 
     /// The convention's second Service of a server.
-    pub fn election_service(&self, id: ServerId) -> String {
+    pub(crate) fn election_service(&self, id: ServerId) -> String {
         format!("{self}-election-{id}")
     }
 
     /// The Service that clients use.
-    pub fn client_service(&self) -> String {
+    pub(crate) fn client_service(&self) -> String {
         format!("{self}-client")
     }
 
     /// A server's StatefulSet.
-    pub fn stateful_set(&self, id: ServerId) -> String {
+    pub(crate) fn stateful_set(&self, id: ServerId) -> String {
         format!("{self}-server-{id}")
     }
 
@@ -69,18 +69,18 @@ impl EnsembleName {
     }
 
     /// The pod that fills the first server's disk with a backup.
-    pub fn restoring_pod(&self) -> String {
+    pub(crate) fn restoring_pod(&self) -> String {
         format!("{self}-restore")
     }
 
     /// The command that has its schedule make a backup `now`, in seconds since 1970.
-    pub fn backup_now(&self, now: i64) -> String {
+    pub(crate) fn backup_now(&self, now: i64) -> String {
         let job = self.backup_job();
         format!("kubectl create job {job}-{now:x} --from=cronjob/{job}")
     }
 
     /// The CronJob that makes backups, its account, and the ConfigMap in which they note the last one.
-    pub fn backup_job(&self) -> String {
+    pub(crate) fn backup_job(&self) -> String {
         format!("{self}-backup")
     }
 
@@ -110,7 +110,7 @@ impl EnsembleName {
     }
 
     /// What the ConfigMaps with the servers' configuration begin with.
-    pub fn config_prefix(&self) -> String {
+    pub(crate) fn config_prefix(&self) -> String {
         format!("{self}-config-")
     }
 }

@@ -26,7 +26,7 @@ impl Quantity {
     }
 
     /// Thousandths of a unit.
-    pub fn millis(&self) -> i128 {
+    pub(crate) fn millis(&self) -> i128 {
         self.thousandths
     }
 
@@ -36,7 +36,7 @@ impl Quantity {
     }
 
     /// A quantity of so many mebibytes.
-    pub fn of_mebibytes(number: i128) -> Self {
+    pub(crate) fn of_mebibytes(number: i128) -> Self {
         Self {
             text: match number % 1024 {
                 0 => format!("{}Gi", number / 1024),

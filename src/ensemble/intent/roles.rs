@@ -11,7 +11,7 @@ use crate::ensemble::Size;
 use crate::ensemble::membership::Role;
 
 /// The most observers: each is fed by the leader.
-pub const MOST_OBSERVERS: u8 = 16;
+pub(crate) const MOST_OBSERVERS: u8 = 16;
 
 /// Every server's role by its id.
 pub type Roles = BTreeMap<ServerId, Role>;
@@ -35,7 +35,7 @@ impl Ensemble {
     /// The same, of the size that these voters had: they may say otherwise where a `scale` was cut off. There may be gaps below
     /// the highest id. From a single server it still grows, as after `restore`.
     #[must_use]
-    pub fn of_voters(self, voters: &BTreeSet<ServerId>) -> Self {
+    pub(crate) fn of_voters(self, voters: &BTreeSet<ServerId>) -> Self {
         let alone = voters.iter().copied().eq(Size::ONE.ids());
         if alone && self.founders == Some(Size::ONE) {
             return self;
@@ -52,7 +52,7 @@ impl Ensemble {
 
 impl Observed {
     /// Whether the intent and the committed list name others: a `scale` is under way, or was cut off.
-    pub fn is_scaling(&self) -> bool {
+    pub(crate) fn is_scaling(&self) -> bool {
         let list = self.leader().and_then(|(_, leader)| leader.config.as_ref());
         let differs = match (self.ensemble(), list) {
             (Some(ensemble), Some(list)) => ensemble.roles() != list.roles(),
@@ -77,7 +77,7 @@ impl Ensemble {
     }
 
     /// Those that the first member list names.
-    pub fn founding(&self) -> impl Iterator<Item = ServerId> {
+    pub(crate) fn founding(&self) -> impl Iterator<Item = ServerId> {
         self.founders.unwrap_or(self.replicas).ids()
     }
 
@@ -95,7 +95,7 @@ impl Ensemble {
 
     /// The same ensemble, founded by its first server alone: the others join it.
     #[must_use]
-    pub fn founded_by_one(self) -> Self {
+    pub(crate) fn founded_by_one(self) -> Self {
         Self {
             founders: Some(Size::ONE),
             ..self

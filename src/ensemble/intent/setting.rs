@@ -82,7 +82,7 @@ pub fn parse<'a>(
 }
 
 /// The defaults with the user's settings over them.
-pub fn effective(user: &BTreeMap<String, String>) -> BTreeMap<String, String> {
+pub(crate) fn effective(user: &BTreeMap<String, String>) -> BTreeMap<String, String> {
     let defaults = DEFAULTS
         .iter()
         .map(|(key, value)| ((*key).to_owned(), (*value).to_owned()));
@@ -117,7 +117,7 @@ fn parse_line(line: &str) -> Result<(&str, &str), InvalidSetting> {
 ///
 /// # Errors
 /// A system property of ZooKeeper's that is fixed, or has a value that the setting could not have.
-pub fn check_jvm_flags(flags: &str) -> Result<(), InvalidSetting> {
+pub(crate) fn check_jvm_flags(flags: &str) -> Result<(), InvalidSetting> {
     for flag in flags.split_whitespace() {
         let property = flag.strip_prefix("-Dzookeeper.").unwrap_or_default();
         let (key, value) = property.split_once('=').unwrap_or((property, ""));
@@ -137,7 +137,7 @@ pub fn check_jvm_flags(flags: &str) -> Result<(), InvalidSetting> {
 ///
 /// # Errors
 /// The first that is missing.
-pub fn check_together(
+pub(crate) fn check_together(
     user: &BTreeMap<String, String>,
     jvm_flags: &str,
 ) -> Result<(), InvalidSetting> {

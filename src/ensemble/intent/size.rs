@@ -41,7 +41,7 @@ impl Size {
     }
 
     /// How many servers may be lost while the others serve on.
-    pub fn tolerance(self) -> usize {
+    pub(crate) fn tolerance(self) -> usize {
         usize::from(self.0) - self.quorum()
     }
 
@@ -51,7 +51,7 @@ impl Size {
     }
 
     /// Why this size is a poor choice, if it is.
-    pub fn advice(self) -> Option<String> {
+    pub(crate) fn advice(self) -> Option<String> {
         self.0.is_multiple_of(2).then(|| {
             format!(
                 "{} servers survive the loss of {}, as {} would: an even number adds a server that can fail, but no safety",

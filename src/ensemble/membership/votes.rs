@@ -30,7 +30,7 @@ impl Votes {
     }
 
     /// Whether each voter has one vote.
-    pub fn are_equal(&self) -> bool {
+    pub(crate) fn are_equal(&self) -> bool {
         self.groups.is_empty()
     }
 

@@ -29,7 +29,7 @@ pub enum Probe {
 
 impl Probe {
     /// Whether the server could not be asked: this says nothing about it.
-    pub fn is_silence(&self) -> bool {
+    pub(crate) fn is_silence(&self) -> bool {
         matches!(
             self,
             Self::Forbidden(_) | Self::Unreachable(_) | Self::UsedUp(_)

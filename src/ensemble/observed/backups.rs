@@ -30,10 +30,10 @@ pub struct Backups {
 }
 
 /// A day, in seconds.
-pub const DAY: i64 = 24 * 60 * 60;
+pub(crate) const DAY: i64 = 24 * 60 * 60;
 
 /// How long it can be from one time of a crontab's line to the next, in seconds; none if it is rarer than monthly.
-pub fn longest_pause(schedule: &str) -> Option<i64> {
+pub(crate) fn longest_pause(schedule: &str) -> Option<i64> {
     let days = match schedule.split_whitespace().collect::<Vec<_>>()[..] {
         ["@hourly" | "@daily" | "@midnight"] | [_, _, "*", "*", "*"] => 1,
         ["@weekly"] | [_, _, "*", "*", _] => 7,

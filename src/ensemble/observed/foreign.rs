@@ -57,7 +57,7 @@ pub struct Relabelled {
 impl Observed {
     /// Whether a pod stands without what makes it, or without an intent, and neither is hidden: its labels may have been
     /// changed.
-    pub fn lacks_objects(&self) -> bool {
+    pub(crate) fn lacks_objects(&self) -> bool {
         let stands = |member: &Member| member.pod.as_ref().is_some_and(|pod| !pod.deleting);
         let alone = |member: &Member| stands(member) && member.workload.is_none();
         let lacks = !self.is_ours() || self.members.values().any(alone);
@@ -65,7 +65,7 @@ impl Observed {
     }
 
     /// Gives every object its own ensemble's label back; none where all have it.
-    pub fn labels_back(&self) -> Option<String> {
+    pub(crate) fn labels_back(&self) -> Option<String> {
         let objects = self.relabelled.iter().map(|it| it.object.as_str());
         let objects: Vec<&str> = objects.collect();
         let (key, name) = (labels::INSTANCE, &self.name);
@@ -77,7 +77,7 @@ impl Observed {
     }
 
     /// The servers whose StatefulSet has an image that no update gave it, with that image.
-    pub fn other_images(&self) -> BTreeMap<ServerId, String> {
+    pub(crate) fn other_images(&self) -> BTreeMap<ServerId, String> {
         let Some(ensemble) = self.ensemble().filter(|_| !self.updating) else {
             return BTreeMap::new();
         };
@@ -89,7 +89,7 @@ impl Observed {
     }
 
     /// Whether somebody changed what a server's next pod is made from: a restart would run that.
-    pub fn is_altered(&self, id: ServerId) -> bool {
+    pub(crate) fn is_altered(&self, id: ServerId) -> bool {
         let mut fields = self.foreign.iter();
         let has_field = fields.any(|it| it.server == Some(id) && it.part == Part::Pod);
         has_field || self.other_images().contains_key(&id)

@@ -28,7 +28,7 @@ pub struct Znode {
 }
 
 /// The volumes of a server, or why they could not be measured.
-pub type Volumes = Result<Vec<Volume>, String>;
+pub(crate) type Volumes = Result<Vec<Volume>, String>;
 
 /// A mounted claim. Sizes are in bytes, of allocated blocks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -64,7 +64,7 @@ pub struct AdminReport {
 
 impl AdminReport {
     /// From how many transactions on a snapshot is old: ten times ZooKeeper's default `snapCount`.
-    pub const FAR_BEHIND: u32 = 1_000_000;
+    pub(crate) const FAR_BEHIND: u32 = 1_000_000;
 }
 
 /// How many of a server's watches, or ephemeral znodes, one session has at most.

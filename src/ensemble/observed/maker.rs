@@ -75,14 +75,14 @@ pub struct Properties {
 
 impl Observed {
     /// Whether a server ought to have a pod and has none. Of others that nobody runs here, nothing is known.
-    pub fn lacks_pod(&self, id: ServerId) -> bool {
+    pub(crate) fn lacks_pod(&self, id: ServerId) -> bool {
         let maker = self.maker.as_ref();
         maker.is_some_and(|maker| maker.without_pods.contains(&id))
     }
 
     /// Whether the plugin's StatefulSets exist without an intent: what is left when a delete and a create collide, or of an
     /// ensemble whose ConfigMap someone deleted.
-    pub fn has_lost_its_intent(&self) -> bool {
+    pub(crate) fn has_lost_its_intent(&self) -> bool {
         let mut members = self.members.values();
         !self.is_ours() && members.any(|member| member.workload.is_some())
     }

@@ -108,12 +108,12 @@ impl Observed {
     }
 
     /// A server's answer, if it serves.
-    pub fn answer_of(&self, id: ServerId) -> Option<&Answer> {
+    pub(crate) fn answer_of(&self, id: ServerId) -> Option<&Answer> {
         self.members.get(&id)?.answer()
     }
 
     /// Whether a server serves with the same list as the leader, and in which role.
-    pub fn is_in_step(&self, id: ServerId, role: Role) -> bool {
+    pub(crate) fn is_in_step(&self, id: ServerId, role: Role) -> bool {
         let list = self.leader().and_then(|(_, leader)| leader.config.as_ref());
         let plays = |answer: &Answer| match role {
             Role::Participant => answer.votes(),
@@ -124,7 +124,7 @@ impl Observed {
     }
 
     /// The servers of the leader's list that do not play their parts by it.
-    pub fn out_of_step(&self) -> BTreeSet<ServerId> {
+    pub(crate) fn out_of_step(&self) -> BTreeSet<ServerId> {
         let list = self.leader().and_then(|(_, leader)| leader.config.as_ref());
         let lines = list.into_iter().flat_map(|list| &list.servers);
         let late = lines.filter(|(id, line)| !self.is_in_step(**id, line.role));
@@ -132,19 +132,19 @@ impl Observed {
     }
 
     /// Whether the voters are known: a server reported the list, or is standalone, and so has no list and no peers.
-    pub fn knows_voters(&self) -> bool {
+    pub(crate) fn knows_voters(&self) -> bool {
         self.committed().is_some() || self.standalone().is_some()
     }
 
     /// Whether a voter that could not be asked is out of sync: the leader counts no follower but those that say so themselves.
-    pub fn is_uncounted(&self, id: ServerId) -> bool {
+    pub(crate) fn is_uncounted(&self, id: ServerId) -> bool {
         let list = self.leader().and_then(|(_, leader)| leader.config.as_ref());
         let votes = list.is_some_and(|list| list.voters().any(|(voter, _)| voter == id));
         votes && self.counted_beyond() == Some(0)
     }
 
     /// How many voters the leader counts as in sync, itself with them, beyond those that say so themselves.
-    pub fn counted_beyond(&self) -> Option<usize> {
+    pub(crate) fn counted_beyond(&self) -> Option<usize> {
         let (_, leader) = self.leader()?;
         let followers = usize::try_from(leader.voting_followers()?).ok()?;
         Some((followers + 1).saturating_sub(self.voters_in_sync().len()))
@@ -157,7 +157,7 @@ impl Observed {
     }
 
     /// The voters of the committed configuration that serve as such: a follower serves once it is in sync.
-    pub fn voters_in_sync(&self) -> BTreeSet<ServerId> {
+    pub(crate) fn voters_in_sync(&self) -> BTreeSet<ServerId> {
         if let Some(id) = self.standalone() {
             return [id].into();
         }
@@ -185,7 +185,7 @@ impl Answer {
     }
 
     /// A leader's followers in sync that have a vote.
-    pub fn voting_followers(&self) -> Option<u64> {
+    pub(crate) fn voting_followers(&self) -> Option<u64> {
         let monitor = self.monitor.as_ref()?;
         Some(
             monitor

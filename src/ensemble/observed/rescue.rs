@@ -40,14 +40,14 @@ impl Claim {
 
 impl Observed {
     /// Whether it has had a quorum that was seen, or may have had one as far as can be told: it may hold data.
-    pub fn may_be_founded(&self) -> bool {
+    pub(crate) fn may_be_founded(&self) -> bool {
         let marked = |member: &Member| member.claim.as_ref().is_some_and(|claim| claim.marked);
         let unseen = !self.sealed.is(&false) || !self.missing_rights.is_empty();
         unseen || self.members.values().any(marked)
     }
 
     /// The servers whose disks are being deleted: their data is gone once their pods are. Such a disk counts as none.
-    pub fn losing_disks(&self) -> BTreeSet<ServerId> {
+    pub(crate) fn losing_disks(&self) -> BTreeSet<ServerId> {
         let goes = |member: &&Member| member.claim.as_ref().is_some_and(|claim| !claim.lasts());
         let members = self.members.values().filter(goes);
         members.map(|member| member.id).collect()
@@ -55,7 +55,7 @@ impl Observed {
 
     /// The servers that refuse their disks for having another UUID than the ensemble, by their own last words. Some claim's mark
     /// shows that it is not the Secret that is wrong.
-    pub fn refused_disks(&self) -> BTreeSet<ServerId> {
+    pub(crate) fn refused_disks(&self) -> BTreeSet<ServerId> {
         let refuses = |member: &Member| {
             let pod = member.pod.as_ref().filter(|it| !it.stays_up(self.now))?;
             let (_, wanted) = pod.last_end.as_ref()?.message.split_once("', not to '")?;
@@ -70,7 +70,7 @@ impl Observed {
     }
 
     /// Adds enough new servers to be a majority without those whose disks are being deleted; none if no size is that large.
-    pub fn grown(&self) -> Option<String> {
+    pub(crate) fn grown(&self) -> Option<String> {
         let list = self.committed()?;
         let going = self.losing_disks();
         let votes = |id: &ServerId| list.voters().any(|(voter, _)| voter == *id);

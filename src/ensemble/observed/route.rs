@@ -29,7 +29,7 @@ const DENIED: i64 = 60;
 impl Observed {
     /// The leader's Service, if it was made again, and a server that started at this time may have missed it: the start script
     /// looks addresses up once.
-    pub fn missed_service(&self, started: i64) -> Option<String> {
+    pub(crate) fn missed_service(&self, started: i64) -> Option<String> {
         let (Fact::Known(routes), (leader, _)) = (&self.routes, self.leader()?) else {
             return None;
         };
@@ -40,7 +40,7 @@ impl Observed {
 
     /// The voters with a pod to which their own Services, by which the others find them, do not lead. None where Services
     /// cannot be seen.
-    pub fn misled(&self) -> BTreeSet<ServerId> {
+    pub(crate) fn misled(&self) -> BTreeSet<ServerId> {
         let (Fact::Known(routes), Some(list)) = (&self.routes, self.committed()) else {
             return BTreeSet::new();
         };
@@ -57,7 +57,7 @@ impl Observed {
 
 impl Route {
     /// Whether it has the ports by which the other servers connect.
-    pub fn has_ports(&self) -> bool {
+    pub(crate) fn has_ports(&self) -> bool {
         PORTS.iter().all(|port| self.ports.contains(port))
     }
 }

@@ -24,7 +24,7 @@ pub enum Stand {
 }
 
 /// How a change stands that may have been left alone: what the world shows to be done is done.
-pub fn stand(change: &Change, seen: &Observed) -> Stand {
+pub(crate) fn stand(change: &Change, seen: &Observed) -> Stand {
     match (change.is_driven(seen.now), is_over(&change.aim, seen)) {
         (true, _) => Stand::Driven,
         (false, true) => Stand::Over,

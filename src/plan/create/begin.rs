@@ -98,7 +98,7 @@ pub enum Refusal {
 
 impl Refusal {
     /// Whether `--discard-data` gets out of it.
-    pub fn is_about_data(&self) -> bool {
+    pub(crate) fn is_about_data(&self) -> bool {
         match self {
             Self::OtherSize { .. }
             | Self::DisksGone { .. }
@@ -139,7 +139,7 @@ pub fn meant(wish: &Ensemble, says_nothing: bool, there: &Intent) -> Ensemble {
 }
 
 /// Foreign objects that have our names, or would select our pods.
-pub fn in_the_way(wish: &Ensemble, ground: &Ground) -> Option<Refusal> {
+pub(crate) fn in_the_way(wish: &Ensemble, ground: &Ground) -> Option<Refusal> {
     let strangers = || ground.strangers.iter().map(Stranger::to_string).collect();
     let is_peer = |stranger: &Stranger| stranger.is_peer_service(&wish.name);
     let by_hand = ground.intent == Intent::Absent && ground.strangers.iter().any(is_peer);

@@ -79,7 +79,7 @@ pub fn next(seen: &Observed, wait: &Waiting) -> Next {
 
 impl Waiting {
     /// Notes that a server was tried again just now.
-    pub fn tried_again(&mut self, id: ServerId) {
+    pub(crate) fn tried_again(&mut self, id: ServerId) {
         self.retried.insert(id, self.waited);
     }
 

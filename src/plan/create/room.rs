@@ -78,7 +78,7 @@ fn is_apart(ensemble: &Ensemble) -> bool {
 }
 
 /// Why some server would find no place among these nodes.
-pub fn lack_of_nodes(ensemble: &Ensemble, nodes: &[Node]) -> Option<String> {
+pub(crate) fn lack_of_nodes(ensemble: &Ensemble, nodes: &[Node]) -> Option<String> {
     let (places, servers) = (places(ensemble, nodes), ensemble.roles().len());
     if !nodes.iter().any(|it| it.takes(ensemble)) {
         return Some("no node can run a server: each is cordoned, too small, lacks a label, or has a taint that is not tolerated".to_owned());
@@ -93,7 +93,7 @@ pub fn lack_of_nodes(ensemble: &Ensemble, nodes: &[Node]) -> Option<String> {
 }
 
 /// Why none of these classes, each with whether it is the default, would make the volumes.
-pub fn lack_of_class(wanted: Option<&str>, classes: &[(String, bool)]) -> Option<String> {
+pub(crate) fn lack_of_class(wanted: Option<&str>, classes: &[(String, bool)]) -> Option<String> {
     let is_meant =
         |(name, is_default): &(String, bool)| wanted.map_or(*is_default, |it| it == name);
     (!classes.iter().any(is_meant)).then(|| match wanted {

@@ -3,7 +3,10 @@
 use strsim::osa_distance;
 
 /// The candidate nearest to a misspelt word, if one is near enough to be meant: at most a third of it mistyped.
-pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub(crate) fn nearest<'a>(
+    word: &str,
+    candidates: impl IntoIterator<Item = &'a str>,
+) -> Option<&'a str> {
     let most = word.chars().count().div_ceil(3);
     candidates
         .into_iter()

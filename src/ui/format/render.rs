@@ -12,7 +12,7 @@ use crate::ui::terminal::escape;
 
 /// How something is shown to people.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Look {
+pub(crate) struct Look {
     /// With the columns of `-o wide`.
     pub wide: bool,
     /// Without `--no-headers`.
@@ -25,7 +25,7 @@ pub struct Look {
 
 impl Look {
     /// What a table is written on.
-    pub fn paper(&self) -> Paper {
+    pub(crate) fn paper(&self) -> Paper {
         Paper {
             color: self.color,
             width: self.width,
@@ -34,7 +34,7 @@ impl Look {
 }
 
 /// A frozen, versioned shape that can be shown in every format. A list keeps its rows in `items`, as kubectl's do.
-pub trait View: Serialize {
+pub(crate) trait View: Serialize {
     /// The rows, with more columns when `wide`.
     fn table(&self, wide: bool) -> Table;
 
@@ -48,7 +48,7 @@ pub trait View: Serialize {
 }
 
 /// A view in a format, ready for `Ui::data`: escaped, and each line ended (but for `jsonpath`, as in kubectl).
-pub fn render(
+pub(crate) fn render(
     view: &impl View,
     format: &Format,
     headers: bool,

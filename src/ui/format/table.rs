@@ -15,7 +15,7 @@ const GUTTER: u16 = 3;
 
 /// Heads and rows. What is put in is escaped here.
 #[derive(Clone, Debug, Default)]
-pub struct Table {
+pub(crate) struct Table {
     heads: Vec<String>,
     rows: Vec<Vec<Cell>>,
     /// How many of the first columns say whose a row is.
@@ -31,7 +31,7 @@ pub struct Cell {
 
 /// What a colour means. The words beside it must say the same.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tone {
+pub(crate) enum Tone {
     /// Nothing: no colour.
     #[default]
     Plain,
@@ -45,7 +45,7 @@ pub enum Tone {
 
 /// What a table is written on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Paper {
+pub(crate) struct Paper {
     /// Whether cells have the colour of their tones.
     pub color: bool,
     /// The columns of a terminal; none where there is none, and a line may be of any length.
@@ -61,7 +61,7 @@ impl From<bool> for Paper {
 
 impl Table {
     /// A table with these heads and no rows; heads are shown in upper case.
-    pub fn new<S: AsRef<str>>(heads: impl IntoIterator<Item = S>) -> Self {
+    pub(crate) fn new<S: AsRef<str>>(heads: impl IntoIterator<Item = S>) -> Self {
         Self::verbatim(heads.into_iter().map(|head| head.as_ref().to_uppercase()))
     }
 
@@ -76,12 +76,12 @@ impl Table {
 
     /// Its first columns, so many, say whose a row is: what does not fit on a terminal goes on below, beside them again.
     #[must_use]
-    pub fn keyed(self, keys: usize) -> Self {
+    pub(crate) fn keyed(self, keys: usize) -> Self {
         Self { keys, ..self }
     }
 
     /// The columns before this one, and the others with the keys.
-    pub fn split_at(&self, column: usize) -> [Self; 2] {
+    pub(crate) fn split_at(&self, column: usize) -> [Self; 2] {
         [
             self.only(|it| it < column),
             self.only(|it| it < self.keys || column <= it),
@@ -99,18 +99,13 @@ impl Table {
     }
 
     /// Adds a row of as many cells as there are heads.
-    pub fn row(&mut self, cells: impl IntoIterator<Item = Cell>) {
+    pub(crate) fn row(&mut self, cells: impl IntoIterator<Item = Cell>) {
         self.rows.push(cells.into_iter().collect());
-    }
-
-    /// Whether there is no row.
-    pub fn is_empty(&self) -> bool {
-        self.rows.is_empty()
     }
 
     /// The whole table, each line ended. `headers` is off with `--no-headers`. Where it does not fit on the paper its columns
     /// move together; none is left out.
-    pub fn render(&self, headers: bool, paper: impl Into<Paper>) -> String {
+    pub(crate) fn render(&self, headers: bool, paper: impl Into<Paper>) -> String {
         let paper = paper.into();
         if let Some(lines) = self.within(headers, paper.width) {
             return self.painted(&lines, headers, paper.color);
@@ -179,7 +174,7 @@ impl Cell {
 
     /// The same cell in another tone.
     #[must_use]
-    pub fn tone(mut self, tone: Tone) -> Self {
+    pub(crate) fn tone(mut self, tone: Tone) -> Self {
         self.tone = tone;
         self
     }
@@ -193,7 +188,7 @@ impl<S: AsRef<str>> From<S> for Cell {
 
 impl Tone {
     /// A text in this tone, where there is colour.
-    pub fn paint(self, text: &str, color: bool) -> String {
+    pub(crate) fn paint(self, text: &str, color: bool) -> String {
         let style = self.style();
         if color {
             format!("{}{text}{}", style.render(), style.render_reset())

@@ -27,7 +27,7 @@ pub fn json(value: &impl Serialize) -> Result<String, RenderError> {
 }
 
 /// JSON on a line of its own, for documents without end.
-pub fn json_line(value: &impl Serialize) -> Result<String, RenderError> {
+pub(crate) fn json_line(value: &impl Serialize) -> Result<String, RenderError> {
     Ok(escape::json(&serde_json::to_string(value)?) + "\n")
 }
 

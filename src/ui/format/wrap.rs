@@ -7,7 +7,7 @@ use crate::ui::terminal::escape;
 const SHORTEST: usize = 20;
 
 /// A sentence, escaped, each line ended. Its first line begins with `first`, the others with `next`.
-pub fn prose(first: &str, next: &str, text: &str, width: Option<usize>) -> String {
+pub(crate) fn prose(first: &str, next: &str, text: &str, width: Option<usize>) -> String {
     let text = escape::line(text);
     let (mut lines, mut rest, mut lead) = (String::new(), text.as_str(), first);
     while let Some(end) = overflow(rest, lead, width) {

@@ -49,7 +49,8 @@ impl Capture {
     }
 
     /// The reader of stdout goes away.
-    pub fn break_pipe(&self) {
+    #[cfg(test)]
+    pub(crate) fn break_pipe(&self) {
         self.memory().broken = true;
     }
 

@@ -47,9 +47,9 @@ pub(crate) fn quoted(document: &str) -> String {
     let mut shown = String::with_capacity(document.len());
     for c in document.chars() {
         if is_deceptive(c) {
-            push_visible(&mut shown, c)
+            push_visible(&mut shown, c);
         } else {
-            shown.push(c)
+            shown.push(c);
         }
     }
     shown

@@ -33,7 +33,7 @@ pub struct Line {
 
 /// The live lines. What stands there when it is dropped stays.
 #[derive(Debug)]
-pub struct Progress<'a> {
+pub(crate) struct Progress<'a> {
     ui: &'a Ui,
     began: Instant,
     delay: Duration,
@@ -44,7 +44,7 @@ pub struct Progress<'a> {
 
 impl<'a> Progress<'a> {
     /// Live lines on this terminal's stderr, from 250 ms on.
-    pub fn new(ui: &'a Ui) -> Self {
+    pub(crate) fn new(ui: &'a Ui) -> Self {
         Self::after(ui, DELAY)
     }
 
@@ -60,7 +60,7 @@ impl<'a> Progress<'a> {
     }
 
     /// Shows how far something is, now and then.
-    pub fn count(&mut self, label: &str, state: impl FnOnce() -> String) {
+    pub(crate) fn count(&mut self, label: &str, state: impl FnOnce() -> String) {
         let pace = if self.ui.can_redraw() { OFTEN } else { SELDOM };
         if self.counted.elapsed() < pace {
             return;
@@ -74,7 +74,7 @@ impl<'a> Progress<'a> {
     }
 
     /// Shows where everything stands now. Call it after every look at the world, changed or not.
-    pub fn update(&mut self, lines: &[Line]) {
+    pub(crate) fn update(&mut self, lines: &[Line]) {
         if self.ui.options.quiet {
             return;
         }

@@ -44,9 +44,9 @@ pub(super) async fn run(
     for stage in first.into_iter().chain(rest) {
         let sweep = async || sweep(context, args, taken, (stage, going)).await;
         if args.no_wait {
-            drop(sweep().await??)
+            drop(sweep().await??);
         } else {
-            await_gone(context, args, sweep).await?
+            await_gone(context, args, sweep).await?;
         }
     }
     Ok(())

@@ -95,9 +95,9 @@ fn without_named(value: &mut Value) {
         .for_each(without_named);
     for (key, value) in value.as_object_mut().into_iter().flatten() {
         if NAMED.is_match(key) {
-            *value = LEFT_OUT.into()
+            *value = LEFT_OUT.into();
         } else {
-            without_named(value)
+            without_named(value);
         }
     }
 }
@@ -108,9 +108,9 @@ fn list(items: &mut [Value]) {
     let mut is_secret = false;
     for item in items {
         if std::mem::replace(&mut is_secret, item.as_str().is_some_and(is_flag)) {
-            *item = LEFT_OUT.into()
+            *item = LEFT_OUT.into();
         } else {
-            object(item)
+            object(item);
         }
     }
 }

@@ -70,9 +70,9 @@ impl Seeding<'_> {
             self.hold().await?;
             let next = seed::next(&self.taken.change(), &found.site(), &self.data);
             if last.replace(next.clone()).as_ref() == Some(&next) {
-                tokio::time::sleep(AGAIN).await
+                tokio::time::sleep(AGAIN).await;
             } else {
-                context.ui.status(&words(&next))
+                context.ui.status(&words(&next));
             }
             self.step(&next, &found).await?;
             if let Next::Start(uuid) = next {

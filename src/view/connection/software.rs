@@ -6,7 +6,7 @@ use crate::view::connection::shell;
 
 /// What the connection string is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Software {
+pub(crate) enum Software {
     /// `server.properties` of Apache Kafka before 4.
     Kafka,
     /// `solr.in.sh` of Apache Solr.
@@ -25,7 +25,7 @@ pub enum Software {
 
 /// A text in the form, and what it cannot say.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Rendered {
+pub(crate) struct Rendered {
     /// The content of the file.
     pub text: String,
     /// What else is to be known.
@@ -34,7 +34,7 @@ pub struct Rendered {
 
 /// Why a format cannot express the connection string.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Misfit {
+pub(crate) enum Misfit {
     /// One port for all hosts, and the addresses have several.
     #[error("HBase takes one port for all hosts, but these addresses have several: {0}")]
     Ports(String),
@@ -49,7 +49,7 @@ pub enum Misfit {
 ///
 /// # Errors
 /// The form cannot say it.
-pub fn render(software: Software, string: &ConnectString) -> Result<Rendered, Misfit> {
+pub(crate) fn render(software: Software, string: &ConnectString) -> Result<Rendered, Misfit> {
     if software == Software::Hbase {
         fits_hbase(string)?;
     }

@@ -9,7 +9,7 @@ use crate::zookeeper::wire::Malformed;
 pub(crate) const LONGEST: usize = 64 << 20;
 
 /// Bytes that have come and are not read yet.
-pub struct Incoming {
+pub(crate) struct Incoming {
     bytes: Vec<u8>,
     at: usize,
     /// Of the bytes before these.
@@ -28,7 +28,7 @@ impl Default for Incoming {
 
 impl Incoming {
     /// More have come.
-    pub fn push(&mut self, bytes: &[u8]) {
+    pub(crate) fn push(&mut self, bytes: &[u8]) {
         self.sum.write(&self.bytes[..self.at]);
         self.bytes.drain(..self.at);
         self.at = 0;
@@ -39,7 +39,7 @@ impl Incoming {
     ///
     /// # Errors
     /// No further bytes could make it one.
-    pub fn take<T>(
+    pub(crate) fn take<T>(
         &mut self,
         read: impl FnOnce(&mut Decoder<'_>) -> Result<T, Malformed>,
     ) -> Result<Option<T>, Malformed> {
@@ -59,14 +59,14 @@ impl Incoming {
     }
 
     /// Adler-32 of all that was taken.
-    pub fn sum(&self) -> i64 {
+    pub(crate) fn sum(&self) -> i64 {
         let mut sum = self.sum.clone();
         sum.write(&self.bytes[..self.at]);
         sum.finish().into()
     }
 
     /// Whether all that came was taken.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.at == self.bytes.len()
     }
 }

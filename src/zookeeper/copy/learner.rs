@@ -49,7 +49,7 @@ const SIGNATURE: &str = "BenWasHere";
 const PIECE: usize = 64 << 10;
 
 /// An observer that only listens.
-pub struct Learner<S> {
+pub(crate) struct Learner<S> {
     stream: S,
     piece: Vec<u8>,
     incoming: Incoming,
@@ -61,7 +61,7 @@ pub struct Learner<S> {
 
 /// Why there is no more to learn.
 #[derive(Debug, thiserror::Error)]
-pub enum LearnerError {
+pub(crate) enum LearnerError {
     /// The stream ended or failed: another server leads, or the leader wants TLS or a password of its followers.
     #[error("the leader closed the connection")]
     Lost(#[source] io::Error),
@@ -90,7 +90,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
     ///
     /// # Errors
     /// It is no leader, or does not answer.
-    pub async fn join(stream: S, silence: Duration) -> Result<Self, LearnerError> {
+    pub(crate) async fn join(stream: S, silence: Duration) -> Result<Self, LearnerError> {
         let mut learner = Self {
             stream,
             piece: vec![0; PIECE],
@@ -117,7 +117,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
     ///
     /// # Errors
     /// Any.
-    pub async fn part(&mut self) -> Result<Part, LearnerError> {
+    pub(crate) async fn part(&mut self) -> Result<Part, LearnerError> {
         let order = self.order;
         let (part, next) = self.next(|decoder| order.read(decoder)).await?;
         self.order = next;
@@ -128,7 +128,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
     }
 
     /// The last transaction that came, or that the tree has at least.
-    pub fn last(&self) -> i64 {
+    pub(crate) fn last(&self) -> i64 {
         self.last
     }
 
@@ -137,7 +137,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
     ///
     /// # Errors
     /// Any.
-    pub async fn transaction(&mut self) -> Result<Transaction, LearnerError> {
+    pub(crate) async fn transaction(&mut self) -> Result<Transaction, LearnerError> {
         loop {
             let Some(bytes) = self.committed().await? else {
                 continue;

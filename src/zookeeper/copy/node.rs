@@ -8,7 +8,7 @@ use crate::zookeeper::wire::Malformed;
 const OWN: &str = "/zookeeper/";
 
 /// The owner of a container node (`EphemeralType.CONTAINER_EPHEMERAL_OWNER`).
-pub const CONTAINER: i64 = i64::MIN;
+pub(crate) const CONTAINER: i64 = i64::MIN;
 
 /// In the first byte of the owner of a node with a time to live (`EphemeralType.TTL`); the rest is the time in milliseconds.
 const TTL: i64 = 0xff << 56;
@@ -71,7 +71,7 @@ impl Persisted {
 }
 
 /// The owner that gives a node a time to live, in milliseconds.
-pub fn owner_with_ttl(milliseconds: i64) -> i64 {
+pub(crate) fn owner_with_ttl(milliseconds: i64) -> i64 {
     TTL | milliseconds
 }
 

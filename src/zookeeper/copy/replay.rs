@@ -14,7 +14,7 @@ use crate::zookeeper::message::record::Acl;
 
 /// The nodes that change, in four steps: [`Replay::new`], [`Replay::found`] for each node of the tree, [`Replay::apply`], and
 /// [`Replay::placed`] for each node again.
-pub struct Replay<'a> {
+pub(crate) struct Replay<'a> {
     transactions: &'a [Transaction],
     /// Every node that may change; none where it does not exist.
     nodes: BTreeMap<String, Option<Node>>,
@@ -27,7 +27,7 @@ pub struct Replay<'a> {
 
 impl<'a> Replay<'a> {
     /// `ephemerals` are the tree's, by session: servers before ZooKeeper 3.6 do not say which nodes end with a session.
-    pub fn new(
+    pub(crate) fn new(
         head: Head,
         transactions: &'a [Transaction],
         ephemerals: &BTreeMap<i64, Vec<String>>,
@@ -49,12 +49,12 @@ impl<'a> Replay<'a> {
     }
 
     /// Whether any node may change.
-    pub fn touches_nodes(&self) -> bool {
+    pub(crate) fn touches_nodes(&self) -> bool {
         !self.nodes.is_empty()
     }
 
     /// A node of the tree.
-    pub fn found(&mut self, node: Node) {
+    pub(crate) fn found(&mut self, node: Node) {
         if let Some(known) = self.nodes.get_mut(&node.path) {
             self.in_tree.insert(node.path.clone());
             *known = Some(node);
@@ -62,7 +62,7 @@ impl<'a> Replay<'a> {
     }
 
     /// Applies them all; gives what comes before the nodes now.
-    pub fn apply(&mut self) -> Head {
+    pub(crate) fn apply(&mut self) -> Head {
         for transaction in self.transactions {
             for change in &transaction.changes {
                 self.change(transaction, change);
@@ -78,7 +78,7 @@ impl<'a> Replay<'a> {
     }
 
     /// What stands in the place of a node of the tree: it as it is now, if it still exists, and then its new descendants.
-    pub fn placed(&mut self, node: Node) -> Vec<Node> {
+    pub(crate) fn placed(&mut self, node: Node) -> Vec<Node> {
         let mut placed = Vec::new();
         let now = match self.nodes.remove(&node.path) {
             Some(changed) => changed,

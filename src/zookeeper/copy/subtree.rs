@@ -24,7 +24,7 @@ const FEW: u32 = 10_000;
 
 /// A node as it is to be.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Wanted {
+pub(crate) struct Wanted {
     /// Its path in the ensemble; that of the root is empty.
     pub path: String,
     /// Its data; null is not empty.
@@ -38,7 +38,7 @@ pub struct Wanted {
 }
 
 /// Picks nodes out of the parts of a copy.
-pub struct Picker<'a> {
+pub(crate) struct Picker<'a> {
     from: &'a str,
     to: &'a str,
     lists: HashMap<i64, Arc<[Acl]>>,
@@ -48,7 +48,7 @@ pub struct Picker<'a> {
 
 impl<'a> Picker<'a> {
     /// Picks `from` and all below it, to be at `to` instead. The root's path is empty.
-    pub fn new(from: &'a str, to: &'a str) -> Self {
+    pub(crate) fn new(from: &'a str, to: &'a str) -> Self {
         let everybody: Arc<[Acl]> = [Acl::world(Acl::ALL)].into();
         Self {
             from,
@@ -59,7 +59,7 @@ impl<'a> Picker<'a> {
     }
 
     /// Takes the next part. What ends with its session, and what is the servers' own, is left out.
-    pub fn part(&mut self, part: Part) {
+    pub(crate) fn part(&mut self, part: Part) {
         match part {
             Part::Acl(number, list) => drop(self.lists.insert(number, list.into())),
             Part::Node(node) if node.stat.session().is_none() && !is_below(&node.path, OWN) => {
@@ -102,7 +102,7 @@ fn is_below(path: &str, node: &str) -> bool {
 
 /// What is where a node is to be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum There {
+pub(crate) enum There {
     /// No node.
     Nothing,
     /// A node, which had so many children.
@@ -122,7 +122,7 @@ pub fn children(stat: &Stat) -> i32 {
 
 /// Something to be done.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Deed<'a> {
+pub(crate) enum Deed<'a> {
     /// Creates the node.
     Create(&'a Wanted),
     /// Gives the node its data, unless it no longer has this version.
@@ -132,7 +132,7 @@ pub enum Deed<'a> {
 }
 
 /// What is to be done, in this order; `there` has what is there for each of the nodes.
-pub fn deeds<'a>(wanted: &'a [Wanted], there: &[There]) -> Vec<Deed<'a>> {
+pub(crate) fn deeds<'a>(wanted: &'a [Wanted], there: &[There]) -> Vec<Deed<'a>> {
     let mut created: HashMap<&str, i32> = HashMap::new();
     for (node, there) in wanted.iter().zip(there) {
         if *there == There::Nothing {
@@ -170,7 +170,7 @@ pub fn deeds<'a>(wanted: &'a [Wanted], there: &[There]) -> Vec<Deed<'a>> {
 
 impl Deed<'_> {
     /// The node that it is about.
-    pub fn path(&self) -> &str {
+    pub(crate) fn path(&self) -> &str {
         match self {
             Self::Create(node) | Self::SetData(node, _) => &node.path,
             Self::Count(path, _) => path,
@@ -178,7 +178,7 @@ impl Deed<'_> {
     }
 
     /// How often it is to be added.
-    pub fn times(&self) -> u32 {
+    pub(crate) fn times(&self) -> u32 {
         match self {
             Self::Count(_, times) => *times,
             _ => 1,
@@ -186,7 +186,7 @@ impl Deed<'_> {
     }
 
     /// How many bytes it is, but for a few.
-    pub fn size(&self) -> usize {
+    pub(crate) fn size(&self) -> usize {
         match self {
             Self::Create(node) | Self::SetData(node, _) => {
                 node.data.as_ref().map_or(0, Vec::len) + node.path.len()
@@ -196,7 +196,7 @@ impl Deed<'_> {
     }
 
     /// Adds its requests.
-    pub fn add(&self, batch: &mut Batch) {
+    pub(crate) fn add(&self, batch: &mut Batch) {
         match self {
             Self::Create(node) => {
                 batch.add(&create(&node.path, node.data.as_deref(), &node.acl));

@@ -26,7 +26,7 @@ pub enum Part {
 
 /// Which part comes next.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Order(Next);
+pub(crate) struct Order(Next);
 
 #[derive(Clone, Copy, Debug, Default)]
 enum Next {

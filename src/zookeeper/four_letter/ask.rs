@@ -17,7 +17,7 @@ use crate::zookeeper::four_letter::word::Word;
 
 /// The longest answer that is read. `mntr` grows with the number of top-level nodes (2,043 lines are 69 KB),
 /// `dump` and `wchc` with that of sessions and watches; beyond this they are of no use to anybody.
-pub const LONGEST_ANSWER: usize = 8 << 20;
+pub(crate) const LONGEST_ANSWER: usize = 8 << 20;
 
 /// How long an answer that may grow is given to do so. Its bytes are written at once and travel together;
 /// a second's wait for the stream's end is what this saves.
@@ -56,7 +56,7 @@ where
 }
 
 /// Like [`ask`], but also ends when `done` says that what has arrived so far is enough.
-pub async fn ask_until<S>(
+pub(crate) async fn ask_until<S>(
     mut stream: S,
     word: Word,
     deadline: Duration,
@@ -79,7 +79,7 @@ where
 }
 
 /// The answer that was begun, with what has come since; none if it still has no end.
-pub async fn all_of(
+pub(crate) async fn all_of(
     stream: &mut (impl AsyncRead + Unpin),
     word: Word,
     mut answer: Vec<u8>,

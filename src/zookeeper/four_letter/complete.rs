@@ -22,7 +22,7 @@ const MOST_VERSION_DIGITS: usize = 16;
 ///
 /// One form has no certain end: `conf` ends in a hexadecimal number without a newline.
 /// [`may_grow`] tells when to look once more.
-pub fn is_complete(word: Word, bytes: &[u8]) -> bool {
+pub(crate) fn is_complete(word: Word, bytes: &[u8]) -> bool {
     let Ok(text) = std::str::from_utf8(bytes) else {
         return false;
     };
@@ -30,7 +30,7 @@ pub fn is_complete(word: Word, bytes: &[u8]) -> bool {
 }
 
 /// Whether a complete answer could still be the beginning of a longer one.
-pub fn may_grow(word: Word, bytes: &[u8]) -> bool {
+pub(crate) fn may_grow(word: Word, bytes: &[u8]) -> bool {
     let digits = bytes
         .rsplit(|&byte| byte == b'=')
         .next()

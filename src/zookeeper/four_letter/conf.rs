@@ -24,7 +24,7 @@ pub(crate) const MEMBERSHIP: &str = "membership:";
 
 /// The answer to `conf`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Conf {
+pub(crate) struct Conf {
     /// The keys before the members: `clientPort`, `dataDir`, `serverId`, …
     pub settings: BTreeMap<String, String>,
     /// The members, if the answer has them to the end, their version: a standalone server's has none,
@@ -34,7 +34,7 @@ pub struct Conf {
 
 impl Conf {
     /// Reads what is there.
-    pub fn parse(text: &str) -> Self {
+    pub(crate) fn parse(text: &str) -> Self {
         let (settings, members) = text.split_once(MEMBERSHIP).unwrap_or((text, ""));
         let whole = members
             .lines()
@@ -47,17 +47,17 @@ impl Conf {
     }
 
     /// The server's own id. A standalone server says 0, whatever it is.
-    pub fn server_id(&self) -> Option<ServerId> {
+    pub(crate) fn server_id(&self) -> Option<ServerId> {
         self.settings.get("serverId")?.parse().ok()
     }
 
     /// The members that could be read.
-    pub fn members(&self) -> Option<&Membership> {
+    pub(crate) fn members(&self) -> Option<&Membership> {
         self.membership.as_ref()?.as_ref().ok()
     }
 
     /// The settings, numbers as such, and `membership`: the members, or why they cannot be read.
-    pub fn to_json(&self) -> Value {
+    pub(crate) fn to_json(&self) -> Value {
         let mut json = object(&self.settings);
         match &self.membership {
             Some(Ok(membership)) => json["membership"] = membership_json(membership),

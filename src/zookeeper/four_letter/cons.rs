@@ -13,7 +13,7 @@ use crate::zookeeper::four_letter::lines::value;
 /// The answer to `cons`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, JsonSchema, Serialize)]
 #[schemars(deny_unknown_fields)]
-pub struct Cons {
+pub(crate) struct Cons {
     /// All connections, in no order.
     pub connections: Vec<Connection>,
 }
@@ -30,7 +30,7 @@ pub struct Connection {
 
 impl Cons {
     /// Reads what is there.
-    pub fn parse(text: &str) -> Self {
+    pub(crate) fn parse(text: &str) -> Self {
         Self {
             connections: connections(text),
         }

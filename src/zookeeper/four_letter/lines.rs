@@ -37,8 +37,8 @@ pub(crate) fn pairs(text: &str) -> BTreeMap<String, String> {
 /// A value that a server printed: a decimal number as such, `null` as null, all else as a text.
 #[derive(JsonSchema)]
 #[schemars(untagged)]
-#[expect(missing_docs, reason = "the types say it")]
-pub enum Plain {
+#[expect(dead_code, reason = "only its schema is used")]
+pub(crate) enum Plain {
     Number(f64),
     Text(String),
     Null,

@@ -32,7 +32,7 @@ use crate::zookeeper::four_letter::stat::Stat;
 use crate::zookeeper::four_letter::word::Word;
 
 /// The answer as JSON, for the words whose answers are read; `None` for the others.
-pub fn parse_json(word: Word, answer: &[u8]) -> Option<Value> {
+pub(crate) fn parse_json(word: Word, answer: &[u8]) -> Option<Value> {
     let text = &String::from_utf8_lossy(answer);
     match word {
         Word::Mntr => Some(Mntr::parse(text).to_json()),
@@ -50,7 +50,7 @@ pub fn parse_json(word: Word, answer: &[u8]) -> Option<Value> {
 }
 
 /// The JSON schema of an answer: of what [`parse_json`] makes of it, or of a text.
-pub fn json_schema(word: Word, generator: &mut SchemaGenerator) -> Schema {
+pub(crate) fn json_schema(word: Word, generator: &mut SchemaGenerator) -> Schema {
     match word {
         Word::Mntr => generator.subschema_for::<Mntr>(),
         Word::Conf => generator.subschema_for::<Conf>(),

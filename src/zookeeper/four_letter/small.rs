@@ -14,7 +14,7 @@ use crate::zookeeper::four_letter::lines::pairs;
 /// The answer to `envi`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, JsonSchema)]
 #[schemars(transparent)]
-pub struct Envi {
+pub(crate) struct Envi {
     /// Java's system properties, and the host's name.
     #[schemars(with = "BTreeMap<String, Plain>")]
     pub values: BTreeMap<String, String>,
@@ -22,14 +22,14 @@ pub struct Envi {
 
 impl Envi {
     /// Reads what is there.
-    pub fn parse(text: &str) -> Self {
+    pub(crate) fn parse(text: &str) -> Self {
         Self {
             values: pairs(text),
         }
     }
 
     /// All values, numbers as such.
-    pub fn to_json(&self) -> Value {
+    pub(crate) fn to_json(&self) -> Value {
         object(&self.values)
     }
 }
@@ -37,7 +37,7 @@ impl Envi {
 /// The answer to `dirs`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, JsonSchema, Serialize)]
 #[schemars(deny_unknown_fields)]
-pub struct Dirs {
+pub(crate) struct Dirs {
     /// Bytes in snapshots; wrong before 3.8.4 and 3.9.2 (ZOOKEEPER-4730).
     pub datadir_size: Option<u64>,
     /// Bytes in transaction logs.
@@ -46,7 +46,7 @@ pub struct Dirs {
 
 impl Dirs {
     /// Reads what is there.
-    pub fn parse(text: &str) -> Self {
+    pub(crate) fn parse(text: &str) -> Self {
         Self {
             datadir_size: number(text, "datadir_size:"),
             logdir_size: number(text, "logdir_size:"),
@@ -57,7 +57,7 @@ impl Dirs {
 /// The answer to `wchs`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, JsonSchema, Serialize)]
 #[schemars(deny_unknown_fields)]
-pub struct Wchs {
+pub(crate) struct Wchs {
     /// Connections that watch.
     pub connections: Option<u64>,
     /// Paths that are watched.
@@ -68,7 +68,7 @@ pub struct Wchs {
 
 impl Wchs {
     /// Reads `1 connections watching 2 paths` and `Total watches:3`.
-    pub fn parse(text: &str) -> Self {
+    pub(crate) fn parse(text: &str) -> Self {
         let first: Vec<&str> = text
             .lines()
             .next()
@@ -92,7 +92,7 @@ impl Wchs {
 /// The answer to `isro`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Isro {
+pub(crate) enum Isro {
     /// `rw`: it has a quorum.
     ReadWrite,
     /// `ro`: it has none, and only reads.
@@ -105,7 +105,7 @@ pub enum Isro {
 
 impl Isro {
     /// Reads what is there.
-    pub fn parse(text: &str) -> Self {
+    pub(crate) fn parse(text: &str) -> Self {
         match text.trim() {
             "rw" => Self::ReadWrite,
             "ro" => Self::ReadOnly,
@@ -118,14 +118,14 @@ impl Isro {
 /// The answer to `ruok`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[schemars(deny_unknown_fields)]
-pub struct Ruok {
+pub(crate) struct Ruok {
     /// Whether it was `imok`.
     pub imok: bool,
 }
 
 impl Ruok {
     /// Reads what is there.
-    pub fn parse(text: &str) -> Self {
+    pub(crate) fn parse(text: &str) -> Self {
         Self {
             imok: text.trim() == "imok",
         }

@@ -14,7 +14,7 @@ use crate::zookeeper::four_letter::lines::triple;
 #[derive(Clone, Debug, Default, PartialEq, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
-pub struct Srvr {
+pub(crate) struct Srvr {
     /// Version and build, as printed.
     pub version_text: Option<String>,
     /// The version's three numbers.
@@ -54,8 +54,7 @@ pub struct Latency {
 /// Sizes of proposals in bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[schemars(deny_unknown_fields)]
-#[expect(missing_docs, reason = "the names say it")]
-pub struct ProposalSizes {
+pub(crate) struct ProposalSizes {
     pub last: i64,
     pub min: i64,
     pub max: i64,
@@ -63,7 +62,7 @@ pub struct ProposalSizes {
 
 impl Srvr {
     /// Reads what is there.
-    pub fn parse(text: &str) -> Self {
+    pub(crate) fn parse(text: &str) -> Self {
         let version_text = after(text, "Zookeeper version:");
         let latency = after(text, "Latency min/avg/max:").and_then(triple);
         let sizes = after(text, "Proposal sizes last/min/max:").and_then(triple);

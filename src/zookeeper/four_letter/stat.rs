@@ -10,7 +10,7 @@ use crate::zookeeper::four_letter::srvr::Srvr;
 /// The answer to `stat`.
 #[derive(Clone, Debug, Default, PartialEq, JsonSchema, Serialize)]
 #[schemars(deny_unknown_fields)]
-pub struct Stat {
+pub(crate) struct Stat {
     /// What `srvr` says as well.
     #[serde(flatten)]
     pub srvr: Srvr,
@@ -20,7 +20,7 @@ pub struct Stat {
 
 impl Stat {
     /// Reads what is there.
-    pub fn parse(text: &str) -> Self {
+    pub(crate) fn parse(text: &str) -> Self {
         Self {
             srvr: Srvr::parse(text),
             clients: connections(text),

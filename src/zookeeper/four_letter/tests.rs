@@ -142,20 +142,17 @@ fn mntr_of_every_server_has_what_we_need() {
         let mntr = Mntr::parse(text(bytes));
         let led = (mode == Mode::Leader).then_some([2, 0, 0, 2, 0]);
         assert_eq!(mntr.server_state(), Some(mode));
-        assert_eq!(mntr.quorum_size(), Some(3));
-        assert_eq!(mntr.synced_followers(), led.map(|led| led[0]));
-        assert_eq!(mntr.synced_non_voting_followers(), led.map(|led| led[1]));
-        assert_eq!(mntr.synced_observers(), led.map(|led| led[2]));
-        assert_eq!(mntr.learners(), led.map(|led| led[3]));
-        assert_eq!(mntr.pending_syncs(), led.map(|led| led[4]));
-        assert!(
-            mntr.uptime().is_some()
-                && mntr.f64("avg_latency").is_some()
-                && mntr.version().is_some()
-        );
-        assert!(mntr.znode_count().is_some() && mntr.approximate_data_size().is_some());
-        assert!(mntr.watch_count().is_some() && mntr.num_alive_connections().is_some());
-        assert_eq!(mntr.outstanding_requests(), Some(0));
+        assert_eq!(mntr.i64("quorum_size"), Some(3));
+        let keys = [
+            "synced_followers",
+            "synced_non_voting_followers",
+            "synced_observers",
+            "learners",
+            "pending_syncs",
+        ];
+        assert!(led.is_none_or(|led| keys.map(|it| mntr.i64(it)) == led.map(Some)));
+        assert!(mntr.f64("avg_latency").is_some() && mntr.i64("znode_count").is_some());
+        assert_eq!(mntr.i64("outstanding_requests"), Some(0));
     }
 }
 
@@ -231,10 +228,6 @@ fn mntr_keys_may_be_the_users_and_values_anything() {
     );
     assert_eq!((mntr.f64("nan"), mntr.i64("big")), (None, Some(16_809_112)));
     insta::assert_snapshot!(mntr.to_json(), @r#"{"zk_a b é_read":"1\t2","zk_big":16809112.0,"zk_f":4.5,"zk_i":7.0,"zk_n":null,"zk_nan":"NaN"}"#);
-    assert_eq!(
-        Mntr::parse("zk_server_state\tleader\nzk_followers\t4\n").learners(),
-        Some(4)
-    );
 }
 
 #[test]

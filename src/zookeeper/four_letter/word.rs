@@ -60,7 +60,7 @@ impl Word {
     }
 
     /// The `AdminServer`'s command that says the same.
-    pub fn admin_command(self) -> &'static str {
+    pub(crate) fn admin_command(self) -> &'static str {
         self.facts().1
     }
 
@@ -70,13 +70,8 @@ impl Word {
     }
 
     /// Whether asking changes the server.
-    pub fn changes_state(self) -> bool {
+    pub(crate) fn changes_state(self) -> bool {
         matches!(self, Self::Srst | Self::Crst)
-    }
-
-    /// Whether a server without a quorum refuses to answer.
-    pub fn needs_serving(self) -> bool {
-        !matches!(self, Self::Ruok | Self::Envi | Self::Isro)
     }
 
     fn facts(self) -> (&'static str, &'static str, &'static str) {

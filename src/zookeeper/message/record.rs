@@ -70,13 +70,13 @@ impl Acl {
     /// May read the data and list the children.
     pub const READ: i32 = 1;
     /// May replace the data.
-    pub const WRITE: i32 = 2;
+    pub(crate) const WRITE: i32 = 2;
     /// May make children.
     pub const CREATE: i32 = 4;
     /// May remove children.
     pub const DELETE: i32 = 8;
     /// May replace the access list.
-    pub const ADMIN: i32 = 16;
+    pub(crate) const ADMIN: i32 = 16;
     /// All of it.
     pub const ALL: i32 = 31;
 

@@ -41,7 +41,7 @@ impl Connected {
 
 /// What stands before each reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Header {
+pub(crate) struct Header {
     /// The request it answers.
     pub xid: i32,
     /// The last transaction that the server has seen.
@@ -52,7 +52,7 @@ pub struct Header {
 
 impl Header {
     /// Reads the header; the record is what the decoder has left.
-    pub fn decode(decoder: &mut Decoder<'_>) -> Result<Self, Malformed> {
+    pub(crate) fn decode(decoder: &mut Decoder<'_>) -> Result<Self, Malformed> {
         Ok(Self {
             xid: decoder.int()?,
             zxid: decoder.long()?,

@@ -172,11 +172,6 @@ impl<S> Session<S> {
         &self.connected.credentials
     }
 
-    /// Whether the server has no quorum and only reads.
-    pub fn is_read_only(&self) -> bool {
-        self.connected.read_only
-    }
-
     /// The newest transaction that any answer named.
     pub fn last_zxid_seen(&self) -> Zxid {
         self.last_zxid_seen

@@ -10,7 +10,6 @@ use crate::ensemble::membership::parse_config;
 use crate::zookeeper::error::BadReply;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
-use crate::zookeeper::message::CONFIG_NODE;
 use crate::zookeeper::message::CreateMode;
 use crate::zookeeper::message::Reconfig;
 use crate::zookeeper::message::Request;
@@ -23,14 +22,19 @@ use crate::zookeeper::session::Session;
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
     /// Shows the servers that the session lives.
-    pub async fn ping(&mut self) -> Result<(), SessionError> {
+    #[cfg(test)]
+    pub(crate) async fn ping(&mut self) -> Result<(), SessionError> {
         self.call(Request::Ping, reply::nothing).await
     }
 
     /// Adds a user to the session; `super` may do everything.
     ///
     /// Servers take any password without complaint: a wrong one shows as [`Code::NoAuth`] later.
-    pub async fn auth_digest(&mut self, user: &str, password: &str) -> Result<(), SessionError> {
+    pub(crate) async fn auth_digest(
+        &mut self,
+        user: &str,
+        password: &str,
+    ) -> Result<(), SessionError> {
         self.call(Request::AuthDigest { user, password }, reply::nothing)
             .await
     }
@@ -93,19 +97,8 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
     }
 
     /// A node's access list.
-    pub async fn get_acl(&mut self, path: &str) -> Result<(Vec<Acl>, Stat), SessionError> {
+    pub(crate) async fn get_acl(&mut self, path: &str) -> Result<(Vec<Acl>, Stat), SessionError> {
         self.call(Request::GetAcl { path }, reply::acl).await
-    }
-
-    /// Replaces a node's access list.
-    pub async fn set_acl(
-        &mut self,
-        path: &str,
-        acl: &[Acl],
-        version: i32,
-    ) -> Result<Stat, SessionError> {
-        self.call(Request::SetAcl { path, acl, version }, reply::stat)
-            .await
     }
 
     /// The names of a node's children, in no order.
@@ -130,8 +123,11 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
 
     /// The membership as this server has it: [`Session::sync`] first to see the latest.
     /// A standalone server's is empty.
-    pub async fn get_config(&mut self) -> Result<Membership, SessionError> {
-        let (data, _) = self.get_data(CONFIG_NODE).await?;
+    #[cfg(test)]
+    pub(crate) async fn get_config(&mut self) -> Result<Membership, SessionError> {
+        let (data, _) = self
+            .get_data(crate::zookeeper::message::CONFIG_NODE)
+            .await?;
         membership(&data, "getData")
     }
 
@@ -139,7 +135,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
     ///
     /// Success means committed, not that a joiner lives. An error that
     /// [leaves the outcome unknown](SessionError::leaves_outcome_unknown) may well stand for a done change:
-    /// read [`Session::get_config`] on a new session and decide from it.
+    /// read the member list on a new session and decide from it.
     pub async fn reconfig(&mut self, reconfig: &Reconfig) -> Result<Membership, SessionError> {
         let (data, _) = self.call(Request::Reconfig(reconfig), reply::data).await?;
         membership(&data, "reconfig")

@@ -102,7 +102,6 @@ async fn a_whole_session() {
     ])
     .await;
     assert_eq!(session.timeout(), Duration::from_secs(10));
-    assert!(!session.is_read_only());
     assert_eq!(session.get_config().await.unwrap().servers.len(), 3);
     session.auth_digest("super", "fixture").await.unwrap();
     let missing = session.get_data("/nosuch").await.unwrap_err();

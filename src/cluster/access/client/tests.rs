@@ -144,7 +144,6 @@ async fn a_closed_port_is_refused() {
         "The connection to the server {server} was refused - did you specify the right host or port?"
     );
     assert_eq!(fault.to_string(), expected);
-    assert!(fault.stands_alone());
 }
 
 #[tokio::test]

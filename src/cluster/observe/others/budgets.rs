@@ -14,7 +14,7 @@ use crate::ensemble::observed::maker::Budget;
 
 impl Cluster {
     /// Those of the namespace that select a pod of this ensemble; none if they cannot be listed, or one has no current status.
-    pub async fn budgets_of(&self, maker: &Maker) -> Option<Vec<Budget>> {
+    pub(crate) async fn budgets_of(&self, maker: &Maker) -> Option<Vec<Budget>> {
         let all: Vec<PodDisruptionBudget> = self.all().await.ok()?;
         let theirs = all.iter().filter_map(|it| Some((it, selected(it, maker)?)));
         theirs.map(|(it, servers)| budget(it, servers)).collect()

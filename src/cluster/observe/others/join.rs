@@ -180,9 +180,9 @@ fn observed(group: Group) -> Observed {
     }
     seen.maker = Some(maker);
     if lists.is_empty() {
-        count(&mut seen)
+        count(&mut seen);
     } else {
-        level(&mut seen)
+        level(&mut seen);
     }
     seen
 }

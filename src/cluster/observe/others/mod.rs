@@ -82,7 +82,7 @@ impl Cluster {
     ///
     /// # Errors
     /// The API server fails. What may not be seen is not there.
-    pub async fn observe_others(
+    pub(crate) async fn observe_others(
         &self,
         scope: &Scope,
         asking: Asking,
@@ -175,7 +175,7 @@ impl Cluster {
     ///
     /// # Errors
     /// The API server fails.
-    pub async fn observe_other(
+    pub(crate) async fn observe_other(
         &self,
         name: &EnsembleName,
         asking: Asking,

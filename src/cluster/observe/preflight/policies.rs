@@ -23,7 +23,7 @@ use crate::manifest::services::PEER;
 
 /// The policies that keep servers from each other, by their names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Barriers {
+pub(crate) struct Barriers {
     /// None of these lets a server's connections in.
     pub inwards: Vec<String>,
     /// None of these lets them out.
@@ -38,7 +38,7 @@ type Rule<'a> = (
 
 impl Cluster {
     /// Those that stand between the servers with these objects now; unknown if they cannot be listed.
-    pub async fn barriers_now(&self, objects: &Objects) -> Fact<BTreeSet<String>> {
+    pub(crate) async fn barriers_now(&self, objects: &Objects) -> Fact<BTreeSet<String>> {
         let labels = &of_pods(objects);
         self.all().await.map_or(Fact::Unknown, |policies| {
             let ways = ["Ingress", "Egress"].into_iter();
@@ -53,7 +53,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault.
-    pub async fn barriers(&self, objects: &Objects) -> Result<Barriers, Fault> {
+    pub(crate) async fn barriers(&self, objects: &Objects) -> Result<Barriers, Fault> {
         let mut policies: Vec<NetworkPolicy> = self.all().await?;
         policies.extend(objects.network_policy.clone());
         let labels = of_pods(objects);

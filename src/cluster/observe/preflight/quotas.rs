@@ -12,7 +12,11 @@ use crate::manifest::first_pod;
 
 impl Cluster {
     /// Why not all of these new servers fit, with `new_disks` or with kept ones. Nothing if they do, or quotas cannot be listed.
-    pub async fn lack_of_quota(&self, sets: &[StatefulSet], new_disks: bool) -> Option<String> {
+    pub(crate) async fn lack_of_quota(
+        &self,
+        sets: &[StatefulSet],
+        new_disks: bool,
+    ) -> Option<String> {
         let needed = |key: &str| {
             let disks = sets
                 .iter()

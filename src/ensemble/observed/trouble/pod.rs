@@ -23,17 +23,17 @@ impl Pod {
     }
 
     /// Whether it should be up by now.
-    pub fn is_late(&self, now: i64) -> bool {
+    pub(crate) fn is_late(&self, now: i64) -> bool {
         PATIENCE < self.age(now)
     }
 
     /// Whether its containers have ended for good: a pod that was evicted, or is complete.
-    pub fn has_ended(&self) -> bool {
+    pub(crate) fn has_ended(&self) -> bool {
         ["Succeeded", "Failed"].contains(&self.phase.as_str())
     }
 
     /// Whether its server has been up before, or long enough that its silence means something.
-    pub fn has_started(&self) -> bool {
+    pub(crate) fn has_started(&self) -> bool {
         self.ready || self.was_started
     }
 
@@ -68,7 +68,7 @@ impl Pod {
     }
 
     /// Where to look for what is the matter with the container of another.
-    pub fn look_at(&self, other: &Other) -> String {
+    pub(crate) fn look_at(&self, other: &Other) -> String {
         if other.has_ended {
             format!("kubectl logs {} -c {}", self.name, other.name)
         } else {
@@ -89,22 +89,19 @@ impl Pod {
         }
         let lasting = self.due.is_some_and(|due| due + PATIENCE < now);
         let what = format!("its pod has ended, and the finalizer {finalizers} holds it");
-        Some(if lasting {
-            Trouble {
-                what: format!("{what}: if what set that does not run any more, take it off"),
-                lasting,
-                fix: Some(format!(
-                    "kubectl patch pod {} --type merge -p '{{\"metadata\":{{\"finalizers\":null}}}}'",
-                    self.name
-                )),
-            }
-        } else {
-            Trouble {
-                what,
-                lasting,
+        if !lasting {
+            return Some(Trouble {
                 fix: Some(self.describe()),
-            }
-        })
+                ..Trouble::passing(what)
+            });
+        }
+        Some(Trouble::lasting(
+            format!("{what}: if what set that does not run any more, take it off"),
+            format!(
+                "kubectl patch pod {} --type merge -p '{{\"metadata\":{{\"finalizers\":null}}}}'",
+                self.name
+            ),
+        ))
     }
 
     /// No node takes it: not final where room is being made.
@@ -223,13 +220,13 @@ impl Pod {
     }
 
     /// Whether its kubelet did not find the ensemble's identity when it last looked.
-    pub fn lacks_identity(&self) -> bool {
+    pub(crate) fn lacks_identity(&self) -> bool {
         let waiting = self.waiting.as_ref();
         waiting.is_some_and(|(_, message)| said::lost_identity(message).is_some())
     }
 
     /// Whether it has a node, and its container never ran.
-    pub fn is_unmade(&self) -> bool {
+    pub(crate) fn is_unmade(&self) -> bool {
         self.node.is_some() && !self.running && self.last_end.is_none()
     }
 }

@@ -127,7 +127,7 @@ impl End {
     }
 
     /// Whether Java's heap was full, or the container's memory.
-    pub fn lacked_memory(&self) -> bool {
+    pub(crate) fn lacked_memory(&self) -> bool {
         self.reason == "OOMKilled" || self.why().ends_with("Java heap space")
     }
 

@@ -75,7 +75,6 @@ fn no_headers_and_no_rows() {
         "NAME   AGE\n"
     );
     assert_eq!(Table::new(["NAME"]).render(false, true), "");
-    assert!(Table::new(["NAME"]).is_empty() && !servers().is_empty());
 }
 
 #[test]

@@ -30,7 +30,7 @@ fn who_serves_and_who_belongs_to_it() {
         let said = Mntr::parse(text(mntr));
         let synced = (mode == Mode::Leader).then_some(2);
         assert_eq!(
-            (said.server_state(), said.synced_followers()),
+            (said.server_state(), said.i64("synced_followers")),
             (Some(mode), synced)
         );
         let said = Conf::parse(text(conf));
