@@ -48,6 +48,11 @@ impl Pace {
         }
     }
 
+    /// Keeps the next wait short: the end is near.
+    pub(crate) fn hurry(&self) {
+        self.next.set(FIRST);
+    }
+
     /// What was seen, as text that differs after a change.
     pub(crate) fn saw(&self, now: String) {
         if self.seen.replace(now) != *self.seen.borrow() {

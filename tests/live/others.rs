@@ -76,6 +76,7 @@ fn of_the_operator_of_stackable() {
         name: "simple-zk-server-default",
         made_by: "ZookeeperCluster simple-zk (Stackable operator)",
         service: ("simple-zk-server", 2282),
+        backs_up: true,
         port: 2282,
         ..USUAL
     });

@@ -156,6 +156,28 @@ fn services_of_which_dns_learns_late_are_waited_for() {
     assert_eq!(pod.list(), OF_THREE);
 }
 
+/// The file still has the old address. For two rounds DNS has none, and then the new one.
+#[test]
+fn its_service_made_again_while_it_starts() {
+    let mut pod = pod(&three());
+    pod.claims();
+    pod.activates("100000000", OF_THREE);
+    let asked = pod.root().join("asked");
+    let own = format!(
+        "[ $(grep -c kubernetes {}) -gt 2 ] || exit 2; echo '10.96.7.1 STREAM'",
+        asked.display()
+    );
+    let others = "n=${2#zk-peer-}; echo \"10.96.0.${n%%.*} STREAM\"";
+    dns(
+        &mut pod,
+        &format!(
+            "case $2 in kubernetes.*) echo '10.96.0.1 STREAM';; zk-peer-1.*) {own};; *) {others};; esac"
+        ),
+    );
+    pod.starts();
+    assert_eq!(pod.list(), OF_THREE.replace("10.96.0.1:", "10.96.7.1:"));
+}
+
 /// DNS was late with its own address, and learns of each name at another moment: what it does not know yet is not gone.
 #[test]
 fn where_dns_was_late_the_others_are_waited_for() {

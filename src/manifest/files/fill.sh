@@ -53,7 +53,7 @@ receive() {
   [[ $word == go ]] || return 0
   take
   mkdir "$next" "$data/conf"
-  head -c "$SIZE" <&0 >"$snapshot" & # so that TERM ends the wait
+  { head -c "$SIZE" | tee "$snapshot" | sha256sum >"$next/sum"; } <&0 & # so that TERM ends the wait
   wait $!
   received=yes
 }
@@ -62,7 +62,8 @@ until [[ -n $received ]]; do
   receive < <(printf ready | nc -l 127.0.0.1 9000)
   sleep 0.1
 done
-printf '%s  %s\n' "$SHA256" "$snapshot" | sha256sum --check --status || refuse 'what arrived is not what was sent'
+[[ $(<"$next/sum") == "$SHA256  -" ]] || refuse 'what arrived is not what was sent'
+rm "$next/sum"
 printf '%s\n' "$EPOCH" | tee "$next/acceptedEpoch" >"$next/currentEpoch"
 # The start script puts the server's address in the place of this one, which is nobody's (RFC 5737).
 printf 'server.1=192.0.2.1:2888:3888:participant;2181\n' >"$data/conf/zoo.cfg.dynamic.$(printf %x $((EPOCH << 32)))"

@@ -25,6 +25,7 @@ use crate::error::Kind;
 use crate::manifest::restore;
 use crate::manifest::restore::Filling;
 use crate::poll;
+use crate::poll::Pace;
 use crate::ui::Line;
 use crate::ui::Progress;
 use crate::ui::format::age::bytes;
@@ -34,6 +35,9 @@ const PIECE: usize = 64 << 10;
 
 /// How long the way to the pod may take: a connection that is given up costs more than to wait for it.
 const SLOW: Duration = Duration::from_secs(15);
+
+/// Within how long a pod usually ends that has all data.
+const SOON: Duration = Duration::from_secs(4);
 
 /// After how much is said how far it is.
 const OFTEN: u64 = 16 << 20;
@@ -142,7 +146,11 @@ impl Fill<'_> {
 
     /// Waits until the pod has succeeded, and is gone.
     async fn see_out(&self, uid: &str, broken: bool, say: &dyn Fn(String)) -> Result<(), Error> {
+        let (pace, began) = (Pace::default(), Instant::now());
         let end = || async {
+            if began.elapsed() < SOON {
+                pace.hurry();
+            }
             match self.filler(uid).await? {
                 Filler::Done => return Ok(Some(())),
                 Filler::Failed(why) => return Err(self.failed(&why)),
@@ -152,7 +160,9 @@ impl Fill<'_> {
             }
             Ok(None)
         };
-        poll::until(self.left(), end).await.map_err(again)?;
+        poll::until_at(&pace, self.left(), end)
+            .await
+            .map_err(again)?;
         self.end().await
     }
 

@@ -129,3 +129,36 @@ async fn are_found_again_without_their_labels() {
     );
     assert!(world.zk("status zk").await.stdout.starts_with("healthy"));
 }
+
+/// Between reading the Services and writing them down, another command makes one again, and writes its address first.
+#[tokio::test(start_paused = true)]
+async fn of_two_writers_the_older_news_is_not_written() {
+    let world = without_service().await;
+    let other = How::Meanwhile(|store| {
+        store.change("services", "zk-peer-3", |it| {
+            it["spec"]["clusterIP"] = "10.96.88.3".into();
+        });
+        store.change("configmaps", "zk-addresses", |map| {
+            let text = map["data"]["addresses"].as_str().unwrap();
+            map["data"]["addresses"] = text.replace("10.96.0.3", "10.96.88.3").into();
+            map["metadata"]["resourceVersion"] = "9999".into();
+        });
+    });
+    world.api.store(|store| {
+        store.change("configmaps", "zk-addresses", |map| {
+            let text = map["data"]["addresses"].as_str().unwrap();
+            map["data"]["addresses"] = text.replace("10.96.0.1", "10.9.9.9").into();
+        });
+    });
+    world
+        .api
+        .fault(When::Once("patch configmaps/zk-addresses"), other);
+    let first = world.zk("create zk").await;
+    assert!(
+        written(&world).contains("ZK_PEER_3_SERVICE_HOST=10.96.88.3\n"),
+        "{first}"
+    );
+    world.zk("create zk").await;
+    assert!(written(&world).contains("ZK_PEER_1_SERVICE_HOST=10.96.0.1\n"));
+    assert!(written(&world).contains("ZK_PEER_3_SERVICE_HOST=10.96.88.3\n"));
+}
