@@ -3,6 +3,8 @@
 //! Knows nothing about what is waited for: that is up to the step. Nothing is kept between two rounds, so running the same
 //! command again continues where this one stopped.
 
+mod ended;
+
 use std::cell::Cell;
 use std::cell::RefCell;
 use std::future::Future;
@@ -12,6 +14,9 @@ use futures::FutureExt as _;
 use futures::StreamExt as _;
 use futures::future::join;
 use futures::stream::BoxStream;
+
+pub use crate::poll::ended::Ended;
+pub use crate::poll::ended::signal;
 
 /// How long after the first look the next one is. Shorter makes the API server work, longer makes people wait.
 const FIRST: Duration = Duration::from_millis(150);
@@ -91,20 +96,6 @@ fn heard(mut news: News) -> Option<News> {
     Some(news)
 }
 
-/// Why the loop ended before it was done.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Ended {
-    /// The deadline passed.
-    #[error("it was not done within {0:?}")]
-    Deadline(Duration),
-    /// Ctrl-C.
-    #[error("interrupted")]
-    Interrupted,
-    /// TERM.
-    #[error("terminated")]
-    Terminated,
-}
-
 /// Runs `step` until it gives a value, at most for `timeout`, or until a signal comes.
 ///
 /// # Errors
@@ -168,27 +159,6 @@ where
     };
     let result = tokio::time::timeout(timeout, rounds).await;
     result.unwrap_or_else(|_| Err(E::from(Ended::Deadline(timeout))))
-}
-
-/// Waits for a signal that wants us to end.
-pub async fn signal() -> Ended {
-    tokio::select! {
-        _ = tokio::signal::ctrl_c() => Ended::Interrupted,
-        () = terminated() => Ended::Terminated,
-    }
-}
-
-#[cfg(unix)]
-async fn terminated() {
-    match tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate()) {
-        Ok(mut signals) => drop(signals.recv().await),
-        Err(_) => std::future::pending().await,
-    }
-}
-
-#[cfg(not(unix))]
-async fn terminated() {
-    std::future::pending().await
 }
 
 #[cfg(test)]

@@ -216,6 +216,17 @@ pub(crate) fn read<T, E: From<NoBackup>>(
         return read(&backup.manifest, &mut backup.snapshot);
     };
     let mut archive = tar::Archive::new(file);
+    let result = entries(&mut archive, read);
+    // The checksum of the compression comes last. It alone covers the manifest, and it explains every other failure.
+    io::copy(&mut archive.into_inner(), &mut io::sink()).map_err(NoBackup::Damaged)?;
+    result
+}
+
+fn entries<T, E: From<NoBackup>>(
+    archive: &mut tar::Archive<impl Read>,
+    read: impl FnOnce(&BackupView, &mut dyn Read) -> Result<T, E>,
+) -> Result<T, E> {
+    let io = |error| E::from(NoBackup::Io(error));
     let mut files = archive.entries().map_err(io)?;
     let manifest = files.next().ok_or(NoBackup::Manifest)?.map_err(io)?;
     let manifest = known(manifest).ok_or(NoBackup::Manifest)?;

@@ -1,6 +1,6 @@
 //! Floor 1, pure: the findings about an ensemble as observed. Asks no one, fixes nothing.
 //!
-//! [`assess`] gives the verdict in one line and the findings, most severe first. A finding comes from a rule of `checks`; one
+//! `assess` gives the verdict in one line and the findings, most severe first. A finding comes from a rule of `checks`; one
 //! search for its id finds the rule, its section of `docs/findings.md` and a test of it.
 
 pub mod checks;

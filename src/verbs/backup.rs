@@ -71,7 +71,7 @@ async fn back_up(
     let written = place.write(&mut backup, now).await?;
     say(context, &backup.manifest, written.map(|_| &place));
     is_whole(&backup.manifest, args.from.is_some())?;
-    if !backup.manifest.exact && (args.record || args.needs_exact) {
+    if !backup.manifest.exact && (args.record || args.is_last) {
         let error = Error::new(
             Kind::Cluster,
             "the backup is kept, but an exact one is needed",

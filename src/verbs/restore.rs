@@ -20,6 +20,7 @@ use std::time::Duration;
 use clap::Args;
 
 use crate::cluster::change::remove::Kind as Of;
+use crate::cluster::server::asking::Asking;
 use crate::engine::Context;
 use crate::engine::archive::given::Given;
 use crate::ensemble::Chroot;
@@ -187,6 +188,18 @@ pub(crate) async fn run(
     {
         keeps_settings(&args)?;
         return in_place.restore(unpacked).await;
+    }
+    if let Some(other) = context
+        .cluster
+        .observe_other(&args.name, Asking::nobody())
+        .await?
+    {
+        let text = format!(
+            "cannot restore ensemble {}: another tool made it",
+            other.name
+        );
+        return Err(Error::new(Kind::Refused, text)
+            .hint("choose another name, or bring back single nodes with --path"));
     }
     let former = if args.default_settings {
         Ensemble::new(args.name.clone())

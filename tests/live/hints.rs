@@ -43,7 +43,22 @@ const ANOTHERS: &str = r#"{"stringData":{"ensemble":"0a"}}"#;
 const GARBLED: &str = r#"{"data":{"ensemble.json":"{"}}"#;
 
 /// Of each kind of object one; after it, nothing is left of it.
-const TROUBLES: [Trouble<'_>; 23] = [
+const TROUBLES: [Trouble<'_>; 24] = [
+    Trouble {
+        made: &[
+            "debug",
+            "zk-server-1-0",
+            "--copy-to=zk-debug",
+            "--keep-labels",
+            "--profile=restricted",
+            "--container=zookeeper-server-1",
+            "--",
+            "sleep",
+            "600",
+        ],
+        id: "stranger",
+        steps: 1,
+    },
     Trouble {
         made: &["patch", "secret", "zk-identity", "-p", ANOTHERS],
         id: "other-identity",

@@ -54,7 +54,7 @@ fn a_limit_on_memory() {
         name: "zk",
         flags: &[],
         why: "its pod cannot be created: pods \"zk-server-1-0\" is forbidden: maximum memory usage per Container is 100Mi, but limit is 384Mi",
-        hint: "kubectl describe statefulset zk-server-1",
+        hint: "kubectl describe limitranges",
     };
     cause.shows(&namespace);
     namespace.kubectl(&["delete", "limitrange", "small"]).ok();

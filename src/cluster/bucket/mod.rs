@@ -41,7 +41,9 @@ pub(crate) struct Bucket(AmazonS3);
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum BucketError {
     /// Nothing says who we are.
-    #[error("no AWS credentials were found: {0}")]
+    #[error(
+        "no AWS credentials were found in the environment or in ~/.aws, and the machine gave none: {0}"
+    )]
     NoCredentials(String),
     /// The environment, or the files of the AWS tools.
     #[error("{0}")]
@@ -64,7 +66,10 @@ impl From<object_store::Error> for BucketError {
 fn cause(error: &(dyn std::error::Error + 'static)) -> String {
     let last = std::iter::successors(Some(error), |it| it.source()).last();
     let words = last.unwrap_or(error).to_string();
-    words.replace("Server returned non-2xx status code: ", "")
+    words
+        .replace("Server returned non-2xx status code: ", "")
+        .trim_end_matches([':', ' '])
+        .to_owned()
 }
 
 impl Bucket {

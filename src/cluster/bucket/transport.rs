@@ -109,7 +109,14 @@ fn reason(body: &[u8]) -> Bytes {
         .into_iter()
         .filter_map(part)
         .collect();
-    parts.join(": ").into()
+    let quotes = [
+        ("&#34;", "\""),
+        ("&quot;", "\""),
+        ("&#39;", "'"),
+        ("&apos;", "'"),
+    ];
+    let plain = |text: String, (entity, sign)| text.replace(entity, sign);
+    quotes.into_iter().fold(parts.join(": "), plain).into()
 }
 
 impl HttpConnector for Transport {

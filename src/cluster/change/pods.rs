@@ -81,7 +81,7 @@ impl Cluster {
     /// Has a pod go, if the disruption budget allows it.
     ///
     /// # Errors
-    /// Any fault but that it is gone; [`Fault::is_stale`] where it was changed since, or another has its name.
+    /// Any fault but that it is gone; `Fault::is_stale` where it was changed since, or another has its name.
     pub async fn evict(&self, pod: &observed::Pod) -> Result<(), Fault> {
         // `Api::evict` of kube 5.0 writes `delete_options`, which the API server does not know: the uid would not count.
         let eviction = json!({
@@ -100,7 +100,7 @@ impl Cluster {
     /// ended.
     ///
     /// # Errors
-    /// Any fault but that it is gone; [`Fault::is_stale`] where it was changed since, or another has its name.
+    /// Any fault but that it is gone; `Fault::is_stale` where it was changed since, or another has its name.
     pub(crate) async fn delete_pod(
         &self,
         pod: &observed::Pod,
@@ -116,7 +116,7 @@ impl Cluster {
     /// Has a disk go, once no pod uses it.
     ///
     /// # Errors
-    /// Any fault but that it is gone; [`Fault::is_stale`] where it was changed since, or another has its name.
+    /// Any fault but that it is gone; `Fault::is_stale` where it was changed since, or another has its name.
     pub async fn delete_claim(&self, claim: &observed::Claim) -> Result<(), Fault> {
         let params = exactly(&claim.uid, &claim.version);
         self.delete_exactly::<PersistentVolumeClaim>(&claim.name, &params)

@@ -117,7 +117,7 @@ impl Cluster {
     /// Removes one object, if it is still as it was seen.
     ///
     /// # Errors
-    /// Any fault but that it is gone; [`Fault::is_stale`] where it was changed since, or is another.
+    /// Any fault but that it is gone; `Fault::is_stale` where it was changed since, or is another.
     pub async fn remove(&self, thing: &Thing, dry_run: bool) -> Result<(), Fault> {
         match thing.kind {
             Kind::StatefulSet => self.delete::<StatefulSet>(thing, dry_run).await,

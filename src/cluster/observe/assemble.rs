@@ -191,9 +191,14 @@ fn add_pods(
         let Some(id) = id else {
             continue;
         };
-        note_age(seen, &pod.about);
         let facts = &pod.fact.facts;
-        let rank = |pod: &observed::Pod| rank(pod, &prefix);
+        // Such as a copy by `kubectl debug`: a finding names it.
+        if seen.is_ours() && !facts.name.starts_with(&format!("{prefix}server-")) {
+            continue;
+        }
+        note_age(seen, &pod.about);
+        let own = seen.name.pod(id);
+        let rank = |pod: &observed::Pod| (pod.name == own, rank(pod, &prefix));
         let probe = probes.get(&facts.uid);
         let member = member(seen, id);
         // A second pod with the same id is an old one being deleted, or a mistake: the live one counts.

@@ -11,6 +11,9 @@ pub(crate) enum NoBackup {
     /// It cannot be read, or is no tar archive.
     #[error(transparent)]
     Io(#[from] io::Error),
+    /// Its compression does not end as it should.
+    #[error("it is damaged or cut short: {0}")]
+    Damaged(io::Error),
     /// Its manifest says something else.
     #[error("its manifest is not known: was it made by a later version of kubectl zk?")]
     Manifest,

@@ -115,7 +115,10 @@ impl Copying<'_> {
             if tries == TRIES || error.kind != Kind::Cluster {
                 return Err(error);
             }
-            context.ui.status(&format!("{error}: beginning again"));
+            // One that takes no observer is only asked once more.
+            if refused.is_none() || before.is_some() {
+                context.ui.status(&format!("{error}: beginning again"));
+            }
             let leads = || async { Ok::<_, Error>(self.leader().await.ok()) };
             leader = match poll::within(ELECTION, leads).await {
                 Ok(leader) => leader,

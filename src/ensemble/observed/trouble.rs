@@ -149,6 +149,9 @@ impl Member {
                     format!("its pod cannot be created: {}", said::of_creation(why)),
                     match said::quota(why) {
                         Some(quota) => format!("kubectl describe resourcequota {quota}"),
+                        None if said::is_of_limits(why) => {
+                            "kubectl describe limitranges".to_owned()
+                        }
                         None => format!("kubectl describe statefulset {}", workload.name),
                     },
                 ),
@@ -189,6 +192,16 @@ impl Member {
             Unread::Snapshots(said) => {
                 let why = "see its log: if it says Unreasonable length, jute.maxbuffer is too small; otherwise they are damaged";
                 (format!("{said}; {why}"), Some(pod.logs()))
+            }
+            Unread::Unwritable => {
+                let what = "it cannot write to its disk: mend the owner and the permissions of /data/version-2, or the volume";
+                let replace = self
+                    .replacement()
+                    .map(|it| format!("; or give it an empty disk: {it} -n {}", seen.namespace));
+                (
+                    format!("{what}{}", replace.unwrap_or_default()),
+                    Some(pod.logs()),
+                )
             }
             Unread::Damaged(said) => (format!("its data is damaged: {said}"), self.replacement()),
         };

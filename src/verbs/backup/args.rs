@@ -26,7 +26,8 @@ pub(super) const NONE: &str = "none";
 /// Copy all data of an ensemble into one file
 ///
 /// The copy is exact: the data as it was after one transaction, with every write that was acknowledged before the command began. The
-/// leader sends it as to a new observer, while clients go on writing; nothing is written to the servers' disks. The file has the
+/// leader sends it as to a new observer, while clients go on writing; nothing is written to the servers' disks. If the leader takes no observer, its
+/// AdminServer is asked for a snapshot, which stays on its disk and may not be exact; a warning says so. The file has the
 /// ensemble's settings too, but not the superuser's password.
 ///
 /// With --schedule, Kubernetes makes the backups from now on, by a CronJob.
@@ -66,9 +67,9 @@ pub struct BackupArgs {
     /// Note the backup where `status` finds it, as the jobs of a schedule do
     #[arg(long, hide = true, conflicts_with = "at")]
     pub(super) record: bool,
-    /// Whether one that is not exact is a failure.
+    /// Whether the ensemble's data is replaced next: the backup must be exact then, and has a name that `--keep` leaves alone.
     #[arg(skip)]
-    pub(super) needs_exact: bool,
+    pub(super) is_last: bool,
 }
 
 /// Which backups stay: each that either flag keeps.
@@ -187,7 +188,7 @@ impl BackupArgs {
             name: Some(name.clone()),
             file: Some(folder),
             timeout,
-            needs_exact: true,
+            is_last: true,
             ..Self::default()
         }
     }

@@ -69,12 +69,17 @@ impl<'a> Place<'a> {
             .map_or_else(|| is_folder(named), |it| it.is_folder);
         if let Some(flag) = args.keep.flag().filter(|_| !is_folder) {
             let text = format!("{flag} needs an existing folder: -o {}", named.display());
-            return Err(Error::new(Kind::Usage, text));
+            let hint = address.map(|_| "in a bucket, the name of a folder ends with /");
+            return Err(hint
+                .into_iter()
+                .fold(Error::new(Kind::Usage, text), Error::hint));
         }
+        is_meant(named)?;
         let promised = (!is_folder).then(|| Compression::of(named));
         let compression = args.compression.or(promised).unwrap_or_default();
         let stem = match address {
             Some(_) => name::shared_stem(ensemble, now),
+            None if args.is_last => name::stem(ensemble, now) + "-before-restore",
             None => name::stem(ensemble, now),
         };
         let name = is_folder.then(|| format!("{stem}.{}", compression.extension()));
@@ -184,6 +189,23 @@ impl<'a> Place<'a> {
         let what = format!("cannot write {}: {error}", self.path.display());
         Error::new(Kind::Cluster, what).hint("whatever was to read it has ended")
     }
+}
+
+/// `-o` is a format for other verbs; and only S3 is spoken.
+fn is_meant(path: &Path) -> Result<(), Error> {
+    let text = path.to_string_lossy();
+    let (what, hint) = match text.split_once("://") {
+        Some((scheme, _)) if scheme != "s3" => (
+            format!("cannot write to {scheme}://"),
+            "use s3://, or pipe -o - into that store's own tool".to_owned(),
+        ),
+        None if ["json", "yaml", "wide"].contains(&&*text) => (
+            format!("-o names a file here, and {text} is a format"),
+            format!("for a file of that name: -o ./{text}"),
+        ),
+        _ => return Ok(()),
+    };
+    Err(Error::new(Kind::Usage, what).hint(hint))
 }
 
 /// One that ends with a slash is meant to be one; none at all is the current one.

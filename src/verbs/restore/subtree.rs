@@ -100,6 +100,10 @@ fn picked(
     paths: [&Chroot; 2],
 ) -> Result<Vec<Wanted>, Error> {
     let [from, to] = paths.map(|it| it.path().unwrap_or_default());
+    if from != to && format!("{to}/").starts_with("/zookeeper/") {
+        let text = format!("{to} is ZooKeeper's own: nothing is restored there");
+        return Err(Error::new(Kind::Refused, text));
+    }
     let mut picker = Picker::new(from, to);
     let sums = each(backup, |part| picker.part(part))?;
     let name = backup.name();

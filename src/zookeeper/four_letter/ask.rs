@@ -69,7 +69,7 @@ where
 }
 
 /// Like [`ask`], but what could still grow is not waited for: the answer to a later question comes after all of it, unless the way
-/// held it up ([`all_of`]).
+/// held it up (`all_of`).
 pub async fn begin<S>(stream: &mut S, word: Word, deadline: Duration) -> Result<Vec<u8>, Silence>
 where
     S: AsyncRead + AsyncWrite + Unpin,

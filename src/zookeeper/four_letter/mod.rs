@@ -1,7 +1,7 @@
 //! The four-letter words of the client port: what each asks, when its answer is complete, and what it says.
 //!
 //! Answers are read to values by [`srvr`], [`stat`], [`mntr`], [`conf`], [`cons`] and [`small`];
-//! [`parse_json`] picks the right one. Unknown lines and keys are passed over, no text whatever panics.
+//! `parse_json` picks the right one. Unknown lines and keys are passed over, no text whatever panics.
 //! A missing line is `None`, never a default: a truncated answer does not look like a whole one.
 
 pub mod ask;
@@ -49,7 +49,7 @@ pub(crate) fn parse_json(word: Word, answer: &[u8]) -> Option<Value> {
     }
 }
 
-/// The JSON schema of an answer: of what [`parse_json`] makes of it, or of a text.
+/// The JSON schema of an answer: of what `parse_json` makes of it, or of a text.
 pub(crate) fn json_schema(word: Word, generator: &mut SchemaGenerator) -> Schema {
     match word {
         Word::Mntr => generator.subschema_for::<Mntr>(),

@@ -10,7 +10,7 @@ use crate::zookeeper::message::record::text;
 use crate::zookeeper::wire::Decoder;
 use crate::zookeeper::wire::Malformed;
 
-/// The answer to [`Connect`](crate::zookeeper::message::Connect).
+/// The answer to `Connect`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Connected {
     /// How long the session may be silent, in milliseconds; not above 0 when the session has expired.

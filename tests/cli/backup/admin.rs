@@ -20,7 +20,6 @@ async fn one_that_is_exact() {
     exit 0
     --- stdout
     --- stderr
-    cannot copy the data of server 2, which leads: beginning again
     the server takes no observer: asking its AdminServer for a snapshot
     wrote FILE: 4 nodes with 8 bytes of data, as after transaction 0x100000004
     ");
@@ -36,7 +35,6 @@ async fn one_that_is_not_needs_a_flag() {
     exit 0
     --- stdout
     --- stderr
-    cannot copy the data of server 2, which leads: beginning again
     the server takes no observer: asking its AdminServer for a snapshot
     wrote FILE: 4 nodes with 8 bytes of data, begun after transaction 0x100000004
     Warning: this backup is not exact: clients wrote while it was made, or the server has no digest that would show it; restoring it needs --allow-inexact
@@ -82,7 +80,6 @@ async fn none_or_half_of_one_leaves_the_file_as_it_was() {
     exit 1
     --- stdout
     --- stderr
-    cannot copy the data of server 2, which leads: beginning again
     the server takes no observer: asking its AdminServer for a snapshot
     error: cannot copy the data of server 2: the leader closed the connection; and its AdminServer sends no snapshot: the AdminServer answered: Unknown command: nosuchcommand
     hint: its servers need quorumListenOnAllIPs=true (bitnami's listenOnAllIPs), and no TLS among them
@@ -91,7 +88,6 @@ async fn none_or_half_of_one_leaves_the_file_as_it_was() {
     exit 1
     --- stdout
     --- stderr
-    cannot copy the data of server 2, which leads: beginning again
     the server takes no observer: asking its AdminServer for a snapshot
     error: cannot copy the data of server 2: the leader closed the connection; and its AdminServer sends no snapshot: the connection to the AdminServer broke: unexpected end of file
     hint: its servers need quorumListenOnAllIPs=true (bitnami's listenOnAllIPs), and no TLS among them

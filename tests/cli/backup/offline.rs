@@ -153,3 +153,39 @@ async fn what_is_no_place_in_a_bucket_is_found_first() {
     "#);
     assert_eq!(world.api.log(), "");
 }
+
+/// The manifest has the settings, and no checksum but that of the compression.
+#[tokio::test(start_paused = true)]
+async fn no_changed_bit_and_no_missing_byte_passes() {
+    let world = World::with_zk().await;
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let verify = format!("backup verify {}", file.path().display());
+    for method in ["gzip", "zstd"] {
+        let made = world
+            .zk(&format!("backup zk -o - --compression {method}"))
+            .await;
+        let whole = &made.succeeded().bytes;
+        let changed = (10..whole.len()).step_by(7).map(|at| {
+            let mut bytes = whole.clone();
+            bytes[at] ^= 0x10;
+            bytes
+        });
+        let cut = [whole.len() / 3, whole.len() - 3].map(|at| whole[..at].to_vec());
+        let content = |bytes: &[u8]| match method {
+            "gzip" => std::io::copy(
+                &mut flate2::read::GzDecoder::new(bytes),
+                &mut std::io::sink(),
+            )
+            .map(drop),
+            _ => zstd::decode_all(bytes).map(drop),
+        };
+        for bytes in changed.chain(cut).filter(|it| content(it).is_err()) {
+            std::fs::write(file.path(), bytes).unwrap();
+            let said = world.zk(&verify).await;
+            assert!(
+                said.stderr.starts_with("error: ") && !said.stderr.contains("later version"),
+                "{said}"
+            );
+        }
+    }
+}

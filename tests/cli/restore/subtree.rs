@@ -76,8 +76,7 @@ async fn what_stops_it() {
     insta::assert_snapshot!(said.replace(&from, "FILE"), @r#"
     error: FILE has no node /nowhere to restore
     hint: nodes that end with their session, and ZooKeeper's own, are never restored
-    error: FILE has no node /app to restore
-    hint: nodes that end with their session, and ZooKeeper's own, are never restored
+    error: /zookeeper/a is ZooKeeper's own: nothing is restored there
     error: the node /x does not exist
     hint: create it: kubectl zk connection-string zk --chroot /x --create-chroot -n default
     error: ensemble "other" not found in namespace "default"

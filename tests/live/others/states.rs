@@ -297,6 +297,8 @@ impl Other {
         ] {
             self.zk(&[verb, &[name]].concat()).ends_with(1).says(&whose);
         }
+        let restore = ["restore", name, "--from", "tests/cli/restore/zk.tgz"];
+        self.zk(&restore).ends_with(1).says("another tool made it");
         let mut servers = seen["servers"].as_array().unwrap().iter();
         assert!(
             servers.all(|it| self

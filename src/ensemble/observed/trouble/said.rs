@@ -36,6 +36,9 @@ pub(crate) const OUT_OF_MEMORY: &str = "java.lang.OutOfMemoryError";
 /// Each snapshot is tried, and what was wrong with it only logged (`FileSnap.deserialize`).
 const SNAPSHOTS: &str = "Not able to find valid snapshots";
 
+/// What `FileTxnSnapLog` throws before it reads anything.
+const UNWRITABLE: &str = "Cannot write to data directory";
+
 /// Why a server could not read its data.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Unread<'a> {
@@ -48,6 +51,8 @@ pub(super) enum Unread<'a> {
     },
     /// None of its snapshots, for one reason or the other.
     Snapshots(&'a str),
+    /// It may not write there.
+    Unwritable,
     /// It is damaged.
     Damaged(&'a str),
 }
@@ -75,6 +80,13 @@ pub(crate) fn quota(message: &str) -> Option<&str> {
     rest.split([',', ':'])
         .next()
         .filter(|name| !name.is_empty() && !name.contains(' '))
+}
+
+/// Whether a `LimitRange` forbids it: `maximum memory usage per Container is 256Mi, but limit is 384Mi`.
+pub(super) fn is_of_limits(message: &str) -> bool {
+    [" usage per ", " ratio per "]
+        .iter()
+        .any(|it| message.contains(it))
 }
 
 /// The end of the kubelet's and containerd's chain: what was not found, or not reached.
@@ -113,6 +125,9 @@ fn of_end(message: &str) -> &str {
 impl End {
     /// Why its data could not be read, if that is why it ended: of two causes the one that harms nothing.
     pub(super) fn unread(&self) -> Option<Unread<'_>> {
+        if self.message.contains(UNWRITABLE) {
+            return Some(Unread::Unwritable);
+        }
         let why = of_end(&self.message);
         let elsewhere = is_error(why) || ELSEWHERE.iter().any(|words| why.contains(words));
         if self.code == 0 || !self.message.contains(READS_DATA) || elsewhere {
@@ -180,109 +195,4 @@ pub(super) fn lost_identity(message: &str) -> Option<&str> {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_scheduler() {
-        let text = "0/3 nodes are available: 3 Insufficient cpu. no new claims to deallocate, preemption: 0/3";
-        let first = "0/3 nodes are available: 3 Insufficient cpu";
-        assert_eq!(first_sentence(text), first);
-        assert_eq!(first_sentence("0/3 nodes."), "0/3 nodes");
-    }
-
-    #[test]
-    fn controllers_and_quotas() {
-        let said =
-            "persistentvolumeclaims \"d\" is forbidden: exceeded quota: tight, requested: p=1";
-        for text in [
-            format!("Create Claim d for Pod p in StatefulSet s failed error: {said}"),
-            format!("Create Pod p in StatefulSet s failed error: failed to create PVC d: {said}"),
-            said.to_owned(),
-        ] {
-            assert_eq!(of_creation(&text), said);
-        }
-        assert_eq!(quota(said), Some("tight"));
-        assert_eq!(quota("failed quota: q: must specify cpu"), Some("q"));
-        assert_eq!(quota("denied the request"), None);
-    }
-
-    #[test]
-    fn pulls() {
-        let chain = "failed to pull and unpack image \"docker.io/library/z:1\": failed to resolve reference \"docker.io/library/z:1\": docker.io/library/z:1: not found";
-        assert_eq!(of_pull(chain), "docker.io/library/z:1: not found");
-        let backs_off = format!("Back-off pulling image \"z:1\": ErrImagePull: {chain}");
-        assert_eq!(of_pull(&backs_off), "docker.io/library/z:1: not found");
-        assert_eq!(of_pull("i/o timeout"), "i/o timeout");
-    }
-
-    #[test]
-    fn ends() {
-        let java = "JMX disabled by user request\nUsing config: /data/conf/zoo.cfg\nUnrecognized option: -Xno\nError: Could not create the Java Virtual Machine.\nError: A fatal exception has occurred. Program will exit.\n";
-        assert_eq!(of_end(java), "Unrecognized option: -Xno");
-        assert_eq!(
-            of_end("boom: why\n\tat a.B(C.java:1)\n\t... 3 more\n"),
-            "boom: why"
-        );
-        assert_eq!(of_end(""), "");
-    }
-
-    #[test]
-    fn damaged_data() {
-        let end = |message: &str| End {
-            reason: "Error".to_owned(),
-            code: 1,
-            message: message.to_owned(),
-        };
-        let said = "java.lang.RuntimeException: Unable to run quorum server\n\tat org.apache.zookeeper.server.quorum.QuorumPeer.loadDataBase(QuorumPeer.java:1204)\nCaused by: java.io.IOException: The current epoch, 1, is older than the last zxid, 17179869184\n\t... 4 common frames omitted\n2026-11-25 22:58:23,251 [myid:2] - INFO  [main:o.a.z.a.ZKAuditProvider@42] - ZooKeeper audit is disabled.\n2026-11-25 22:58:23,253 [myid:2] - ERROR [main:o.a.z.u.ServiceUtils@48] - Exiting JVM with code 1\n";
-        let damaged = end(said);
-        let why = "The current epoch, 1, is older than the last zxid, 17179869184";
-        assert_eq!(damaged.unread(), Some(Unread::Damaged(why)));
-        assert_eq!(damaged.why(), format!("java.io.IOException: {why}"));
-        assert_eq!(end("java.io.IOException: disk full").unread(), None);
-        let absurd = said.replace(why, "Unreasonable length = 1195725856");
-        let said = "Unreasonable length = 1195725856";
-        assert_eq!(end(&absurd).unread(), Some(Unread::Damaged(said)));
-    }
-
-    /// As ZooKeeper 3.9.5 ends: a long record in a log; in all snapshots; a heap that the data does not fit into.
-    #[test]
-    fn data_that_is_whole_and_not_read() {
-        let end = |line: &str, frame: &str| End {
-            reason: "Error".to_owned(),
-            code: 1,
-            message: format!(
-                "{line}\n\tat org.apache.zookeeper.server.{frame}\n\tat org.apache.zookeeper.server.quorum.QuorumPeer.loadDataBase(QuorumPeer.java:1149)\n\t... 4 common frames omitted\n2026-11-29 22:51:45,888 [myid:1] - ERROR [main:o.a.z.u.ServiceUtils@48] - Exiting JVM with code 1\n"
-            ),
-        };
-        let ends = |line: &str| end(line, "ZKDatabase.loadDataBase(ZKDatabase.java:290)");
-        let said = "Unreasonable length = 3000075";
-        let long = ends(&format!("Caused by: java.io.IOException: {said}"));
-        let length = 3_000_075;
-        assert_eq!(long.unread(), Some(Unread::TooLong { length, said }));
-        let said = "Not able to find valid snapshots in /data/version-2";
-        let snapshots = ends(&format!("Caused by: java.io.IOException: {said}"));
-        assert_eq!(snapshots.unread(), Some(Unread::Snapshots(said)));
-        for line in [
-            "java.lang.OutOfMemoryError: Java heap space",
-            "Exception in thread \"main\" java.lang.OutOfMemoryError: Java heap space",
-            "Caused by: java.lang.NoClassDefFoundError",
-            "Caused by: java.io.IOException: No space left on device",
-            "Caused by: java.io.FileNotFoundException: /data/version-2/log.1 (Permission denied)",
-            "Caused by: java.nio.file.AccessDeniedException: /data/version-2/currentEpoch.tmp",
-            "Caused by: java.io.IOException: Unsupported Txn with type=21",
-        ] {
-            assert_eq!(ends(line).unread(), None, "{line}");
-        }
-        let failed = "Failed to process transaction type: 1 error: KeeperErrorCode = NoNode for /a";
-        let damaged = ends(&format!("Caused by: java.io.IOException: {failed}"));
-        assert_eq!(damaged.unread(), Some(Unread::Damaged(failed)));
-    }
-
-    #[test]
-    fn identities() {
-        let text = "CreateContainerConfigError: secret \"my-zk-identity\" not found";
-        assert_eq!(lost_identity(text), Some("my-zk"));
-        assert_eq!(lost_identity("secret \"other\" not found"), None);
-    }
-}
+mod tests;
