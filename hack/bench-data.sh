@@ -30,7 +30,11 @@ bench_logs() {
 }
 
 # inside WHAT ARGUMENT...: bench-data.py at server 1, from the cluster's network.
-inside() { testbed/testbed in hack/bench-data.py "$1" "$(of_peers | cut -d : -f 1)" 2181 "${@:2}"; }
+inside() {
+    local address
+    address=$(kubectl get pod bench-server-1-0 --namespace "$space" --output "jsonpath={.status.podIP}")
+    testbed/testbed in hack/bench-data.py "$1" "$address" 2181 "${@:2}"
+}
 backup() { "$plugin" backup bench --namespace "$space" --file "$1" --quiet; }
 upload() { kubectl exec --stdin bench-server-1-0 --namespace "$space" -- sh -c 'cat >/data/upload && sync /data/upload' <"$1"; }
 seconds() { echo "$(scaled "$1" 1000000 2) s"; }

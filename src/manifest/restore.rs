@@ -25,7 +25,7 @@ const SWAP: &str = include_str!("files/swap.sh");
 /// Where it listens, on the pod's loopback address.
 pub const PORT: u16 = 9000;
 
-/// What it says first.
+/// What it says first. Last it says the new UUID: all is on the disk then, and it touches nothing more.
 pub const READY: &[u8] = b"ready";
 
 /// What it is told before the data: only then is the disk emptied.

@@ -52,7 +52,7 @@ async fn back_up(
     args: &BackupArgs,
 ) -> Result<Exit, Error> {
     let (ui, now) = (context.ui, Timestamp::now());
-    let place = Place::new(ui, args, name.as_str(), now).await?;
+    let mut place = Place::new(ui, args, name.as_str(), now).await?;
     let copying = Copying {
         context,
         name,

@@ -129,6 +129,9 @@ fn by_hand(zk: &Ensemble<'_>, s3: &S3, written: &Written) {
     run("backup verify s3://backups/own/none.tgz")
         .ends_with(1)
         .says("404");
+    run("backup verify s3://backups/own/")
+        .ends_with(2)
+        .says(&format!("hint: s3://backups/own/{}\n", names[1]));
     run(&format!(
         "create again --from s3://backups/own/{}",
         names[1]

@@ -7,9 +7,11 @@ use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::PersistentVolumeClaimSpec;
 use k8s_openapi::api::core::v1::Pod;
 use kube::ResourceExt as _;
+use kube::api::DeleteParams;
 use kube::api::Patch;
 use kube::api::PatchParams;
 use kube::api::PostParams;
+use kube::api::Preconditions;
 use serde_json::Value;
 use serde_json::json;
 
@@ -113,6 +115,27 @@ impl Cluster {
         let pod: Option<Pod> = self.get(&pod_name(&ensemble.name)).await?;
         let same = pod.filter(|pod| pod.uid().as_deref() == Some(uid));
         Ok(same.map(|pod| filler(&pod)))
+    }
+
+    /// Deletes the pod of this uid at once: it must have done its work.
+    ///
+    /// # Errors
+    /// Any fault but that it is gone.
+    pub(crate) async fn remove_filler(&self, ensemble: &Ensemble, uid: &str) -> Result<(), Fault> {
+        let only = Preconditions {
+            uid: Some(uid.to_owned()),
+            resource_version: None,
+        };
+        let params = DeleteParams::background()
+            .grace_period(0)
+            .preconditions(only);
+        match self
+            .delete_exactly::<Pod>(&pod_name(&ensemble.name), &params)
+            .await
+        {
+            Err(fault) if !fault.is_stale() => Err(fault),
+            _ => Ok(()),
+        }
     }
 
     /// Has the pod go that this or an earlier run made; true once there is none.

@@ -19,6 +19,9 @@ use crate::ui::Progress;
 use crate::ui::Ui;
 use crate::ui::format::age::size;
 
+/// How many files of a folder are named.
+const SHOWN: usize = 10;
+
 /// A file or a folder.
 pub(crate) struct Given {
     /// As the user wrote it.
@@ -102,13 +105,50 @@ impl Given {
 }
 
 async fn download(ui: &Ui, address: &Address, endpoint: &Endpoint, to: &File) -> Result<(), Error> {
-    if address.is_folder {
-        let text = format!("{address} is a folder: name a file in it");
-        return Err(Error::new(Kind::Usage, text));
-    }
     let (bucket, mut progress) = (bucket::open(address, endpoint).await?, Progress::new(ui));
+    let failed = |why| bucket::failed("read", address, why);
+    if address.is_folder {
+        let names = bucket.names(&address.key).await.map_err(failed)?;
+        return Err(is_a_folder(address, names));
+    }
     let came =
         |bytes, all| progress.count("received", || format!("{} of {}", size(bytes), size(all)));
-    let got = bucket.get(&address.key, to, came).await;
-    got.map_err(|why| bucket::failed("read", address, why))
+    bucket.get(&address.key, to, came).await.map_err(failed)
+}
+
+/// Whoever has lost the cluster may have no other tool that lists a bucket. The names that `backup` gives sort by time.
+fn is_a_folder(address: &Address, mut names: Vec<String>) -> Error {
+    names.sort_unstable();
+    let text = match names.len() {
+        0 => format!("{address} is a folder, and has no files"),
+        all if SHOWN < all => {
+            format!("{address} is a folder: name one of its {all} files; the last by name are:")
+        }
+        _ => format!("{address} is a folder: name a file in it"),
+    };
+    let last = names.iter().rev().take(SHOWN);
+    let hints = last.map(|name| address.join(name).to_string());
+    hints.fold(Error::new(Kind::Usage, text), Error::hint)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_folder_is_answered_with_its_last_files() {
+        let folder = Address::of("s3://b/zk/").unwrap().unwrap();
+        let of = |count| {
+            is_a_folder(
+                &folder,
+                (10..10 + count).map(|it| format!("{it}.tgz")).collect(),
+            )
+        };
+        assert_eq!(
+            of(0).to_string(),
+            "s3://b/zk/ is a folder, and has no files"
+        );
+        assert_eq!(of(2).hints, ["s3://b/zk/11.tgz", "s3://b/zk/10.tgz"]);
+        assert!(of(30).to_string().contains("of its 30 files") && of(30).hints.len() == SHOWN);
+    }
 }

@@ -58,9 +58,12 @@ receive() {
   received=yes
 }
 received=''
+exec 8<> <(:) # what is said to whoever sends
 until [[ -n $received ]]; do
-  receive < <(printf ready | nc -l 127.0.0.1 9000)
-  sleep 0.1
+  printf ready >&8
+  exec 7< <(nc -l 127.0.0.1 9000 <&8)
+  receive <&7
+  [[ -n $received ]] || sleep 0.1
 done
 [[ $(<"$next/sum") == "$SHA256  -" ]] || refuse 'what arrived is not what was sent'
 rm "$next/sum"
@@ -73,3 +76,8 @@ sync
 mv "$next" "$data/version-2"
 [[ -z ${BESIDE:-} ]] || { mkdir "$data/old" && mv "$data" "$data.$ENSEMBLE"; }
 sync
+
+# Kubernetes takes seconds to report that a pod has ended. Whoever sent closes the connection when it has heard its UUID.
+exec 9>&-
+printf %s "$ENSEMBLE" >&8
+read -rt 1 _ <&7 || true

@@ -10,7 +10,7 @@ pub(super) fn stem(ensemble: &str, now: Timestamp) -> String {
     format!("{ensemble}-backup-{}", now.strftime("%Y%m%d-%H%M%S"))
 }
 
-/// The same with six more digits: in a bucket, jobs of several clusters may write in the same second.
+/// The same with six more digits: others may write to the same folder in the same second.
 pub(super) fn shared_stem(ensemble: &str, now: Timestamp) -> String {
     format!("{}-{:06}", stem(ensemble, now), now.subsec_microsecond())
 }

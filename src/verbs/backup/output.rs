@@ -38,6 +38,8 @@ pub(super) struct Place<'a> {
     pub(super) room: PathBuf,
     pub(super) way: Way,
     compression: Compression,
+    /// In a folder, the name that it gets if another backup has the first: one of the same second, maybe of another namespace.
+    second_name: Option<String>,
 }
 
 /// How it gets there.
@@ -77,14 +79,12 @@ impl<'a> Place<'a> {
         is_meant(named)?;
         let promised = (!is_folder).then(|| Compression::of(named));
         let compression = args.compression.or(promised).unwrap_or_default();
-        let stem = match address {
-            Some(_) => name::shared_stem(ensemble, now),
-            None if args.is_last => name::stem(ensemble, now) + "-before-restore",
-            None => name::stem(ensemble, now),
-        };
-        let name = is_folder.then(|| format!("{stem}.{}", compression.extension()));
+        let end = if args.is_last { "-before-restore" } else { "" };
+        let stem = |stem: fn(&str, Timestamp) -> String| stem(ensemble, now) + end;
+        let name = |stem| is_folder.then(|| format!("{stem}.{}", compression.extension()));
+        let (name, second_name) = (name(stem(name::stem)), name(stem(name::shared_stem)));
         let (path, way) = match address {
-            Some(address) => in_bucket(address, name, args).await?,
+            Some(address) => in_bucket(address, second_name.clone(), args).await?,
             None => here(
                 ui,
                 name.map_or_else(|| named.to_owned(), |it| named.join(it)),
@@ -107,12 +107,13 @@ impl<'a> Place<'a> {
             room,
             way,
             compression,
+            second_name,
         })
     }
 
     /// Writes it, and gives the size of the file, if it is one. A backup that is no good takes the place of no other: nothing then.
     pub(super) async fn write(
-        &self,
+        &mut self,
         backup: &mut Backup,
         now: Timestamp,
     ) -> Result<Option<u64>, Error> {
@@ -128,7 +129,7 @@ impl<'a> Place<'a> {
                 let mut file =
                     NamedTempFile::with_prefix_in(".backup-", &self.room).map_err(lost)?;
                 self.pack(&mut file, backup, now).await?;
-                return named(file, &self.path, is_good).map_err(lost);
+                return self.name(file, is_good).map_err(|it| self.lost(it));
             }
             Way::Bucket { bucket, file, .. } => {
                 let mut packed = tempfile::tempfile_in(&self.room).map_err(lost)?;
@@ -137,6 +138,23 @@ impl<'a> Place<'a> {
             }
         }
         Ok(Some(0))
+    }
+
+    /// Gives a whole file its name; its size, if it has one then. Only a file that the user named is replaced.
+    fn name(&mut self, file: NamedTempFile, is_good: bool) -> io::Result<Option<u64>> {
+        file.as_file().sync_all()?;
+        let size = file.as_file().metadata()?.len();
+        let Err(refused) = file.persist_noclobber(&self.path) else {
+            return Ok(Some(size));
+        };
+        // Some file systems refuse that also where the name is free.
+        match (self.path.try_exists()?, &self.second_name) {
+            (true, Some(name)) => self.path.set_file_name(name),
+            (true, None) if !is_good => return Ok(None),
+            _ => {}
+        }
+        refused.file.persist(&self.path)?;
+        Ok(Some(size))
     }
 
     async fn pack(
@@ -241,20 +259,6 @@ async fn in_bucket(
             file,
         },
     ))
-}
-
-/// Gives a whole file its name; its size, if it has the name then.
-fn named(file: NamedTempFile, path: &Path, is_good: bool) -> io::Result<Option<u64>> {
-    file.as_file().sync_all()?;
-    let kept = if is_good {
-        file.persist(path)
-    } else {
-        file.persist_noclobber(path)
-    };
-    match kept.map_err(|error| error.error) {
-        Err(error) if !is_good && error.kind() == io::ErrorKind::AlreadyExists => Ok(None),
-        kept => Ok(Some(kept?.metadata()?.len())),
-    }
 }
 
 struct Stdout<'a>(&'a Ui);

@@ -36,7 +36,7 @@ const PIECE: usize = 64 << 10;
 /// How long the way to the pod may take: a connection that is given up costs more than to wait for it.
 const SLOW: Duration = Duration::from_secs(15);
 
-/// Within how long a pod usually ends that has all data.
+/// Within how long a pod usually starts, or ends once it has all data.
 const SOON: Duration = Duration::from_secs(4);
 
 /// After how much is said how far it is.
@@ -84,14 +84,21 @@ impl Fill<'_> {
             ended = poll::signal() => return Err(again(ended.into())),
         };
         // Why it could not be sent, the pod knows better.
-        self.see_out(&pod, !matches!(sent, Ok(Ok(()))), &say).await
+        let broken = !matches!(sent, Ok(Ok(())));
+        tokio::select! {
+            true = says(&mut stream, filling.uuid.as_bytes()) => {}
+            ended = self.succeeds(&pod, broken, &say) => ended?,
+        }
+        drop(stream);
+        self.remove(&pod).await
     }
 
     /// Puts the data of this UUID in the place of the old.
     pub(super) async fn swap(&self, uuid: &str) -> Result<(), Error> {
         let pod = self.begin(restore::swapping(self.ensemble, uuid)).await?;
-        self.see_out(&pod, false, &self.telling(ServerId::any(1)))
-            .await
+        self.succeeds(&pod, false, &self.telling(ServerId::any(1)))
+            .await?;
+        self.remove(&pod).await
     }
 
     /// Copies a server's data, if that is of this UUID, as a gzipped tar archive.
@@ -132,7 +139,9 @@ impl Fill<'_> {
 
     /// Waits until the pod listens.
     async fn open(&self, uid: &str, say: &dyn Fn(String)) -> Result<Box<dyn Stream>, Error> {
+        let (pace, began) = (Pace::default(), Instant::now());
         let begin = || async {
+            hurry(&pace, began);
             match self.filler(uid).await? {
                 Filler::Waits(why) => say(format!("waiting for its pod: {why}")),
                 Filler::Runs => return self.stream().await,
@@ -141,16 +150,16 @@ impl Fill<'_> {
             }
             Ok(None)
         };
-        poll::until(self.left(), begin).await.map_err(again)
+        poll::until_at(&pace, self.left(), begin)
+            .await
+            .map_err(again)
     }
 
-    /// Waits until the pod has succeeded, and is gone.
-    async fn see_out(&self, uid: &str, broken: bool, say: &dyn Fn(String)) -> Result<(), Error> {
+    /// Waits until the pod has succeeded.
+    async fn succeeds(&self, uid: &str, broken: bool, say: &dyn Fn(String)) -> Result<(), Error> {
         let (pace, began) = (Pace::default(), Instant::now());
         let end = || async {
-            if began.elapsed() < SOON {
-                pace.hurry();
-            }
+            hurry(&pace, began);
             match self.filler(uid).await? {
                 Filler::Done => return Ok(Some(())),
                 Filler::Failed(why) => return Err(self.failed(&why)),
@@ -160,10 +169,19 @@ impl Fill<'_> {
             }
             Ok(None)
         };
-        poll::until_at(&pace, self.left(), end)
-            .await
-            .map_err(again)?;
-        self.end().await
+        poll::until_at(&pace, self.left(), end).await.map_err(again)
+    }
+
+    /// A pod that has done its work needs no time to stop.
+    async fn remove(&self, uid: &str) -> Result<(), Error> {
+        let removed = || async {
+            self.context
+                .cluster
+                .remove_filler(self.ensemble, uid)
+                .await?;
+            Ok(Some(()))
+        };
+        poll::until(self.left(), removed).await.map_err(again)
     }
 
     /// Has the pod go, and waits until it is gone: only then can another one have the disk.
@@ -197,10 +215,8 @@ impl Fill<'_> {
             Err(why @ Unreachable::Forbidden(_)) => return Err(self.forbidden(&why)),
             Err(_) => return Ok(None),
         };
-        let mut word = [0; restore::READY.len()];
-        let heard = tokio::time::timeout(deadline, stream.read_exact(&mut word)).await;
-        let listens = matches!(heard, Ok(Ok(_))) && word == restore::READY;
-        Ok(listens.then_some(stream))
+        let listens = tokio::time::timeout(deadline, says(&mut stream, restore::READY)).await;
+        Ok((listens == Ok(true)).then_some(stream))
     }
 
     fn failed(&self, why: &str) -> Error {
@@ -219,6 +235,18 @@ impl Fill<'_> {
             _ => error,
         }
     }
+}
+
+fn hurry(pace: &Pace, began: Instant) {
+    if began.elapsed() < SOON {
+        pace.hurry();
+    }
+}
+
+/// Whether this word comes next.
+async fn says(stream: &mut Box<dyn Stream>, word: &[u8]) -> bool {
+    let mut heard = vec![0; word.len()];
+    stream.read_exact(&mut heard).await.is_ok() && heard == word
 }
 
 /// The size in 20 digits, and so many bytes.

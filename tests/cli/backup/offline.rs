@@ -132,6 +132,19 @@ async fn against_an_ensemble() {
     );
 }
 
+/// As in a loop over namespaces, whose ensembles have the same name.
+#[tokio::test(start_paused = true)]
+async fn two_in_one_second_are_both_kept() {
+    let folder = tempfile::tempdir().unwrap();
+    let line = format!("backup zk {}/", folder.path().display());
+    for _ in 0..2 {
+        let said = World::with_zk().await.zk(&line).await;
+        let written = said.succeeded().stderr.split([' ', ':']).nth(1).unwrap();
+        assert!(fs::exists(written).unwrap(), "{said}");
+    }
+    assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 2);
+}
+
 #[tokio::test(start_paused = true)]
 async fn what_is_no_place_in_a_bucket_is_found_first() {
     let (world, mut all) = (World::with_zk().await, String::new());
@@ -139,7 +152,6 @@ async fn what_is_no_place_in_a_bucket_is_found_first() {
         "zk -o s3://",
         "zk -o s3://b/zk.tgz --keep 1",
         "zk -o s3://b/ --s3-endpoint s3.example.com",
-        "verify s3://b/",
     ] {
         let said = world.zk(&format!("backup {line}")).await;
         assert_eq!(said.exit, Exit::Usage, "{said}");
@@ -149,7 +161,6 @@ async fn what_is_no_place_in_a_bucket_is_found_first() {
     error: invalid address "s3://": expected s3://BUCKET/KEY
     error: --keep needs an existing folder: -o s3://b/zk.tgz
     error: invalid argument "s3.example.com" for "--s3-endpoint" flag: expected a URL such as https://s3.example.com:9000
-    error: s3://b/ is a folder: name a file in it
     "#);
     assert_eq!(world.api.log(), "");
 }
