@@ -89,7 +89,7 @@ pub(crate) async fn refused(
             with_ways_out(error, seen, going, others_have_all, in_namespace)
         }
         Refusal::Drifted(_) => error.hint(repair),
-        Refusal::Misled(_) => error.hint(in_namespace(&format!(
+        Refusal::Misled(_) | Refusal::OtherImage(_) => error.hint(in_namespace(&format!(
             "kubectl zk update {} --force-conflicts",
             seen.name
         ))),

@@ -74,6 +74,9 @@ pub struct EnsembleStatus {
     /// The last scheduled backup, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub last_backup: Option<LastBackupView>,
+    /// Whether it has a schedule of backups.
+    #[serde(skip)]
+    pub has_schedule: bool,
     /// Its servers by id.
     pub servers: Vec<ServerStatus>,
     /// What is wrong, the gravest first.
@@ -145,6 +148,7 @@ impl EnsembleStatus {
             }),
             age_seconds: seen.created.map(|created| seen.now - created),
             last_backup: LastBackupView::of(seen),
+            has_schedule: seen.has_schedule(),
             servers: seen
                 .members
                 .values()
@@ -182,10 +186,15 @@ impl EnsembleStatus {
         let whose = |maker| format!("made by {maker}: kubectl zk reads it and does not change it");
         let leader = self.servers.iter().find(|it| Some(it.id) == self.leader);
         let leader = leader.filter(|_| look.wide && look.width.is_some());
+        let none_yet = || {
+            self.has_schedule
+                .then(|| "last backup: none yet".to_owned())
+        };
+        let backup = self.last_backup.as_ref().map(LastBackupView::line);
         self.made_by
             .iter()
             .map(whose)
-            .chain(self.last_backup.iter().map(LastBackupView::line))
+            .chain(backup.or_else(none_yet))
             .chain(leader.and_then(ServerStatus::term))
     }
 

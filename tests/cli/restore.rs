@@ -41,7 +41,7 @@ async fn a_disk_from_which_create_goes_on() {
     insta::assert_snapshot!(world.api.changes(), @r"
     create persistentvolumeclaims/data-new-server-1-0
     create pods/new-restore
-    delete pods/new-restore uid=pods/new-restore#1
+    delete pods/new-restore uid=pods/new-restore#1 gracePeriodSeconds=0
     patch persistentvolumeclaims/data-new-server-1-0
     ");
     assert_eq!(

@@ -131,6 +131,8 @@ async fn made_shown_and_ended() {
     let (before, made) = (world.api.names(), world.zk(SCHEDULE).await);
     let said = made.succeeded().stderr.lines().next().unwrap();
     insta::assert_snapshot!(said, @r#"ensemble/zk: backups are scheduled at "@daily" to s3://b/zk/, with --keep=7 --timeout=600s"#);
+    let shown = world.zk("status zk").await.stdout;
+    assert_eq!(shown.lines().nth(1), Some("last backup: none yet"));
     let file = tempfile::NamedTempFile::new().unwrap();
     let file = file.path().display();
     world
@@ -214,6 +216,17 @@ fn names(folder: &Path) -> Vec<String> {
         .collect();
     names.sort();
     names
+}
+
+/// Each of two that are made at once sees the other's file.
+#[tokio::test(start_paused = true)]
+async fn of_two_at_once_one_stays() {
+    let (world, folder) = (World::with_zk().await, tempfile::tempdir().unwrap());
+    let line = format!("backup zk {}/ --keep 1", folder.path().display());
+    let (first, second) = tokio::join!(world.zk(&line), world.zk(&line));
+    first.succeeded();
+    second.succeeded();
+    assert!(!names(folder.path()).is_empty(), "{first}{second}");
 }
 
 /// Only finished backups of this ensemble are deleted: not what another job is writing, what somebody renamed, nor another ensemble's.

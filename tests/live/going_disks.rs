@@ -93,6 +93,7 @@ fn two_of_three() {
     delete_claim(&zk, 2);
     for line in [
         &["restart", "zk", "--yes"][..],
+        &["restart", "zk", "--dry-run"],
         &["restart", "zk", "--id", "3", "--yes"],
         &["replace", "zk", "--id", "1", "--yes"],
         &["scale", "zk", "--replicas", "1", "--yes"],

@@ -50,6 +50,10 @@ fn no_answer_is_no_word_against_the_quorum() {
         let answer = typed(&shows).stdout;
         assert!(answer.contains("127.0.0.1"), "{answer}");
     }
+    await_until("a session that cannot be opened has the same words", || {
+        let verified = namespace.zk(&["connection-string", "zk", "--servers", "--verify"]);
+        verified.stderr.contains("(maxClientCnxns=20)")
+    });
     let lift = format!(
         "kubectl zk update zk --config maxClientCnxns=0 -n {}",
         namespace.name

@@ -120,7 +120,9 @@ async fn download(ui: &Ui, address: &Address, endpoint: &Endpoint, to: &File) ->
 fn is_a_folder(address: &Address, mut names: Vec<String>) -> Error {
     names.sort_unstable();
     let text = match names.len() {
-        0 => format!("{address} is a folder, and has no files"),
+        0 => format!(
+            "{address} is a folder with no files directly in it: folders in it are not listed"
+        ),
         all if SHOWN < all => {
             format!("{address} is a folder: name one of its {all} files; the last by name are:")
         }
@@ -146,7 +148,7 @@ mod tests {
         };
         assert_eq!(
             of(0).to_string(),
-            "s3://b/zk/ is a folder, and has no files"
+            "s3://b/zk/ is a folder with no files directly in it: folders in it are not listed"
         );
         assert_eq!(of(2).hints, ["s3://b/zk/11.tgz", "s3://b/zk/10.tgz"]);
         assert!(of(30).to_string().contains("of its 30 files") && of(30).hints.len() == SHOWN);

@@ -78,6 +78,7 @@ mv "$next" "$data/version-2"
 sync
 
 # Kubernetes takes seconds to report that a pod has ended. Whoever sent closes the connection when it has heard its UUID.
+trap - EXIT
 exec 9>&-
 printf %s "$ENSEMBLE" >&8
 read -rt 1 _ <&7 || true

@@ -48,6 +48,7 @@ pub fn next(whom: &Whom, seen: &Observed, run: &Run) -> Next {
             } else {
                 roll.may_begin()
                     .or_else(|| roll.misled())
+                    .or_else(|| other_image(&roll))
                     .or_else(|| roll.loses())
             }
         })
@@ -56,6 +57,17 @@ pub fn next(whom: &Whom, seen: &Observed, run: &Run) -> Next {
         .or_else(|| roll.next())
         .or_else(|| roll.settled())
         .unwrap_or(Next::Done)
+}
+
+/// A restart changes no image of a serving server: only `update` checks one, and can go back.
+fn other_image(roll: &Roll<'_>) -> Option<Next> {
+    let mut images = roll.seen.other_images();
+    images.retain(|id, image| {
+        let pod = roll.seen.members[id].pod.as_ref();
+        roll.whom.contains(id) && roll.serves(*id) && pod.is_some_and(|pod| pod.image != *image)
+    });
+    let ids: BTreeSet<ServerId> = images.into_keys().collect();
+    (!ids.is_empty()).then_some(Next::Refuse(Refusal::OtherImage(ids)))
 }
 
 fn mark(roll: &Roll<'_>, run: &Run) -> Option<Next> {

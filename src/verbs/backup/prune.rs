@@ -35,7 +35,11 @@ pub(super) async fn prune(
         return Ok(());
     }
     let work = async {
-        for name in going(others(ui, place, made).await?, made, keep) {
+        let own = place.path.file_name().unwrap_or_default().to_string_lossy();
+        let mut older = others(ui, place, made).await?;
+        // Two that are made at once must not delete each other.
+        older.retain(|(name, it)| moment(name, it) < moment(&own, made));
+        for name in going(older, made, keep) {
             remove(place, &name).await?;
             ui.status(&format!(
                 "deleted {}",
@@ -49,6 +53,11 @@ pub(super) async fn prune(
         done = work => done.map_err(|why| Error::new(Kind::Cluster, text).caused_by(why)),
         ended = signal() => Err(ended.into()),
     }
+}
+
+/// When it was taken; within a second, its name tells.
+fn moment<'a>(name: &'a str, backup: &'a BackupView) -> (&'a str, Option<&'a str>) {
+    (&backup.taken_at, name.split('.').next())
 }
 
 /// The names of those that do not stay. The best count first, which are exact and lack nothing, and of these the newest. A new one

@@ -137,12 +137,17 @@ async fn against_an_ensemble() {
 async fn two_in_one_second_are_both_kept() {
     let folder = tempfile::tempdir().unwrap();
     let line = format!("backup zk {}/", folder.path().display());
-    for _ in 0..2 {
-        let said = World::with_zk().await.zk(&line).await;
-        let written = said.succeeded().stderr.split([' ', ':']).nth(1).unwrap();
-        assert!(fs::exists(written).unwrap(), "{said}");
+    let now = jiff::Timestamp::now();
+    let soon = (0..60).map(|it| now + jiff::SignedDuration::from_secs(it));
+    let name = |it: jiff::Timestamp| it.strftime("zk-backup-%Y%m%d-%H%M%S.tgz").to_string();
+    let taken: Vec<_> = soon.map(|it| folder.path().join(name(it))).collect();
+    for path in &taken {
+        fs::write(path, "another").unwrap();
     }
-    assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 2);
+    let said = World::with_zk().await.zk(&line).await;
+    let written = said.succeeded().stderr.split([' ', ':']).nth(1).unwrap();
+    assert!(fs::exists(written).unwrap(), "{said}");
+    assert!(taken.iter().all(|it| fs::read(it).unwrap() == b"another"));
 }
 
 #[tokio::test(start_paused = true)]

@@ -154,8 +154,10 @@ impl Api {
         // Whoever else runs has a turn: two commands at once meet between any two requests.
         tokio::task::yield_now().await;
         let (how, answer) = self.answer(&asked);
-        if matches!(how, Some(How::Hangs)) {
-            std::future::pending::<()>().await;
+        match how {
+            Some(How::Hangs) => std::future::pending().await,
+            Some(How::Slow(time)) => tokio::time::sleep(time).await,
+            _ => {}
         }
         match answer {
             Some((code, body)) => Ok(Response::builder()
@@ -191,6 +193,9 @@ impl Api {
         if let How::Meanwhile(change) = how {
             change(&mut state.store);
             return (None, Some(state.store.answer(asked)));
+        }
+        if let How::Slow(_) = how {
+            return (Some(how), Some(state.store.answer(asked)));
         }
         if matches!(how, How::DropAnswer | How::Gone) {
             state.store.answer(asked);

@@ -1,4 +1,4 @@
-//! The servers: what each answers at its ports, over streams in memory.
+//! The servers: what each answers at its ports, over streams in memory. Longer than 300 lines: they share one state.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -20,6 +20,7 @@ use tokio::io::DuplexStream;
 
 use crate::fake::bell::Bell;
 use crate::fake::filler;
+use crate::fake::filler::Filler;
 use crate::fake::leader;
 use crate::fake::members::Members;
 use crate::fake::nobody::Nobody;
@@ -63,6 +64,9 @@ struct Inner {
     members: Option<Members>,
     /// The servers that may be asked then.
     running: BTreeSet<u8>,
+    filler: Filler,
+    /// How long every answer is on its way.
+    delay: Option<Duration>,
     asked: Vec<String>,
     bell: Bell,
 }
@@ -85,6 +89,16 @@ impl Inner {
 }
 
 impl Zoo {
+    /// Changes or reads the pod that fills a disk.
+    pub(crate) fn filler<T>(&self, change: impl FnOnce(&mut Filler) -> T) -> T {
+        change(&mut self.0.lock().unwrap().filler)
+    }
+
+    /// Every answer comes so much later.
+    pub(crate) fn delay(&self, time: Duration) {
+        self.0.lock().unwrap().delay = Some(time);
+    }
+
     /// Changes the server in a pod.
     pub(crate) fn change(&self, pod: &str, change: impl FnOnce(&mut Server)) {
         let mut server = self.server(pod);
@@ -194,16 +208,23 @@ impl Zoo {
         if self.server(&pod).mood == Mood::Hangs {
             return std::future::pending().await;
         }
+        let delay = self.0.lock().unwrap().delay;
+        if let Some(delay) = delay {
+            tokio::time::sleep(delay).await;
+        }
         if port == 2888 {
             self.question(&pod, "copy");
             return leader::serve(&mut stream).await;
         }
         if port == 9000 {
-            filler::serve(&mut stream).await;
+            filler::serve(&mut stream, &self).await;
             return self.0.lock().unwrap().note(format!("{pod} filled"));
         }
         let mut question = vec![0; if port == 8080 { 512 } else { 4 }];
         let length = stream.read(&mut question).await.unwrap();
+        if length == 0 {
+            return;
+        }
         // A session begins with a length, which begins with 0.
         if let Ok(first) = <[u8; 4]>::try_from(&question[..length])
             && first[0] == 0

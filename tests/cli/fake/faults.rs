@@ -1,5 +1,7 @@
 //! What may go wrong with a request, and when.
 
+use std::time::Duration;
+
 use serde_json::Value;
 use serde_json::json;
 
@@ -23,6 +25,8 @@ pub(crate) enum How {
     DropAnswer,
     /// It is never answered, and was not carried out.
     Hangs,
+    /// It is answered so much later.
+    Slow(Duration),
     /// Someone else was quicker to delete it.
     Gone,
     /// Someone else was quicker to change something; then it is answered.
@@ -71,7 +75,9 @@ impl How {
             Self::Gone => Some(status(404, "NotFound", "it is gone")),
             Self::Forbidden => Some(status(403, "Forbidden", &forbidden(asked))),
             Self::Owned(manager, field) => Some(owned(manager, field)),
-            Self::Drop | Self::DropAnswer | Self::Hangs | Self::Meanwhile(_) => None,
+            Self::Drop | Self::DropAnswer | Self::Hangs | Self::Slow(_) | Self::Meanwhile(_) => {
+                None
+            }
         }
     }
 }

@@ -1,8 +1,11 @@
 //! `create --from`: `restore` and `create` in one command, which continues, and never replaces data.
 
+use kubectl_zk::error::Exit;
+
 use crate::fake::World;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
+use crate::fake::filler::Ending;
 use crate::fake::members::Members;
 
 const LINE: &str = "create new --from tests/cli/restore/zk.tgz --replicas 3 --memory 3Gi";
@@ -114,4 +117,18 @@ async fn a_filled_disk_of_another_size_or_that_goes_starts_no_server() {
     let said = world.zk(LINE).await;
     assert!(said.failed().stderr.contains("someone deleted"), "{said}");
     assert!(world.api.names().is_empty());
+}
+
+/// Kubernetes takes seconds to report that a pod has ended.
+#[tokio::test(start_paused = true)]
+async fn the_word_of_its_own_pod_is_enough() {
+    for (ending, exit) in [
+        (Ending::Said, Exit::Success),
+        (Ending::OfAnother, Exit::Deadline),
+    ] {
+        let world = empty();
+        world.zoo.filler(|it| it.ending = ending);
+        let said = world.zk(&format!("{LINE} --timeout 30s")).await;
+        assert_eq!(said.exit, exit, "{said}");
+    }
 }

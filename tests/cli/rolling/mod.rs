@@ -1,6 +1,7 @@
 //! `restart`, `update`, `replace` and `diff`: what they show, in which order they do what, and how they go on.
 
 mod again;
+mod altered;
 mod diff;
 mod intent;
 mod limit;

@@ -1,5 +1,7 @@
 //! `status` of all ensembles.
 
+use serde_json::json;
+
 use crate::fake::World;
 use crate::fake::ensemble::Mood;
 
@@ -9,7 +11,7 @@ async fn several() -> World {
     world.zk("create zk -q").await.succeeded();
     world.zk("create alpha -q -n other").await.succeeded();
     world.zk("create beta -q --replicas 3").await.succeeded();
-    world.by_hand_with("old", &serde_json::json!({"app": "old"}));
+    world.by_hand_with("old", &json!({"app": "old"}));
     world
         .zoo
         .change("beta-server-3-0", |server| server.mood = Mood::Refuses);
@@ -167,4 +169,42 @@ async fn a_name_and_a_selector_exclude_each_other() {
     error: NAME cannot be used with --selector
     hint: see kubectl zk status --help
     ");
+}
+
+#[tokio::test(start_paused = true)]
+async fn silence_is_unknown_and_every_finding_is_counted() {
+    let world = World::with_zk().await;
+    (1..=3).for_each(|id| world.zoo.mood(id, Mood::Hangs));
+    let row = world.zk("status -o wide --no-headers").await.stdout;
+    let row: Vec<&str> = row.split_whitespace().collect();
+    let ids = world
+        .zk("status zk -o jsonpath={.findings[*].id}")
+        .await
+        .stdout;
+    let count = ids.split_whitespace().count();
+    assert!(1 < count, "{ids}");
+    assert_eq!(
+        (row[1], row[row.len() - 1]),
+        ("unknown", &*count.to_string())
+    );
+}
+
+/// An event counts for this StatefulSet alone, and only until a newer one comes.
+#[tokio::test(start_paused = true)]
+async fn an_old_refusal_of_a_pod_is_not_the_cause() {
+    let world = World::with_zk().await;
+    world.api.store(|it| it.remove("pods", "zk-server-3-0"));
+    let uid = &world.api.object("statefulsets", "zk-server-3").unwrap()["metadata"]["uid"];
+    for (second, uid, reason, shown) in [
+        (1, &json!("old"), "FailedCreate", false),
+        (2, uid, "FailedCreate", true),
+        (3, uid, "SuccessfulCreate", false),
+    ] {
+        let about = json!({"kind": "StatefulSet", "name": "zk-server-3", "uid": uid});
+        let event = json!({"metadata": {"name": format!("e{second}")}, "reason": reason, "message": "exceeded quota: tight",
+            "lastTimestamp": format!("2026-01-01T00:00:0{second}Z"), "involvedObject": about});
+        world.api.store(|it| it.put("events", "default", event));
+        let said = world.zk("status zk").await.stdout;
+        assert_eq!(said.contains("exceeded quota"), shown, "{said}");
+    }
 }

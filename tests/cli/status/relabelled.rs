@@ -64,6 +64,9 @@ async fn nothing_changes_them() {
         assert_eq!(world.api.changes(), "", "{line}");
     }
     world.api.forget();
+    let said = world.zk("delete zk --dry-run").await;
+    let why = "someone relabelled its objects";
+    assert!(said.failed().stderr.contains(why), "{said}");
     let said = world.zk("create zk").await.failed().stderr.clone();
     let why = "cannot create ensemble zk: StatefulSet zk-server-1 exists, but is labelled app.kubernetes.io/instance=app: someone relabelled its objects\nhint: to restore the labels: ";
     assert!(said.contains(why), "{said}");

@@ -115,6 +115,20 @@ async fn any_other_failure_is_told() {
     );
 }
 
+/// A server whose connections are used up does so.
+#[tokio::test]
+async fn a_server_that_closes_is_told_without_the_words_of_containerd() {
+    for words in CLOSED {
+        let (first, _second, mut kubelet) = two().await;
+        begin(&mut kubelet).await;
+        let said =
+            format!("error forwarding port 2181 to pod 0a1b: read tcp4 127.0.0.1:4: {words}");
+        say(&mut kubelet, 1, said.as_bytes()).await;
+        let silence = ask(first, Word::Srvr, std::time::Duration::from_secs(9)).await;
+        assert_eq!(silence, Err(Silence::Empty));
+    }
+}
+
 #[tokio::test]
 async fn one_that_nobody_reads_any_more_holds_up_none() {
     let (mut first, second, mut kubelet) = two().await;

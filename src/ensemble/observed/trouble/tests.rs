@@ -237,8 +237,6 @@ fn servers_without_a_pod() {
         "kubectl label pod zk-server-1-0 app.kubernetes.io/instance=zk name=zookeeper-pod server=1 --overwrite"
     );
     member.workload = Some(Workload {
-        failed_create: None,
-        marked: None,
         replicas: 0,
         ..workload
     });

@@ -1,0 +1,110 @@
+//! What others did to servers before: an image, a container beside them, a lost volume, a quota, a slow way to the cluster.
+
+use std::time::Duration;
+
+use serde_json::json;
+
+use crate::fake::World;
+use crate::fake::controllers::Fate;
+use crate::fake::faults::How;
+use crate::fake::faults::When;
+use crate::rolling::ensemble;
+use crate::rolling::pods;
+use crate::rolling::refused::refused;
+
+#[tokio::test(start_paused = true)]
+async fn an_image_is_not_changed_by_a_restart() {
+    let world = ensemble(3, 0).await;
+    world.api.store(|store| {
+        store.change("statefulsets", "zk-server-2", |set| {
+            set["spec"]["template"]["spec"]["containers"][0]["image"] = "zookeeper:9.9.9".into();
+        });
+    });
+    insta::assert_snapshot!(refused(&world, "restart zk").await, @r"
+    error: cannot restart ensemble zk: someone else changed the image of server 2, and a restart would run it
+    hint: kubectl zk update zk --force-conflicts -n default
+    ");
+    world.zk("restart zk --id 3").await.succeeded();
+    world.zk("update zk --force-conflicts").await.succeeded();
+    world.zk("restart zk").await.succeeded();
+}
+
+/// A pod that is not ready gets no clients, whatever its server says.
+#[tokio::test(start_paused = true)]
+async fn a_sidecar_that_cannot_be_pulled() {
+    let world = ensemble(3, 0).await;
+    world.api.store(|store| {
+        store.change("pods", "zk-server-2-0", |pod| {
+            let since = pod["metadata"]["creationTimestamp"].clone();
+            let waits = json!({"waiting": {"reason": "ImagePullBackOff", "message": "no such image"}});
+            let sidecar = json!({"name": "mesh", "image": "mesh", "imageID": "", "ready": false, "restartCount": 0, "state": waits});
+            let containers = pod["spec"]["containers"].as_array_mut().unwrap();
+            containers.insert(0, json!({"name": "mesh", "image": "mesh"}));
+            let states = pod["status"]["containerStatuses"].as_array_mut().unwrap();
+            states.insert(0, sidecar);
+            pod["status"]["conditions"] = json!([{"type": "Ready", "status": "False", "lastTransitionTime": since}]);
+        });
+    });
+    let shown = world.zk("status zk").await.stdout;
+    let told = "send it no clients: container mesh: ImagePullBackOff: no such image";
+    assert!(
+        shown.starts_with("degraded") && shown.contains(told),
+        "{shown}"
+    );
+    let before = pods(&world);
+    let said = world.zk("restart zk --id 3 --timeout 1m").await;
+    let why = "in time: server 2 is serving, but Kubernetes does not report it ready";
+    assert!(said.stderr.contains(why), "{said}");
+    assert_eq!(pods(&world), before);
+}
+
+/// The old reason does not refuse what removes it.
+#[tokio::test(start_paused = true)]
+async fn a_quota_that_an_update_satisfies() {
+    let world = World::default();
+    let decide = |fate: Fate| {
+        let all = ["zk-server-1", "zk-server-2", "zk-server-3"];
+        let each = |set| {
+            world
+                .api
+                .store(|it| it.controllers.decide(set, fate.clone()))
+        };
+        all.into_iter().for_each(each);
+    };
+    decide(Fate::Denied("failed quota: cpu: must specify limits.cpu"));
+    world.zk("create zk").await.failed();
+    decide(Fate::Runs);
+    world.zk("update zk --cpu 1").await.succeeded();
+    world.zk("create zk").await.succeeded();
+    world.zk("status zk --exit-code").await.succeeded();
+}
+
+/// Servers are asked through the API server, so they get more time where that is slow.
+#[tokio::test(start_paused = true)]
+async fn a_slow_way_to_the_cluster() {
+    let world = ensemble(3, 0).await;
+    world.zoo.delay(Duration::from_millis(1500));
+    let said = refused(&world, "restart zk --dry-run").await;
+    assert!(said.contains("no answer within"), "{said}");
+    let told = "restart zk --dry-run --probe-timeout 10s";
+    world.zk(told).await.succeeded();
+    let slow = How::Slow(Duration::from_millis(700));
+    world.api.fault(When::Always("list pods"), slow);
+    world.zk("restart zk --dry-run").await.succeeded();
+    world.zk("status zk --exit-code").await.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_disk_that_has_lost_its_volume() {
+    let world = ensemble(3, 0).await;
+    world.api.store(|store| {
+        store.change("persistentvolumeclaims", "data-zk-server-2-0", |claim| {
+            claim["status"]["phase"] = "Lost".into();
+        });
+    });
+    let shown = world.zk("status zk").await.stdout;
+    let told = "has lost its volume\n  kubectl zk replace zk --id 2 -n default\n";
+    assert!(shown.contains(told), "{shown}");
+    world.zk("replace zk --id 2 --yes").await.succeeded();
+    world.zk("status zk --exit-code").await.succeeded();
+}
