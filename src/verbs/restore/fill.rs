@@ -140,7 +140,7 @@ impl Fill<'_> {
     /// Waits until the pod listens.
     async fn open(&self, uid: &str, say: &dyn Fn(String)) -> Result<Box<dyn Stream>, Error> {
         let (pace, began) = (Pace::default(), Instant::now());
-        let begin = || async {
+        let listens = || async {
             hurry(&pace, began);
             match self.filler(uid).await? {
                 Filler::Waits(why) => say(format!("waiting for its pod: {why}")),
@@ -150,7 +150,7 @@ impl Fill<'_> {
             }
             Ok(None)
         };
-        poll::until_at(&pace, self.left(), begin)
+        poll::until_at(&pace, self.left(), listens)
             .await
             .map_err(again)
     }

@@ -67,7 +67,7 @@ async fn a_quota_that_an_update_satisfies() {
         let each = |set| {
             world
                 .api
-                .store(|it| it.controllers.decide(set, fate.clone()))
+                .store(|it| it.controllers.decide(set, fate.clone()));
         };
         all.into_iter().for_each(each);
     };
