@@ -1,6 +1,7 @@
 //! The command line of `backup`. Must not know what is done with it.
 
 use std::num::NonZeroU32;
+use std::ops::RangeInclusive;
 use std::path::Path;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -230,14 +231,35 @@ impl Offline {
     }
 }
 
-/// Five fields, or a name such as `@daily`; the API server checks them.
-fn cron(text: &str) -> Result<String, &'static str> {
-    let is_one = text.starts_with('@') || text.split_whitespace().count() == 5;
-    let wrong = "five fields are needed, as in \"0 3 * * *\", or @daily";
-    is_one.then(|| text.to_owned()).ok_or(wrong)
+/// The fields of a crontab's line, and the numbers that Kubernetes takes in each (`robfig/cron`).
+const CRON: [(&str, RangeInclusive<u64>); 5] = [
+    ("minute", 0..=59),
+    ("hour", 0..=23),
+    ("day of the month", 1..=31),
+    ("month", 1..=12),
+    ("day of the week", 0..=6),
+];
+
+/// Five fields, or a name such as `@daily`. The API server checks the names and the steps.
+fn cron(text: &str) -> Result<String, String> {
+    if text.starts_with('@') {
+        return Ok(text.to_owned());
+    }
+    if text.split_whitespace().count() != CRON.len() {
+        return Err("five fields are needed, as in \"0 3 * * *\", or @daily".to_owned());
+    }
+    for (field, (name, range)) in text.split_whitespace().zip(CRON) {
+        let spans = field.split(',').filter_map(|it| it.split('/').next());
+        let mut numbers = spans.flat_map(|it| it.split('-')).flat_map(str::parse);
+        if let Some(wrong) = numbers.find(|it| !range.contains(it)) {
+            let (first, last) = range.into_inner();
+            return Err(format!("the {name} is {first} to {last}, not {wrong}"));
+        }
+    }
+    Ok(text.to_owned())
 }
 
-fn cron_or_none(text: &str) -> Result<String, &'static str> {
+fn cron_or_none(text: &str) -> Result<String, String> {
     cron(text).or_else(|why| (text == NONE).then(|| text.to_owned()).ok_or(why))
 }
 
@@ -248,4 +270,26 @@ fn store(text: &str) -> Result<Store, String> {
     let mut folder = Address::of(text)?.ok_or("expected pvc/CLAIM or s3://BUCKET/FOLDER/")?;
     folder.is_folder = true;
     Ok(Store::Bucket(folder.to_string()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_schedule_has_no_number_that_kubernetes_refuses() {
+        for good in ["@daily", "*/90 0-23/6 1,31 JAN-12 0-6", "59 3 ? * sun"] {
+            assert_eq!(cron(good).as_deref(), Ok(good));
+        }
+        let wrong = |text| cron(text).unwrap_err();
+        assert_eq!(wrong("0 24 * * *"), "the hour is 0 to 23, not 24");
+        assert_eq!(
+            wrong("0 3 1,0 * *"),
+            "the day of the month is 1 to 31, not 0"
+        );
+        assert_eq!(
+            wrong("0 3 * * 5-7/2"),
+            "the day of the week is 0 to 6, not 7"
+        );
+    }
 }

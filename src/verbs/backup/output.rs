@@ -80,9 +80,8 @@ impl<'a> Place<'a> {
         let promised = (!is_folder).then(|| Compression::of(named));
         let compression = args.compression.or(promised).unwrap_or_default();
         let end = if args.is_last { "-before-restore" } else { "" };
-        let stem = |stem: fn(&str, Timestamp) -> String| stem(ensemble, now) + end;
-        let name = |stem| is_folder.then(|| format!("{stem}.{}", compression.extension()));
-        let (name, second_name) = (name(stem(name::stem)), name(stem(name::shared_stem)));
+        let [name, second_name] = [name::stem(ensemble, now), name::shared_stem(ensemble, now)]
+            .map(|stem| is_folder.then(|| format!("{stem}{end}.{}", compression.extension())));
         let (path, way) = match address {
             Some(address) => in_bucket(address, second_name.clone(), args).await?,
             None => here(
