@@ -28,10 +28,14 @@ impl Cluster {
     pub(crate) fn news(&self, name: &EnsembleName) -> BoxStream<'static, ()> {
         let (key, pod, instance) = (labels::NAME, labels::POD, labels::INSTANCE);
         let params = WatchParams::default().labels(&format!("{key}={pod},{instance}={name}"));
-        let pods: Api<Pod> = self.api();
-        let open = move |again: Option<Duration>| watched(pods.clone(), params.clone(), again);
-        stream::unfold(None, open).flatten().boxed()
+        told(self.api(), params)
     }
+}
+
+/// One watch after another.
+fn told(pods: Api<Pod>, params: WatchParams) -> BoxStream<'static, ()> {
+    let open = move |again: Option<Duration>| watched(pods.clone(), params.clone(), again);
+    stream::unfold(None, open).flatten().boxed()
 }
 
 async fn watched(
@@ -50,4 +54,53 @@ async fn watched(
         _ => ready(Some(())),
     };
     Some((events.take_while(lives).filter_map(news), Some(AGAIN)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    use std::convert::Infallible;
+
+    use kube::client::Body;
+    use serde_json::Value;
+    use serde_json::json;
+    use tokio::time::Instant;
+
+    fn event(kind: &str) -> Value {
+        let metadata = json!({"resourceVersion": "7", "annotations": {}});
+        json!({"type": kind, "object": {"apiVersion": "v1", "kind": "Pod", "metadata": metadata}})
+    }
+
+    fn failure(code: u16) -> Value {
+        json!({"kind": "Status", "status": "Failure", "message": "", "reason": "", "code": code})
+    }
+
+    /// After how many seconds news come, until they end, where the API server answers one watch after another with these.
+    async fn seconds(answers: Vec<(u16, Vec<Value>)>) -> Vec<u64> {
+        let mut answers = answers.into_iter();
+        let server = tower::service_fn(move |_: http::Request<Body>| {
+            let (code, lines) = answers.next().expect("it is not asked again");
+            let lines: Vec<String> = lines.iter().map(|it| it.to_string() + "\n").collect();
+            let body = Body::from(lines.concat().into_bytes());
+            let answer = http::Response::builder().status(code).body(body);
+            ready(Ok::<_, Infallible>(answer.unwrap()))
+        });
+        let pods = Api::default_namespaced(kube::Client::new(server, "default"));
+        let (news, began) = (told(pods, WatchParams::default()), Instant::now());
+        let news = news.map(|()| began.elapsed().as_secs());
+        news.collect().await
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_watch_that_ends_or_is_too_old_is_opened_again_and_one_that_is_forbidden_is_not() {
+        let gone = json!({"type": "ERROR", "object": failure(410)});
+        let answers = vec![
+            (200, vec![event("ADDED"), event("BOOKMARK")]),
+            (200, vec![event("MODIFIED"), gone, event("MODIFIED")]),
+            (200, vec![event("DELETED")]),
+            (403, vec![failure(403)]),
+        ];
+        assert_eq!(seconds(answers).await, [0, 1, 2]);
+    }
 }
