@@ -16,10 +16,13 @@ use std::time::Instant;
 use crate::failures;
 
 /// How many ensembles run at once: on two cores more only take longer, each.
-const AT_ONCE: usize = 3;
+const AT_ONCE: usize = 4;
 
-/// The share of the processors that must be idle for the last of them to begin: on a machine that is busy with one less, what is
-/// waited for takes many times as long, and no test ends sooner.
+/// How many of them begin however busy the machine is.
+const ALWAYS: usize = 2;
+
+/// The share of the processors that must be idle for one more to begin: on a machine that is busy already, what is waited for
+/// takes many times as long, and no test ends sooner.
 const IDLE: f64 = 0.05;
 
 /// For how long that is measured.
@@ -29,9 +32,10 @@ const OFTEN: Duration = Duration::from_secs(2);
 const TIMES: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/live-times");
 
 /// Those that run longest, in their order: what begins last is what the others wait for in the end. `hack/live` tells which.
-const LONGEST: [&str; 14] = [
+const LONGEST: [&str; 19] = [
     "transcripts::of_the_verbs",
     "in_place::a_backup_and_then_the_last_disk",
+    "backup::exact_while_clients_write",
     "restart::all_and_one_and_one_that_is_down",
     "scale::up_and_down_through_all_sizes",
     "update_bad::an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses",
@@ -42,8 +46,12 @@ const LONGEST: [&str; 14] = [
     "releases::of_b31775b",
     "others::of_the_tutorial_of_kubernetes",
     "scale_frozen::nothing_is_begun_while_a_server_that_stays_is_frozen",
-    "backup::exact_while_clients_write",
     "others::of_nobody",
+    "replace::damaged_data_and_a_server_that_serves",
+    "others::of_the_operator_of_pravega",
+    "update::memory_and_a_setting",
+    "scale_by_hand::a_removed_server_is_restarted",
+    "scale_frozen::what_was_begun_waits_for_a_frozen_server",
 ];
 
 static STATE: Mutex<State> = Mutex::new(State {
@@ -85,6 +93,8 @@ pub(crate) fn one() -> Turn {
     }
     let place = state.waiting.iter().position(|other| *other == rank);
     state.waiting.swap_remove(place.unwrap());
+    // What it costs shows in the next measure.
+    HAS_ROOM.store(false, Ordering::Relaxed);
     CHANGED.notify_all();
     state.begin(1, came)
 }
@@ -101,7 +111,7 @@ pub(crate) fn alone() -> Turn {
 
 /// Whether one more has to wait.
 fn is_full(running: usize) -> bool {
-    AT_ONCE <= running || running == AT_ONCE - 1 && !HAS_ROOM.load(Ordering::Relaxed)
+    AT_ONCE <= running || ALWAYS <= running && !HAS_ROOM.load(Ordering::Relaxed)
 }
 
 /// Notes for ever whether the processors have room.

@@ -13,8 +13,9 @@ use crate::ensemble::Writing;
 use crate::ensemble::start_writing;
 use crate::run::await_until;
 
-/// Slow enough to leave the servers time for other things, and to read everything back at once.
-const PACE: [&str; 2] = ["--pause", "40"];
+/// Slow enough to leave the servers time for other things, and to read everything back at once: a write costs three servers some
+/// 3 ms of processor. The writers of `make chaos` pause for 5 ms.
+const PACE: [&str; 2] = ["--pause", "100"];
 
 /// How many more acknowledgements of each show that it has gone on.
 const GONE_ON: usize = 10;
