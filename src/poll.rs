@@ -14,6 +14,7 @@ use futures::FutureExt as _;
 use futures::StreamExt as _;
 use futures::future::join;
 use futures::stream::BoxStream;
+use tokio::time::Instant;
 
 pub use crate::poll::ended::Ended;
 pub use crate::poll::ended::signal;
@@ -24,6 +25,12 @@ const FIRST: Duration = Duration::from_millis(150);
 /// The longest that it becomes while nothing changes.
 const LONGEST: Duration = Duration::from_secs(1);
 
+/// How long it is after a step that brings its own end about.
+const AT_ONCE: Duration = Duration::from_millis(5);
+
+/// The longest that it becomes while something is about to happen that no news tell of, and for how long that is expected.
+const NEAR: (Duration, Duration) = (Duration::from_millis(500), Duration::from_secs(10));
+
 /// Tells that something may have changed; it ends where nobody can tell.
 pub(crate) type News = BoxStream<'static, ()>;
 
@@ -31,6 +38,7 @@ pub(crate) type News = BoxStream<'static, ()>;
 pub struct Pace {
     next: Cell<Duration>,
     seen: RefCell<String>,
+    changed: Cell<Instant>,
     news: RefCell<Option<News>>,
 }
 
@@ -39,6 +47,7 @@ impl Default for Pace {
         Self {
             next: Cell::new(FIRST),
             seen: RefCell::default(),
+            changed: Cell::new(Instant::now()),
             news: RefCell::default(),
         }
     }
@@ -58,23 +67,37 @@ impl Pace {
         self.next.set(FIRST);
     }
 
+    /// There is nothing to wait for: something was done, and the next look shows it.
+    pub(crate) fn go_on(&self) {
+        self.next.set(AT_ONCE);
+    }
+
+    /// Keeps the next wait from growing long, unless nothing has changed for a while.
+    pub(crate) fn expect(&self) {
+        let (longest, patience) = NEAR;
+        if self.changed.get().elapsed() < patience {
+            self.next.set(self.next.get().min(longest));
+        }
+    }
+
     /// What was seen, as text that differs after a change.
     pub(crate) fn saw(&self, now: String) {
         if self.seen.replace(now) != *self.seen.borrow() {
             self.next.set(FIRST);
+            self.changed.set(Instant::now());
         }
     }
 
     async fn wait(&self) {
         let now = self.next.get();
         let told = listen(self.news.take(), now);
-        let (news, ()) = join(told, tokio::time::sleep(FIRST)).await;
+        let (news, ()) = join(told, tokio::time::sleep(now.min(FIRST))).await;
         let news = news.and_then(heard);
         if news.is_none() {
             tokio::time::sleep(now.saturating_sub(FIRST)).await;
         }
         let longer = if news.is_some() { now * 2 } else { now * 5 / 4 };
-        self.next.set(LONGEST.min(longer));
+        self.next.set(longer.clamp(FIRST, LONGEST));
         self.news.replace(news);
     }
 }
@@ -162,89 +185,4 @@ where
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use std::cell::Cell;
-    use tokio::time::Instant;
-
-    #[tokio::test(start_paused = true)]
-    async fn looks_until_it_is_done() {
-        let looks = Cell::new(0);
-        let done: Result<i32, Ended> = until(Duration::from_secs(9), || async {
-            looks.set(looks.get() + 1);
-            Ok((looks.get() == 4).then_some(7))
-        })
-        .await;
-        assert_eq!((done, looks.get()), (Ok(7), 4));
-    }
-
-    /// When each of so many looks is, in milliseconds, where every one of `changes` sees something new.
-    async fn looks(count: usize, changes: &[usize]) -> Vec<u128> {
-        let (pace, began) = (Pace::default(), Instant::now());
-        let (looks, seen) = (RefCell::new(Vec::new()), Cell::new(0));
-        let done: Result<(), Ended> = until_at(&pace, Duration::from_secs(99), || async {
-            looks.borrow_mut().push(began.elapsed().as_millis());
-            let number = looks.borrow().len();
-            seen.set(seen.get() + usize::from(changes.contains(&number)));
-            pace.saw(seen.get().to_string());
-            Ok((number == count).then_some(()))
-        })
-        .await;
-        assert_eq!(done, Ok(()));
-        looks.into_inner()
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn it_looks_less_often_until_something_changes() {
-        let still = looks(20, &[]).await;
-        assert_eq!(still[..4], [0, 150, 338, 573]);
-        assert_eq!(still[19] - still[18], 1000);
-        let changed = looks(20, &[19]).await;
-        assert_eq!(changed[19] - changed[18], 150);
-    }
-
-    /// When each look is, in milliseconds, where news come at these times, and then end if `ends`.
-    async fn told(count: usize, times: &'static [u64], ends: bool) -> Vec<u128> {
-        let began = Instant::now();
-        let tell = move |at: &u64| tokio::time::sleep_until(began + Duration::from_millis(*at));
-        let news = futures::stream::iter(times).then(tell).boxed();
-        let news = if ends {
-            news
-        } else {
-            news.chain(futures::stream::pending()).boxed()
-        };
-        let (pace, looks) = (Pace::told_by(news), RefCell::new(Vec::new()));
-        let done: Result<(), Ended> = until_at(&pace, Duration::from_secs(99), || async {
-            looks.borrow_mut().push(began.elapsed().as_millis());
-            Ok((looks.borrow().len() == count).then_some(()))
-        })
-        .await;
-        assert_eq!(done, Ok(()));
-        looks.into_inner()
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn news_end_the_wait_and_what_comes_together_is_one() {
-        let quiet = told(7, &[], false).await;
-        assert_eq!(quiet, [0, 150, 450, 1050, 2050, 3050, 4050]);
-        let busy = told(7, &[1200, 1210, 1220, 2000], false).await;
-        assert_eq!(busy, [0, 150, 450, 1050, 1200, 1350, 2000]);
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn where_nobody_can_tell_it_is_as_without_news() {
-        let none = told(5, &[], true).await;
-        assert_eq!(none, looks(5, &[]).await);
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn a_step_that_hangs_ends_at_the_deadline() {
-        let timeout = Duration::from_secs(9);
-        let began = Instant::now();
-        let ended: Result<(), Ended> = until(timeout, std::future::pending).await;
-        assert_eq!(
-            (ended, began.elapsed()),
-            (Err(Ended::Deadline(timeout)), timeout)
-        );
-    }
-}
+mod tests;

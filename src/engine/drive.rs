@@ -151,6 +151,9 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
                 Next::Done => Ok(Some(seen)),
                 Next::Wait(reason) => {
                     may_ask(self.context, &seen).await?;
+                    if reason.is_near(&seen) {
+                        pace.expect();
+                    }
                     note(&memory, &progress, &seen, reason.to_string());
                     Ok(None)
                 }
@@ -166,6 +169,10 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
                 Next::Do(step) => {
                     taken.begins();
                     pace.saw(step.to_string());
+                    let is_new = memory.borrow().tried.as_ref() != Some(&step);
+                    if is_new && step.is_immediate() {
+                        pace.go_on();
+                    }
                     self.act(&memory, taken, &seen, step, looked).await?;
                     Ok(None)
                 }
@@ -251,15 +258,9 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
 
     /// That the time was too short, and for what.
     fn late(&self, last: &str) -> String {
-        let late = format!(
-            "could not {} ensemble {} in time",
-            self.doing.what, self.name
-        );
-        if last.is_empty() {
-            late
-        } else {
-            format!("{late}: {last}")
-        }
+        let (what, name) = (self.doing.what, self.name);
+        let colon = if last.is_empty() { "" } else { ": " };
+        format!("could not {what} ensemble {name} in time{colon}{last}")
     }
 
     /// What the deadline or a signal means here.

@@ -13,6 +13,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::membership::Role;
+use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::ensemble::text::servers;
 use crate::plan::refusal::Refusal;
@@ -187,6 +188,16 @@ impl Reason {
     pub(crate) fn shows_in_pods(&self) -> bool {
         !matches!(self, Self::Template(_))
     }
+
+    /// Whether it may end at any moment, seconds before a pod shows that: a joining server runs, and is being filled.
+    pub(crate) fn is_near(&self, seen: &Observed) -> bool {
+        let runs = |id| {
+            seen.members
+                .get(id)
+                .is_some_and(|it| matches!(it.probe, Probe::NotServing))
+        };
+        matches!(self, Self::Joining(id, _) if runs(id))
+    }
 }
 
 fn because(why: Option<&String>) -> String {
@@ -194,6 +205,18 @@ fn because(why: Option<&String>) -> String {
 }
 
 impl Step {
+    /// Whether it has its effect when it is done: no controller and no server has work to do after it.
+    pub(crate) fn is_immediate(&self) -> bool {
+        matches!(
+            self,
+            Self::Seal
+                | Self::Intend { .. }
+                | Self::Budget { .. }
+                | Self::Barrier { .. }
+                | Self::Wish { .. }
+        )
+    }
+
     /// Whether servers lose their vote, or data goes: to be asked about before it is done.
     pub(crate) fn takes_away(&self, seen: &Observed) -> bool {
         let votes = |id: &ServerId| {

@@ -1,0 +1,116 @@
+//! The pace and the deadline, by a clock that stands still.
+
+use super::*;
+
+#[tokio::test(start_paused = true)]
+async fn looks_until_it_is_done() {
+    let looks = Cell::new(0);
+    let done: Result<i32, Ended> = until(Duration::from_secs(9), || async {
+        looks.set(looks.get() + 1);
+        Ok((looks.get() == 4).then_some(7))
+    })
+    .await;
+    assert_eq!((done, looks.get()), (Ok(7), 4));
+}
+
+/// When each of so many looks is, in milliseconds, where every one of `changes` sees something new.
+async fn looks(count: usize, changes: &[usize]) -> Vec<u128> {
+    let (pace, began) = (Pace::default(), Instant::now());
+    let (looks, seen) = (RefCell::new(Vec::new()), Cell::new(0));
+    let done: Result<(), Ended> = until_at(&pace, Duration::from_secs(99), || async {
+        looks.borrow_mut().push(began.elapsed().as_millis());
+        let number = looks.borrow().len();
+        seen.set(seen.get() + usize::from(changes.contains(&number)));
+        pace.saw(seen.get().to_string());
+        Ok((number == count).then_some(()))
+    })
+    .await;
+    assert_eq!(done, Ok(()));
+    looks.into_inner()
+}
+
+#[tokio::test(start_paused = true)]
+async fn it_looks_less_often_until_something_changes() {
+    let still = looks(20, &[]).await;
+    assert_eq!(still[..4], [0, 150, 338, 573]);
+    assert_eq!(still[19] - still[18], 1000);
+    let changed = looks(20, &[19]).await;
+    assert_eq!(changed[19] - changed[18], 150);
+}
+
+/// How long each of so many waits is, in milliseconds, where the pace is told something before it.
+async fn waits(count: usize, tell: impl Fn(&Pace, usize)) -> Vec<u128> {
+    let (pace, mut waits) = (
+        Pace::told_by(futures::stream::pending().boxed()),
+        Vec::new(),
+    );
+    for number in 0..count {
+        let began = Instant::now();
+        tell(&pace, number);
+        pace.wait().await;
+        waits.push(began.elapsed().as_millis());
+    }
+    waits
+}
+
+#[tokio::test(start_paused = true)]
+async fn after_a_step_it_looks_at_once_and_then_as_after_a_change() {
+    let fifth = |pace: &Pace, number| {
+        if number == 4 {
+            pace.go_on();
+        }
+    };
+    assert_eq!(waits(7, fifth).await, [150, 300, 600, 1000, 5, 150, 300]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn what_is_expected_is_looked_for_often_but_not_for_ever() {
+    let waits = waits(24, |pace, _| pace.expect()).await;
+    assert_eq!(waits[..4], [150, 300, 500, 500]);
+    assert_eq!(waits[21..], [500, 1000, 1000]);
+}
+
+/// When each look is, in milliseconds, where news come at these times, and then end if `ends`.
+async fn told(count: usize, times: &'static [u64], ends: bool) -> Vec<u128> {
+    let began = Instant::now();
+    let tell = move |at: &u64| tokio::time::sleep_until(began + Duration::from_millis(*at));
+    let news = futures::stream::iter(times).then(tell).boxed();
+    let news = if ends {
+        news
+    } else {
+        news.chain(futures::stream::pending()).boxed()
+    };
+    let (pace, looks) = (Pace::told_by(news), RefCell::new(Vec::new()));
+    let done: Result<(), Ended> = until_at(&pace, Duration::from_secs(99), || async {
+        looks.borrow_mut().push(began.elapsed().as_millis());
+        Ok((looks.borrow().len() == count).then_some(()))
+    })
+    .await;
+    assert_eq!(done, Ok(()));
+    looks.into_inner()
+}
+
+#[tokio::test(start_paused = true)]
+async fn news_end_the_wait_and_what_comes_together_is_one() {
+    let quiet = told(7, &[], false).await;
+    assert_eq!(quiet, [0, 150, 450, 1050, 2050, 3050, 4050]);
+    let busy = told(7, &[1200, 1210, 1220, 2000], false).await;
+    assert_eq!(busy, [0, 150, 450, 1050, 1200, 1350, 2000]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn where_nobody_can_tell_it_is_as_without_news() {
+    let none = told(5, &[], true).await;
+    assert_eq!(none, looks(5, &[]).await);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_step_that_hangs_ends_at_the_deadline() {
+    let timeout = Duration::from_secs(9);
+    let began = Instant::now();
+    let ended: Result<(), Ended> = until(timeout, std::future::pending).await;
+    assert_eq!(
+        (ended, began.elapsed()),
+        (Err(Ended::Deadline(timeout)), timeout)
+    );
+}
