@@ -66,7 +66,7 @@ pub(crate) async fn perform(
         return Ok(Outcome::Look(why));
     }
     match step {
-        Step::Seal => quorum::seal(context, seen).await.map(|()| Outcome::Done),
+        Step::Seal => quorum::seal(context, seen).await.map(|_| Outcome::Done),
         Step::Intend { .. } => of_set(cluster.set_intent(seen, wish, &seen.leaving).await),
         Step::Budget { servers } => of(cluster.set_budget(wish, *servers, making).await),
         Step::Start { servers } => of(cluster.start_servers(wish, servers, making).await),

@@ -55,7 +55,7 @@ pub(crate) async fn wait(
         began: since,
         ..Waiting::default()
     });
-    let there = Cell::new(false);
+    let (there, was_sealed) = (Cell::new(false), Cell::new(false));
     let missing = RefCell::new(Vec::new());
     let began = Instant::now();
     let pace = Pace::told_by(context.cluster.news(name));
@@ -117,7 +117,12 @@ pub(crate) async fn wait(
                     Ok(None)
                 }
                 Err(fault) => Err(identity_gone(context, name, fault)),
-                Ok(()) => Ok(matches!(next, Next::Done(_)).then_some(seen)),
+                Ok(seen) => {
+                    if !was_sealed.replace(true) {
+                        pace.go_on();
+                    }
+                    Ok(matches!(next, Next::Done(_)).then_some(seen))
+                }
             },
         }
     };
@@ -147,18 +152,20 @@ async fn retry(context: &Context<'_>, member: &Member) -> bool {
 }
 
 /// The seal first, unless it is there, then the marks: a seal without marks is found and completed by the next run.
-pub(crate) async fn seal(context: &Context<'_>, seen: &Observed) -> Result<(), Error> {
+/// Gives what was seen, as it is with the marks.
+pub(crate) async fn seal(context: &Context<'_>, seen: &Observed) -> Result<Observed, Error> {
     let made = sealed(context, seen).await;
     made.map_err(|fault| identity_gone(context, &seen.name, fault))
 }
 
-pub(crate) async fn sealed(context: &Context<'_>, seen: &Observed) -> Result<(), Fault> {
+pub(crate) async fn sealed(context: &Context<'_>, seen: &Observed) -> Result<Observed, Fault> {
     if !seen.sealed.is(&true) {
         let unknown = Ensemble::new(seen.name.clone());
         let ensemble = seen.ensemble().unwrap_or(&unknown);
         context.cluster.seal(ensemble, Making::default()).await?;
     }
-    mark(context, seen).await
+    mark(context, seen).await?;
+    Ok(seen.clone().with_marks())
 }
 
 /// Marks the disks with the voters of the committed configuration; if no server reports it, with the existing servers, if no

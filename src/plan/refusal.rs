@@ -119,7 +119,7 @@ pub enum Refusal {
     #[error("{}: a server that restarts could not reach {}", misled(.0), if .0.len() == 1 { "it" } else { "them" })]
     Misled(BTreeSet<ServerId>),
     /// Servers whose StatefulSet has an image that is neither the ensemble's nor the one that they run.
-    #[error("someone else changed the image of {}, and a restart would run it", servers(.0.iter().copied()))]
+    #[error("someone else changed the image of {}, and a new pod would run it", servers(.0.iter().copied()))]
     OtherImage(BTreeSet<ServerId>),
     /// Servers that cannot come up by themselves.
     #[error("{}", .0.iter().map(|(id, why)| format!("server {id}: {why}")).collect::<Vec<_>>().join("; "))]

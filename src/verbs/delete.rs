@@ -284,7 +284,7 @@ async fn keep_safe(
 ) -> Result<(), Error> {
     match seen {
         Some(seen) if !delete_data && (seen.leader().is_some() || seen.sealed.is(&true)) => {
-            quorum::seal(context, seen).await
+            quorum::seal(context, seen).await.map(drop)
         }
         _ => Ok(()),
     }

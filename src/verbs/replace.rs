@@ -212,9 +212,9 @@ async fn finish(
     mut driven: Driven,
 ) -> Result<Exit, Error> {
     // Ended without it, the next run would take the new disk for an old one that is to be emptied.
-    poll::within(args.how.timeout, || async {
+    driven.seen = poll::within(args.how.timeout, || async {
         match quorum::sealed(context, &driven.seen).await {
-            Ok(()) => Ok(Some(())),
+            Ok(seen) => Ok(Some(seen)),
             Err(fault) if fault.may_pass() => Ok(None),
             Err(fault) => Err(Error::from(fault)),
         }

@@ -271,7 +271,7 @@ async fn finish(
     taken: &Taken<'_>,
     mut driven: Driven,
 ) -> Result<Exit, Error> {
-    quorum::seal(context, &driven.seen).await?;
+    driven.seen = quorum::seal(context, &driven.seen).await?;
     taken.end(&mut driven.seen).await?;
     let size = counted(goal.voters.get().into(), goal.observers.into());
     done(context, &args.output, &driven, &format!("scaled: {size}"))?;

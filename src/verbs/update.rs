@@ -254,7 +254,7 @@ async fn finish(
     taken: &Taken<'_>,
     mut driven: Driven,
 ) -> Result<Exit, Error> {
-    quorum::seal(context, &driven.seen).await?;
+    driven.seen = quorum::seal(context, &driven.seen).await?;
     let id = taken.id();
     for gone in context
         .cluster

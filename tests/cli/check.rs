@@ -38,6 +38,7 @@ async fn a_healthy_ensemble() {
     Disks and changes
       ok        no disk is lost or being deleted
       ok        no quorum is missing for lack of disks
+      ok        every disk says which ensemble it belongs to
       ok        nobody is changing the ensemble
       ok        no change was left unfinished
       ok        the StatefulSets have an intent
@@ -104,7 +105,7 @@ async fn a_healthy_ensemble() {
       ok        no NetworkPolicy keeps the servers from each other
       ok        every server has a readiness probe
 
-    65 ok, 7 unknown, 6 skipped
+    66 ok, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -149,6 +150,7 @@ async fn what_is_wrong_and_what_is_unknown() {
 
     Disks and changes
       unknown   no quorum is missing for lack of disks: server 2 could not be asked
+      unknown   every disk says which ensemble it belongs to: server 2 could not be asked
       unknown   nobody else has set fields of its objects: these rights are missing: list poddisruptionbudgets.policy
 
     Kubernetes
@@ -186,7 +188,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    33 ok, 1 warning, 1 info, 37 unknown, 6 skipped
+    33 ok, 1 warning, 1 info, 38 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

@@ -209,6 +209,7 @@ fn each_is_healed_by_what_is_printed() {
     a_wrong_secret_does_not_reach_the_disks(&zk);
     what_others_added_goes(&zk);
     a_finalizer_is_told(&zk);
+    a_second_replica_goes(&zk);
     zk.verify(&written);
     everything_is_gone(&zk);
     zk.verify(&written);
@@ -263,6 +264,16 @@ fn what_others_added_goes(zk: &Ensemble<'_>) {
     mend(zk);
     assert_eq!(namespace.zk(&["diff", "zk"]).ok(), "");
     assert_eq!(uids(), before);
+}
+
+/// The second pod would be a second server of the same id.
+fn a_second_replica_goes(zk: &Ensemble<'_>) {
+    let scale = ["scale", "statefulset", "zk-server-2", "--replicas=2"];
+    zk.namespace.kubectl(&scale).ok();
+    let told = gravest(zk);
+    assert_eq!(told["id"], "scaled");
+    typed(told["fix"].as_str().unwrap());
+    zk.await_healthy();
 }
 
 /// A pod that ended, and that somebody holds.

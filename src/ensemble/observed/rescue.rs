@@ -39,6 +39,15 @@ impl Claim {
 }
 
 impl Observed {
+    /// As it is once its disks are marked: without a member list, marks are left as they are.
+    pub(crate) fn with_marks(mut self) -> Self {
+        if self.committed().is_some() {
+            let claims = self.members.values_mut().filter_map(|it| it.claim.as_mut());
+            claims.for_each(|claim| claim.marked = true);
+        }
+        self
+    }
+
     /// Whether it has had a quorum that was seen, or may have had one as far as can be told: it may hold data.
     pub(crate) fn may_be_founded(&self) -> bool {
         let marked = |member: &Member| member.claim.as_ref().is_some_and(|claim| claim.marked);

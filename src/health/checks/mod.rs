@@ -72,6 +72,7 @@ pub const GROUPS: &[Group] = &[
         rules: &[
             hands::DISK_GOING,
             volumes::LOST_DISKS,
+            volumes::UNMARKED_DISK,
             hands::CHANGE_UNDER_WAY,
             hands::CHANGE_LEFT,
             hands::NO_INTENT,

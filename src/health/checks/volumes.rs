@@ -9,6 +9,7 @@ use crate::ensemble::change::Verb;
 use crate::ensemble::observed::inspection::Volume;
 use crate::ensemble::text::servers;
 use crate::health::checks::capacity::part;
+use crate::health::checks::objects::is_settled;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -26,11 +27,11 @@ pub(super) const DATA_IN_PODS: Rule = Rule {
 /// Pods without any disk. Whoever asked `create` for that knows it.
 fn data_in_pods(seen: &Observed) -> Vec<Case> {
     let is_asked_for = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
-    let has_none = |member: &&Member| {
+    let has_none = |member: &Member| {
         let pod = member.pod.as_ref();
         pod.is_some_and(|pod| is_asked_for || pod.has_no_disk)
     };
-    let without = seen.members.values().filter(has_none);
+    let without = seen.members.values().filter(|it| has_none(it));
     let without: Vec<ServerId> = without.map(|member| member.id).collect();
     if without.is_empty() || seen.is_ours() && !is_asked_for {
         return Vec::new();
@@ -106,6 +107,39 @@ fn lost_disks(seen: &Observed) -> Vec<Case> {
     ]
 }
 
+pub(super) const UNMARKED_DISK: Rule = Rule {
+    id: "unmarked-disk",
+    severity: Severity::Info,
+    fine: "every disk says which ensemble it belongs to",
+    sees: &[Source::Answers, Source::Disks, Source::Intent],
+    check: unmarked_disk,
+};
+
+/// Disks that were made and filled since the last change. `create` marks them once all voters are in sync; without the seal,
+/// `unsealed` has the same cure.
+fn unmarked_disk(seen: &Observed) -> Vec<Case> {
+    let is_unmarked = |it: &Member| it.claim.as_ref().is_some_and(|it| !it.marked && it.lasts());
+    let serving = seen.serving().map(|(member, _)| member);
+    let ids: Vec<ServerId> = serving
+        .filter(|it| is_unmarked(it))
+        .map(|it| it.id)
+        .collect();
+    let is_calm = is_settled(seen) && seen.change.is_none() && seen.sealed.is(&true);
+    if ids.is_empty() || !is_calm || seen.verify().is_err() {
+        return Vec::new();
+    }
+    let (disk, is, it) = match ids.len() {
+        1 => ("disk", "is", "it"),
+        _ => ("disks", "are", "they"),
+    };
+    let what = format!(
+        "the {disk} of {} {is} not marked as this ensemble's yet: without a quorum {it} would count as empty",
+        servers(ids.iter().copied())
+    );
+    let fix = in_namespace(seen, &format!("kubectl zk create {}", seen.name));
+    vec![Case::new(what).about(ids).mended_by(fix)]
+}
+
 pub(super) const FILLING_VOLUME: Rule = Rule {
     id: "filling-volume",
     severity: Severity::Warning,
@@ -137,6 +171,7 @@ mod tests {
     use super::*;
 
     use crate::ensemble::observed::Claim;
+    use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::Intent;
     use crate::ensemble::observed::Probe;
     use crate::ensemble::observed::fixture;
@@ -168,6 +203,29 @@ mod tests {
         assert!(
             said.ends_with("[kubectl zk repair zk --quorum --lost 3 -n default]"),
             "{said}"
+        );
+    }
+
+    #[test]
+    fn a_disk_that_was_filled_since_the_last_change() {
+        let mut seen = fixture::ensemble(3, 3);
+        seen.sealed = Fact::Known(true);
+        for member in seen.members.values_mut() {
+            member.claim = Some(Claim {
+                marked: member.id.get() != 2,
+                phase: "Bound".to_owned(),
+                ..Claim::default()
+            });
+        }
+        assert_eq!(
+            told(&UNMARKED_DISK, &seen).concat(),
+            "unmarked-disk: the disk of server 2 is not marked as this ensemble's yet: without a quorum it would count as empty [kubectl zk create zk -n default]"
+        );
+        assert!(told(&UNMARKED_DISK, &seen.clone().with_marks()).is_empty());
+        seen.members.get_mut(&ServerId::any(3)).unwrap().probe = Probe::NotServing;
+        assert!(
+            told(&UNMARKED_DISK, &seen).is_empty(),
+            "`create` would wait"
         );
     }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::change::Verb;
 use crate::ensemble::intent::size;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
@@ -43,13 +44,24 @@ pub fn next(goal: Goal, seen: &Observed, run: &Run) -> Next {
             if run.emptied.is_some() {
                 None
             } else {
-                may_empty(id, seen)
+                other_image(id, seen).or_else(|| may_empty(id, seen))
             }
         })
         .or_else(|| seal(seen))
         .or_else(|| empty(goal, seen, run))
         .or_else(|| filled(id, seen))
         .unwrap_or(Next::Done)
+}
+
+/// It serves, and would come back with an image that nobody has checked; or that image may be all that is wrong with it. One that
+/// is down for another reason, and a replacement that has begun, are not held up: `update` would refuse for their sake.
+fn other_image(id: ServerId, seen: &Observed) -> Option<Next> {
+    let change = seen.change.as_ref();
+    let has_begun = change.is_some_and(|it| it.aim.verb == Verb::Replace);
+    let image = seen.other_images().remove(&id).filter(|_| !has_begun)?;
+    let runs_it = seen.members.get(&id)?.pod.as_ref()?.image == image;
+    let serves = seen.answer_of(id).is_some();
+    (serves != runs_it).then(|| Next::Refuse(Refusal::OtherImage([id].into())))
 }
 
 /// The others must have all that was written, and go on without it.

@@ -58,8 +58,7 @@ pub(crate) async fn complete(
         return Ok(seen);
     }
     let driven = drive.run(taken).await?;
-    quorum::seal(context, &driven.seen).await?;
-    Ok(driven.seen)
+    quorum::seal(context, &driven.seen).await
 }
 
 /// Does not wait: running it again continues.

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
@@ -11,9 +12,11 @@ use crate::fake::faults::When;
 use crate::rolling::ensemble;
 use crate::rolling::pods;
 use crate::rolling::refused::refused;
+use crate::rolling::replace::broken;
+use crate::rolling::replace::damaged;
 
 #[tokio::test(start_paused = true)]
-async fn an_image_is_not_changed_by_a_restart() {
+async fn an_image_is_not_changed_by_a_restart_or_a_replacement() {
     let world = ensemble(3, 0).await;
     world.api.store(|store| {
         store.change("statefulsets", "zk-server-2", |set| {
@@ -21,7 +24,11 @@ async fn an_image_is_not_changed_by_a_restart() {
         });
     });
     insta::assert_snapshot!(refused(&world, "restart zk").await, @r"
-    error: cannot restart ensemble zk: someone else changed the image of server 2, and a restart would run it
+    error: cannot restart ensemble zk: someone else changed the image of server 2, and a new pod would run it
+    hint: kubectl zk update zk --force-conflicts -n default
+    ");
+    insta::assert_snapshot!(refused(&world, "replace zk --id 2 --yes").await, @"
+    error: cannot replace server 2 of ensemble zk: someone else changed the image of server 2, and a new pod would run it
     hint: kubectl zk update zk --force-conflicts -n default
     ");
     world.zk("restart zk --id 3").await.succeeded();
@@ -107,4 +114,64 @@ async fn a_disk_that_has_lost_its_volume() {
     assert!(shown.contains(told), "{shown}");
     world.zk("replace zk --id 2 --yes").await.succeeded();
     world.zk("status zk --exit-code").await.succeeded();
+}
+
+/// The command that `status` prints for the finding of this id, without `kubectl zk`.
+async fn fix(world: &World, id: &str) -> Option<String> {
+    let status = world.zk("status zk -o json").await.stdout;
+    let status: Value = serde_json::from_str(&status).unwrap();
+    let mut findings = status["findings"].as_array()?.iter();
+    let fix = findings.find(|it| it["id"] == id)?["fix"].as_str()?;
+    Some(fix.strip_prefix("kubectl zk ")?.to_owned())
+}
+
+/// It does not block its own cure.
+#[tokio::test(start_paused = true)]
+async fn a_server_that_serves_and_is_not_ready() {
+    let world = ensemble(3, 0).await;
+    world.api.store(|store| {
+        store.change("pods", "zk-server-2-0", |pod| {
+            let since = "2020-01-01T00:00:00Z";
+            pod["status"]["conditions"] =
+                json!([{"type": "Ready", "status": "False", "lastTransitionTime": since}]);
+        });
+    });
+    let restart = fix(&world, "not-ready").await.unwrap();
+    assert_eq!(restart, "restart zk --id 2 -n default");
+    world.zk(&restart).await.succeeded();
+    world.zk("status zk --fail-on warning").await.succeeded();
+}
+
+/// As after a server lost its disk, and the others filled a new one.
+#[tokio::test(start_paused = true)]
+async fn a_disk_that_does_not_say_whose_it_is() {
+    let world = ensemble(3, 0).await;
+    assert_eq!(fix(&world, "unmarked-disk").await, None);
+    world.api.store(|store| {
+        store.change("persistentvolumeclaims", "data-zk-server-2-0", |claim| {
+            claim["metadata"]["annotations"] = json!({});
+        });
+    });
+    let before = pods(&world);
+    let create = fix(&world, "unmarked-disk").await.unwrap();
+    let said = world.zk(&create).await;
+    assert!(
+        said.stdout.starts_with("healthy") && !said.stdout.contains("marked"),
+        "{said}"
+    );
+    assert_eq!(fix(&world, "unmarked-disk").await, None);
+    assert_eq!(pods(&world), before);
+}
+
+/// `update` waits for that server, so `replace` must not wait for `update`.
+#[tokio::test(start_paused = true)]
+async fn a_server_that_is_down_is_replaced_whatever_its_image() {
+    let world = broken().await;
+    world.api.store(damaged);
+    world.api.store(|store| {
+        store.change("statefulsets", "zk-server-2", |set| {
+            set["spec"]["template"]["spec"]["containers"][0]["image"] = "zookeeper:3.8.6".into();
+        });
+    });
+    world.zk("replace zk --id 2 --yes").await.succeeded();
 }

@@ -25,7 +25,7 @@ pub(super) fn disk(world: &World, id: u8) -> String {
 }
 
 /// The ZooKeeper that refuses its data, as its termination message says it.
-fn damaged(store: &mut Store) {
+pub(super) fn damaged(store: &mut Store) {
     let said = "java.lang.RuntimeException: Unable to run quorum server \n\tat org.apache.zookeeper.server.quorum.QuorumPeer.loadDataBase(QuorumPeer.java:1204)\nCaused by: java.io.IOException: The current epoch, 1, is older than the last zxid, 17179869184\n";
     store.change("pods", "zk-server-2-0", |pod| {
         let container = pod["spec"]["containers"][0]["name"].clone();
