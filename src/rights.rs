@@ -167,11 +167,11 @@ fn add(
     names: Option<Vec<String>>,
 ) {
     let groups = Some(vec![group.to_owned()]);
-    let same = |rule: &&mut PolicyRule| {
+    let same = |rule: &PolicyRule| {
         rule.api_groups == groups && rule.verbs == rights && rule.resource_names == names
     };
     let resource = resource.to_owned();
-    match rules.iter_mut().find(same) {
+    match rules.iter_mut().find(|it| same(it)) {
         Some(rule) => rule.resources.get_or_insert_default().push(resource),
         None => rules.push(PolicyRule {
             api_groups: groups,
@@ -229,9 +229,9 @@ pub fn verbs<'a>(
     if let Some(unknown) = names.iter().find(|name| !known(name)) {
         return Err(unknown);
     }
-    let wanted = |verb: &&Verb| names.is_empty() || names.iter().any(|name| name == verb.name);
+    let wanted = |verb: &Verb| names.is_empty() || names.iter().any(|name| name == verb.name);
     let needing = all.iter().copied().filter(|verb| !verb.needs.is_empty());
-    Ok(needing.filter(wanted).collect())
+    Ok(needing.filter(|it| wanted(it)).collect())
 }
 
 /// Each holder has its own binding: what is given to one is not taken from another. A name may be anything but a

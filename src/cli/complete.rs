@@ -210,11 +210,11 @@ fn verbs(program: &Command) -> Vec<Candidate> {
 /// The flags that may still be given. Letters are offered where nothing but the hyphen is typed.
 fn flags(typed: &Typed<'_>, word: &str) -> Vec<Candidate> {
     let again = |arg: &Arg| matches!(arg.get_action(), ArgAction::Append);
-    let open = |arg: &&Arg| {
+    let open = |arg: &Arg| {
         !arg.is_hide_set() && (again(arg) || typed.value(arg.get_id().as_str()).is_none())
     };
     let mut offered = Vec::new();
-    for arg in typed.command.get_arguments().filter(open) {
+    for arg in typed.command.get_arguments().filter(|it| open(it)) {
         let meaning = first_line(arg.get_help());
         let long = arg.get_long().map(|long| format!("--{long}"));
         let letter = arg.get_short().filter(|_| word == "-");

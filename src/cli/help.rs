@@ -125,13 +125,13 @@ fn listed(command: &Command) -> String {
 
 /// The verbs under a head.
 fn group(command: &Command, of: Group) -> Vec<&Command> {
-    let place = |verb: &&Command| {
+    let place = |verb: &Command| {
         let known = verbs::named(verb.get_name()).filter(|known| known.group == of)?;
         Some(known.place)
     };
-    let told = |verb: &&Command| !verb.is_hide_set() && place(verb).is_some();
-    let mut verbs: Vec<&Command> = command.get_subcommands().filter(told).collect();
-    verbs.sort_by_key(place);
+    let told = |verb: &Command| !verb.is_hide_set() && place(verb).is_some();
+    let mut verbs: Vec<&Command> = command.get_subcommands().filter(|it| told(it)).collect();
+    verbs.sort_by_key(|it| place(it));
     verbs
 }
 

@@ -120,8 +120,8 @@ impl Asker<'_> {
 /// # Errors
 /// The right is missing.
 pub(crate) async fn may_ask(context: &Context<'_>, seen: &Observed) -> Result<(), Error> {
-    let forbidden = |member: &&Member| matches!(member.probe, Probe::Forbidden(_));
-    let member = seen.members.values().find(forbidden);
+    let forbidden = |member: &Member| matches!(member.probe, Probe::Forbidden(_));
+    let member = seen.members.values().find(|it| forbidden(it));
     let Some((member, pod)) = member.and_then(|member| Some((member, member.pod.as_ref()?))) else {
         return Ok(());
     };

@@ -48,11 +48,11 @@ pub(crate) fn not_deleted(context: &Context<'_>, seen: &Observed) -> Error {
 
 /// What makes the pods again, or the pods themselves; but of a Service that finds several, none: they may be another's.
 fn makers(seen: &Observed) -> Vec<String> {
-    let sure = |member: &&Member| {
+    let sure = |member: &Member| {
         let service = member.peer_service.as_ref();
         service.is_none_or(|service| service.pods.len() < 2)
     };
-    let members = seen.members.values().filter(sure);
+    let members = seen.members.values().filter(|it| sure(it));
     let pods = members.filter_map(|member| member.pod.as_ref());
     let maker = |pod: &crate::ensemble::observed::Pod| {
         let alone = || format!("pod/{}", pod.name);

@@ -41,8 +41,8 @@ fn aligned(have: &Value, want: &Value) -> Value {
                 let same = have.iter().find(|it| it["name"] == wanted["name"]);
                 same.map_or(Value::Null, |it| aligned(it, wanted))
             };
-            let more = |it: &&Value| want.iter().all(|wanted| it["name"] != wanted["name"]);
-            let more = have.iter().filter(more).cloned();
+            let more = |it: &Value| want.iter().all(|wanted| it["name"] != wanted["name"]);
+            let more = have.iter().filter(|it| more(it)).cloned();
             Value::Array(want.iter().map(same).chain(more).collect())
         }
         _ => have.clone(),

@@ -267,12 +267,11 @@ impl Ensemble {
         {
             return Err(InvalidIntent::SourceRanges);
         }
-        let ours = |key: &&String| {
-            key.starts_with("app.kubernetes.io/") || ["name", "server"].contains(&key.as_str())
-        };
+        let ours =
+            |key: &str| key.starts_with("app.kubernetes.io/") || ["name", "server"].contains(&key);
         let more = self.pod_template.iter().flat_map(PodTemplate::labels);
         let more = more.chain(self.labels.keys());
-        match self.pod_labels.keys().chain(more).find(ours) {
+        match self.pod_labels.keys().chain(more).find(|it| ours(it)) {
             Some(key) => Err(InvalidIntent::Label(key.clone())),
             None => Ok(()),
         }

@@ -87,8 +87,8 @@ fn outcome(group: &Group, rule: &Rule, seen: &Observed) -> Outcome {
 fn hidden(rule: &Rule, seen: &Observed) -> Option<String> {
     let resources = rule.sees.iter().filter_map(|it| it.resource());
     let resources: Vec<&str> = resources.collect();
-    let of_it = |right: &&Right| resources.iter().any(|it| right.is_on(it));
-    let missing = each_once(seen.missing_rights.iter().filter(of_it).cloned());
+    let of_it = |right: &Right| resources.iter().any(|it| right.is_on(it));
+    let missing = each_once(seen.missing_rights.iter().filter(|it| of_it(it)).cloned());
     if !missing.is_empty() {
         return Some(format!("these rights are missing: {}", listed(&missing)));
     }

@@ -128,8 +128,8 @@ pub(crate) fn summarize(seen: &Observed) -> Summary {
 
 /// The voters that may serve for all that is known: they do not say no, and their pods run.
 fn may_serve(seen: &Observed) -> BTreeSet<ServerId> {
-    let may = |it: &&Member| votes(seen, it.id) && (serves(it) || is_silent(seen, it));
-    let serving = seen.members.values().filter(may);
+    let may = |it: &Member| votes(seen, it.id) && (serves(it) || is_silent(seen, it));
+    let serving = seen.members.values().filter(|it| may(it));
     serving.map(|member| member.id).collect()
 }
 
@@ -173,8 +173,8 @@ struct InSync {
 impl InSync {
     fn of(seen: &Observed, least: Option<usize>) -> Self {
         let say = seen.voters_in_sync().len();
-        let silent = |it: &&Member| votes(seen, it.id) && is_silent(seen, it);
-        let silent = seen.members.values().filter(silent).count();
+        let silent = |it: &Member| votes(seen, it.id) && is_silent(seen, it);
+        let silent = seen.members.values().filter(|it| silent(it)).count();
         let counted = seen.counted_beyond().unwrap_or(0).min(silent);
         Self {
             say,

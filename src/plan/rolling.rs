@@ -157,8 +157,8 @@ impl Roll<'_> {
 
     /// If two servers stop at once, it is unclear what is left: wait for the one that is already stopping.
     fn ending(&self) -> Option<Next> {
-        let ends = |member: &&Member| member.pod.as_ref().is_some_and(|pod| pod.deleting);
-        let ending = self.seen.members.values().filter(ends);
+        let ends = |member: &Member| member.pod.as_ref().is_some_and(|pod| pod.deleting);
+        let ending = self.seen.members.values().filter(|it| ends(it));
         let ending: BTreeSet<ServerId> = ending.map(|member| member.id).collect();
         (!ending.is_empty()).then_some(Next::Wait(Reason::Ending(ending)))
     }
@@ -174,12 +174,12 @@ impl Roll<'_> {
     /// may need those that are still down.
     fn coming(&self, old: &BTreeSet<ServerId>) -> Option<Next> {
         old.iter().find(|id| !self.serves(**id))?;
-        let comes = |member: &&Member| {
+        let comes = |member: &Member| {
             let up = matches!(member.probe, Probe::NotServing) || self.serves(member.id);
             let is_late = |pod: &Pod| pod.is_late(self.seen.now);
             !up && !old.contains(&member.id) && !member.pod.as_ref().is_some_and(is_late)
         };
-        let first = self.chosen().find(comes);
+        let first = self.chosen().find(|it| comes(it));
         first.map(|member| waits(self.seen, member.id, Reason::Unsynced))
     }
 

@@ -171,8 +171,8 @@ fn make_again(member: &mut Member) {
 
 /// Nobody tells who votes: what is new runs, and looks for a quorum.
 fn come_up(seen: &mut Observed) {
-    let new = |member: &&mut Member| matches!(member.probe, Probe::NotAsked);
-    for member in seen.members.values_mut().filter(new) {
+    let new = |member: &Member| matches!(member.probe, Probe::NotAsked);
+    for member in seen.members.values_mut().filter(|it| new(it)) {
         member.probe = Probe::NotServing;
     }
 }

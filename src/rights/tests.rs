@@ -86,11 +86,11 @@ fn of_one_ensemble() {
     assert_eq!(exec.role_name(), "kubectl-zk-exec-delete:zk");
     let rules = rules(&exec.verbs, exec.ensemble.as_ref());
     let of = |resource: &str, right: &str| {
-        let gives = |rule: &&PolicyRule| {
+        let gives = |rule: &PolicyRule| {
             let resources = rule.resources.as_ref().unwrap();
             resources.iter().any(|it| it == resource) && rule.verbs.iter().any(|it| it == right)
         };
-        let rule = rules.iter().find(gives).unwrap();
+        let rule = rules.iter().find(|it| gives(it)).unwrap();
         rule.resource_names.clone().unwrap_or_default()
     };
     for right in ["get", "create"] {

@@ -165,7 +165,7 @@ async fn say_kept(context: &Context<'_>, name: &EnsembleName, staying: &[Thing])
     let Ok(there) = context.cluster.things(name).await else {
         return;
     };
-    let stays = |thing: &&Thing| there.iter().any(|now| now.uid == thing.uid && !now.going);
+    let stays = |thing: &Thing| there.iter().any(|now| now.uid == thing.uid && !now.going);
     let lost: Vec<String> = staying
         .iter()
         .filter(|thing| !stays(thing))

@@ -126,9 +126,9 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
         return Ok(Exit::Success);
     }
     // The goal is written first: what somebody else manages, and would be refused later, is found before.
-    let budget = |step: &&Step| matches!(step, Step::Budget { .. });
-    let budgets: Vec<Step> = plan.steps.iter().filter(budget).take(1).cloned().collect();
-    let tried = try_out(context, &args, &seen, &wish, &budgets).await;
+    let is_budget = |step: &Step| matches!(step, Step::Budget { .. });
+    let budget = plan.steps.into_iter().find(is_budget);
+    let tried = try_out(context, &args, &seen, &wish, budget.as_slice()).await;
     tried.or_else(|fault| fault.may_pass().then_some(()).ok_or(fault))?;
     let taken = drive.take(&aim, Relied::All).await?;
     let work = async {

@@ -81,7 +81,7 @@ fn each_section_begins_with_the_severity() {
 #[test]
 fn each_rule_has_a_test() {
     let sources = sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join(CHECKS));
-    let tested = |rule: &&Rule| sources.contains(&format!("\"{}: ", rule.id));
+    let tested = |rule: &Rule| sources.contains(&format!("\"{}: ", rule.id));
     let untested = all().filter(|rule| !tested(rule));
     let untested: Vec<&str> = untested.map(|rule| rule.id).collect();
     assert!(untested.is_empty(), "no test names {untested:?}");

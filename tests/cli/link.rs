@@ -39,8 +39,8 @@ impl Place {
             .unwrap();
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
         let said = text(&output.stdout) + &text(&output.stderr);
-        let hint = |line: &&str| !line.starts_with("hint: ");
-        let said: Vec<&str> = said.lines().filter(hint).collect();
+        let hint = |line: &str| !line.starts_with("hint: ");
+        let said: Vec<&str> = said.lines().filter(|it| hint(it)).collect();
         let here = self.dir.path().display().to_string();
         let code = output.status.code().unwrap();
         format!("{code} {}", said.join("\n").replace(&here, "HERE"))

@@ -10,7 +10,7 @@ fn told(outcome: &Outcome) -> String {
     let text = outcome
         .to_string()
         .replace(env!("CARGO_PKG_VERSION"), "VERSION");
-    let varies = |line: &&str| {
+    let varies = |line: &str| {
         ["major", "minor", "gitCommit", "platform"]
             .iter()
             .any(|key| line.trim_start().trim_start_matches('"').starts_with(key))

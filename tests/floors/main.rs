@@ -77,8 +77,8 @@ fn modules_only_look_down() {
     refuse(|source| {
         let module = module(&source.path);
         let floor = floor_of(module)?;
-        let upward = |used: &&str| *used != module && floor_of(used).is_some_and(|it| floor <= it);
-        let used = named_after(&source.code, "crate::").find(upward)?;
+        let upward = |used: &str| used != module && floor_of(used).is_some_and(|it| floor <= it);
+        let used = named_after(&source.code, "crate::").find(|it| upward(it))?;
         Some(format!("must not use crate::{used}"))
     });
 }
@@ -209,10 +209,10 @@ fn long_files_give_a_reason() {
 #[test]
 fn tests_are_compiled_for_tests_alone() {
     refuse(|source| {
-        let exposed = |line: &&str| {
+        let exposed = |line: &str| {
             line.ends_with("mod tests;") || line.ends_with("_tests;") && line.contains("mod ")
         };
-        let line = source.code.lines().find(exposed)?;
+        let line = source.code.lines().find(|it| exposed(it))?;
         Some(format!("has `{line}` without #[cfg(test)]"))
     });
 }

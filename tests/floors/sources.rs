@@ -31,8 +31,8 @@ pub(crate) fn is_word(c: char) -> bool {
 
 /// The first paragraph of a file's `//!` lines.
 pub(crate) fn head(text: &str) -> String {
-    let paragraph = |line: &&str| line.starts_with("//! ");
-    text.lines().take_while(paragraph).collect()
+    let paragraph = |line: &str| line.starts_with("//! ");
+    text.lines().take_while(|it| paragraph(it)).collect()
 }
 
 pub(crate) fn sources() -> Vec<Source> {

@@ -49,7 +49,7 @@ impl Cause<'_> {
         let ended = now();
         let events = namespace.kubectl(&["get", "events", "-o", "json"]).ok();
         let events: Value = serde_json::from_str(&events).unwrap();
-        let about = |event: &&Value| {
+        let about = |event: &Value| {
             let name = event["involvedObject"]["name"].as_str().unwrap_or_default();
             event["type"] == "Warning" && name.contains(&format!("{}-server-", self.name))
         };
@@ -58,7 +58,11 @@ impl Cause<'_> {
             let time: Timestamp = text.into_iter().flatten().next()?.parse().ok()?;
             Some(time.as_second()).filter(|time| began <= *time)
         };
-        let warned = events["items"].as_array().unwrap().iter().filter(about);
+        let warned = events["items"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|it| about(it));
         let since = warned.filter_map(when).min().map(|first| ended - first);
         println!("{}: ended {since:?} s after the first warning", self.name);
     }

@@ -75,9 +75,9 @@ impl Ensemble<'_> {
 /// The servers whose pods the steps made go, in the order of their ids.
 fn gone(done: &Value) -> Vec<u8> {
     let steps = done["steps"].as_array().unwrap().iter();
-    let goes = |step: &&Value| ["restart", "empty"].iter().any(|it| step["action"] == *it);
+    let goes = |step: &Value| ["restart", "empty"].iter().any(|it| step["action"] == *it);
     let ids = steps
-        .filter(goes)
+        .filter(|it| goes(it))
         .filter_map(|step| step["server"].as_u64());
     let mut ids: Vec<u8> = ids.map(|id| u8::try_from(id).unwrap()).collect();
     ids.sort_unstable();

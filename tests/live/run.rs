@@ -212,8 +212,8 @@ impl Run {
             "Unable to connect",
             "The connection to",
         ];
-        let why = |line: &&str| begins.iter().any(|words| line.starts_with(words));
-        self.stderr.lines().find(why).unwrap_or_default()
+        let why = |line: &str| begins.iter().any(|words| line.starts_with(words));
+        self.stderr.lines().find(|it| why(it)).unwrap_or_default()
     }
 
     /// The command lines that it says to type.

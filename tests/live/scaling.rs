@@ -181,7 +181,7 @@ const LATE: [&str; 3] = ["server-down", "unsynced", "behind"];
 /// What else `status` finds.
 pub(crate) fn findings(status: &Value) -> Vec<Value> {
     let all = status["findings"].as_array().unwrap().iter();
-    let expected = |finding: &&Value| EXPECTED.iter().any(|id| finding["id"] == *id);
+    let expected = |finding: &Value| EXPECTED.iter().any(|id| finding["id"] == *id);
     all.filter(|finding| !expected(finding) && !knew_late(finding))
         .cloned()
         .collect()

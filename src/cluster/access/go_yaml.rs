@@ -75,9 +75,8 @@ fn place(config: &mut Value, dir: &Path) {
                 fields.get_mut(file).map(absolute);
             }
             let command = fields.get_mut("exec").and_then(|it| it.get_mut("command"));
-            let is_path =
-                |it: &&mut Value| it.as_str().is_some_and(|it| it.contains(MAIN_SEPARATOR));
-            command.filter(is_path).map(absolute);
+            let is_path = |it: &Value| it.as_str().is_some_and(|it| it.contains(MAIN_SEPARATOR));
+            command.filter(|it| is_path(it)).map(absolute);
         }
     }
 }

@@ -165,10 +165,10 @@ impl Cluster {
             held.name
         );
         let objects = lists::list(&api, &ListParams::default().labels(&selector)).await?;
-        let is_marked = |object: &&K| {
+        let is_marked = |object: &K| {
             object.annotations().get(labels::CHANGE).map(String::as_str) == Some(held.id)
         };
-        let is_intent = |object: &&K| object.name_any() == held.name.intent();
+        let is_intent = |object: &K| object.name_any() == held.name.intent();
         for object in objects.iter().filter(|it| !is_marked(it) && !is_intent(it)) {
             let mark = BTreeMap::from([(labels::CHANGE, held.id)]);
             let patch = json!({"metadata": {"uid": object.uid(), "annotations": mark}});

@@ -88,13 +88,13 @@ impl Cluster {
         {
             marks.insert(labels::FOUNDED.to_owned(), (*agreed).clone());
         }
-        let differs = |claim: &&PersistentVolumeClaim| {
+        let differs = |claim: &PersistentVolumeClaim| {
             let have = claim.annotations();
             marks
                 .iter()
                 .any(|(key, value)| have.get(key) != Some(value))
         };
-        for claim in claims.iter().filter(differs) {
+        for claim in claims.iter().filter(|it| differs(it)) {
             let patch = json!({"metadata": {
                 "uid": claim.uid(),
                 "resourceVersion": claim.resource_version(),

@@ -198,7 +198,7 @@ impl Cluster {
 /// What `kubectl apply` manages, if it applied the plugin's own label, too.
 fn by_kubectl(metadata: &ObjectMeta) -> Vec<&ManagedFieldsEntry> {
     let label = format!("f:{}", labels::MANAGED_BY);
-    let is_whole = |entry: &&ManagedFieldsEntry| {
+    let is_whole = |entry: &ManagedFieldsEntry| {
         let fields = entry.fields_v1.as_ref();
         fields.is_some_and(|it| it.0["f:metadata"]["f:labels"][&label].is_object())
             && KUBECTL_APPLY.contains(&entry.manager.as_deref().unwrap_or_default())
@@ -207,7 +207,7 @@ fn by_kubectl(metadata: &ObjectMeta) -> Vec<&ManagedFieldsEntry> {
         .managed_fields
         .iter()
         .flatten()
-        .filter(is_whole)
+        .filter(|it| is_whole(it))
         .collect()
 }
 

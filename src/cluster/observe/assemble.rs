@@ -58,9 +58,9 @@ pub(crate) fn join_one(
         .as_ref()
         .map(|maps| maps.iter().filter(|map| of_it(&map.about)).collect());
     let named = |wanted: String| {
-        let found = |map: &&&Kept<ConfigMap>| map.about.name == wanted;
+        let found = |map: &Kept<ConfigMap>| map.about.name == wanted;
         let maps = maps.as_ref()?;
-        Some(maps.iter().find(found).map(|map| &map.fact))
+        Some(maps.iter().find(|it| found(it)).map(|map| &map.fact))
     };
     let mut seen = Observed {
         namespace: namespace.to_owned(),

@@ -76,8 +76,8 @@ impl Cluster {
                 .iter()
                 .all(|(key, value)| have.get(key) == Some(value))
         };
-        let stays = |pod: &&core::v1::Pod| pod.metadata.deletion_timestamp.is_none();
-        found.iter().filter(stays).any(|pod| !has(pod))
+        let stays = |pod: &core::v1::Pod| pod.metadata.deletion_timestamp.is_none();
+        found.iter().filter(|it| stays(it)).any(|pod| !has(pod))
     }
 
     async fn explain_claim(&self, namespace: &str, claim: &mut Claim) {

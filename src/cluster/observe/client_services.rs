@@ -109,7 +109,7 @@ impl Cluster {
         let named = ListParams::default().fields(&format!("metadata.name={name}"));
         let pods: Vec<Pod> = lists::list(&self.api(), &named).await?;
         let all: Vec<Service> = lists::list(&self.api(), &ListParams::default()).await?;
-        let selects = |service: &&Service| {
+        let selects = |service: &Service| {
             let selector = service.spec.as_ref().and_then(|spec| spec.selector.clone());
             let selector = selector.unwrap_or_default();
             let finds = |pod: &Pod| selects(&selector, pod.labels());
@@ -124,7 +124,7 @@ impl Cluster {
             behind.any(|port| served.contains(&port))
         };
         let service = |sure: bool| {
-            let found = all.iter().filter(selects);
+            let found = all.iter().filter(|it| selects(it));
             let found = found.map(|service| ClientService::new(service, &seen.name, !sure));
             let found = found.filter(|it| it.port.is_some() && (sure || leads(it)));
             found.min_by_key(|service| service.name.len())
@@ -233,8 +233,8 @@ impl ClientService {
 
 /// Which port is the clients': the one called so, else the one at 2181, else one with a name that speaks of clients.
 fn client_port(ports: &[ServicePort], only_clients: bool) -> Option<&ServicePort> {
-    let tcp = |port: &&ServicePort| port.protocol.as_deref().is_none_or(|it| it == "TCP");
-    let ports: Vec<&ServicePort> = ports.iter().filter(tcp).collect();
+    let tcp = |port: &ServicePort| port.protocol.as_deref().is_none_or(|it| it == "TCP");
+    let ports: Vec<&ServicePort> = ports.iter().filter(|it| tcp(it)).collect();
     let first = |so: &dyn Fn(&ServicePort) -> bool| ports.iter().copied().find(|port| so(port));
     let called = |port: &ServicePort, word: &str| {
         port.name.as_deref().is_some_and(|name| name.contains(word))

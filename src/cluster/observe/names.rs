@@ -90,7 +90,7 @@ impl Cluster {
     pub(crate) async fn free_volumes(&self, class: Option<&str>) -> Result<usize, Fault> {
         let kind = ApiResource::erase::<v1::PersistentVolume>(&());
         let api = Api::<DynamicObject>::all_with(self.client.clone(), &kind);
-        let is_free = |it: &&DynamicObject| {
+        let is_free = |it: &DynamicObject| {
             it.data["status"]["phase"] == "Available"
                 && it.data["spec"]["storageClassName"].as_str() == class
         };
@@ -98,7 +98,7 @@ impl Cluster {
             .list(&ListParams::default())
             .await?
             .iter()
-            .filter(is_free)
+            .filter(|it| is_free(it))
             .count())
     }
 

@@ -107,8 +107,8 @@ impl Cluster {
         finder.note_all(wanted(&all_services, &objects.services));
         finder.note_all(wanted(&sets, &objects.stateful_sets));
         // A StatefulSet of just this name may be another tool's ensemble: whoever asks for it must not get this one.
-        let another = |set: &&StatefulSet| ours.is_none() && set.name_any() == name.as_str();
-        finder.note_all(sets.iter().filter(another));
+        let another = |set: &StatefulSet| ours.is_none() && set.name_any() == name.as_str();
+        finder.note_all(sets.iter().filter(|it| another(it)));
         finder.note_all(claims.iter().copied());
 
         // Who has an ensemble beside a release of its name must still be able to change it.
@@ -220,7 +220,7 @@ fn rivals(
     let ours: Vec<_> = objects.stateful_sets.iter().filter_map(of_pods).collect();
     let others = sets.iter().filter(|set| !finder.is_ours(*set));
     let others: Vec<_> = others.filter_map(of_pods).collect();
-    let selects = |service: &&Service| {
+    let selects = |service: &Service| {
         let selector = service.spec.as_ref().and_then(|it| it.selector.as_ref());
         selector.is_some_and(|selector| {
             let any_of =
@@ -229,7 +229,7 @@ fn rivals(
         })
     };
     // A foreign object with one of our names is reported.
-    let named = |service: &&Service| {
+    let named = |service: &Service| {
         objects
             .services
             .iter()
@@ -238,7 +238,7 @@ fn rivals(
     let rivals = all
         .iter()
         .filter(|service| !finder.is_ours(*service) && !named(service))
-        .filter(selects);
+        .filter(|it| selects(it));
     rivals
         .map(|service| format!("Service {}", service.name_any()))
         .collect()
@@ -265,16 +265,16 @@ pub(crate) fn known_identity(secret: &Secret) -> Identity {
 
 /// The ensemble that was deleted, as its disks remember it.
 fn kept_intent(claims: &[&PersistentVolumeClaim]) -> Option<Ensemble> {
-    let remembered = |claim: &&PersistentVolumeClaim| {
+    let remembered = |claim: &PersistentVolumeClaim| {
         let text = claim.annotations().get(labels::INTENT)?;
         serde_json::from_str::<Ensemble>(text).ok()
     };
-    let voted = |claim: &&PersistentVolumeClaim| {
+    let voted = |claim: &PersistentVolumeClaim| {
         let disk = kept(claim);
         (disk.founded.is_some() && !disk.voters.is_empty()).then_some(disk.voters)
     };
-    let ensemble = claims.iter().find_map(remembered)?;
-    let voters = claims.iter().find_map(voted).unwrap_or_default();
+    let ensemble = claims.iter().find_map(|it| remembered(it))?;
+    let voters = claims.iter().find_map(|it| voted(it)).unwrap_or_default();
     Some(ensemble.of_voters(&voters))
 }
 

@@ -32,9 +32,13 @@ pub(crate) fn of(world: &World, of_it: &dyn Fn(&About) -> bool) -> Fact<BTreeMap
 
 fn route(service: &Kept<Service>, servers: &[(ServerId, &Pod)]) -> Route {
     let (created, service) = (service.about.created, &service.fact);
-    let selects = |(_, pod): &&(ServerId, &Pod)| services::selects(&service.selector, &pod.labels);
+    let selects = |(_, pod): &(ServerId, &Pod)| services::selects(&service.selector, &pod.labels);
     Route {
-        servers: servers.iter().filter(selects).map(|(id, _)| *id).collect(),
+        servers: servers
+            .iter()
+            .filter(|it| selects(it))
+            .map(|(id, _)| *id)
+            .collect(),
         selector: labels::query(&service.selector),
         ports: service.direct.clone(),
         created,

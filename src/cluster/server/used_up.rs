@@ -77,8 +77,8 @@ mod tests {
     const BOTH: [&str; 2] = ["connections", "secure_connections"];
 
     fn seen(addresses: &[&str], limit: i64) -> Option<String> {
-        let one = |address: &&str| json!({"remote_socket_address": address, "session_id": 0});
-        let all: Vec<Value> = addresses.iter().map(one).collect();
+        let one = |address: &str| json!({"remote_socket_address": address, "session_id": 0});
+        let all: Vec<Value> = addresses.iter().map(|it| one(it)).collect();
         told(
             &json!({"connections": all, "error": null}),
             &json!({"max_client_cnxns": limit}),
@@ -98,8 +98,8 @@ mod tests {
 
     #[test]
     fn the_most_connections_by_port() {
-        let one = |address: &&str| json!({"remote_socket_address": address});
-        let list = |addresses: &[&str]| addresses.iter().map(one).collect::<Vec<Value>>();
+        let one = |address: &str| json!({"remote_socket_address": address});
+        let list = |addresses: &[&str]| addresses.iter().map(|it| one(it)).collect::<Vec<Value>>();
         let connections = json!({
             "connections": list(&["10.0.0.9:1", "10.0.0.9:2", "10.0.0.8:1"]),
             "secure_connections": list(&["10.0.0.8:2", "10.0.0.8:3", "10.0.0.8:4"]),

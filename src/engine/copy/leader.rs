@@ -109,9 +109,9 @@ fn none(
 /// How to have what a server that runs has on its disk, by kubectl's own means: no verb runs anything in a pod.
 fn left(context: &Context<'_>, seen: &Observed) -> Option<String> {
     let name = &seen.name;
-    let ours = |pod: &&Pod| pod.running && pod.name.starts_with(&format!("{name}-server-"));
+    let ours = |pod: &Pod| pod.running && pod.name.starts_with(&format!("{name}-server-"));
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
-    let pod = &pods.find(ours)?.name;
+    let pod = &pods.find(|it| ours(it))?.name;
     let exec = context.in_namespace(&format!("kubectl exec {pod}"));
     let backup = context.in_namespace(&format!("kubectl zk backup {name} --from -"));
     Some(format!(

@@ -140,9 +140,9 @@ impl<'a> Taken<'a> {
     /// Records from time to time that a command drives it. It does no harm if that is lost: it only informs others.
     pub(crate) async fn is_alive(&self, seen: &Observed) {
         let now = self.context.cluster.now();
-        let due = |there: &&Change| there.seen.max(self.told.get()) + ALIVE <= now;
-        let due = |there: &&Change| self.is_in(seen) && due(there) || there.left;
-        let Some(there) = seen.change.as_ref().filter(due) else {
+        let due = |there: &Change| there.seen.max(self.told.get()) + ALIVE <= now;
+        let due = |there: &Change| self.is_in(seen) && due(there) || there.left;
+        let Some(there) = seen.change.as_ref().filter(|it| due(it)) else {
             return;
         };
         // What was seen may be older than that.

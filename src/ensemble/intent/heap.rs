@@ -67,8 +67,8 @@ pub fn given(flags: &str) -> Option<i128> {
 
 /// The flags that change nothing.
 pub(crate) fn without_effect(flags: &str) -> impl Iterator<Item = &str> {
-    let has_none = |flag: &&str| OF_MEMORY.iter().any(|known| flag.starts_with(known));
-    flags.split_whitespace().filter(has_none)
+    let has_none = |flag: &str| OF_MEMORY.iter().any(|known| flag.starts_with(known));
+    flags.split_whitespace().filter(move |it| has_none(it))
 }
 
 /// The last of these flags, and its size in MiB; none where that is no size.

@@ -166,8 +166,8 @@ const ASKED: [&str; 3] = ["srvr", "mntr", "conf"];
 fn check_words(key: &str, value: &str) -> Result<(), InvalidSetting> {
     let bare = key.strip_prefix("zookeeper.").unwrap_or(key);
     let words: Vec<&str> = value.split(',').map(str::trim).collect();
-    let lacks = |word: &&str| !words.contains(word) && !words.contains(&"*");
-    let missing: Vec<&'static str> = ASKED.into_iter().filter(lacks).collect();
+    let lacks = |word: &str| !words.contains(&word) && !words.contains(&"*");
+    let missing: Vec<&'static str> = ASKED.into_iter().filter(|it| lacks(it)).collect();
     if bare == "4lw.commands.whitelist" && !missing.is_empty() {
         Err(InvalidSetting::Words(missing))
     } else {

@@ -57,8 +57,8 @@ impl Observed {
 
     /// The servers whose disks are being deleted: their data is gone once their pods are. Such a disk counts as none.
     pub(crate) fn losing_disks(&self) -> BTreeSet<ServerId> {
-        let goes = |member: &&Member| member.claim.as_ref().is_some_and(|claim| !claim.lasts());
-        let members = self.members.values().filter(goes);
+        let goes = |member: &Member| member.claim.as_ref().is_some_and(|claim| !claim.lasts());
+        let members = self.members.values().filter(|it| goes(it));
         members.map(|member| member.id).collect()
     }
 

@@ -30,8 +30,8 @@ fn stale_addresses(seen: &Observed) -> Vec<Case> {
     let Fact::Known(written) = &seen.addresses else {
         return Vec::new();
     };
-    let reads = |member: &&Member| member.workload.as_ref().is_some_and(|it| !it.service_links);
-    let readers: Vec<&Member> = seen.members.values().filter(reads).collect();
+    let reads = |member: &Member| member.workload.as_ref().is_some_and(|it| !it.service_links);
+    let readers: Vec<&Member> = seen.members.values().filter(|it| reads(it)).collect();
     if !is_settled(seen) || readers.is_empty() {
         return Vec::new();
     }
@@ -54,11 +54,14 @@ fn stale_addresses(seen: &Observed) -> Vec<Case> {
 /// comes first, and its repair writes them down.
 fn wrong(seen: &Observed, written: &BTreeMap<ServerId, String>) -> Vec<ServerId> {
     let listed = |id: ServerId| Some(&seen.committed()?.servers.get(&id)?.host);
-    let differs = |member: &&Member| {
+    let differs = |member: &Member| {
         let address = member.address.as_ref();
         address.is_some() && listed(member.id) == address && written.get(&member.id) != address
     };
-    standing(seen).filter(differs).map(|it| it.id).collect()
+    standing(seen)
+        .filter(|it| differs(it))
+        .map(|it| it.id)
+        .collect()
 }
 
 pub(super) const SERVICE_LINKS: Rule = Rule {
@@ -71,11 +74,11 @@ pub(super) const SERVICE_LINKS: Rule = Rule {
 
 /// Servers of an earlier version.
 fn service_links(seen: &Observed) -> Vec<Case> {
-    let has_them = |member: &&Member| member.workload.as_ref().is_some_and(|it| it.service_links);
+    let has_them = |member: &Member| member.workload.as_ref().is_some_and(|it| it.service_links);
     let ids: Vec<ServerId> = seen
         .members
         .values()
-        .filter(has_them)
+        .filter(|it| has_them(it))
         .map(|it| it.id)
         .collect();
     if !is_settled(seen) || ids.is_empty() {

@@ -70,8 +70,8 @@ pub(super) const DIFFERENT_DIGESTS: Rule = Rule {
 /// The newest transaction of which all tell the digest, if they are several.
 pub(crate) fn shared_transaction(seen: &Observed) -> Option<Zxid> {
     let (_, any) = reports(seen).nth(1)?;
-    let is_shared = |zxid: &&Zxid| reports(seen).all(|(_, it)| it.digests.contains_key(zxid));
-    any.digests.keys().rev().find(is_shared).copied()
+    let is_shared = |zxid: &Zxid| reports(seen).all(|(_, it)| it.digests.contains_key(zxid));
+    any.digests.keys().rev().find(|it| is_shared(it)).copied()
 }
 
 /// The leader may be the one that differs: it names those whose digest is not that of most servers.

@@ -101,11 +101,11 @@ pub(super) const CHANGE_LEFT: Rule = Rule {
 
 /// An announced change that no command drives any more: how to continue it, and how to revert it.
 fn left_alone(seen: &Observed) -> Vec<Case> {
-    let left = |change: &&Change| {
+    let left = |change: &Change| {
         let stand = stand(change, seen);
         matches!(stand, Stand::Settling | Stand::Left) && !is_told_already(change, seen)
     };
-    let Some(change) = seen.change.as_ref().filter(left) else {
+    let Some(change) = seen.change.as_ref().filter(|it| left(it)) else {
         return Vec::new();
     };
     let back = back(&change.aim, seen).map(|command| in_namespace(seen, &command));

@@ -91,11 +91,11 @@ fn new_identity(seen: &Observed) -> Vec<Case> {
     let Fact::Known(Some(identity)) = &seen.identity else {
         return Vec::new();
     };
-    let is_older = |member: &&Member| {
+    let is_older = |member: &Member| {
         let started = member.pod.as_ref().and_then(|pod| pod.running_since);
         started.is_some_and(|started| started < identity.since)
     };
-    let older = seen.members.values().filter(is_older);
+    let older = seen.members.values().filter(|it| is_older(it));
     let older: Vec<ServerId> = older.map(|member| member.id).collect();
     if older.is_empty() || !is_settled(seen) || !other_identity(seen).is_empty() {
         return Vec::new();

@@ -25,8 +25,8 @@ fn kept_disks(seen: &Observed) -> Vec<Case> {
         return Vec::new();
     }
     let wanted = seen.ensemble().map(Ensemble::roles).unwrap_or_default();
-    let unused = |id: &&ServerId| !seen.members.contains_key(id) && !wanted.contains_key(id);
-    let kept: Vec<ServerId> = seen.disks.iter().filter(unused).copied().collect();
+    let unused = |id: &ServerId| !seen.members.contains_key(id) && !wanted.contains_key(id);
+    let kept: Vec<ServerId> = seen.disks.iter().filter(|it| unused(it)).copied().collect();
     let whose = servers(kept.iter().copied());
     let what = match kept.len() {
         0 => return Vec::new(),

@@ -92,10 +92,10 @@ fn strangers(seen: &Observed) -> Vec<Case> {
     let Some(members) = listed(seen).filter(|_| !known) else {
         return Vec::new();
     };
-    let stranger = |member: &&Member| !members.contains(&member.id) && member.pod.is_some();
+    let stranger = |member: &Member| !members.contains(&member.id) && member.pod.is_some();
     seen.members
         .values()
-        .filter(stranger)
+        .filter(|it| stranger(it))
         .map(|member| {
             let what = format!("server {} is running but is not a member of the committed configuration: it does not vote", member.id);
             let fix = in_namespace(seen, &format!("kubectl zk exec {} conf", seen.name));

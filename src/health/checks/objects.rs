@@ -245,12 +245,12 @@ pub(crate) fn is_settled(seen: &Observed) -> bool {
 pub(super) fn standing(seen: &Observed) -> impl Iterator<Item = &Member> {
     let wanted = seen.ensemble().map(Ensemble::roles).unwrap_or_default();
     let listed = seen.committed().map(Membership::roles).unwrap_or_default();
-    let stays = move |member: &&Member| {
+    let stays = move |member: &Member| {
         let (id, pod) = (&member.id, member.pod.as_ref());
         let belongs = wanted.contains_key(id) || listed.contains_key(id);
         belongs && !seen.leaving.contains(id) && pod.is_some_and(|pod| !pod.deleting)
     };
-    seen.members.values().filter(stays)
+    seen.members.values().filter(move |it| stays(it))
 }
 
 /// Makes what is missing, and takes back what others changed.

@@ -118,8 +118,8 @@ fn lists(seen: &Observed) -> Option<(&Ensemble, Roles)> {
 
 /// The servers of one that the other lacks.
 fn missing(one: &Roles, other: &Roles) -> BTreeSet<ServerId> {
-    let lacks = |id: &&ServerId| !other.contains_key(id);
-    one.keys().filter(lacks).copied().collect()
+    let lacks = |id: &ServerId| !other.contains_key(id);
+    one.keys().filter(|it| lacks(it)).copied().collect()
 }
 
 fn changing(wanted: &Roles, have: &Roles, role: Role) -> BTreeSet<ServerId> {

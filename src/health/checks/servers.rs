@@ -69,7 +69,7 @@ const UNREADY: i64 = 120;
 
 /// Servers that serve, and to which no client is sent.
 fn not_ready(seen: &Observed) -> Vec<Case> {
-    let late = |pod: &&Pod| {
+    let late = |pod: &Pod| {
         let patience = if pod.other.is_some() { HELD } else { UNREADY };
         let since = pod.unready_since;
         since.is_some_and(|since| since + patience < seen.now)
@@ -79,7 +79,7 @@ fn not_ready(seen: &Observed) -> Vec<Case> {
             .pod
             .as_ref()
             .filter(|pod| !pod.deleting && !pod.ready);
-        let pod = pod.filter(late)?;
+        let pod = pod.filter(|it| late(it))?;
         let why = pod.other.as_ref().map(|other| other.what.as_str());
         let why = why.unwrap_or("its readiness probe has not passed");
         let what = format!(

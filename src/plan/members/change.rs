@@ -73,10 +73,10 @@ impl Look<'_> {
         let have = config.roles();
         let differs = |(id, role): &(&ServerId, &Role)| have.get(id) != Some(role);
         let join = self.wanted.iter().filter(differs);
-        let gone = |id: &&ServerId| !self.wanted.contains_key(id);
+        let gone = |id: &ServerId| !self.wanted.contains_key(id);
         let mut change = Change {
             join: join.map(|(id, role)| (*id, *role)).collect(),
-            leave: have.keys().filter(gone).copied().collect(),
+            leave: have.keys().filter(|it| gone(it)).copied().collect(),
         };
         if let Some((leader, _)) = self.seen.leader()
             && change.touches(leader.id)

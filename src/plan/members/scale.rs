@@ -181,11 +181,16 @@ impl Look<'_> {
 
     /// All that join may start together: each begins without a vote.
     fn start(&self) -> Option<Next> {
-        let missing = |id: &&ServerId| {
+        let missing = |id: &ServerId| {
             let member = self.seen.members.get(id);
             member.is_none_or(|member| member.workload.is_none())
         };
-        let servers: BTreeSet<ServerId> = self.wanted.keys().filter(missing).copied().collect();
+        let servers: BTreeSet<ServerId> = self
+            .wanted
+            .keys()
+            .filter(|it| missing(it))
+            .copied()
+            .collect();
         (!servers.is_empty()).then_some(Next::Do(Step::Start { servers }))
     }
 
@@ -224,9 +229,9 @@ impl Look<'_> {
 
     /// What is left of servers that are gone.
     fn remove(&self) -> Option<Next> {
-        let unwanted = |id: &&ServerId| !self.wanted.contains_key(id);
+        let unwanted = |id: &ServerId| !self.wanted.contains_key(id);
         let leftover = self.seen.services.iter().chain(&self.seen.disks);
-        let ids: BTreeSet<ServerId> = leftover.filter(unwanted).copied().collect();
+        let ids: BTreeSet<ServerId> = leftover.filter(|it| unwanted(it)).copied().collect();
         match self.removal(&ids) {
             Step::Remove { services, disks } if services.is_empty() && disks.is_empty() => None,
             step => Some(Next::Do(step)),
@@ -247,8 +252,8 @@ impl Look<'_> {
     /// Stops these, and waits until their pods are gone; nothing once they are.
     fn ended(&self, ids: &BTreeSet<ServerId>) -> Option<Next> {
         let some = |has: fn(&crate::ensemble::Member) -> bool| -> BTreeSet<ServerId> {
-            let there = |id: &&ServerId| self.seen.members.get(id).is_some_and(has);
-            ids.iter().filter(there).copied().collect()
+            let there = |id: &ServerId| self.seen.members.get(id).is_some_and(has);
+            ids.iter().filter(|it| there(it)).copied().collect()
         };
         let running = some(|member| member.workload.is_some());
         let ending = some(|member| member.pod.is_some());
@@ -274,8 +279,8 @@ impl Look<'_> {
     /// Servers that have a StatefulSet or a pod.
     fn present(&self) -> impl Iterator<Item = ServerId> {
         let there =
-            |member: &&crate::ensemble::Member| member.workload.is_some() || member.pod.is_some();
-        let members = self.seen.members.values().filter(there);
+            |member: &crate::ensemble::Member| member.workload.is_some() || member.pod.is_some();
+        let members = self.seen.members.values().filter(move |it| there(it));
         members.map(|member| member.id)
     }
 

@@ -93,16 +93,20 @@ fn told(roll: &Roll<'_>) -> BTreeSet<ServerId> {
         return BTreeSet::new();
     };
     let workload = |id: &ServerId| roll.seen.members.get(id)?.workload.as_ref();
-    let bears = |id: &&ServerId| workload(id).is_some_and(|it| it.mark.as_ref() == Some(mark));
-    roll.whom.iter().filter(bears).copied().collect()
+    let bears = |id: &ServerId| workload(id).is_some_and(|it| it.mark.as_ref() == Some(mark));
+    roll.whom.iter().filter(|it| bears(it)).copied().collect()
 }
 
 /// Those that an interrupted restart has not marked: their marks are older than those of the servers waiting for theirs.
 fn unmarked(roll: &Roll<'_>) -> BTreeSet<ServerId> {
     let mark = |id: &ServerId| roll.seen.members.get(id)?.workload.as_ref()?.marked;
     let last = roll.old().filter_map(|id| mark(&id)).max();
-    let is_before = |id: &&ServerId| mark(id) < last;
-    roll.whom.iter().filter(is_before).copied().collect()
+    let is_before = |id: &ServerId| mark(id) < last;
+    roll.whom
+        .iter()
+        .filter(|it| is_before(it))
+        .copied()
+        .collect()
 }
 
 #[cfg(test)]

@@ -88,8 +88,8 @@ impl<'a> Progress<'a> {
 
     fn say_changes(&mut self, lines: &[Line]) {
         for line in lines {
-            let same = |said: &&Line| said.label == line.label && said.state == line.state;
-            if !self.said.iter().any(|said| same(&said)) {
+            let same = |said: &Line| said.label == line.label && said.state == line.state;
+            if !self.said.iter().any(same) {
                 self.ui.status(&format!("{}: {}", line.label, line.state));
             }
         }

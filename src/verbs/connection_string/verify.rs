@@ -161,8 +161,8 @@ async fn by_forward(
     found: &Found,
     route: &Route,
 ) -> Result<Vec<Check>, Error> {
-    let of_route = |service: &&ClientService| service.name == route.service;
-    let behind = match found.services.iter().find(of_route) {
+    let of_route = |service: &ClientService| service.name == route.service;
+    let behind = match found.services.iter().find(|it| of_route(it)) {
         Some(service) => context.cluster.endpoints(service).await,
         None => Ok(Vec::new()),
     };

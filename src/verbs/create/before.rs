@@ -84,7 +84,7 @@ pub(crate) async fn look(
 impl Before<'_> {
     async fn rights(&self) -> CheckedView {
         let (id, fine) = ("rights", "you have the rights that `create` needs");
-        let is_needed = |need: &&Need| {
+        let is_needed = |need: &Need| {
             let is_asked = need.resource != POLICIES || self.ensemble.network_policy;
             need.without == Without::Fails && is_asked
         };
@@ -93,7 +93,7 @@ impl Before<'_> {
             let object = first_object(&self.ensemble.name, right, on);
             async move { (need, self.context.cluster.may(right, on, object).await) }
         };
-        let asked = stream::iter(VERB.needs.iter().filter(is_needed).map(ask));
+        let asked = stream::iter(VERB.needs.iter().filter(|it| is_needed(it)).map(ask));
         let answers: Vec<_> = asked.buffered(AT_ONCE).collect().await;
         let mut missing = Vec::new();
         for (need, answer) in answers {

@@ -65,10 +65,10 @@ impl<S: Stream<Item = Line> + Unpin> Merged<S> {
             .await
             .is_err()
         {
-            let silent = |log: &&mut One<S>| log.next.is_none() && log.state == State::Speaks;
+            let silent = |log: &One<S>| log.next.is_none() && log.state == State::Speaks;
             self.logs
                 .iter_mut()
-                .filter(silent)
+                .filter(|it| silent(it))
                 .for_each(|log| log.state = State::Quiet);
         }
     }

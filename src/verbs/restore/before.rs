@@ -91,10 +91,15 @@ pub(super) async fn can_finish(
     folder: &Path,
 ) -> Result<(), Error> {
     tempfile::tempfile_in(folder).map_err(|why| unwritten(folder, why))?;
-    let is_needed = |it: &&Need| {
+    let is_needed = |it: &Need| {
         it.without == Without::Fails && (it.resource != POLICIES || ensemble.network_policy)
     };
-    for need in needs.into_iter().flatten().chain(MORE).filter(is_needed) {
+    for need in needs
+        .into_iter()
+        .flatten()
+        .chain(MORE)
+        .filter(|it| is_needed(it))
+    {
         let on = need.group_and_resource();
         if !context
             .cluster

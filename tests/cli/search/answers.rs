@@ -176,13 +176,13 @@ pub(crate) fn said(server: &Server, word: &str) -> Vec<u8> {
         let mut answer = texts::answer(server, word);
         if word == "mntr" {
             let text = String::from_utf8_lossy(&answer).into_owned();
-            let read = |line: &&str| {
+            let read = |line: &str| {
                 let key = line.trim_start_matches("zk_").split('\t').next();
                 key.is_some_and(|key| READ.contains(&key)) || !line.starts_with("zk_")
             };
             answer = text
                 .split_inclusive('\n')
-                .filter(read)
+                .filter(|it| read(it))
                 .collect::<String>()
                 .into();
         }

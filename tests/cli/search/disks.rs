@@ -153,8 +153,8 @@ impl Disks {
             return;
         };
         let last = from.last;
-        let ready = |it: &&mut Process| it.began && !it.refused && LOOKS <= it.looks;
-        for server in self.servers.values_mut().filter(ready) {
+        let ready = |it: &Process| it.began && !it.refused && LOOKS <= it.looks;
+        for server in self.servers.values_mut().filter(|it| ready(it)) {
             let Some(disk) = self.claims.get_mut(&server.claim) else {
                 continue;
             };

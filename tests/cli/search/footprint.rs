@@ -31,8 +31,8 @@ impl Footprint {
             one.intersection(other).next().is_some()
         };
         let objects = |things: &BTreeSet<Thing>| -> BTreeSet<Thing> {
-            let named = |(kind, name): &&Thing| !name.is_empty() || kind == "servers";
-            things.iter().filter(named).cloned().collect()
+            let named = |(kind, name): &Thing| !name.is_empty() || kind == "servers";
+            things.iter().filter(|it| named(it)).cloned().collect()
         };
         same(&event.reads, &self.writes)
             || same(&event.writes, &self.reads)

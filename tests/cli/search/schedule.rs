@@ -224,7 +224,7 @@ impl FromStr for Schedule {
         let [size, first, second, turns, words @ ..] = &parts[..] else {
             return Err(wrong());
         };
-        let number = |word: &&str| word.parse::<usize>().map_err(|_| wrong());
+        let number = |word: &str| word.parse::<usize>().map_err(|_| wrong());
         let mut schedule = Self::new(size.parse().map_err(|_| wrong())?, [first, second]);
         let turns: Vec<&str> = turns.split_whitespace().collect();
         if let ["late", at, how, until] = &turns[..] {
@@ -234,7 +234,10 @@ impl FromStr for Schedule {
                 until: number(until)?,
             });
         } else {
-            schedule.switches = turns.iter().map(number).collect::<Result<_, _>>()?;
+            schedule.switches = turns
+                .iter()
+                .map(|it| number(it))
+                .collect::<Result<_, _>>()?;
         }
         schedule.hour = words.contains(&"hour");
         schedule.knobs.slot = !words.contains(&"no-slot");

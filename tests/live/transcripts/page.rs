@@ -78,11 +78,15 @@ pub(crate) fn all() -> Vec<String> {
         "*.md",
     ]);
     let listed = String::from_utf8(files.output().unwrap().stdout).unwrap();
-    let has = |path: &&str| {
+    let has = |path: &str| {
         let text = std::fs::read_to_string(format!("{ROOT}/{path}"));
         text.unwrap_or_default().contains("```console")
     };
-    listed.lines().filter(has).map(str::to_owned).collect()
+    listed
+        .lines()
+        .filter(|it| has(it))
+        .map(str::to_owned)
+        .collect()
 }
 
 #[test]

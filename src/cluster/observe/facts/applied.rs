@@ -35,17 +35,20 @@ pub(crate) fn applied_over<K: Object>(live: &K, wanted: &K) -> (Value, bool) {
 /// have, and maps and lists that are one value. What a restart marks is patched, and stays.
 fn no_longer(object: &Value, metadata: &ObjectMeta, wanted: &Value) -> Vec<Field> {
     let applied =
-        |entry: &&ManagedFieldsEntry| is_ours(entry) && entry.operation.as_deref() == Some("Apply");
+        |entry: &ManagedFieldsEntry| is_ours(entry) && entry.operation.as_deref() == Some("Apply");
     let is_whole = |path: &Path| {
         let found = find(object, path);
         let value = found.and_then(|(at, key)| object.pointer(&at)?.get(key));
         value.is_some_and(|value| value.is_object() || value.is_array())
     };
-    let ours: Vec<Path> = entries(metadata).filter(applied).flat_map(paths).collect();
+    let ours: Vec<Path> = entries(metadata)
+        .filter(|it| applied(it))
+        .flat_map(paths)
+        .collect();
     let is_above = |path: &Path, other: &Path| path.len() < other.len() && other.starts_with(path);
     let is_leaf = |path: &Path| !ours.iter().any(|other| is_above(path, other));
-    let changes = |path: &&Path| find(wanted, path).is_none() || is_leaf(path) && is_whole(path);
-    let gone = ours.iter().filter(changes).cloned();
+    let changes = |path: &Path| find(wanted, path).is_none() || is_leaf(path) && is_whole(path);
+    let gone = ours.iter().filter(|it| changes(it)).cloned();
     let field = |path| Field {
         path,
         by: labels::MANAGER.to_owned(),

@@ -17,14 +17,14 @@ pub(crate) fn workload(set: &StatefulSet) -> observed::Workload {
     let replicas = set.spec.as_ref().and_then(|spec| spec.replicas);
     let status = set.status.as_ref();
     let is_newest =
-        |status: &&StatefulSetStatus| set.metadata.generation <= status.observed_generation;
+        |status: &StatefulSetStatus| set.metadata.generation <= status.observed_generation;
     observed::Workload {
         name: set.metadata.name.clone().unwrap_or_default(),
         uid: set.metadata.uid.clone().unwrap_or_default(),
         ensemble: selected(set),
         replicas: replicas.unwrap_or(1),
         revision: status
-            .filter(is_newest)
+            .filter(|it| is_newest(it))
             .and_then(|status| status.update_revision.clone()),
         failed_create: None,
         unlabelled: false,

@@ -114,12 +114,16 @@ fn backups(job: CronJob) -> Backups {
 
 /// The last of the others that manage some of its data.
 fn editor(metadata: &ObjectMeta) -> Option<&ManagedFieldsEntry> {
-    let writes = |entry: &&ManagedFieldsEntry| {
+    let writes = |entry: &ManagedFieldsEntry| {
         let fields = entry.fields_v1.as_ref();
         entry.manager.as_deref() != Some(labels::MANAGER)
             && fields.is_some_and(|it| it.0.get("f:data").is_some())
     };
-    let others = metadata.managed_fields.iter().flatten().filter(writes);
+    let others = metadata
+        .managed_fields
+        .iter()
+        .flatten()
+        .filter(|it| writes(it));
     others.max_by_key(|entry| seconds(entry.time.as_ref()))
 }
 

@@ -54,7 +54,7 @@ fn completed(leader: &Answer, others: &[&Answer]) -> Option<Answer> {
             && roles(it) == roles(list)
             && it.votes == Membership::default().votes
     };
-    let follows = |it: &&Answer| {
+    let follows = |it: &Answer| {
         it.mode == Mode::Follower
             && it.zxid.epoch() == leader.zxid.epoch()
             && it.config.as_ref().is_some_and(is_same)
@@ -68,7 +68,7 @@ fn completed(leader: &Answer, others: &[&Answer]) -> Option<Answer> {
     ];
     let agree = voters == followers + 1
         && counts == [voters, followers, 0, 0].map(Some)
-        && others.iter().all(follows);
+        && others.iter().all(|it| follows(it));
     let untold = list
         .servers
         .keys()

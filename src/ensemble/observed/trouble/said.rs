@@ -104,7 +104,7 @@ pub(super) fn of_pull(message: &str) -> &str {
 /// The line of a termination message, or of a log's end, that says most: what an exception was caused by, or the last that
 /// is no stack frame and no noise.
 fn of_end(message: &str) -> &str {
-    let tells = |line: &&str| {
+    let tells = |line: &str| {
         let frame = line.starts_with("at ") || line.starts_with("... ");
         !line.is_empty() && !frame && !NOISE.iter().any(|noise| line.contains(noise))
     };
@@ -118,7 +118,7 @@ fn of_end(message: &str) -> &str {
         .find_map(|line| line.get(line.find(OUT_OF_MEMORY)?..));
     memory
         .or(cause)
-        .or_else(|| lines.find(tells))
+        .or_else(|| lines.find(|it| tells(it)))
         .unwrap_or_default()
 }
 
