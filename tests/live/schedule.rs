@@ -56,7 +56,7 @@ fn to_a_claim(zk: &Ensemble<'_>) {
         .says("\"backups\" not found");
     namespace.apply(&json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "backups"},
         "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}));
-    schedule(zk, "61 * * * *", flags)
+    schedule(zk, "0 3 * * someday", flags)
         .ends_with(1)
         .says("spec.schedule");
     assert!(namespace.get("serviceaccount", "zk-backup").is_null());
