@@ -73,7 +73,13 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
     let goes = |thing: &Thing| args.delete_data || !thing.is_data();
     let seen = match (seen, things.iter().any(goes)) {
         (Some(seen), _) if !seen.is_ours() && things.is_empty() => {
-            return Err(by_hand::not_deleted(context, &seen));
+            // What was seen may be the remains of one of ours, which have gone with their namespace since.
+            return Err(
+                match context.cluster.observe(name, Asking::nobody()).await? {
+                    Some(seen) => by_hand::not_deleted(context, &seen),
+                    None => not_found(context, name).await,
+                },
+            );
         }
         (_, false) => return Err(nothing(context, name, &things).await),
         (seen, true) => seen,

@@ -1,5 +1,7 @@
 //! An intent that is gone or cannot be read: nothing is changed by it.
 
+use crate::fake::faults::How;
+use crate::fake::faults::When;
 use crate::rolling::ensemble;
 use crate::rolling::refused::refused;
 
@@ -32,5 +34,20 @@ async fn an_intent_that_is_gone() {
         let said = refused(&world, line).await;
         let gone = "ConfigMap zk (the intent) is missing, but its StatefulSets exist";
         assert!(said.contains(gone), "{line}: {said}");
+    }
+}
+
+/// Kubernetes empties a namespace one kind after another, here the intent first.
+#[tokio::test(start_paused = true)]
+async fn the_rest_goes_while_delete_looks() {
+    for request in 1..16 {
+        let world = ensemble(3, 0).await;
+        world.api.store(|store| store.remove("configmaps", "zk"));
+        world.api.forget();
+        let empty = How::Meanwhile(|store| store.objects.clear());
+        world.api.fault(When::At(request), empty);
+        let said = world.zk("delete zk --yes").await;
+        let is_true = said.exit as u8 == 0 || said.stderr.contains("not found");
+        assert!(is_true, "{request}: {said}");
     }
 }
