@@ -57,7 +57,21 @@ pub(crate) async fn ours(
     if seen.is_ours() {
         Ok(seen)
     } else {
-        Err(by_hand::refused(context, &seen, verb))
+        Err(unless_gone(context, name, by_hand::refused(context, &seen, verb)).await)
+    }
+}
+
+/// The refusal of an ensemble that is not the plugin's, if a second look still finds it. The first may have seen the remains of one
+/// that went with its namespace between two lists.
+pub(crate) async fn unless_gone(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    refusal: Error,
+) -> Error {
+    match Box::pin(context.cluster.observe(name, Asking::nobody())).await {
+        Ok(Some(_)) => refusal,
+        Ok(None) => not_found(context, name).await,
+        Err(fault) => fault.into(),
     }
 }
 

@@ -18,6 +18,7 @@ use crate::engine::refused::Doing;
 use crate::engine::refused::refused;
 use crate::engine::relabelled;
 use crate::engine::target::not_found;
+use crate::engine::target::unless_gone;
 use crate::engine::target::unseen;
 use crate::engine::turn;
 use crate::ensemble::EnsembleName;
@@ -73,13 +74,7 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
     let goes = |thing: &Thing| args.delete_data || !thing.is_data();
     let seen = match (seen, things.iter().any(goes)) {
         (Some(seen), _) if !seen.is_ours() && things.is_empty() => {
-            // What was seen may be the remains of one of ours, which have gone with their namespace since.
-            return Err(
-                match context.cluster.observe(name, Asking::nobody()).await? {
-                    Some(seen) => by_hand::not_deleted(context, &seen),
-                    None => not_found(context, name).await,
-                },
-            );
+            return Err(unless_gone(context, name, by_hand::not_deleted(context, &seen)).await);
         }
         (_, false) => return Err(nothing(context, name, &things).await),
         (seen, true) => seen,

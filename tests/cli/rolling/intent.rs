@@ -51,3 +51,21 @@ async fn the_rest_goes_while_delete_looks() {
         assert!(is_true, "{request}: {said}");
     }
 }
+
+/// The same while another verb lists the objects for the first time.
+#[tokio::test(start_paused = true)]
+async fn the_rest_goes_while_another_verb_looks() {
+    let lines = ["restart zk --yes", "scale zk --replicas 5", "diff zk"];
+    for (line, request) in lines.iter().flat_map(|it| (1..7).map(move |at| (it, at))) {
+        let world = ensemble(3, 0).await;
+        world.api.store(|store| store.remove("configmaps", "zk"));
+        world.api.forget();
+        let empty = How::Meanwhile(|store| store.objects.clear());
+        world.api.fault(When::At(request), empty);
+        let said = world.zk(line).await;
+        assert!(
+            said.stderr.contains("not found"),
+            "{line} {request}: {said}"
+        );
+    }
+}
