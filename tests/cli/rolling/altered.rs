@@ -36,6 +36,24 @@ async fn an_image_is_not_changed_by_a_restart_or_a_replacement() {
     world.zk("restart zk").await.succeeded();
 }
 
+/// `update`, which takes an image back, refuses until the replacement is finished: the two must not name each other.
+#[tokio::test(start_paused = true)]
+async fn a_replacement_that_has_begun_is_not_held_up_by_an_image() {
+    let (world, line) = (
+        ensemble(3, 0).await,
+        "replace zk --id 2 --yes --timeout 20s",
+    );
+    world.api.fault(When::Always("delete pods"), How::Drop);
+    assert_ne!(world.zk(line).await.exit as u8, 0);
+    world.api.forget();
+    world.api.store(|store| {
+        store.change("statefulsets", "zk-server-2", |set| {
+            set["spec"]["template"]["spec"]["containers"][0]["image"] = "zookeeper:3.9.4".into();
+        });
+    });
+    world.zk(line).await.succeeded();
+}
+
 /// A pod that is not ready gets no clients, whatever its server says.
 #[tokio::test(start_paused = true)]
 async fn a_sidecar_that_cannot_be_pulled() {
