@@ -9,6 +9,7 @@ mod claims;
 mod dns;
 mod environment;
 mod file;
+mod fill;
 mod full_disk;
 mod killed;
 mod lists;
