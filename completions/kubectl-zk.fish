@@ -137,7 +137,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cache-d
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l color -d 'Colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l ephemeral -d 'Keep the data in the pods only: it is lost with them'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-inexact -d 'Accept a backup that is not exact: it mixes older and newer nodes'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-inexact -d 'Accept a backup that is not exact: it mixes older and newer nodes, or may lack data'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l discard-data -d 'Throw away the data of a deleted ensemble of this name, and start over'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l with-identity -d 'With --dry-run=client, also print a fresh identity (a Secret)'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l force-conflicts -d 'Take over fields of objects that other managers own'
@@ -839,7 +839,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l probe-
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l allow-inexact -d 'Accept a backup that is not exact: it mixes older and newer nodes'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l allow-inexact -d 'Accept a backup that is not exact: it mixes older and newer nodes, or may lack data'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l no-backup -d 'Do not take that copy'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l undo -d 'Start the servers with their old data, after a restore or a repair --quorum that ended before the new data had arrived'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l discard -d 'Delete the data from before the last restore, which server 1 keeps aside; needs the right to create pods/exec'

@@ -102,4 +102,5 @@ def logs():
     print(count, disorder, f"{delay:.2f}")
 
 
-{it.__name__: it for it in (fill, raw, walk, write, logs)}[sys.argv[1]](*sys.argv[2:])
+if __name__ == "__main__":
+    {it.__name__: it for it in (fill, raw, walk, write, logs)}[sys.argv[1]](*sys.argv[2:])

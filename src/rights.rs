@@ -16,8 +16,8 @@ use k8s_openapi::api::rbac::v1::RoleBinding;
 use k8s_openapi::api::rbac::v1::RoleRef;
 use k8s_openapi::api::rbac::v1::Subject;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
-use sha2::Digest as _;
-use sha2::Sha256;
+use ring::digest::SHA256;
+use ring::digest::digest;
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
@@ -242,8 +242,8 @@ pub(crate) fn binding_name(role: &str, holder: &Holder) -> String {
     if safe == plain {
         return plain;
     }
-    let digest = Sha256::digest(plain.as_bytes());
-    let start = digest[..8]
+    let digest = digest(&SHA256, plain.as_bytes());
+    let start = digest.as_ref()[..8]
         .iter()
         .fold(0_u64, |all, byte| all << 8 | u64::from(*byte));
     format!("{safe}-{start:x}")

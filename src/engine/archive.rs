@@ -7,6 +7,7 @@ pub(crate) mod folder;
 pub(crate) mod given;
 pub(crate) mod no_backup;
 pub(crate) mod parts;
+pub(crate) mod summed;
 
 use std::fs::File;
 use std::io;
@@ -15,8 +16,6 @@ use std::io::Seek as _;
 use std::io::Write;
 use std::path::Path;
 
-use sha2::Digest as _;
-use sha2::Sha256;
 use tar::Builder;
 use tar::Header;
 
@@ -25,11 +24,10 @@ use crate::engine::archive::compression::uncompressed;
 use crate::engine::archive::folder::Files;
 use crate::engine::archive::given::Given;
 use crate::engine::archive::no_backup::NoBackup;
-use crate::ensemble::text::hex;
+use crate::engine::archive::summed::Summed;
 use crate::ui::format::value;
 use crate::view::API_VERSION;
 use crate::view::backup::BackupView;
-use crate::view::backup::FileView;
 use crate::view::backup::KIND;
 use crate::view::backup::Source;
 use crate::zookeeper::copy::exact;
@@ -38,6 +36,9 @@ use crate::zookeeper::copy::file::BadSnapshot;
 
 /// The name of the manifest.
 const MANIFEST: &str = "manifest.json";
+
+/// How much of a file has the manifest for certain, which comes first: more than one block of zstd.
+pub(crate) const BEGINNING: u64 = 256 << 10;
 
 /// How much is written before somebody may end it.
 const PIECE: usize = 1 << 20;
@@ -50,60 +51,6 @@ pub(crate) struct Backup {
     pub(crate) manifest: BackupView,
     /// In a file that has no name, at its beginning.
     pub(crate) snapshot: File,
-}
-
-/// Writes or reads through, and sums up what passed.
-pub(crate) struct Summed<T> {
-    through: T,
-    size: u64,
-    sum: Sha256,
-}
-
-impl<T> Summed<T> {
-    pub(crate) fn new(through: T) -> Self {
-        Self {
-            through,
-            size: 0,
-            sum: Sha256::new(),
-        }
-    }
-
-    /// What passed, under this name.
-    pub(crate) fn into_file(self, name: String) -> (T, FileView) {
-        let file = FileView {
-            name,
-            size: self.size,
-            sha256: hex(&self.sum.finalize()),
-        };
-        (self.through, file)
-    }
-}
-
-impl<T> Summed<T> {
-    fn passed(&mut self, bytes: &[u8]) {
-        self.size += bytes.len() as u64;
-        self.sum.update(bytes);
-    }
-}
-
-impl<R: Read> Read for Summed<R> {
-    fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
-        let count = self.through.read(bytes)?;
-        self.passed(&bytes[..count]);
-        Ok(count)
-    }
-}
-
-impl<W: Write> Write for Summed<W> {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let count = self.through.write(bytes)?;
-        self.passed(&bytes[..count]);
-        Ok(count)
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        self.through.flush()
-    }
 }
 
 /// Writes a backup, piece by piece: between two of them others get their turn, and it may be dropped.
@@ -157,8 +104,8 @@ pub(crate) fn made(
     since: &Since,
     folder: &Path,
 ) -> Result<Backup, BadSnapshot> {
-    let mut output = Summed::new(tempfile::tempfile_in(folder)?);
-    let exact = exact::write(tree, since, &mut output)?;
+    let file = tempfile::tempfile_in(folder)?;
+    let (exact, output) = summed::written(file, |output| exact::write(tree, since, output))?;
     let (mut file, snapshot) = output.into_file(format!("snapshot.{:x}", exact.zxid));
     file.rewind()?;
     let mut manifest = BackupView::new(source, &exact, since.digest(), snapshot);

@@ -18,7 +18,7 @@ pub(crate) struct Endpoint {
 pub(crate) struct Reading {
     #[command(flatten)]
     pub(crate) endpoint: Endpoint,
-    /// Accept a backup that is not exact: it mixes older and newer nodes
+    /// Accept a backup that is not exact: it mixes older and newer nodes, or may lack data
     #[arg(long, requires = "from")]
     pub(crate) allow_inexact: bool,
 }

@@ -5,8 +5,8 @@ use std::fmt::Write as _;
 
 use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
-use sha2::Digest as _;
-use sha2::Sha256;
+use ring::digest;
+use ring::digest::SHA256;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels;
@@ -89,12 +89,12 @@ fn zoo_cfg(ensemble: &Ensemble) -> String {
 }
 
 fn hash(data: &BTreeMap<String, String>) -> String {
-    let mut hasher = Sha256::new();
+    let mut hasher = digest::Context::new(&SHA256);
     for part in data.iter().flat_map(|(name, text)| [name, text]) {
-        hasher.update(part.len().to_be_bytes());
-        hasher.update(part);
+        hasher.update(&part.len().to_be_bytes());
+        hasher.update(part.as_bytes());
     }
-    hex(&hasher.finalize())[..HASH_DIGITS].to_owned()
+    hex(hasher.finish().as_ref())[..HASH_DIGITS].to_owned()
 }
 
 fn config_map(metadata: ObjectMeta, data: BTreeMap<String, String>) -> ConfigMap {

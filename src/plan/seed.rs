@@ -158,6 +158,11 @@ pub(crate) fn only_starts(aim: &Aim, seen: &Observed, site: &Site) -> Option<Str
         .then(|| seeded.uuid.clone())
 }
 
+/// Whether servers may have run with their old data since the new data arrived: someone has created them again, before the fence.
+pub(crate) fn old_data_ran(seeded: &Seeded, site: &Site) -> bool {
+    site.has_sets && site.identity.as_ref() != Some(&seeded.uuid)
+}
+
 /// Why its servers must not be stopped for that.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum Refusal {

@@ -71,6 +71,9 @@ async fn back_up(
     let written = place.write(&mut backup, now).await?;
     say(context, &backup.manifest, written.map(|_| &place));
     is_whole(&backup.manifest, args.from.is_some())?;
+    if written.is_none() {
+        return Err(not_replaced(&place));
+    }
     if !backup.manifest.exact && (args.record || args.is_last) {
         let error = Error::new(
             Kind::Cluster,
@@ -104,6 +107,12 @@ fn say(context: &Context<'_>, manifest: &BackupView, place: Option<&Place<'_>>) 
     if !manifest.exact {
         context.ui.warning("this backup is not exact: clients wrote while it was made, or the server has no digest that would show it; restoring it needs --allow-inexact");
     }
+}
+
+fn not_replaced(place: &Place<'_>) -> Error {
+    let path = place.path.display();
+    let text = format!("{path} is not replaced: it is an exact backup, and the new copy is not");
+    Error::new(Kind::Refused, text).hint("run the same command again, or name another file")
 }
 
 /// The backup is there, whether `status` learns of it or not.

@@ -199,7 +199,7 @@ impl Command {
                     name: &args.name,
                     flags: &args.replacing,
                     timeout: args.timeout,
-                    backs_up: false,
+                    backs_up: true,
                     others: &FOR_RESTORE,
                 };
                 in_place.repair(args.giving_up()).await

@@ -12,6 +12,7 @@ mod seeding;
 mod subtree;
 mod survivors;
 mod there;
+mod top;
 pub(crate) mod whole;
 
 use std::path::PathBuf;

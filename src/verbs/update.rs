@@ -9,8 +9,8 @@ mod wished;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-use sha2::Digest as _;
-use sha2::Sha256;
+use ring::digest::SHA256;
+use ring::digest::digest;
 
 use crate::cluster::Fault;
 use crate::cluster::change::announce::Relied;
@@ -35,6 +35,7 @@ use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::change::Aim;
 use crate::ensemble::change::Verb;
+use crate::ensemble::text::hex;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -112,10 +113,9 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
 fn aim(args: &UpdateArgs, wish: &Ensemble) -> Aim {
     let verb = if args.undo { Verb::Undo } else { Verb::Update };
     let text = serde_json::to_string(wish).unwrap_or_default();
-    let hash = Sha256::digest(text);
-    let hash = hash.iter().take(5).map(|byte| format!("{byte:02x}"));
+    let hash = digest(&SHA256, text.as_bytes());
     Aim {
-        wish: Some(hash.collect()),
+        wish: Some(hex(&hash.as_ref()[..5])),
         ..Aim::of(verb)
     }
 }

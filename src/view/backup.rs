@@ -34,7 +34,8 @@ pub(crate) struct BackupView {
     pub name: String,
     /// Its namespace.
     pub namespace: String,
-    /// The uid of its ConfigMap: an ensemble that is created again has another. Null if it was made by hand, or cannot be seen.
+    /// What tells it from another ensemble of the same name: the uid of its ConfigMap, or else of the controller of its first pod. Null
+    /// if neither was seen.
     #[serde(default)]
     pub uid: Option<String>,
     /// When it was made, as in `2026-12-18T21:13:04Z`.
@@ -43,6 +44,9 @@ pub(crate) struct BackupView {
     pub made_by: String,
     /// The leader's version of ZooKeeper; null where it did not tell.
     pub version: Option<String>,
+    /// The member list in the data, a line for each server; missing if there is none, as before ZooKeeper 3.5, or it was not noted.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub members: Vec<String>,
     /// The data is as it was after this transaction, in hexadecimal.
     #[schemars(regex(pattern = "^0x[0-9a-f]+$"))]
     pub zxid: String,
@@ -139,7 +143,7 @@ pub struct Source<'a> {
     pub name: &'a str,
     /// Its namespace.
     pub namespace: &'a str,
-    /// The uid of its ConfigMap.
+    /// What tells it from another of the same name.
     pub uid: Option<String>,
     /// When it was made.
     pub taken_at: String,
@@ -167,6 +171,7 @@ impl BackupView {
             taken_at: source.taken_at,
             made_by: env!("CARGO_PKG_VERSION").to_owned(),
             version: source.version,
+            members: contents.members.clone(),
             zxid: format!("{:#x}", exact.zxid),
             digest: format!("{:x}", exact.digest),
             verified: leader.map(|digest| digest == exact.digest),
@@ -180,6 +185,11 @@ impl BackupView {
             snapshot,
             ensemble: source.ensemble,
         }
+    }
+
+    /// Whether it is exact, and not known to lack data.
+    pub(crate) fn is_good(&self) -> bool {
+        self.exact && self.verified != Some(false)
     }
 }
 

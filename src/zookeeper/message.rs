@@ -1,4 +1,4 @@
-//! The requests we send and the replies they get, in memory.
+//! The requests we send and the replies they get, in memory. Longer than 300 lines: one table of requests.
 //!
 //! Knows each message's fields. Does not know streams, time, or which reply belongs to which request.
 
@@ -93,6 +93,11 @@ pub enum Request<'a> {
         /// Which.
         path: &'a str,
     },
+    /// Asks how many nodes are below a node, at any depth; since ZooKeeper 3.6.
+    GetAllChildrenNumber {
+        /// Which.
+        path: &'a str,
+    },
     /// Has the server catch up with the leader.
     Sync {
         /// Any path.
@@ -171,6 +176,7 @@ impl Request<'_> {
             Self::Multi(_) => ("multi", 14),
             Self::Reconfig(_) => ("reconfig", 16),
             Self::AuthDigest { .. } => ("auth", 100),
+            Self::GetAllChildrenNumber { .. } => ("getAllChildrenNumber", 104),
             Self::CloseSession => ("closeSession", -11),
         }
     }
@@ -204,7 +210,9 @@ impl Request<'_> {
                 data,
                 version,
             } => encoder.ustring(Some(path)).buffer(data).int(version),
-            Self::GetAcl { path } | Self::Sync { path } => encoder.ustring(Some(path)),
+            Self::GetAcl { path } | Self::GetAllChildrenNumber { path } | Self::Sync { path } => {
+                encoder.ustring(Some(path))
+            }
             Self::SetAcl { path, acl, version } => encoder
                 .ustring(Some(path))
                 .vector(acl, Acl::encode)

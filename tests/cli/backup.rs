@@ -1,6 +1,7 @@
 //! `backup`: what is in the file, and what is said where there is none.
 
 mod admin;
+mod disks;
 mod offline;
 
 use std::collections::BTreeMap;
@@ -16,6 +17,7 @@ use kubectl_zk::zookeeper::wire::Encoder;
 use serde_json::Value;
 use simd_adler32::Adler32;
 
+pub(crate) use crate::backup::disks::disk;
 use crate::fake::World;
 use crate::fake::ensemble::Mood;
 use crate::fake::faults::How;
@@ -101,10 +103,14 @@ async fn without_a_leader_there_is_none() {
 
 /// A log of one transaction: session 7 creates `/late`.
 fn log(zxid: i64) -> Vec<u8> {
+    log_of(zxid, "/late")
+}
+
+fn log_of(zxid: i64, path: &str) -> Vec<u8> {
     let mut bytes = Encoder::default();
     bytes.long(7).int(0).long(zxid).long(0).int(1);
     bytes
-        .ustring(Some("/late"))
+        .ustring(Some(path))
         .buffer(Some(b"?"))
         .int(0)
         .bool(false)
@@ -171,6 +177,17 @@ async fn of_what_a_server_has_on_its_disk() {
         "{}",
         outcome.stderr
     );
+    for restore in ["restore other", "create other", "restore zk --confirm zk"] {
+        let said = world.zk(&format!("{restore} --from {from}")).await;
+        assert!(
+            said.failed().stderr.contains("add --allow-inexact"),
+            "{said}"
+        );
+    }
+    let anyway = world
+        .zk(&format!("restore other --from {from} --allow-inexact"))
+        .await;
+    assert!(anyway.succeeded().stderr.contains("data may be missing"));
     let outcome = world.zk("backup zk --from src -o -").await;
     assert_eq!(outcome.exit, Exit::Usage);
     insta::assert_snapshot!(outcome.stderr, @"error: cannot read the data of a server from src: it has neither the manifest of a backup nor a server's snapshot");

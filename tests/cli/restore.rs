@@ -2,6 +2,7 @@
 
 mod create;
 mod in_place;
+mod quorum;
 mod subtree;
 
 use std::path::PathBuf;

@@ -58,16 +58,25 @@ pub(crate) fn is_exact(backup: &Path, acknowledged: &BTreeSet<String>) -> BTreeM
     nodes
 }
 
-/// Each multi of the writer changes a node in each of eight folders, and adds a sequential one. Gives how many there were.
+/// Each multi of a writer changes a node in each of eight folders, and adds a sequential one. Gives how many there were.
 #[track_caller]
-fn has_no_torn_multi(nodes: &BTreeMap<String, Node>) -> i32 {
-    let node = |number| &nodes[&format!("/writer-multis/{number}/value")];
+pub(crate) fn has_no_torn_multi(nodes: &BTreeMap<String, Node>, writer: &str) -> i32 {
+    let node = |number| &nodes[&format!("{writer}-multis/{number}/value")];
     let versions = [0, 1, 2, 3, 4, 5, 6, 7].map(|number| node(number).stat.version);
-    let queued = nodes
-        .keys()
-        .filter(|it| it.starts_with("/writer-multis/queue/"));
+    let queue = format!("{writer}-multis/queue/");
+    let queued = nodes.keys().filter(|it| it.starts_with(&queue));
     assert_eq!(versions, [i32::try_from(queued.count()).unwrap(); 8]);
     versions[0]
+}
+
+/// A new ensemble from the file has exactly its nodes.
+#[track_caller]
+pub(crate) fn comes_back(namespace: &Namespace, backup: &Path, flags: &[&str]) {
+    let file = backup.to_str().unwrap();
+    namespace
+        .zk(&[&["create", "copy", "--from", file], flags].concat())
+        .ok();
+    assert_eq!(namespace.zk(&["backup", "diff", file, "copy"]).ok(), "");
 }
 
 #[test]
@@ -88,17 +97,41 @@ fn exact_while_clients_write() {
     for _ in 0..BACKUPS {
         let before = acknowledged(&writing.written);
         namespace.zk(&backup).ok();
-        moments.insert(has_no_torn_multi(&is_exact(file.path(), &before)));
+        moments.insert(has_no_torn_multi(
+            &is_exact(file.path(), &before),
+            "/writer",
+        ));
     }
     assert!(
         BACKUPS / 2 < moments.len(),
         "it wrote meanwhile: {moments:?}"
     );
     let written = writing.stop();
+    without_room(&namespace, file.path());
+    comes_back(&namespace, file.path(), &["--replicas=1"]);
+    namespace
+        .zk(&["delete", "copy", "--delete-data", "--yes"])
+        .ok();
     the_drill(&namespace);
     assert_eq!(zk.status()["voters"], 3);
     (1..=3).for_each(|id| zk.verify_at(id, &written));
     from_the_last_server(&namespace, &written);
+}
+
+/// Writing fails in the middle: the earlier backup stays, and nothing else.
+#[track_caller]
+fn without_room(namespace: &Namespace, earlier: &Path) {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("zk.tgz");
+    std::fs::copy(earlier, &file).unwrap();
+    let backup = format!(
+        "kubectl-zk backup zk -o {} -n {}",
+        file.display(),
+        namespace.name
+    );
+    typed(&format!("trap '' XFSZ; ulimit -f 8; ! {backup}")).says("File too large");
+    assert_eq!(folder.path().read_dir().unwrap().count(), 1);
+    assert_eq!(read(&file).0, read(earlier).0);
 }
 
 /// As docs/backup.md has it, line by line: nothing is left but the file.

@@ -15,6 +15,7 @@ use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::OwnerReference;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
 use crate::cluster::observe::facts::containers::server;
@@ -160,13 +161,13 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
         revision: label(&pod.metadata, REVISION).map(str::to_owned),
         created: created(&pod.metadata),
         owner: owner(&pod.metadata),
+        owner_uid: controller(&pod.metadata).map(|it| it.uid.clone()),
     }
 }
 
 /// The controller of a pod. For a `ReplicaSet`, its Deployment, whose name it has, followed by the template's hash.
 pub(crate) fn owner(metadata: &ObjectMeta) -> Option<String> {
-    let owners = metadata.owner_references.as_ref()?;
-    let owner = owners.iter().find(|owner| owner.controller == Some(true))?;
+    let owner = controller(metadata)?;
     let hash = label(metadata, "pod-template-hash").unwrap_or_default();
     let deployment = owner
         .name
@@ -176,6 +177,11 @@ pub(crate) fn owner(metadata: &ObjectMeta) -> Option<String> {
         ("ReplicaSet", Some(name)) => format!("deployment/{name}"),
         (kind, _) => format!("{}/{}", kind.to_lowercase(), owner.name),
     })
+}
+
+fn controller(metadata: &ObjectMeta) -> Option<&OwnerReference> {
+    let owners = metadata.owner_references.as_ref()?;
+    owners.iter().find(|owner| owner.controller == Some(true))
 }
 
 /// Why a node is not ready; none if it is (`Ready` is `Unknown` where the kubelet is not heard of).

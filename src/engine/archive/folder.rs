@@ -18,6 +18,7 @@ use crate::zookeeper::copy::exact::Since;
 use crate::zookeeper::copy::file::BadSnapshot;
 use crate::zookeeper::copy::file::Reader;
 use crate::zookeeper::copy::log;
+use crate::zookeeper::copy::log::BadLog;
 use crate::zookeeper::copy::transaction::Transaction;
 use crate::zookeeper::copy::transaction::follows;
 use crate::zookeeper::copy::tree::Part;
@@ -31,8 +32,8 @@ const NEWEST: usize = 3;
 /// Where the files are.
 pub(crate) enum Files {
     Folder(PathBuf),
-    /// A tar archive.
-    Archive(File),
+    /// A tar archive, and the folders in it that have other data.
+    Archive(File, BTreeSet<PathBuf>),
 }
 
 /// The tree of a snapshot, in a file that has no name.
@@ -48,13 +49,36 @@ impl Files {
     /// Those that were named.
     ///
     /// # Errors
-    /// They are not there.
-    pub(crate) fn of(given: &Given) -> io::Result<Self> {
-        let inner = given.path.join(FOLDER);
-        match given.is_folder() {
-            true if inner.is_dir() => Ok(Self::Folder(inner)),
-            true => Ok(Self::Folder(given.path.clone())),
-            false => given.open().map(Self::Archive),
+    /// They are not there, or are those of several servers.
+    pub(crate) fn of(given: &Given) -> Result<Self, NoBackup> {
+        if !given.is_folder() {
+            return Self::archive(given.open()?);
+        }
+        let inner = Some(given.path.join(FOLDER)).filter(|it| it.is_dir());
+        Ok(Self::Folder(inner.unwrap_or_else(|| given.path.clone())))
+    }
+
+    /// Those in a tar archive. Of several folders with snapshots, the one nearest to the top counts: a restore keeps older data
+    /// further down. Logs may be in a folder of their own (`dataLogDir`).
+    ///
+    /// # Errors
+    /// It is none, or has the data of several servers.
+    pub(crate) fn archive(mut file: File) -> Result<Self, NoBackup> {
+        let mut folders = BTreeSet::new();
+        entries(&mut file, |path, _| {
+            if name(path).starts_with("snapshot.") {
+                folders.insert((path.components().count(), folder(path).to_owned()));
+            }
+            Ok(())
+        })?;
+        match (folders.pop_first(), folders.first()) {
+            (Some((depth, one)), Some((next, other))) if depth == *next => {
+                Err(NoBackup::Several(one, other.clone()))
+            }
+            _ => Ok(Self::Archive(
+                file,
+                folders.into_iter().map(|(_, it)| it).collect(),
+            )),
         }
     }
 
@@ -65,7 +89,7 @@ impl Files {
     pub(crate) fn read(mut self) -> Result<(File, Since), NoBackup> {
         let (tree, logs) = self.newest()?;
         let first = logs.range(..=tree.zxid).next_back().copied();
-        let mut later = BTreeMap::new();
+        let (mut later, mut is_damaged) = (BTreeMap::new(), false);
         self.each(|name, file| {
             if number(name, "log").is_none_or(|number| Some(number) < first) {
                 return Ok(());
@@ -75,15 +99,19 @@ impl Files {
                     later.insert(it.zxid, it);
                 }
             };
-            let read = log::each(BufReader::new(file), add);
-            read.map_err(|why| NoBackup::Log(name.to_owned(), why))
+            match log::each(BufReader::new(file), add) {
+                Err(BadLog::Behind(_)) => is_damaged = true,
+                read => read.map_err(|why| NoBackup::Log(name.to_owned(), why))?,
+            }
+            Ok(())
         })?;
         let mut since = Since {
             zxid: tree.zxid,
             transactions: later.into_values().collect(),
             ..Since::default()
         };
-        since.incomplete = logs.is_empty() || since.last() < tree.last || has_gap(&since);
+        since.incomplete =
+            is_damaged || logs.is_empty() || since.last() < tree.last || has_gap(&since);
         Ok((tree.file, since))
     }
 
@@ -164,26 +192,38 @@ impl Files {
                     }
                 }
             }
-            Self::Archive(file) => {
-                file.rewind()?;
-                let mut archive = tar::Archive::new(uncompressed(file)?);
-                for (place, file) in archive.entries()?.enumerate() {
-                    // What tar says of any other file quotes its bytes.
-                    let other = |why| {
-                        if place == 0 {
-                            NoBackup::Other
-                        } else {
-                            NoBackup::Io(why)
-                        }
-                    };
-                    let mut file = file.map_err(other)?;
-                    let name = name(&file.path()?);
-                    each(&name, &mut file)?;
+            Self::Archive(file, others) => entries(file, |path, file| {
+                if others.contains(folder(path)) {
+                    return Ok(());
                 }
-            }
+                each(&name(path), file)
+            })?,
         }
         Ok(())
     }
+}
+
+/// Each file of a tar archive by its path.
+fn entries(
+    archive: &mut File,
+    mut each: impl FnMut(&Path, &mut dyn Read) -> Result<(), NoBackup>,
+) -> Result<(), NoBackup> {
+    archive.rewind()?;
+    let mut archive = tar::Archive::new(uncompressed(archive)?);
+    for (place, file) in archive.entries()?.enumerate() {
+        // What tar says of any other file quotes its bytes.
+        let mut file = file.map_err(|why| match place {
+            0 => NoBackup::Other,
+            _ => NoBackup::Io(why),
+        })?;
+        let path = file.path()?.into_owned();
+        each(&path, &mut file)?;
+    }
+    Ok(())
+}
+
+fn folder(file: &Path) -> &Path {
+    file.parent().unwrap_or(file)
 }
 
 /// Checks a snapshot; gives the transaction after which its digest was counted, or 0.

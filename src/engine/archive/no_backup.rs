@@ -1,6 +1,7 @@
 //! Why a file or folder is neither a backup nor the data of a server. Reads none.
 
 use std::io;
+use std::path::PathBuf;
 
 use crate::zookeeper::copy::file::BadSnapshot;
 use crate::zookeeper::copy::log::BadLog;
@@ -23,6 +24,9 @@ pub(crate) enum NoBackup {
     /// It has neither a manifest nor a whole snapshot.
     #[error("it has neither the manifest of a backup nor a server's snapshot")]
     Other,
+    /// An archive of several disks.
+    #[error("it has the data of several servers, in {} and {}: unpack it, and name one folder", .0.display(), .1.display())]
+    Several(PathBuf, PathBuf),
     /// A server's newest snapshot, compressed by a rare method (`snapshot.compression.method`).
     #[error("{0} cannot be read: uncompress it first")]
     Snappy(String),

@@ -23,6 +23,8 @@ pub(super) struct Leader {
     pub(super) version: Option<Version>,
     /// Whether it runs standalone, and so takes no observer.
     pub(super) is_alone: bool,
+    /// What tells its ensemble from another of the same name: the uid of the first pod's controller, or of that pod.
+    pub(super) uid: Option<String>,
 }
 
 /// Asks them all at once.
@@ -56,6 +58,7 @@ pub(super) async fn leader(context: &Context<'_>, seen: &Observed) -> Result<Lea
                     pod,
                     version,
                     is_alone,
+                    uid: uid(seen),
                 },
             ))
         }
@@ -71,6 +74,11 @@ pub(super) async fn leader(context: &Context<'_>, seen: &Observed) -> Result<Lea
         }
     }
     Err(none(context, seen, alone, failed))
+}
+
+fn uid(seen: &Observed) -> Option<String> {
+    let first = seen.members.values().find_map(|it| it.pod.as_ref())?;
+    Some(first.owner_uid.as_ref().unwrap_or(&first.uid).clone())
 }
 
 fn none(

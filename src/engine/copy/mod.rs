@@ -17,7 +17,6 @@ use crate::engine::archive;
 use crate::engine::archive::Backup;
 use crate::engine::archive::folder::Files;
 use crate::engine::archive::given::Given;
-use crate::engine::archive::no_backup::NoBackup;
 use crate::engine::copy::leader::Leader;
 use crate::engine::copy::leader::leader;
 use crate::engine::copy::receive::NotReceived;
@@ -63,6 +62,7 @@ impl Copying<'_> {
         let received = tokio::time::timeout(timeout, Box::pin(self.received())).await;
         let (leader, received) = received.unwrap_or_else(|_| Err(late(self.name)))?;
         source.version = leader.version.map(|it| it.to_string());
+        source.uid = source.uid.or(leader.uid);
         self.made(source, received)
     }
 
@@ -72,7 +72,7 @@ impl Copying<'_> {
     /// It is damaged, or something else.
     pub(crate) async fn of_disk(&self, given: &Given) -> Result<Backup, Error> {
         let source = self.source(true).await;
-        let read = Files::of(given).map_err(NoBackup::Io).and_then(Files::read);
+        let read = Files::of(given).and_then(Files::read);
         let (tree, since) = read.map_err(|why| {
             let text = format!("cannot read the data of a server from {}", given.name());
             Error::new(Kind::Usage, text).caused_by(why)

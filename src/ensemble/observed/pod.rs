@@ -69,6 +69,8 @@ pub struct Pod {
     pub created: Option<i64>,
     /// What makes it again, as kubectl names it: `deployment/zookeeper-1`.
     pub owner: Option<String>,
+    /// The uid of its controller.
+    pub owner_uid: Option<String>,
 }
 
 /// A container that is not the server's, as others inject them, in trouble.

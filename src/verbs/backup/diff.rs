@@ -45,7 +45,7 @@ pub(super) async fn with_ensemble(
         now: Timestamp::now(),
     };
     let now = copying.of_leader(timeout).await?;
-    if !now.manifest.exact || now.manifest.verified == Some(false) {
+    if !now.manifest.is_good() {
         context.ui.warning(
             "the copy of the ensemble is not exact: some differences may be false, or missing",
         );

@@ -28,6 +28,7 @@ use crate::ui::UiError;
 use crate::ui::format::age::size;
 use crate::verbs::backup::args::BackupArgs;
 use crate::verbs::backup::name;
+use crate::view::backup::BackupView;
 
 /// Where it shall go.
 pub(super) struct Place<'a> {
@@ -110,13 +111,12 @@ impl<'a> Place<'a> {
         })
     }
 
-    /// Writes it, and gives the size of the file, if it is one. A backup that is no good takes the place of no other: nothing then.
+    /// Writes it, and gives the size of the file, if it is one. Nothing if it is not written, as the file that is there may be better.
     pub(super) async fn write(
         &mut self,
         backup: &mut Backup,
         now: Timestamp,
     ) -> Result<Option<u64>, Error> {
-        let is_good = backup.manifest.verified != Some(false);
         let lost = |error| self.lost(error);
         match &self.way {
             Way::Standard => self.pack(&mut Stdout(self.ui), backup, now).await?,
@@ -128,19 +128,21 @@ impl<'a> Place<'a> {
                 let mut file =
                     NamedTempFile::with_prefix_in(".backup-", &self.room).map_err(lost)?;
                 self.pack(&mut file, backup, now).await?;
-                return self.name(file, is_good).map_err(|it| self.lost(it));
+                return self
+                    .name(file, &backup.manifest)
+                    .map_err(|it| self.lost(it));
             }
             Way::Bucket { bucket, file, .. } => {
                 let mut packed = tempfile::tempfile_in(&self.room).map_err(lost)?;
                 self.pack(&mut packed, backup, now).await?;
-                return self.upload(bucket, file, packed, is_good).await;
+                return self.upload(bucket, file, packed, &backup.manifest).await;
             }
         }
         Ok(Some(0))
     }
 
     /// Gives a whole file its name; its size, if it has one then. Only a file that the user named is replaced.
-    fn name(&mut self, file: NamedTempFile, is_good: bool) -> io::Result<Option<u64>> {
+    fn name(&mut self, file: NamedTempFile, made: &BackupView) -> io::Result<Option<u64>> {
         file.as_file().sync_all()?;
         let size = file.as_file().metadata()?.len();
         let Err(refused) = file.persist_noclobber(&self.path) else {
@@ -149,11 +151,15 @@ impl<'a> Place<'a> {
         // Some file systems refuse that also where the name is free.
         match (self.path.try_exists()?, &self.second_name) {
             (true, Some(name)) => self.path.set_file_name(name),
-            (true, None) if !is_good => return Ok(None),
+            (true, None) if !replaces(made, self.existing()) => return Ok(None),
             _ => {}
         }
         refused.file.persist(&self.path)?;
         Ok(Some(size))
+    }
+
+    fn existing(&self) -> Option<BackupView> {
+        File::open(&self.path).ok().and_then(archive::manifest)
     }
 
     async fn pack(
@@ -174,17 +180,15 @@ impl<'a> Place<'a> {
         bucket: &Bucket,
         to: &Address,
         mut file: File,
-        is_good: bool,
+        made: &BackupView,
     ) -> Result<Option<u64>, Error> {
         let failed = |why| bucket::failed("write", to, why);
-        if !is_good
-            && bucket
-                .beginning(&to.key, 1)
-                .await
-                .map_err(failed)?
-                .is_some()
-        {
-            return Ok(None);
+        if !made.is_good() {
+            let begins = bucket.beginning(&to.key, archive::BEGINNING).await;
+            let there = begins.map_err(failed)?;
+            if there.is_some_and(|it| !replaces(made, archive::manifest(&*it))) {
+                return Ok(None);
+            }
         }
         let all = file
             .stream_position()
@@ -206,6 +210,12 @@ impl<'a> Place<'a> {
         let what = format!("cannot write {}: {error}", self.path.display());
         Error::new(Kind::Cluster, what).hint("whatever was to read it has ended")
     }
+}
+
+/// Whether it takes the place of a file, which may be a backup. One that may lack data replaces no file, and one that is not exact
+/// no good backup.
+fn replaces(made: &BackupView, there: Option<BackupView>) -> bool {
+    made.is_good() || made.verified != Some(false) && !there.is_some_and(|it| it.is_good())
 }
 
 /// `-o` is a format for other verbs; and only S3 is spoken.

@@ -18,9 +18,6 @@ use crate::verbs::backup::output::Place;
 use crate::verbs::backup::output::Way;
 use crate::view::backup::BackupView;
 
-/// How much of a file in a bucket is fetched for its manifest, which comes first: more than one block of zstd.
-const BEGINNING: u64 = 256 << 10;
-
 /// Keeps the newest; `made` is the one that was just made, at `place`.
 ///
 /// # Errors
@@ -32,6 +29,10 @@ pub(super) async fn prune(
     keep: Keep,
 ) -> Result<(), Error> {
     if keep.flag().is_none() {
+        return Ok(());
+    }
+    if made.uid.is_none() {
+        ui.warning("no backup is deleted: it is not known which are of this ensemble");
         return Ok(());
     }
     let work = async {
@@ -63,12 +64,11 @@ fn moment<'a>(name: &'a str, backup: &'a BackupView) -> (&'a str, Option<&'a str
 /// The names of those that do not stay. The best count first, which are exact and lack nothing, and of these the newest. A new one
 /// that is not exact does not count: it takes the place of none that is.
 fn going(mut others: Vec<(String, BackupView)>, made: &BackupView, keep: Keep) -> Vec<String> {
-    let is_good = |it: &BackupView| it.exact && it.verified != Some(false);
     others.sort_by_key(|(name, it)| {
-        std::cmp::Reverse((is_good(it), it.taken_at.clone(), name.clone()))
+        std::cmp::Reverse((it.is_good(), it.taken_at.clone(), name.clone()))
     });
     let goes = |(before, (name, it)): (u32, (String, BackupView))| {
-        let newer = before + u32::from(made.exact || !is_good(&it));
+        let newer = before + u32::from(made.exact || !it.is_good());
         (0 < newer && !keeps(keep, newer, &it.taken_at, &made.taken_at)).then_some(name)
     };
     (0..).zip(others).filter_map(goes).collect()
@@ -119,7 +119,9 @@ async fn names(place: &Place<'_>) -> Result<Vec<String>, BucketError> {
 
 async fn manifest(place: &Place<'_>, name: &str) -> Result<Option<BackupView>, BucketError> {
     if let Way::Bucket { bucket, named, .. } = &place.way {
-        let begins = bucket.beginning(&named.join(name).key, BEGINNING).await?;
+        let begins = bucket
+            .beginning(&named.join(name).key, archive::BEGINNING)
+            .await?;
         return Ok(begins.and_then(|it| archive::manifest(&*it)));
     }
     Ok(File::open(place.room.join(name))

@@ -29,6 +29,7 @@ use crate::rights::need::POLICIES;
 use crate::rights::need::SETS;
 use crate::rights::need::Without;
 use crate::rights::need::fails;
+use crate::verbs::restore::top;
 use crate::view::backup::BackupView;
 use crate::zookeeper::vote;
 use crate::zookeeper::vote::Vote;
@@ -157,7 +158,12 @@ async fn can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Err
 }
 
 /// What a restore costs.
-pub(super) fn of_backup(seen: &Observed, backup: &BackupView, backs_up: bool) -> String {
+pub(super) async fn of_backup(
+    context: &Context<'_>,
+    seen: &Observed,
+    backup: &BackupView,
+    backs_up: bool,
+) -> String {
     let top = backup
         .top
         .iter()
@@ -165,29 +171,42 @@ pub(super) fn of_backup(seen: &Observed, backup: &BackupView, backs_up: bool) ->
     let clients: u64 = seen.serving().map(|(_, it)| it.connections).sum();
     let now = match seen.leader() {
         Some((_, it)) => format!(
-            "the ensemble has {} nodes, as after transaction {}, and {clients} clients",
+            "the ensemble has {} nodes, as after transaction {}, and {clients} clients\n{}",
             // A server counts the root twice.
             it.znodes.saturating_sub(1),
-            it.zxid
+            it.zxid,
+            Box::pin(top::of(context, seen)).await
         ),
-        None => "no server leads".to_owned(),
+        None => "no server leads\n".to_owned(),
     };
-    let first = if backs_up {
-        "it is backed up to this machine first"
-    } else {
-        "NO BACKUP IS TAKEN FIRST"
-    };
+    let first = first(backs_up);
     let when = Some(&backup.taken_at)
         .filter(|it| !it.is_empty())
         .map(|it| format!(" at {it}"))
         .unwrap_or_default();
     format!(
-        "the backup of {}{when} has {} nodes, as after transaction {}\n{}{now}; {first}\nall servers stop, and all sessions end; server 1 keeps its old data aside, and the other disks are deleted\nALL THAT IS NOT IN THE BACKUP IS LOST.",
+        "the backup of {}{when} has {} nodes, as after transaction {}\n{}{now}{first}\nall servers stop, and all sessions end; server 1 keeps its old data aside, and the other disks are deleted\nALL THAT IS NOT IN THE BACKUP IS LOST.",
         backup.name,
         backup.nodes,
         backup.zxid,
         top.collect::<Vec<_>>().concat()
     )
+}
+
+/// What it costs to continue after servers have run with their old data.
+pub(super) fn of_going_on(backs_up: bool) -> String {
+    format!(
+        "an earlier run was interrupted, and someone has started the servers with their old data since\n{}\nALL THAT WAS WRITTEN TO THEM SINCE IS LOST.",
+        first(backs_up)
+    )
+}
+
+fn first(backs_up: bool) -> &'static str {
+    if backs_up {
+        "the ensemble is backed up to this machine first"
+    } else {
+        "NO BACKUP IS TAKEN FIRST"
+    }
 }
 
 /// What a repair costs.

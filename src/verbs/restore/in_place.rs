@@ -26,6 +26,7 @@ use crate::error::Kind;
 use crate::flags::backup::Replacing;
 use crate::plan::seed::Data;
 use crate::plan::seed::Refusal;
+use crate::plan::seed::old_data_ran;
 use crate::plan::seed::only_starts;
 use crate::rights::need::Need;
 use crate::verbs::restore::before;
@@ -101,8 +102,13 @@ impl InPlace<'_> {
             .filter(|it| it.aim == aim)
             .and_then(|it| it.seeded.clone())
             .filter(|it| it.aim == aim);
-        if seeded.is_none() {
-            self.prepare(&aim, &seen, backup.as_ref(), what).await?;
+        match &seeded {
+            None => self.prepare(&aim, &seen, backup.as_ref(), what).await?,
+            Some(it) if old_data_ran(it, &site) => {
+                let cost = before::of_going_on(self.backs_up(&seen));
+                self.ask_and_back_up(&aim, &seen, &cost).await?;
+            }
+            Some(_) => {}
         }
         let taken = turn::take(context, self.name, &aim, Relied::All, &doing).await?;
         let work = async {
@@ -111,7 +117,7 @@ impl InPlace<'_> {
                 before::may_begin(context, &aim, &now, what)?;
             }
             let is_other = seeded.is_some() && taken.change().seeded != seeded;
-            if is_other || seeded.is_none() && seen.leader().is_none() && now.leader().is_some() {
+            if is_other || seen.leader().is_none() && now.leader().is_some() {
                 let text = format!(
                     "nothing was changed: ensemble {} is not as it was when the command began",
                     self.name
@@ -185,21 +191,31 @@ impl InPlace<'_> {
         backup: Option<&Unpacked>,
         what: &str,
     ) -> Result<(), Error> {
-        let (context, backs_up) = (self.context, self.backs_up && seen.leader().is_some());
-        let folder = &self.flags.save_to;
+        let (context, folder) = (self.context, &self.flags.save_to);
         before::may_begin(context, aim, seen, what)?;
         before::can_finish(context, intent(seen)?, self.others.needs, folder).await?;
         let cost = match backup {
-            Some(it) => before::of_backup(seen, &it.manifest, backs_up),
+            Some(it) => before::of_backup(context, seen, &it.manifest, self.backs_up(seen)).await,
             None => before::of_quorum(context, seen, aim).await,
         };
-        before::ask(context, seen, &cost, self.flags.confirm.as_deref())?;
-        if backs_up {
+        self.ask_and_back_up(aim, seen, &cost).await
+    }
+
+    fn backs_up(&self, seen: &Observed) -> bool {
+        self.backs_up && seen.leader().is_some()
+    }
+
+    async fn ask_and_back_up(&self, aim: &Aim, seen: &Observed, cost: &str) -> Result<(), Error> {
+        let (context, folder) = (self.context, &self.flags.save_to);
+        before::ask(context, seen, cost, self.flags.confirm.as_deref())?;
+        if self.backs_up(seen) {
             let taken =
                 (self.others.back_up)(context, self.name, folder.clone(), self.timeout).await;
-            taken.map_err(|error| {
-                error.hint("nothing was changed; to go ahead without this backup, add --no-backup")
-            })?;
+            let hint = match aim.verb {
+                Verb::Quorum => "nothing was changed",
+                _ => "nothing was changed; to go ahead without this backup, add --no-backup",
+            };
+            taken.map_err(|error| error.hint(hint))?;
         }
         Ok(())
     }

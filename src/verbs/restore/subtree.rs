@@ -122,6 +122,12 @@ fn picked(
         return Err(Error::new(Kind::NotFound, text)
             .hint("nodes that end with their session, and ZooKeeper's own, are never restored"));
     }
+    if 0 < picker.ephemerals {
+        let count = picker.ephemerals;
+        context.ui.status(&format!(
+            "nodes left out, as they end with their session: {count}"
+        ));
+    }
     Ok(picker.nodes)
 }
 

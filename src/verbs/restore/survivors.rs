@@ -85,7 +85,7 @@ async fn survivor(
     let epoch = copy
         .reopen()
         .map_err(NoBackup::Io)
-        .and_then(|it| Files::Archive(it).epoch());
+        .and_then(|it| Files::archive(it)?.epoch());
     let unread = |why| {
         Error::new(
             Kind::Cluster,
@@ -99,7 +99,8 @@ async fn survivor(
     };
     copy.persist(&path)
         .map_err(|why| unwritten(&path, why.error))?;
-    let data = Unpacked::new(ui, &Given::at(&path), false).map_err(|error| {
+    // What may be incomplete is compared, too, and refused if it is the newest.
+    let data = Unpacked::new(ui, &Given::at(&path), true).map_err(|error| {
         error.hint(format!(
             "only if the data of server {id} is damaged, keep that copy, and add --lost {id}"
         ))

@@ -10,9 +10,9 @@ use tokio::time::Instant;
 use crate::engine::Context;
 use crate::engine::archive;
 use crate::engine::archive::Backup;
-use crate::engine::archive::Summed;
 use crate::engine::archive::given::Given;
 use crate::engine::archive::no_backup::Unfit;
+use crate::engine::archive::summed;
 use crate::engine::identity::new_uuid;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -35,7 +35,7 @@ use crate::zookeeper::copy::parted;
 
 /// Said of a backup whose digest was not the leader's.
 const MAY_LACK: &str =
-    "data may be missing: digests differ, or the server's logs are not all there";
+    "data may be missing: digests differ, or the server's logs are missing or damaged";
 
 /// What is written to the disk.
 pub(crate) struct Unpacked {
@@ -141,22 +141,24 @@ impl Unpacked {
     }
 }
 
-/// Refuses one that is not exact, and warns of one that may lack data.
+/// Refuses one that is not exact or may lack data, unless that is allowed; then warns of the latter.
 pub(super) fn may_restore(
     ui: &Ui,
     manifest: &BackupView,
     allow_inexact: bool,
 ) -> Result<(), Error> {
-    if !manifest.exact && !allow_inexact {
-        let text = format!(
-            "the copy of {} is not exact: it may mix older and newer nodes",
-            manifest.name
-        );
-        return Err(
-            Error::new(Kind::Refused, text).hint("to restore it anyway, add --allow-inexact")
-        );
+    let refused = |why: &str| {
+        let text = format!("the copy of {} is not exact: {why}", manifest.name);
+        Err(Error::new(Kind::Refused, text).hint("to restore it anyway, add --allow-inexact"))
+    };
+    let may_lack = manifest.verified == Some(false);
+    if !allow_inexact && !manifest.exact {
+        return refused("it may mix older and newer nodes");
     }
-    if manifest.verified == Some(false) {
+    if !allow_inexact && may_lack {
+        return refused(MAY_LACK);
+    }
+    if may_lack {
         ui.warning(MAY_LACK);
     }
     Ok(())
@@ -164,8 +166,8 @@ pub(super) fn may_restore(
 
 /// The data without its clients, in a file that has no name.
 fn unpacked(manifest: &BackupView, snapshot: &mut dyn Read) -> Result<Unpacked, Unfit> {
-    let mut output = Summed::new(tempfile::tempfile().map_err(BadSnapshot::Io)?);
-    let (exact, read) = parted::write(snapshot, &mut output)?;
+    let file = tempfile::tempfile().map_err(BadSnapshot::Io)?;
+    let ((exact, read), output) = summed::written(file, |output| parted::write(snapshot, output))?;
     read.filter(|it| it.holds).ok_or(Unfit::Digest)?;
     let (snapshot, file) = output.into_file(manifest.snapshot.name.clone());
     Ok(Unpacked {

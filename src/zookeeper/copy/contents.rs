@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::zookeeper::copy::node::Node;
+use crate::zookeeper::message::CONFIG_NODE;
 
 /// How many of the largest nodes are named.
 const LARGEST: usize = 5;
@@ -22,6 +23,8 @@ pub struct Contents {
     pub top: BTreeMap<String, (u64, u64)>,
     /// Whose children; empty is the root.
     pub of: String,
+    /// The servers' lines of the member list.
+    pub members: Vec<String>,
 }
 
 impl Contents {
@@ -40,6 +43,9 @@ impl Contents {
         self.bytes += bytes;
         self.ephemerals += u64::from(node.stat.session().is_some());
         self.rank(bytes, &node.path);
+        if node.path == CONFIG_NODE {
+            self.members = members(node);
+        }
         let below = node.path.strip_prefix(&self.of).unwrap_or_default();
         if let Some(("", below)) = below.split_once('/') {
             let top = below.split('/').next().unwrap_or_default();
@@ -59,4 +65,10 @@ impl Contents {
         self.largest.insert(place, (bytes, path.to_owned()));
         self.largest.truncate(LARGEST);
     }
+}
+
+fn members(config: &Node) -> Vec<String> {
+    let text = String::from_utf8_lossy(config.data.as_deref().unwrap_or_default());
+    let lines = text.lines().filter(|it| it.starts_with("server."));
+    lines.map(str::to_owned).collect()
 }

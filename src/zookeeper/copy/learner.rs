@@ -227,3 +227,6 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
         sending.await.map_err(LearnerError::Lost)
     }
 }
+
+#[cfg(test)]
+mod tests;

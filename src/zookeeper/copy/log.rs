@@ -5,6 +5,7 @@ use std::io;
 use std::io::Read;
 
 use simd_adler32::Adler32;
+use simd_adler32::adler32;
 
 use crate::zookeeper::copy::incoming::LONGEST;
 use crate::zookeeper::copy::transaction::Transaction;
@@ -26,6 +27,9 @@ const ABOUT: usize = 12;
 /// What stands behind each transaction.
 const END: u8 = b'B';
 
+/// How much of the room behind the end is read at once.
+const PIECE: usize = 64 << 10;
+
 /// Why a log cannot be read.
 #[derive(Debug, thiserror::Error)]
 pub enum BadLog {
@@ -38,6 +42,9 @@ pub enum BadLog {
     /// The bytes of a transaction are not those that were written.
     #[error("it is damaged after transaction {0:#x}: a checksum is wrong")]
     Sum(i64),
+    /// More follows what looks like its end. A server would start without that, and say nothing.
+    #[error("it is damaged after transaction {0:#x}: it seems to end there, but more follows")]
+    Behind(i64),
     /// A transaction that nobody knows.
     #[error("it is damaged after transaction {0:#x}: {1}")]
     Malformed(i64, Malformed),
@@ -55,13 +62,8 @@ pub fn each(mut log: impl Read, mut each: impl FnMut(Transaction)) -> Result<(),
         return Err(BadLog::Other);
     }
     let mut last = 0;
-    while let Some((sum, mut entry)) = entry(&mut log, last)? {
-        if entry.pop() != Some(END) {
-            break;
-        }
-        let mut counted = Adler32::new();
-        counted.write(&entry);
-        if i64::from(counted.finish()) != sum {
+    while let Some((sum, entry)) = entry(&mut log, last)? {
+        if adler32(&&entry[..]) != sum {
             return Err(BadLog::Sum(last));
         }
         let read = Transaction::decode(&entry);
@@ -69,31 +71,68 @@ pub fn each(mut log: impl Read, mut each: impl FnMut(Transaction)) -> Result<(),
         last = transaction.zxid;
         each(transaction);
     }
-    Ok(())
+    is_unused(&mut log)?
+        .then_some(())
+        .ok_or(BadLog::Behind(last))
 }
 
-/// The next transaction's checksum, and its bytes with the one behind it. Servers take room in advance, filled with zeros.
-fn entry(log: &mut impl Read, last: i64) -> Result<Option<(i64, Vec<u8>)>, BadLog> {
+/// The next transaction's checksum and its bytes. Servers take room in advance, filled with zeros.
+fn entry(log: &mut impl Read, last: i64) -> Result<Option<(u32, Vec<u8>)>, BadLog> {
     let Some(about) = piece(log, ABOUT)? else {
         return Ok(None);
     };
     let mut decoder = Decoder::new(&about);
     let read = decoder.long().and_then(|sum| Ok((sum, decoder.int()?)));
     let (sum, length) = read.map_err(|why| BadLog::Malformed(last, why))?;
-    match usize::try_from(length) {
-        Ok(0) => Ok(None),
-        Err(_) if length == -1 => Ok(None),
-        Err(_) => Err(BadLog::Malformed(last, Malformed::Length(length))),
-        Ok(bytes) if LONGEST < bytes => Err(BadLog::Malformed(last, Malformed::Length(length))),
-        Ok(length) => Ok(piece(log, length + 1)?.map(|entry| (sum, entry))),
+    let length = match usize::try_from(length) {
+        _ if matches!(length, -1 | 0) => return Ok(None),
+        Ok(bytes) if bytes <= LONGEST => bytes,
+        _ => return Err(BadLog::Malformed(last, Malformed::Length(length))),
+    };
+    let sum = u32::try_from(sum).map_err(|_| BadLog::Sum(last))?;
+    let mut bytes = at_most(log, length + 1)?;
+    if bytes.get(length) == Some(&END) {
+        bytes.pop();
+        return Ok(Some((sum, bytes)));
+    }
+    if has_whole(&bytes, sum) {
+        return Err(BadLog::Behind(last));
+    }
+    Ok(None)
+}
+
+/// Whether a transaction of this checksum ends in these bytes: then it was not cut off, but its length is wrong.
+fn has_whole(bytes: &[u8], sum: u32) -> bool {
+    let mut counted = Adler32::new();
+    bytes.iter().any(|byte| {
+        let ends = *byte == END && counted.finish() == sum;
+        counted.write(&[*byte]);
+        ends
+    })
+}
+
+/// Whether nothing but zeros follows.
+fn is_unused(log: &mut impl Read) -> io::Result<bool> {
+    let mut bytes = vec![0; PIECE];
+    loop {
+        match log.read(&mut bytes)? {
+            0 => return Ok(true),
+            // Without an early end, this is done many bytes at a time.
+            count if bytes[..count].iter().fold(0, |all, it| all | it) != 0 => return Ok(false),
+            _ => {}
+        }
     }
 }
 
 /// So many bytes; nothing if the file ends before.
 fn piece(log: &mut impl Read, length: usize) -> io::Result<Option<Vec<u8>>> {
+    Ok(Some(at_most(log, length)?).filter(|it| it.len() == length))
+}
+
+fn at_most(log: &mut impl Read, length: usize) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     log.take(length as u64).read_to_end(&mut bytes)?;
-    Ok((bytes.len() == length).then_some(bytes))
+    Ok(bytes)
 }
 
 #[cfg(test)]
@@ -144,6 +183,8 @@ mod tests {
         for end in 0..log.len() {
             let whole = usize::from(first <= end);
             assert_eq!(zxids(&log[..end]).unwrap().len(), whole, "{end}");
+            let in_room = zxids(&[&log[..end.max(HEAD)], &[0; 99]].concat());
+            assert_eq!(in_room.unwrap().len(), whole, "{end}");
         }
     }
 
@@ -154,6 +195,17 @@ mod tests {
         log[at] ^= 1;
         assert!(matches!(zxids(&log), Err(BadLog::Sum(1))));
         assert!(matches!(zxids(&[7; 99]), Err(BadLog::Other)));
+    }
+
+    #[test]
+    fn no_changed_byte_hides_later_transactions() {
+        let whole = [&log(), &[0; 999][..]].concat();
+        let places = HEAD..HEAD + entry(1).len();
+        for (at, byte) in places.flat_map(|at| (0..=255).map(move |byte| (at, byte))) {
+            let mut log = whole.clone();
+            log[at] = byte;
+            assert!(log == whole || zxids(&log).is_err(), "{at}: {byte}");
+        }
     }
 
     proptest::proptest! {

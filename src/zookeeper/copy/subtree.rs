@@ -44,6 +44,8 @@ pub(crate) struct Picker<'a> {
     lists: HashMap<i64, Arc<[Acl]>>,
     /// What was picked: each node before those below it.
     pub nodes: Vec<Wanted>,
+    /// How many were left out as they end with their session.
+    pub ephemerals: u64,
 }
 
 impl<'a> Picker<'a> {
@@ -55,6 +57,7 @@ impl<'a> Picker<'a> {
             to,
             lists: [(-1, everybody)].into(),
             nodes: Vec::new(),
+            ephemerals: 0,
         }
     }
 
@@ -62,9 +65,10 @@ impl<'a> Picker<'a> {
     pub(crate) fn part(&mut self, part: Part) {
         match part {
             Part::Acl(number, list) => drop(self.lists.insert(number, list.into())),
-            Part::Node(node) if node.stat.session().is_none() && !is_below(&node.path, OWN) => {
-                self.node(node);
+            Part::Node(node) if node.stat.session().is_some() => {
+                self.ephemerals += u64::from(is_below(&node.path, self.from));
             }
+            Part::Node(node) if !is_below(&node.path, OWN) => self.node(node),
             _ => {}
         }
     }

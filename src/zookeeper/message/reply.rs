@@ -87,6 +87,11 @@ pub fn children(decoder: &mut Decoder<'_>) -> Result<(Vec<String>, Stat), Malfor
     Ok((decoder.vector(text)?, Stat::decode(decoder)?))
 }
 
+/// To getAllChildrenNumber: a number.
+pub(crate) fn number(decoder: &mut Decoder<'_>) -> Result<i32, Malformed> {
+    decoder.int()
+}
+
 /// To getACL: the access list and the node's numbers.
 pub fn acl(decoder: &mut Decoder<'_>) -> Result<(Vec<Acl>, Stat), Malformed> {
     Ok((decoder.vector(Acl::decode)?, Stat::decode(decoder)?))

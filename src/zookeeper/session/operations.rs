@@ -107,6 +107,12 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
             .await
     }
 
+    /// How many nodes are below a node, at any depth.
+    pub(crate) async fn descendants(&mut self, path: &str) -> Result<i32, SessionError> {
+        self.call(Request::GetAllChildrenNumber { path }, reply::number)
+            .await
+    }
+
     /// Carries out several requests, or none of them: gives the one that was refused, counted from 0, and why.
     pub async fn multi(&mut self, batch: &Batch) -> Result<Option<(usize, Code)>, SessionError> {
         let all = Request::Multi(batch.encoded());

@@ -94,3 +94,24 @@ async fn none_or_half_of_one_leaves_the_file_as_it_was() {
     hint: use a copy of its folder version-2: --from FOLDER
     ");
 }
+
+#[tokio::test(start_paused = true)]
+async fn one_that_is_not_exact_replaces_only_its_like() {
+    for (first, stays) in [(Sends::Stream, true), (Sends::FuzzySnapshot, false)] {
+        let (world, file, _) = backup(first).await;
+        world
+            .zoo
+            .change("zk-server-2-0", |it| it.sends = Sends::FuzzySnapshot);
+        let before = std::fs::read(&file).unwrap();
+        let said = world
+            .zk(&format!("backup zk -o {}", file.path().display()))
+            .await;
+        let is_kept =
+            said.stderr.contains("is not replaced") && std::fs::read(&file).unwrap() == before;
+        assert_eq!(
+            (is_kept, said.exit as u8),
+            (stays, u8::from(stays)),
+            "{said}"
+        );
+    }
+}

@@ -4,6 +4,7 @@ use std::fs;
 
 use kubectl_zk::error::Exit;
 use serde_json::Value;
+use serde_json::json;
 
 use crate::backup::log;
 use crate::fake::World;
@@ -204,4 +205,31 @@ async fn no_changed_bit_and_no_missing_byte_passes() {
             );
         }
     }
+}
+
+/// Two clusters, whose ensembles have the same name and no ConfigMap that would tell them apart, share a folder.
+#[tokio::test(start_paused = true)]
+async fn keep_leaves_the_backups_of_a_namesake() {
+    let folder = tempfile::tempdir().unwrap();
+    let line = format!("backup zk {}/ --keep 1", folder.path().display());
+    let mut left = Vec::new();
+    for uid in ["staging", "production", "production"] {
+        let world = World::with_zk().await;
+        world.api.store(|store| {
+            store.remove("configmaps", "zk");
+            store.change("pods", "zk-server-1-0", |pod| {
+                let owner = json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "zk-server-1", "uid": uid, "controller": true});
+                pod["metadata"]["ownerReferences"] = json!([owner]);
+            });
+        });
+        world.zk(&line).await.succeeded();
+        left.push(folder.path().read_dir().unwrap().count());
+    }
+    assert_eq!(left, [1, 2, 2]);
+    let of_disk = format!("{line} --from tests/wire/3.9.5/disk.tgz");
+    let said = World::default().zk(&of_disk).await;
+    assert!(
+        said.succeeded().stderr.contains("no backup is deleted"),
+        "{said}"
+    );
 }

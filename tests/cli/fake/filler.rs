@@ -1,4 +1,6 @@
-//! A pod that writes what it is sent to a disk: it runs until it has it, and is done then.
+//! A pod that writes what it is sent to a disk: it runs until it has it, and is done then. And one that sends what a disk has.
+
+use std::collections::BTreeMap;
 
 use serde_json::Value;
 use serde_json::json;
@@ -6,6 +8,7 @@ use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;
 use tokio::io::DuplexStream;
 
+use crate::fake::ensemble::Mood;
 use crate::fake::ensemble::Zoo;
 
 /// How the end of its work becomes known.
@@ -24,20 +27,41 @@ pub(crate) enum Ending {
 #[derive(Clone, Default)]
 pub(crate) struct Filler {
     pub(crate) ending: Ending,
+    /// What each server's disk has, as a gzipped tar archive.
+    pub(crate) disks: BTreeMap<u8, Vec<u8>>,
+    /// What it was sent.
+    pub(crate) sent: Vec<u8>,
+    /// Whose disk it reads, if it does.
+    reads: Option<u8>,
     uuid: String,
 }
 
 /// Takes what comes at once: the tests' backups are small.
 pub(crate) async fn serve(stream: &mut DuplexStream, zoo: &Zoo) {
     let _ = stream.write_all(b"ready").await;
+    if let Some(disk) = zoo.filler(|it| it.disks.get(&it.reads?).cloned()) {
+        let size = format!("{:020}", disk.len());
+        let _ = stream.write_all(&[size.as_bytes(), &disk].concat()).await;
+        return;
+    }
     let mut word = [0; 3];
     if stream.read_exact(&mut word).await.is_err() {
         return;
     }
     assert_eq!(&word, b"go\n", "before that, nothing is touched");
     let mut data = vec![0; 1 << 16];
-    let _ = stream.read(&mut data).await;
-    let Filler { ending, uuid } = zoo.filler(|it| it.clone());
+    let count = stream.read(&mut data).await.unwrap_or(0);
+    zoo.filler(|it| it.sent = data[..count].to_vec());
+    let Filler {
+        ending,
+        uuid,
+        disks,
+        ..
+    } = zoo.filler(|it| it.clone());
+    // Those that had no quorum have one with this data.
+    for id in disks.into_keys() {
+        zoo.mood(id, Mood::Serves);
+    }
     let last = match ending {
         Ending::Reported => return,
         Ending::Said => uuid,
@@ -62,12 +86,16 @@ pub(crate) fn seen(pod: &mut Value, zoo: &Zoo) -> Value {
             .unwrap()
             .iter();
         let uuid = &variables.find(|it| it["name"] == "ENSEMBLE").unwrap()["value"];
+        let spec = pod["spec"].to_string();
+        let reads =
+            (1..=9).find(|id| spec.contains("pack()") && spec.contains(&format!("-server-{id}-0")));
         let ending = zoo.filler(|it| {
+            it.reads = reads;
             uuid.as_str().unwrap().clone_into(&mut it.uuid);
             it.ending
         });
         let is_reported = before != filled && ending == Ending::Reported;
-        let is_done = is_reported || !pod["spec"].to_string().contains("SHA256");
+        let is_done = reads.is_none() && (is_reported || !spec.contains("SHA256"));
         let state = if is_done {
             json!({"terminated": {"exitCode": 0}})
         } else {

@@ -15,6 +15,7 @@ const GET_CHILDREN: i32 = 12;
 const MULTI: i32 = 14;
 const RECONFIG: i32 = 16;
 const AUTH: i32 = 100;
+const DESCENDANTS: i32 = 104;
 const CLOSE: i32 = -11;
 
 /// A request: its number, what it asks for, and the path.
@@ -73,7 +74,7 @@ impl Request {
         let int = |at: usize| i32::from_be_bytes(body[at..at + 4].try_into().unwrap());
         let kind = int(4);
         let path = match kind {
-            CREATE | DELETE | EXISTS | SYNC | GET_DATA | GET_ACL | GET_CHILDREN => {
+            CREATE | DELETE | EXISTS | SYNC | GET_DATA | GET_ACL | GET_CHILDREN | DESCENDANTS => {
                 string(body, 8).0
             }
             MULTI => together(body),
@@ -146,6 +147,7 @@ impl std::fmt::Display for Request {
             GET_DATA => write!(f, "get {}", self.path),
             GET_ACL => write!(f, "acl {}", self.path),
             GET_CHILDREN => write!(f, "children {}", self.path),
+            DESCENDANTS => write!(f, "descendants {}", self.path),
             MULTI => write!(f, "multi {}", self.path),
             CLOSE => f.write_str("close"),
             other => panic!("request {other}"),

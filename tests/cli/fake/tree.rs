@@ -53,6 +53,13 @@ pub(crate) fn answer(tree: &mut Tree, request: &str) -> Vec<u8> {
             let names: Vec<Vec<u8>> = names.into_iter().map(text).collect();
             reply(0, &[&count[..], &names.concat(), &[0; 68]].concat())
         }
+        "descendants" => {
+            let below = tree
+                .nodes
+                .iter()
+                .filter(|it| it.starts_with(&format!("{path}/")));
+            reply(0, &i32::try_from(below.count()).unwrap().to_be_bytes())
+        }
         // Anyone may do anything.
         "acl" if there => {
             let anyone = [text("world"), text("anyone")].concat();

@@ -38,11 +38,19 @@ fn data(world: &World) -> [Value; 4] {
 #[tokio::test(start_paused = true)]
 async fn nothing_is_touched_without_the_name_and_every_right() {
     let world = World::with_zk().await;
+    world.zoo.tree(|tree| {
+        tree.nodes
+            .extend(["/app", "/app/a", "/app/a/b", "/secret"].map(str::to_owned));
+        tree.hidden = Some("/secret");
+    });
     insta::assert_snapshot!(world.zk(&line("--yes").0).await.failed().stderr, @r"
     Warning: this replaces the data of ensemble zk in namespace default, context test:
     the backup of zk at 2026-12-21T08:13:40Z has 4 nodes, as after transaction 0x100000002
       /zookeeper: 3 nodes
-    the ensemble has 6 nodes, as after transaction 0x100000004, and 3 clients; it is backed up to this machine first
+    the ensemble has 6 nodes, as after transaction 0x100000004, and 3 clients
+      /app: 3 nodes
+      /secret: an unknown number of nodes
+    the ensemble is backed up to this machine first
     all servers stop, and all sessions end; server 1 keeps its old data aside, and the other disks are deleted
     ALL THAT IS NOT IN THE BACKUP IS LOST.
     error: nothing was changed
@@ -72,18 +80,19 @@ async fn nothing_is_touched_without_the_name_and_every_right() {
     assert!(!world.api.done().contains("zk"), "{}", world.api.done());
 }
 
+/// Which of its requests changed something.
+pub(super) fn changes(world: &World) -> Vec<usize> {
+    let (log, changes) = (world.api.log(), world.api.done());
+    let is_change = |it: &str| !it.contains("review") && changes.lines().any(|change| change == it);
+    let changes = log.lines().enumerate().filter(|(_, it)| is_change(it));
+    changes.map(|(at, _)| at).collect()
+}
+
 #[tokio::test(start_paused = true)]
 async fn cut_off_at_each_change_it_continues_or_is_undone() {
     let ((line, _folder), whole) = (line("--confirm zk --timeout 20s"), World::with_zk().await);
     whole.zk(&line).await.succeeded();
-    let (log, changes) = (whole.api.log(), whole.api.done());
-    let is_change = |it: &str| !it.contains("review") && changes.lines().any(|change| change == it);
-    let cuts: Vec<usize> = log
-        .lines()
-        .enumerate()
-        .filter(|(_, it)| is_change(it))
-        .map(|(at, _)| at)
-        .collect();
+    let cuts = changes(&whole);
     let mut undone = 0;
     for (at, undoes) in cuts.iter().flat_map(|at| [(*at, false), (*at, true)]) {
         let world = World::with_zk().await;
@@ -130,4 +139,34 @@ async fn once_servers_may_have_started_it_does_not_restore_again() {
     world.api.forget();
     world.zk(&line).await.succeeded();
     assert_eq!(world.zoo.times_asked("zk-restore filled"), 1);
+}
+
+/// It is cut off after the point of no return, and another tool creates the StatefulSets again: the old disks serve, maybe for days.
+#[tokio::test(start_paused = true)]
+async fn after_servers_ran_with_their_old_data_it_asks_and_backs_up_again() {
+    let (world, (first, _folder)) = (World::with_zk().await, line("--confirm zk --timeout 20s"));
+    let set = |id| world.api.object("statefulsets", &format!("zk-server-{id}"));
+    let (sets, old) = ([1, 2, 3].map(|id| set(id).unwrap()), data(&world));
+    world
+        .api
+        .fault(When::Always("patch secrets/zk-identity"), How::Drop);
+    world.zk(&first).await.failed();
+    world.api.forget();
+    for set in sets {
+        world
+            .api
+            .store(|store| store.put("statefulsets", "default", set));
+    }
+    let unasked = world.zk(&line("").0).await;
+    assert!(
+        unasked
+            .failed()
+            .stderr
+            .contains("WRITTEN TO THEM SINCE IS LOST"),
+        "{unasked}"
+    );
+    assert_eq!(data(&world), old);
+    let (again, saved) = line("--confirm zk");
+    world.zk(&again).await.succeeded();
+    assert_eq!(saved.path().read_dir().unwrap().count(), 1);
 }

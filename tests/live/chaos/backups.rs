@@ -1,38 +1,79 @@
 //! Backups in the middle of the rounds, and a second ensemble from the last one. Knows nothing of what happens meanwhile.
 
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+use tempfile::TempDir;
+
 use crate::backup::acknowledged;
+use crate::backup::comes_back;
+use crate::backup::has_no_torn_multi;
 use crate::backup::is_exact;
 use crate::chance::Chance;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Written;
 
-/// Takes one after a moment: it is exact, or it fails and leaves no file. Gives whether it was made.
-pub(crate) fn at_some_moment(zk: &Ensemble<'_>, written: &[Written], mut chance: Chance) -> bool {
+/// One that was taken while clients wrote.
+pub(crate) struct Backup {
+    folder: TempDir,
+    /// The nodes that were acknowledged before it began.
+    before: BTreeSet<String>,
+    /// The path of the writer that sends multis.
+    multis: String,
+}
+
+/// Takes one after a moment: it is exact, or it fails and leaves no file. The first writer sends multis.
+pub(crate) fn at_some_moment(
+    zk: &Ensemble<'_>,
+    written: &[Written],
+    mut chance: Chance,
+) -> Option<Backup> {
     chance.pass(0, 12);
-    let folder = tempfile::tempdir().unwrap();
-    let file = folder.path().join("zk.tgz");
-    let before = written.iter().flat_map(acknowledged).collect();
-    let to = file.to_str().unwrap();
-    let ended = zk
-        .namespace
-        .zk(&["backup", zk.name, "-o", to, "--timeout=1m"]);
+    let backup = Backup {
+        folder: tempfile::tempdir().unwrap(),
+        before: written.iter().flat_map(acknowledged).collect(),
+        multis: written[0].path.clone(),
+    };
+    let to = format!("--file={}", backup.file().display());
+    let ended = zk.namespace.zk(&["backup", zk.name, &to, "--timeout=1m"]);
     if ended.code == Some(0) {
-        is_exact(&file, &before);
-        return true;
+        backup.is_whole();
+        return Some(backup);
     }
     println!("chaos: no backup: {}", ended.error());
     assert!(matches!(ended.code, Some(1 | 124)), "{ended:?}");
-    assert_eq!(folder.path().read_dir().unwrap().count(), 0, "{ended:?}");
-    false
+    assert_eq!(
+        backup.folder.path().read_dir().unwrap().count(),
+        0,
+        "{ended:?}"
+    );
+    None
 }
 
-/// Takes one more, and restores it beside the ensemble.
-#[track_caller]
-pub(crate) fn restored<'a>(zk: &Ensemble<'a>) -> Ensemble<'a> {
-    let (namespace, file) = (zk.namespace, tempfile::NamedTempFile::new().unwrap());
-    let file = file.path().to_str().unwrap();
-    namespace.zk(&["backup", zk.name, "-o", file]).ok();
-    namespace.zk(&["restore", "copy", "--from", file]).ok();
-    namespace.zk(&["create", "copy"]).ok();
-    namespace.ensemble("copy")
+impl Backup {
+    fn file(&self) -> PathBuf {
+        self.folder.path().join("zk.tgz")
+    }
+
+    /// Gives how many multis it has.
+    #[track_caller]
+    fn is_whole(&self) -> i32 {
+        has_no_torn_multi(&is_exact(&self.file(), &self.before), &self.multis)
+    }
+
+    /// Restores it beside the ensemble, and judges what the new one has as it was judged itself.
+    #[track_caller]
+    pub(crate) fn is_restored(&self, zk: &Ensemble<'_>) {
+        comes_back(
+            zk.namespace,
+            &self.file(),
+            &["--replicas=3", "--observers=0"],
+        );
+        let to = format!("--file={}", self.file().display());
+        zk.namespace.zk(&["backup", "copy", &to]).ok();
+        let (multis, nodes) = (self.is_whole(), self.before.len());
+        println!(
+            "chaos: the last backup was restored: of its round, {multis} multis, 0 torn; {nodes} nodes acknowledged, 0 missing"
+        );
+    }
 }

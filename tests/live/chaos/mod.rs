@@ -2,7 +2,7 @@
 //! restarted, updated and replaced under two writers while servers, nodes and the plugin are killed, frozen and cut off, and
 //! a second hand does something else to the same ensemble; some requests arrive late. In the end of each round all is in
 //! order, and what was acknowledged is read back: after the round, and once more after the last. A backup is taken in each
-//! round, and one after the last is restored.
+//! round, and the last of them is restored.
 
 mod backups;
 mod faults;
@@ -72,7 +72,7 @@ fn rounds() {
         one(round, kind, &hands, &mut chance.fork(), &mut tally);
     }
     tally.verify(&zk);
-    tally.verify(&backups::restored(&zk));
+    tally.last_backup().is_restored(&zk);
     tally.tell(seed.0);
 }
 
@@ -102,16 +102,19 @@ fn one(round: u32, kind: Kind, hands: &Hands<'_>, chance: &mut Chance, tally: &m
     tally.end(&plan, backed_up);
 }
 
-/// One has the address of the server that always stays, the other the clients' Service; both write.
+/// One has the address of the server that always stays, and sends multis, too; the other has the clients' Service; both write.
 #[track_caller]
 fn writers(zk: &Ensemble<'_>, round: u32) -> [(&'static str, Writing); 2] {
     let service = zk
         .namespace
         .field("service", "zk-client", ".spec.clusterIP");
-    let both = [("list", zk.address(1)), ("service", service)];
-    let both = both.map(|(by, address)| {
+    let both = [
+        ("list", zk.address(1), &["--multis"][..]),
+        ("service", service, &[]),
+    ];
+    let both = both.map(|(by, address, flags)| {
         let path = format!("/r{round}-{by}");
-        (by, start_writing(&[address].into(), &path, &[]))
+        (by, start_writing(&[address].into(), &path, flags))
     });
     for (_, writing) in &both {
         writing.await_more(1);

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::chaos::backups::Backup;
 use crate::chaos::plan::Plan;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Written;
@@ -15,6 +16,7 @@ pub(crate) struct Tally {
     second: u32,
     /// Those whose backup was made.
     backups: u32,
+    last_backup: Option<Backup>,
     sorts: BTreeMap<String, Sort>,
     written: Vec<Written>,
 }
@@ -36,8 +38,9 @@ impl Tally {
     }
 
     /// A round has ended.
-    pub(crate) fn end(&mut self, plan: &Plan, backed_up: bool) {
-        self.backups += u32::from(backed_up);
+    pub(crate) fn end(&mut self, plan: &Plan, backup: Option<Backup>) {
+        self.backups += u32::from(backup.is_some());
+        self.last_backup = backup.or(self.last_backup.take());
         self.rounds += 1;
         self.second += u32::from(plan.beside.is_some());
         self.sorts.entry(plan.sort()).or_default().rounds += 1;
@@ -51,6 +54,11 @@ impl Tally {
         }
     }
 
+    #[track_caller]
+    pub(crate) fn last_backup(&self) -> &Backup {
+        self.last_backup.as_ref().expect("all backups failed")
+    }
+
     /// Says it.
     pub(crate) fn tell(&self, seed: u64) {
         for (name, Sort { rounds, stall }) in &self.sorts {
@@ -61,7 +69,7 @@ impl Tally {
         let (rounds, second) = (self.rounds, self.second);
         println!("chaos: {second} rounds with a second hand");
         println!(
-            "chaos: {} rounds with a backup, each exact; one more was restored",
+            "chaos: {} rounds with a backup, each exact, no multi torn",
             self.backups
         );
         println!(

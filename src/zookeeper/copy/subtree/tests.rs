@@ -70,6 +70,7 @@ fn what_ends_with_its_session_is_left_out_and_access_lists_stay() {
         }));
     }
     assert_eq!(paths(&picker.nodes), ["/a"]);
+    assert_eq!(picker.ephemerals, 1);
     assert_eq!(picker.nodes[0].acl[..], locked[..]);
 }
 

@@ -1,0 +1,131 @@
+//! The size and the SHA-256 of a file, counted while it is read or written. Must not know what is in it.
+
+use std::io;
+use std::io::BufWriter;
+use std::io::Read;
+use std::io::Write;
+use std::panic::resume_unwind;
+use std::thread;
+
+use ring::digest;
+use ring::digest::SHA256;
+
+use crate::ensemble::text::hex;
+use crate::view::backup::FileView;
+
+/// How much a pipe holds.
+const PIECE: usize = 64 << 10;
+
+/// Writes or reads through, and sums up what passed.
+pub(crate) struct Summed<T> {
+    through: T,
+    size: u64,
+    sum: digest::Context,
+}
+
+/// Has `make` write to `file`. Another thread sums up and writes meanwhile: that takes as long as making a snapshot.
+///
+/// # Errors
+/// The file cannot be written; else what `make` fails with.
+pub(crate) fn written<W: Write + Send, T, E: From<io::Error>>(
+    file: W,
+    make: impl FnOnce(&mut dyn Write) -> Result<T, E>,
+) -> Result<(T, Summed<W>), E> {
+    let (from, mut to) = io::pipe()?;
+    thread::scope(|scope| {
+        let writing = thread::Builder::new().spawn_scoped(scope, || copied(from, file))?;
+        let result = make(&mut to);
+        drop(to);
+        // First, as `make` only finds the pipe closed when the disk is full.
+        let file = writing.join().unwrap_or_else(|why| resume_unwind(why))?;
+        Ok((result?, file))
+    })
+}
+
+fn copied<W: Write>(mut from: impl Read, to: W) -> io::Result<Summed<W>> {
+    let mut to = BufWriter::with_capacity(PIECE, Summed::new(to));
+    io::copy(&mut from, &mut to)?;
+    Ok(to.into_inner()?)
+}
+
+impl<T> Summed<T> {
+    pub(super) fn new(through: T) -> Self {
+        Self {
+            through,
+            size: 0,
+            sum: digest::Context::new(&SHA256),
+        }
+    }
+
+    /// What passed, under this name.
+    pub(crate) fn into_file(self, name: String) -> (T, FileView) {
+        let file = FileView {
+            name,
+            size: self.size,
+            sha256: hex(self.sum.finish().as_ref()),
+        };
+        (self.through, file)
+    }
+
+    fn passed(&mut self, bytes: &[u8]) {
+        self.size += bytes.len() as u64;
+        self.sum.update(bytes);
+    }
+}
+
+impl<R: Read> Read for Summed<R> {
+    fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
+        let count = self.through.read(bytes)?;
+        self.passed(&bytes[..count]);
+        Ok(count)
+    }
+}
+
+impl<W: Write> Write for Summed<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let count = self.through.write(bytes)?;
+        self.passed(&bytes[..count]);
+        Ok(count)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.through.flush()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The third example of FIPS 180-2: a million times `a`.
+    fn million(output: &mut dyn Write) -> io::Result<u64> {
+        io::copy(&mut io::repeat(b'a').take(1_000_000), output)
+    }
+
+    #[test]
+    fn all_is_written_and_summed_up() {
+        let (count, output) = written(Vec::new(), million).unwrap();
+        let (bytes, file) = output.into_file(String::new());
+        assert_eq!([count, bytes.len() as u64, file.size], [1_000_000; 3]);
+        assert_eq!(
+            file.sha256,
+            "cdc76e5c9914fb9281a1c7e284d73e67f1809a48a497200e046d39ccc7112cd0"
+        );
+    }
+
+    #[test]
+    fn a_full_disk_is_told_and_not_the_pipe() {
+        for room in [0, 500_000, 999_999] {
+            let failed = written(&mut vec![0; room][..], million).err();
+            assert_eq!(failed.map(|it| it.kind()), Some(io::ErrorKind::WriteZero));
+        }
+    }
+
+    #[test]
+    fn what_cannot_be_made_is_told() {
+        let make =
+            |output: &mut dyn Write| million(output).and(Err::<(), _>(io::Error::other("cut")));
+        let failed = written(Vec::new(), make).err();
+        assert_eq!(failed.unwrap().to_string(), "cut");
+    }
+}

@@ -1,0 +1,45 @@
+//! How many nodes an ensemble has below each top-level node, for whoever is about to replace them. Must not know the backup.
+
+use crate::cluster::server::access::Opened;
+use crate::engine::Context;
+use crate::engine::session;
+use crate::ensemble::Observed;
+use crate::ui::terminal::escape;
+use crate::zookeeper::error::SessionError;
+
+/// How many are named: for each, a server goes through all its nodes.
+const NAMED: usize = 20;
+
+/// A line for each; none where no server tells.
+pub(super) async fn of(context: &Context<'_>, seen: &Observed) -> String {
+    let deadline = context.cluster.deadline();
+    let Ok(mut session) = session::with_any(context, seen, None, deadline).await else {
+        return String::new();
+    };
+    let lines = lines(&mut session).await;
+    // If it fails, the session ends by itself.
+    let _ = session.close().await;
+    lines.unwrap_or_default()
+}
+
+async fn lines(session: &mut Opened) -> Result<String, SessionError> {
+    let (mut names, _) = session.get_children2("/").await?;
+    names.sort_unstable();
+    let mut lines = Vec::new();
+    for name in names.iter().take(NAMED) {
+        lines.push(line(session, &format!("/{name}")).await?);
+    }
+    let more = names.len().saturating_sub(NAMED);
+    lines.extend((0 < more).then(|| format!("  and {more} more\n")));
+    Ok(lines.concat())
+}
+
+/// An access list may hide it, and servers before ZooKeeper 3.6 do not count.
+async fn line(session: &mut Opened, path: &str) -> Result<String, SessionError> {
+    let count = match session.descendants(path).await {
+        Ok(below) => (i64::from(below) + 1).to_string(),
+        Err(SessionError::Server(_)) => "an unknown number of".to_owned(),
+        Err(why) => return Err(why),
+    };
+    Ok(format!("  {}: {count} nodes\n", escape::line(path)))
+}

@@ -1,0 +1,109 @@
+//! Archives of servers' disks: those of real releases, and those with more than one server's data.
+
+use std::io::Read as _;
+
+use flate2::Compression;
+use flate2::read::GzEncoder;
+use tempfile::NamedTempFile;
+
+use crate::backup::log_of;
+use crate::backup::unpacked;
+use crate::fake::World;
+
+/// The last transaction of the ensemble in memory.
+const ZXID: i64 = 0x1_0000_0005;
+
+/// A gzipped tar archive of a folder with a snapshot, and so many transactions after it: each creates a node `/lateN`.
+pub(crate) async fn disk(folder: &str, epoch: u32, later: i64) -> Vec<u8> {
+    packed(&files(folder, epoch, later).await)
+}
+
+async fn files(folder: &str, epoch: u32, later: i64) -> Vec<(String, Vec<u8>)> {
+    let backup = World::with_zk().await.zk("backup zk -o -").await;
+    let mut files = unpacked(&backup.succeeded().bytes);
+    files.remove("manifest.json");
+    files.insert("currentEpoch".to_owned(), epoch.to_string().into());
+    for number in 1..=later {
+        let log = log_of(ZXID + number, &format!("/late{number}"));
+        files.insert(format!("log.{:x}", ZXID + number), log);
+    }
+    let within = |(name, bytes)| (format!("{folder}/{name}"), bytes);
+    files.into_iter().map(within).collect()
+}
+
+fn packed(files: &[(String, Vec<u8>)]) -> Vec<u8> {
+    let mut archive = tar::Builder::new(Vec::new());
+    for (path, bytes) in files {
+        let mut header = tar::Header::new_gnu();
+        header.set_size(bytes.len() as u64);
+        archive.append_data(&mut header, path, &bytes[..]).unwrap();
+    }
+    let (archive, mut packed) = (archive.into_inner().unwrap(), Vec::new());
+    let mut encoder = GzEncoder::new(&archive[..], Compression::fast());
+    encoder.read_to_end(&mut packed).unwrap();
+    packed
+}
+
+/// What `backup VERB` says of an archive of these files.
+async fn said(verb: &str, files: &[(String, Vec<u8>)]) -> String {
+    let file = NamedTempFile::new().unwrap();
+    std::fs::write(&file, packed(files)).unwrap();
+    let line = format!("backup {verb} {}", file.path().display());
+    let said = World::default().zk(&line).await;
+    said.stdout.clone() + &said.stderr
+}
+
+#[tokio::test(start_paused = true)]
+async fn of_real_releases() {
+    for release in ["3.4.14", "3.8.6", "3.9.5"] {
+        let (world, file) = (World::default(), format!("tests/wire/{release}/disk.tgz"));
+        world.zk(&format!("backup verify {file}")).await.succeeded();
+        let shown = world.zk(&format!("backup show {file} /app --tree")).await;
+        let mut paths: Vec<&str> = shown.succeeded().stdout.lines().collect();
+        paths.sort_unstable();
+        let all = "/app /app/locked /app/mine /app/open /app/queue /app/queue/n-0000000000 /app/queue/n-0000000001";
+        assert_eq!(paths.join(" "), all, "{release}");
+        world
+            .zk(&format!("restore new --from {file}"))
+            .await
+            .succeeded();
+    }
+}
+
+/// As `tar -C /data .` makes it after a restore in place.
+#[tokio::test(start_paused = true)]
+async fn what_a_restore_put_aside_is_not_read() {
+    let (now, aside) = (
+        files("version-2", 9, 1).await,
+        files("before/version-2", 1, 3).await,
+    );
+    let tree = said("show --tree", &[&aside[..], &now].concat()).await;
+    assert!(
+        tree.contains("/late1") && !tree.contains("/late2"),
+        "{tree}"
+    );
+    assert!(said("show --tree", &aside).await.contains("/late3"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn logs_may_be_in_a_folder_of_their_own_but_two_servers_are_refused() {
+    let mut apart = files("data/version-2", 1, 2).await;
+    for (path, _) in &mut apart {
+        *path = path.replace("data/version-2/log", "datalog/version-2/log");
+    }
+    assert!(said("show --tree", &apart).await.contains("/late2"));
+    let both = [files("one", 1, 1).await, files("two", 1, 2).await].concat();
+    assert!(
+        said("verify", &both)
+            .await
+            .contains("several servers, in one and two")
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_log_that_goes_on_behind_its_end_may_lack_data() {
+    let mut files = files("version-2", 1, 1).await;
+    assert!(!said("verify", &files).await.contains("may lack data"));
+    files[1].1.extend(&log_of(ZXID + 2, "/lost")[16..]);
+    assert!(said("verify", &files).await.contains("may lack data"));
+}

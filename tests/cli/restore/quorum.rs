@@ -1,0 +1,71 @@
+//! `repair --quorum`: whose data the ensemble continues with, and every change as the last before it is cut off.
+
+use crate::backup::disk;
+use crate::fake::World;
+use crate::fake::ensemble::Mood;
+use crate::fake::faults::How;
+use crate::fake::faults::When;
+use crate::restore::in_place::changes;
+
+/// No server serves. Each has an epoch, and so many transactions after the snapshot.
+async fn without_quorum(disks: [(u32, i64); 3]) -> World {
+    let world = World::with_zk().await;
+    for (id, (epoch, later)) in (1..).zip(disks) {
+        let disk = disk("version-2", epoch, later).await;
+        world.zoo.filler(|it| it.disks.insert(id, disk));
+        world.zoo.mood(id, Mood::Looks(usize::MAX));
+    }
+    world
+}
+
+fn line(folder: &tempfile::TempDir) -> String {
+    let folder = folder.path().display();
+    format!("repair zk --quorum --confirm zk --timeout 20s --save-to {folder}")
+}
+
+/// How many of these transactions are in what was last written to the first disk.
+fn restored(world: &World) -> usize {
+    let sent = world.zoo.filler(|it| it.sent.clone());
+    sent.windows(5).filter(|it| it == b"/late").count()
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_highest_epoch_decides_and_then_the_last_transaction() {
+    for (disks, newest) in [
+        ([(1, 3), (1, 1), (1, 2)], 1),
+        ([(1, 1), (1, 3), (1, 2)], 2),
+        ([(1, 2), (1, 1), (1, 3)], 3),
+        ([(1, 3), (2, 1), (1, 2)], 2),
+    ] {
+        let (world, folder) = (without_quorum(disks).await, tempfile::tempdir().unwrap());
+        let said = world.zk(&line(&folder)).await;
+        let continues = format!("continues with the data of server {newest}");
+        assert!(said.succeeded().stderr.contains(&continues), "{said}");
+        assert_eq!(i64::try_from(restored(&world)), Ok(disks[newest - 1].1));
+        assert_eq!(
+            folder.path().read_dir().unwrap().count(),
+            3,
+            "a copy of each"
+        );
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn cut_off_at_each_change_it_continues_with_the_newest() {
+    let (disks, folder) = ([(1, 1), (1, 3), (1, 2)], tempfile::tempdir().unwrap());
+    let (line, whole) = (line(&folder), without_quorum(disks).await);
+    whole.zk(&line).await.succeeded();
+    let cuts = changes(&whole);
+    assert!(20 < cuts.len());
+    for at in cuts {
+        let world = without_quorum(disks).await;
+        world.api.fault(When::After(at), How::Drop);
+        world.zk(&line).await;
+        world.api.forget();
+        let said = world.zk(&line).await;
+        assert!(
+            said.exit as u8 == 0 && restored(&world) == 3,
+            "{at}: {said}"
+        );
+    }
+}
