@@ -158,11 +158,6 @@ pub(crate) fn only_starts(aim: &Aim, seen: &Observed, site: &Site) -> Option<Str
         .then(|| seeded.uuid.clone())
 }
 
-/// Whether servers may have run with their old data since the new data arrived: someone has created them again, before the fence.
-pub(crate) fn old_data_ran(seeded: &Seeded, site: &Site) -> bool {
-    site.has_sets && site.identity.as_ref() != Some(&seeded.uuid)
-}
-
 /// Why its servers must not be stopped for that.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum Refusal {
@@ -209,7 +204,7 @@ pub(crate) fn refusal(aim: &Aim, seen: &Observed) -> Option<Refusal> {
         .map(Refusal::Going);
     let any =
         |is: &dyn Fn(&Member) -> bool| seen.members.values().find(|it| is(it)).map(|it| it.id);
-    let silent = any(&|it| it.probe.is_silence()).map(Refusal::Silent);
+    let silent = silent(seen);
     if aim.verb == Verb::Restore {
         let deleted = any(&|it| it.claim.as_ref().is_some_and(|claim| claim.deleting));
         let is_unfinished = seen.leader().is_some() && (seen.is_scaling() || seen.updating);
@@ -236,6 +231,12 @@ pub(crate) fn refusal(aim: &Aim, seen: &Observed) -> Option<Refusal> {
                 .pop_first()
                 .map(Refusal::Unnamed)
         })
+}
+
+/// The one reason that also counts after the point of no return: a server may serve, and would not be backed up.
+pub(crate) fn silent(seen: &Observed) -> Option<Refusal> {
+    let silent = seen.members.values().find(|it| it.probe.is_silence());
+    silent.map(|it| Refusal::Silent(it.id))
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! `backup`: what is in the file, and what is said where there is none.
 
 mod admin;
-mod disks;
+pub(crate) mod disks;
 mod offline;
 
 use std::collections::BTreeMap;
@@ -17,7 +17,6 @@ use kubectl_zk::zookeeper::wire::Encoder;
 use serde_json::Value;
 use simd_adler32::Adler32;
 
-pub(crate) use crate::backup::disks::disk;
 use crate::fake::World;
 use crate::fake::ensemble::Mood;
 use crate::fake::faults::How;

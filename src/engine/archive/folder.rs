@@ -58,28 +58,36 @@ impl Files {
         Ok(Self::Folder(inner.unwrap_or_else(|| given.path.clone())))
     }
 
-    /// Those in a tar archive. Of several folders with snapshots, the one nearest to the top counts: a restore keeps older data
-    /// further down. Logs may be in a folder of their own (`dataLogDir`).
+    /// Those in a tar archive. What is beside a folder `version-2`, or further down, is older data that someone put aside, as a
+    /// restore does; but logs may have a `version-2` of their own (`dataLogDir`).
     ///
     /// # Errors
     /// It is none, or has the data of several servers.
     pub(crate) fn archive(mut file: File) -> Result<Self, NoBackup> {
-        let mut folders = BTreeSet::new();
+        let [mut own, mut snapshots, mut logs] = [(); 3].map(|()| BTreeSet::new());
         entries(&mut file, |path, _| {
-            if name(path).starts_with("snapshot.") {
-                folders.insert((path.components().count(), folder(path).to_owned()));
-            }
+            let (name, within) = (name(path), || folder(path).to_owned());
+            own.extend(
+                path.ancestors()
+                    .find(|it| it.ends_with(FOLDER))
+                    .map(Path::to_owned),
+            );
+            snapshots.extend(name.starts_with("snapshot.").then(within));
+            logs.extend(number(&name, "log").map(|_| within()));
             Ok(())
         })?;
-        match (folders.pop_first(), folders.first()) {
-            (Some((depth, one)), Some((next, other))) if depth == *next => {
-                Err(NoBackup::Several(one, other.clone()))
-            }
-            _ => Ok(Self::Archive(
-                file,
-                folders.into_iter().map(|(_, it)| it).collect(),
-            )),
-        }
+        let is_aside = |it: &PathBuf| {
+            let is_for_logs = own.contains(it) && !snapshots.contains(it);
+            !is_for_logs
+                && own
+                    .iter()
+                    .any(|own| own != it && it.starts_with(folder(own)))
+        };
+        let aside = snapshots.union(&logs).filter(|it| is_aside(it));
+        let aside: BTreeSet<PathBuf> = aside.cloned().collect();
+        at_most_one(&snapshots - &aside)?;
+        at_most_one(&logs - &aside)?;
+        Ok(Self::Archive(file, aside))
     }
 
     /// The tree of the newest snapshot, and what was written after it, as far as it is there.
@@ -220,6 +228,13 @@ fn entries(
         each(&path, &mut file)?;
     }
     Ok(())
+}
+
+fn at_most_one(mut folders: BTreeSet<PathBuf>) -> Result<(), NoBackup> {
+    match folders.pop_first().zip(folders.pop_first()) {
+        Some((one, other)) => Err(NoBackup::Several(one, other)),
+        None => Ok(()),
+    }
 }
 
 fn folder(file: &Path) -> &Path {

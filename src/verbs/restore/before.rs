@@ -20,7 +20,6 @@ use crate::error::Kind;
 use crate::flags::file::unwritten;
 use crate::manifest::restore;
 use crate::plan::create::begin::in_the_way;
-use crate::plan::seed;
 use crate::plan::seed::Refusal;
 use crate::rights::first_object;
 use crate::rights::need::DISKS;
@@ -47,11 +46,11 @@ const MORE: &[Need] = &[
 /// The planner's refusal, with what to type.
 pub(super) fn may_begin(
     context: &Context<'_>,
-    aim: &Aim,
+    refusal: Option<Refusal>,
     seen: &Observed,
     what: &str,
 ) -> Result<(), Error> {
-    let Some(refusal) = seed::refusal(aim, seen) else {
+    let Some(refusal) = refusal else {
         return Ok(());
     };
     let name = &seen.name;
@@ -193,10 +192,10 @@ pub(super) async fn of_backup(
     )
 }
 
-/// What it costs to continue after servers have run with their old data.
+/// What it costs to continue after the point of no return. Nothing tells whether servers have run since.
 pub(super) fn of_going_on(backs_up: bool) -> String {
     format!(
-        "an earlier run was interrupted, and someone has started the servers with their old data since\n{}\nALL THAT WAS WRITTEN TO THEM SINCE IS LOST.",
+        "an earlier run was interrupted after the new data had arrived\n{}\nIF SERVERS HAVE RUN WITH THEIR OLD DATA SINCE, WHAT WAS WRITTEN TO THEM IS LOST.",
         first(backs_up)
     )
 }

@@ -24,9 +24,9 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::Replacing;
+use crate::plan::seed;
 use crate::plan::seed::Data;
 use crate::plan::seed::Refusal;
-use crate::plan::seed::old_data_ran;
 use crate::plan::seed::only_starts;
 use crate::rights::need::Need;
 use crate::verbs::restore::before;
@@ -95,26 +95,25 @@ impl InPlace<'_> {
             return self.start(Some(uuid)).await;
         }
         turn::check(context, &seen, &aim, &doing).await?;
-        // Until there is no way back, it asks each time: the servers may have served since.
+        // It asks each time: the servers may have served since.
         let seeded = seen
             .change
             .as_ref()
             .filter(|it| it.aim == aim)
             .and_then(|it| it.seeded.clone())
             .filter(|it| it.aim == aim);
-        match &seeded {
-            None => self.prepare(&aim, &seen, backup.as_ref(), what).await?,
-            Some(it) if old_data_ran(it, &site) => {
-                let cost = before::of_going_on(self.backs_up(&seen));
-                self.ask_and_back_up(&aim, &seen, &cost).await?;
-            }
-            Some(_) => {}
+        if seeded.is_none() {
+            self.prepare(&aim, &seen, backup.as_ref(), what).await?;
+        } else {
+            before::may_begin(context, seed::silent(&seen), &seen, what)?;
+            let cost = before::of_going_on(self.backs_up(&seen));
+            self.ask_and_back_up(&aim, &seen, &cost).await?;
         }
         let taken = turn::take(context, self.name, &aim, Relied::All, &doing).await?;
         let work = async {
             let now = ours(context, self.name, what).await?;
             if seeded.is_none() {
-                before::may_begin(context, &aim, &now, what)?;
+                before::may_begin(context, seed::refusal(&aim, &now), &now, what)?;
             }
             let is_other = seeded.is_some() && taken.change().seeded != seeded;
             if is_other || seen.leader().is_none() && now.leader().is_some() {
@@ -192,7 +191,7 @@ impl InPlace<'_> {
         what: &str,
     ) -> Result<(), Error> {
         let (context, folder) = (self.context, &self.flags.save_to);
-        before::may_begin(context, aim, seen, what)?;
+        before::may_begin(context, seed::refusal(aim, seen), seen, what)?;
         before::can_finish(context, intent(seen)?, self.others.needs, folder).await?;
         let cost = match backup {
             Some(it) => before::of_backup(context, seen, &it.manifest, self.backs_up(seen)).await,

@@ -30,25 +30,23 @@ pub(super) async fn newest(
     folder: &Path,
 ) -> Result<Survivor, Error> {
     let uuid = fill.context.cluster.uuid(&fill.ensemble.name).await?;
-    let mut newest = None;
+    let (mut newest, mut incomplete) = (None, None);
     for &id in ids {
         let one = survivor(fill, id, &uuid, folder).await?;
-        newest = one.into_iter().chain(newest).max_by_key(|it| {
-            (
-                it.epoch,
-                it.data.exact.zxid,
-                it.data.manifest.verified != Some(false),
-            )
-        });
+        let lacking = one.as_ref().filter(|it| !it.data.manifest.is_good());
+        incomplete = incomplete.max(lacking.map(|it| (it.epoch, it.id)));
+        let both = one.into_iter().chain(newest);
+        newest = both.max_by_key(|it| (it.epoch, it.data.exact.zxid));
     }
     let newest =
         newest.ok_or_else(|| Error::new(Kind::Refused, "no disk that is left has any data"))?;
-    if newest.data.manifest.verified == Some(false) {
+    // How far it had come in its epoch is not known.
+    if let Some((_, id)) = incomplete.filter(|(epoch, _)| newest.epoch <= *epoch) {
         let text = format!(
-            "server {} has the newest data, but that may be incomplete",
-            newest.id
+            "server {id} may have had the newest data, but its logs are missing or damaged"
         );
-        return Err(by_hand(fill, &text));
+        let give_up = format!("or keep its copy, and give it up: add --lost {id}");
+        return Err(by_hand(fill, &text).hint(give_up));
     }
     fill.context.ui.status(&format!(
         "the ensemble continues with the data of server {}",
@@ -99,7 +97,7 @@ async fn survivor(
     };
     copy.persist(&path)
         .map_err(|why| unwritten(&path, why.error))?;
-    // What may be incomplete is compared, too, and refused if it is the newest.
+    // What may be incomplete is judged when all are read.
     let data = Unpacked::new(ui, &Given::at(&path), true).map_err(|error| {
         error.hint(format!(
             "only if the data of server {id} is damaged, keep that copy, and add --lost {id}"

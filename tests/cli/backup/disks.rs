@@ -13,12 +13,8 @@ use crate::fake::World;
 /// The last transaction of the ensemble in memory.
 const ZXID: i64 = 0x1_0000_0005;
 
-/// A gzipped tar archive of a folder with a snapshot, and so many transactions after it: each creates a node `/lateN`.
-pub(crate) async fn disk(folder: &str, epoch: u32, later: i64) -> Vec<u8> {
-    packed(&files(folder, epoch, later).await)
-}
-
-async fn files(folder: &str, epoch: u32, later: i64) -> Vec<(String, Vec<u8>)> {
+/// A folder with a snapshot, and so many transactions after it: each creates a node `/lateN`.
+pub(crate) async fn files(folder: &str, epoch: u32, later: i64) -> Vec<(String, Vec<u8>)> {
     let backup = World::with_zk().await.zk("backup zk -o -").await;
     let mut files = unpacked(&backup.succeeded().bytes);
     files.remove("manifest.json");
@@ -31,7 +27,8 @@ async fn files(folder: &str, epoch: u32, later: i64) -> Vec<(String, Vec<u8>)> {
     files.into_iter().map(within).collect()
 }
 
-fn packed(files: &[(String, Vec<u8>)]) -> Vec<u8> {
+/// A gzipped tar archive of them.
+pub(crate) fn packed(files: &[(String, Vec<u8>)]) -> Vec<u8> {
     let mut archive = tar::Builder::new(Vec::new());
     for (path, bytes) in files {
         let mut header = tar::Header::new_gnu();
@@ -83,6 +80,18 @@ async fn what_a_restore_put_aside_is_not_read() {
         "{tree}"
     );
     assert!(said("show --tree", &aside).await.contains("/late3"));
+    let stray = [("snapshot.tgz".to_owned(), Vec::new())];
+    assert!(
+        said("show --tree", &[&stray[..], &now].concat())
+            .await
+            .contains("/late1")
+    );
+    let emptied = [("version-2/acceptedEpoch".to_owned(), Vec::new())];
+    assert!(
+        said("verify", &[&emptied[..], &aside].concat())
+            .await
+            .starts_with("error: ")
+    );
 }
 
 #[tokio::test(start_paused = true)]
@@ -92,11 +101,11 @@ async fn logs_may_be_in_a_folder_of_their_own_but_two_servers_are_refused() {
         *path = path.replace("data/version-2/log", "datalog/version-2/log");
     }
     assert!(said("show --tree", &apart).await.contains("/late2"));
-    let both = [files("one", 1, 1).await, files("two", 1, 2).await].concat();
+    let both = [files("one", 1, 1).await, files("two/data", 1, 2).await].concat();
     assert!(
         said("verify", &both)
             .await
-            .contains("several servers, in one and two")
+            .contains("several servers, in one and two/data")
     );
 }
 

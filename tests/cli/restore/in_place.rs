@@ -4,6 +4,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 
 use crate::fake::World;
+use crate::fake::ensemble::Mood;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
 
@@ -152,19 +153,26 @@ async fn after_servers_ran_with_their_old_data_it_asks_and_backs_up_again() {
         .fault(When::Always("patch secrets/zk-identity"), How::Drop);
     world.zk(&first).await.failed();
     world.api.forget();
+    let unasked = world.zk(&line("").0).await;
+    assert!(
+        unasked.failed().stderr.contains("WRITTEN TO THEM IS LOST"),
+        "{unasked}"
+    );
     for set in sets {
         world
             .api
             .store(|store| store.put("statefulsets", "default", set));
     }
-    let unasked = world.zk(&line("").0).await;
+    world.zoo.mood(2, Mood::Hangs);
+    let unknown = world.zk(&first).await;
     assert!(
-        unasked
+        unknown
             .failed()
             .stderr
-            .contains("WRITTEN TO THEM SINCE IS LOST"),
-        "{unasked}"
+            .contains("server 2 could not be asked"),
+        "{unknown}"
     );
+    world.zoo.mood(2, Mood::Serves);
     assert_eq!(data(&world), old);
     let (again, saved) = line("--confirm zk");
     world.zk(&again).await.succeeded();

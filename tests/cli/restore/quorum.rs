@@ -1,6 +1,7 @@
 //! `repair --quorum`: whose data the ensemble continues with, and every change as the last before it is cut off.
 
-use crate::backup::disk;
+use crate::backup::disks::files;
+use crate::backup::disks::packed;
 use crate::fake::World;
 use crate::fake::ensemble::Mood;
 use crate::fake::faults::How;
@@ -11,7 +12,7 @@ use crate::restore::in_place::changes;
 async fn without_quorum(disks: [(u32, i64); 3]) -> World {
     let world = World::with_zk().await;
     for (id, (epoch, later)) in (1..).zip(disks) {
-        let disk = disk("version-2", epoch, later).await;
+        let disk = packed(&files("version-2", epoch, later).await);
         world.zoo.filler(|it| it.disks.insert(id, disk));
         world.zoo.mood(id, Mood::Looks(usize::MAX));
     }
@@ -66,6 +67,29 @@ async fn cut_off_at_each_change_it_continues_with_the_newest() {
         assert!(
             said.exit as u8 == 0 && restored(&world) == 3,
             "{at}: {said}"
+        );
+    }
+}
+
+/// Its log seems to end before that of another server, and goes on behind a block of zeros.
+#[tokio::test(start_paused = true)]
+async fn a_damaged_disk_is_passed_over_only_if_its_epoch_is_older() {
+    for (epoch, goes_on) in [(2, false), (1, true)] {
+        let (world, folder) = (
+            without_quorum([(2, 2); 3]).await,
+            tempfile::tempdir().unwrap(),
+        );
+        let mut damaged = files("version-2", epoch, 1).await;
+        damaged[1].1.push(1);
+        world.zoo.filler(|it| it.disks.insert(1, packed(&damaged)));
+        let said = world.zk(&line(&folder)).await;
+        let is_refused = said
+            .stderr
+            .contains("server 1 may have had the newest data");
+        assert_eq!(
+            (is_refused, 0 < restored(&world)),
+            (!goes_on, goes_on),
+            "{said}"
         );
     }
 }
