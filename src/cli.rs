@@ -168,7 +168,7 @@ impl Cli {
             _ => cluster,
         };
         let (context, elsewhere) = (&Context { ui, cluster }, &Context { ui, cluster: other });
-        let result = Box::pin(command.run(context, elsewhere)).await;
+        let result = command.run(context, elsewhere).await;
         // What was said before a failure may explain it.
         context.pass_on_warnings();
         elsewhere.pass_on_warnings();

@@ -25,6 +25,7 @@ pub mod version;
 use std::time::Duration;
 
 use clap::Subcommand;
+use futures::future::LocalBoxFuture;
 
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -173,11 +174,16 @@ impl Command {
     ///
     /// # Errors
     /// The verb's own.
-    pub(crate) async fn run(
+    pub(crate) fn run<'a>(
         self,
-        context: &Context<'_>,
-        elsewhere: &Context<'_>,
-    ) -> Result<Exit, Error> {
+        context: &'a Context<'_>,
+        elsewhere: &'a Context<'_>,
+    ) -> LocalBoxFuture<'a, Result<Exit, Error>> {
+        // A future whose type is known is compiled again in every crate that awaits it: for minutes.
+        Box::pin(self.running(context, elsewhere))
+    }
+
+    async fn running(self, context: &Context<'_>, elsewhere: &Context<'_>) -> Result<Exit, Error> {
         match self {
             Self::Create(args) => {
                 Box::pin(create::run(context, *args, restore::for_create::from_file)).await

@@ -56,7 +56,7 @@ impl Slot {
         };
         let mut version = now.to_owned();
         while let Some((writer, before)) = self.before.get(&version).filter(|it| it.0 != actor) {
-            debug_assert_ne!(*writer, actor);
+            assert_ne!(*writer, actor);
             version.clone_from(before);
             if version == meant {
                 asked.body["metadata"]["resourceVersion"] = now.into();
