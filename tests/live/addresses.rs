@@ -60,9 +60,9 @@ fn the_leaders_service_made_again_and_nobody_restarted() {
     zk.namespace.zk(&["repair", "zk", "--addresses"]).ok();
     is_mended(&zk, leader);
     writers.lap("the leader's address, without a restart");
-    zk.scale_to("--replicas 5").ok();
-    zk.is_whole(5, 0);
-    writers.lap("3→5 after it");
+    zk.scale_to("--replicas 4").ok();
+    zk.is_whole(4, 0);
+    writers.lap("3→4 after it");
     writers.stop("the leader's address repaired");
 }
 

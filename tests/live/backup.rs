@@ -14,6 +14,7 @@ use serde_json::Value;
 use crate::causes::typed;
 use crate::ensemble::Written;
 use crate::namespace::Namespace;
+use crate::namespace::PATIENT;
 use crate::transcripts::lines_below;
 
 /// How many are taken while a client writes.
@@ -86,13 +87,7 @@ fn exact_while_clients_write() {
     let writing = zk.start_writing(&["--pause", "20", "--multis"]);
     writing.await_more(200);
     let file = tempfile::NamedTempFile::new().unwrap();
-    let backup = [
-        "backup",
-        "zk",
-        "--probe-timeout=10s",
-        "-o",
-        file.path().to_str().unwrap(),
-    ];
+    let backup = ["backup", "zk", "-o", file.path().to_str().unwrap()];
     let mut moments = BTreeSet::new();
     for _ in 0..BACKUPS {
         let before = acknowledged(&writing.written);
@@ -114,7 +109,9 @@ fn exact_while_clients_write() {
         .ok();
     the_drill(&namespace);
     assert_eq!(zk.status()["voters"], 3);
-    (1..=3).for_each(|id| zk.verify_at(id, &written));
+    for id in 1..=3 {
+        zk.verify_at(id, &written);
+    }
     from_the_last_server(&namespace, &written);
 }
 
@@ -125,7 +122,7 @@ fn without_room(namespace: &Namespace, earlier: &Path) {
     let file = folder.path().join("zk.tgz");
     std::fs::copy(earlier, &file).unwrap();
     let backup = format!(
-        "kubectl-zk backup zk -o {} -n {}",
+        "kubectl-zk backup zk {PATIENT} -o {} -n {}",
         file.display(),
         namespace.name
     );

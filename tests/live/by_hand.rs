@@ -5,6 +5,7 @@ use serde_json::Value;
 
 use crate::bed;
 use crate::ensemble::Ensemble;
+use crate::ensemble::Written;
 use crate::namespace::Namespace;
 use crate::run::await_until;
 
@@ -54,6 +55,8 @@ fn the_example_is_read_and_left_alone() {
         .ok();
     zk.await_healthy();
     zk.verify(&written);
+    removed_by_the_command_that_delete_tells_and_made_again(&zk, &written);
+    with_the_seal_a_lost_disk_joins(&zk, &written);
 }
 
 #[track_caller]
@@ -130,11 +133,9 @@ fn refused(namespace: &Namespace) {
 }
 
 /// The command that `delete` tells does remove it, but for the disks; applied again, the data is there.
-#[test]
-fn removed_by_the_command_that_delete_tells_and_made_again() {
-    let namespace = Namespace::new("by-hand-removed");
-    let zk = example(&namespace);
-    let written = zk.write(100);
+#[track_caller]
+fn removed_by_the_command_that_delete_tells_and_made_again(zk: &Ensemble<'_>, written: &Written) {
+    let namespace = zk.namespace;
     let said = namespace.zk(&["delete", "zk"]).ends_with(1).stderr;
     let hint = said
         .lines()
@@ -151,15 +152,14 @@ fn removed_by_the_command_that_delete_tells_and_made_again() {
         .zk(&["status", "zk"])
         .ends_with(1)
         .says("not found");
-    apply(&namespace);
+    apply(namespace);
     zk.await_healthy();
-    zk.verify(&written);
+    zk.verify(written);
 }
 
-#[test]
-fn with_the_seal_a_lost_disk_joins() {
-    let namespace = Namespace::new("by-hand-disk");
-    let zk = example(&namespace);
+#[track_caller]
+fn with_the_seal_a_lost_disk_joins(zk: &Ensemble<'_>, written: &Written) {
+    let namespace = zk.namespace;
     let seal = [
         "create",
         "configmap",
@@ -167,8 +167,7 @@ fn with_the_seal_a_lost_disk_joins() {
         "--from-literal=founded=yes",
     ];
     namespace.kubectl(&seal).ok();
-    let written = zk.write(200);
-    let before = pod(&zk, 2);
+    let before = pod(zk, 2);
     namespace
         .kubectl(&["delete", "pvc", "zookeeper-2", "--wait=false"])
         .ok();
@@ -176,9 +175,9 @@ fn with_the_seal_a_lost_disk_joins() {
     await_until("the disk is gone", || {
         namespace.get("pvc", "zookeeper-2").is_null()
     });
-    apply(&namespace);
+    apply(namespace);
     zk.await_healthy();
-    let now = pod(&zk, 2);
+    let now = pod(zk, 2);
     let list = namespace
         .kubectl(&["exec", &now, "--", "cat", "/data/conf/zoo.cfg.dynamic"])
         .ok();
@@ -187,5 +186,5 @@ fn with_the_seal_a_lost_disk_joins() {
         ours.is_some_and(|line| line.contains(":observer")),
         "{list}"
     );
-    zk.verify_at(2, &written);
+    zk.verify_at(2, written);
 }

@@ -9,6 +9,8 @@ use serde_json::json;
 use crate::bed;
 use crate::ensemble::create;
 use crate::namespace::Namespace;
+use crate::namespace::PATIENT;
+use crate::namespace::is_timed;
 use crate::run::Run;
 use crate::run::await_until;
 use crate::run::run;
@@ -81,7 +83,11 @@ pub(crate) fn typed(line: &str) -> Run {
     } else {
         ""
     };
-    let typed = run(bed::shell(&format!("{line}{yes}")), None).ends_with(0);
+    let mut line = format!("{line}{yes}");
+    if !is_timed(&line) {
+        line = line.replace("kubectl zk ", &format!("kubectl zk {PATIENT} "));
+    }
+    let typed = run(bed::shell(&line), None).ends_with(0);
     println!("typed: {line}");
     typed
 }

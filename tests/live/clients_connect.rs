@@ -68,15 +68,15 @@ fn proves_inside(clients: &Clients<'_>, string: &str, members: &[String]) {
     );
 }
 
-#[test]
-fn three_kinds_of_clients_connect_by_every_form() {
-    let namespace = Namespace::new("clients");
-    let zk = namespace.create("zk", &["--service-type", "LoadBalancer"]);
-    let of_config_map = text(&namespace, &["--for", "configmap"]);
+/// Of an ensemble that has a load balancer.
+#[track_caller]
+pub(crate) fn three_kinds_of_clients_connect_by_every_form(namespace: &Namespace) {
+    let zk = namespace.ensemble("zk");
+    let of_config_map = text(namespace, &["--for", "configmap"]);
     namespace
         .kubectl_with(&["apply", "-f", "-"], Some(&of_config_map))
         .ok();
-    let clients = Clients::new(&namespace, "zk-connection");
+    let clients = Clients::new(namespace, "zk-connection");
     let addresses = zk.addresses();
     let members: Vec<String> = addresses.iter().map(|ip| format!("{ip}:2181")).collect();
     let forms: [&[&str]; 4] = [
@@ -86,10 +86,10 @@ fn three_kinds_of_clients_connect_by_every_form() {
         &["--servers", "--chroot", "/app"],
     ];
     for flags in forms {
-        proves_inside(&clients, &string(&namespace, flags), &members);
+        proves_inside(&clients, &string(namespace, flags), &members);
     }
-    by_the_environment(&namespace, &clients);
-    outside(&namespace, &clients);
+    by_the_environment(namespace, &clients);
+    outside(namespace, &clients);
 }
 
 /// By the variables that a shell took from `--for env`, and by those that the pod has from `--for configmap`.

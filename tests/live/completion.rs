@@ -215,18 +215,6 @@ fn the_static_scripts_in_real_shells() {
     }
 }
 
-#[test]
-fn keys_in_real_shells() {
-    let namespace = Namespace::new("shells");
-    namespace
-        .zk(&["create", "zk-in-shells", "--replicas", "1"])
-        .ok();
-    let dir = installed();
-    for shell in Shell::ALL {
-        pressed(shell, &dir.path().display().to_string(), &namespace.name);
-    }
-}
-
 /// A verb, a namespace, a name, a flag and its value are each completed; then the line is run.
 pub(crate) fn pressed(shell: Shell, dir: &str, namespace: &str) {
     let terminal = Terminal::start(shell, dir);

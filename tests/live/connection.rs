@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use crate::bed;
+use crate::clients_connect::three_kinds_of_clients_connect_by_every_form;
 use crate::namespace::Namespace;
 use crate::run::Run;
 use crate::run::await_until;
@@ -44,6 +45,7 @@ fn what_is_printed_answers() {
     as_an_object(&namespace);
     by_nodes(&namespace);
     by_a_load_balancer(&namespace);
+    three_kinds_of_clients_connect_by_every_form(&namespace);
     without_a_server(&namespace);
 }
 

@@ -1,11 +1,11 @@
 //! A pod that is gone shows, and `delete` asks before it leaves nothing.
 
+use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 
-#[test]
-fn a_pod_gone_then_all_gone() {
-    let namespace = Namespace::new("gone");
-    let zk = namespace.create("zk", &[]);
+#[track_caller]
+pub(crate) fn a_pod_gone(zk: &Ensemble<'_>) {
+    let namespace = zk.namespace;
     namespace.zk(&["status", "zk", "--exit-code"]).ok();
     zk.scale(3, 0);
     // It may have led.
@@ -19,6 +19,10 @@ fn a_pod_gone_then_all_gone() {
         "{}",
         status.stdout
     );
+}
+
+#[track_caller]
+pub(crate) fn all_gone(namespace: &Namespace) {
     let before = namespace.objects();
     namespace.zk(&["delete", "zk"]).ends_with(1).says("--yes");
     namespace.zk(&["delete", "zk", "--dry-run=server"]).ok();
@@ -26,7 +30,7 @@ fn a_pod_gone_then_all_gone() {
     namespace
         .zk(&["delete", "zk", "--delete-data", "--yes"])
         .ok();
-    assert_eq!(left(&namespace), Vec::<String>::new());
+    assert_eq!(left(namespace), Vec::<String>::new());
     namespace
         .zk(&["delete", "zk", "--yes"])
         .ends_with(1)

@@ -230,10 +230,10 @@ impl Ensemble<'_> {
         written.verify_at(&self.addresses())
     }
 
-    /// Reads back through this server alone.
+    /// Reads back through this server alone; gives the same line.
     #[track_caller]
-    pub(crate) fn verify_at(&self, id: u8, written: &Written) {
-        written.verify_at(&[self.address(id)].into());
+    pub(crate) fn verify_at(&self, id: u8, written: &Written) -> String {
+        written.verify_at(&[self.address(id)].into())
     }
 
     /// The address of a server's own Service.

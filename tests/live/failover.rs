@@ -1,12 +1,11 @@
 //! The leader goes away under a client that knows all servers.
 
-use crate::namespace::Namespace;
+use crate::ensemble::Ensemble;
 use crate::run::await_until;
 
-#[test]
-fn nothing_acknowledged_is_lost_when_the_leaders_pod_is_deleted() {
-    let namespace = Namespace::new("leader");
-    let zk = namespace.create("zk", &[]);
+#[track_caller]
+pub(crate) fn nothing_acknowledged_is_lost_when_the_leaders_pod_is_deleted(zk: &Ensemble<'_>) {
+    let namespace = zk.namespace;
     let writing = zk.start_writing(&[]);
     writing.await_more(200);
     let (leader, pod) = (zk.leader(), zk.pod(zk.leader()));

@@ -122,10 +122,9 @@ fn two_of_three() {
 }
 
 /// What somebody relabelled is not deleted; the hint gives its labels back.
-#[test]
-fn relabelled() {
-    let namespace = Namespace::new("relabelled");
-    let zk = namespace.create("zk", &["--replicas", "1"]);
+#[track_caller]
+pub(crate) fn relabelled(zk: &Ensemble<'_>) {
+    let namespace = zk.namespace;
     let written = zk.write(50);
     let label = "app.kubernetes.io/instance";
     namespace

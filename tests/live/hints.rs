@@ -7,6 +7,7 @@ use crate::bed;
 use crate::causes::typed;
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
+use crate::run::await_some;
 use crate::run::await_until;
 use crate::run::run_before;
 
@@ -325,15 +326,17 @@ fn config_map(namespace: &Namespace) -> String {
 fn heals(zk: &Ensemble<'_>, trouble: &Trouble<'_>) {
     zk.await_healthy();
     zk.namespace.kubectl(trouble.made).ok();
-    await_until("it is told", || gravest(zk)["id"] == trouble.id);
-    assert_ne!(zk.status()["verdict"], "healthy", "{:?}", trouble.made);
-    let message = gravest(zk)["message"].to_string();
+    let status = await_some("it is told", || {
+        Some(zk.status()).filter(|it| it["findings"][0]["id"] == trouble.id)
+    });
+    assert_ne!(status["verdict"], "healthy", "{:?}", trouble.made);
+    let message = status["findings"][0]["message"].to_string();
     assert!(
         trouble.id != "image-differs" || message.contains("set by kubectl-set"),
         "{message}"
     );
     fits_80_columns(zk);
-    let critical = gravest(zk)["severity"] == "critical";
+    let critical = status["findings"][0]["severity"] == "critical";
     let fails = ["status", "zk", "--fail-on", "critical"];
     let code = if critical { 3 } else { 0 };
     zk.namespace.zk(&fails).ends_with(code);
@@ -357,10 +360,11 @@ fn fits_80_columns(zk: &Ensemble<'_>) {
 #[track_caller]
 fn mend(zk: &Ensemble<'_>) -> usize {
     for typed_before in 0..4 {
-        if zk.status()["verdict"] == "healthy" {
+        let status = zk.status();
+        if status["verdict"] == "healthy" {
             return typed_before;
         }
-        typed(gravest(zk)["fix"].as_str().unwrap());
+        typed(status["findings"][0]["fix"].as_str().unwrap());
     }
     panic!("a circle: {}", zk.status());
 }

@@ -33,7 +33,9 @@ fn a_backup_and_then_the_last_disk() {
     repair(&zk).says("--lost 1 --lost 2");
     with_a_list_of_nobodys(&zk);
     for written in [&early, &last, &since] {
-        (1..=3).for_each(|id| zk.verify_at(id, written));
+        for id in 1..=3 {
+            zk.verify_at(id, written);
+        }
     }
 }
 

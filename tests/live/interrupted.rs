@@ -5,7 +5,10 @@ use std::thread;
 
 use crate::bed;
 use crate::ensemble::APART;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Written;
 use crate::ensemble::create;
+use crate::kept::all_services_deleted_and_made_again;
 use crate::namespace::Namespace;
 use crate::run::killed_after;
 use crate::run::run;
@@ -36,7 +39,7 @@ fn killed_at_ten_moments_then_run_again() {
     namespace.zk(&create("zk", &[APART])).ok();
     identities.insert(zk.identity());
     assert_eq!(identities.len(), 1, "one identity from first to last");
-    is_whole(&namespace);
+    all_services_deleted_and_made_again(&zk, &is_whole(&zk));
 }
 
 #[test]
@@ -49,16 +52,17 @@ fn two_at_once_make_one_ensemble() {
             run.join().unwrap().ok();
         }
     });
-    is_whole(&namespace);
+    let zk = namespace.ensemble("zk");
+    two_deletes_and_a_create_meet(&zk, &is_whole(&zk));
 }
 
+/// Gives what it wrote.
 #[track_caller]
-fn is_whole(namespace: &Namespace) {
-    let zk = namespace.ensemble("zk");
+fn is_whole(zk: &Ensemble<'_>) -> Written {
     let status = zk.is_in_order();
     assert_eq!(status["voters"], 3);
     assert_eq!(status["findings"], serde_json::json!([]));
-    let objects = namespace.objects();
+    let objects = zk.namespace.objects();
     assert!(objects.contains(&"configmap/zk-founded".to_owned()));
     // Pods and their disks, two Services each and one for clients, StatefulSets, four ConfigMaps, Secret, budget.
     assert_eq!(
@@ -72,15 +76,14 @@ fn is_whole(namespace: &Namespace) {
         assert_eq!(claim.trim(), format!("{identity} {id}"));
         zk.verify_at(id, &written);
     }
+    written
 }
 
 /// Of two that delete one does it, or both; whoever creates meanwhile is told or makes it whole; and the data outlives all.
-#[test]
-fn two_deletes_and_a_create_meet() {
-    let namespace = Namespace::new("meet");
-    let zk = namespace.create("zk", &[]);
-    let (identity, written) = (zk.identity(), zk.write(100));
-    let (delete, create) = (vec!["delete", "zk", "--yes"], create("zk", &[]));
+#[track_caller]
+fn two_deletes_and_a_create_meet(zk: &Ensemble<'_>, written: &Written) {
+    let (namespace, identity) = (zk.namespace, zk.identity());
+    let (delete, create) = (vec!["delete", "zk", "--yes"], create("zk", &[APART]));
     for both in [[&delete, &delete], [&delete, &create]] {
         let runs = thread::scope(|scope| {
             let runs = both.map(|args| scope.spawn(|| namespace.zk(args)));
@@ -102,9 +105,21 @@ fn two_deletes_and_a_create_meet() {
                 "{run:?}"
             );
         }
-        namespace.zk(&create).ok();
+        if both[0] == both[1] {
+            deleted_and_created_again(namespace, &create);
+        } else {
+            namespace.zk(&create).ok();
+        }
         zk.await_healthy();
         assert_eq!(zk.identity(), identity);
-        zk.verify(&written);
+        zk.verify(written);
     }
+}
+
+#[track_caller]
+fn deleted_and_created_again(namespace: &Namespace, create: &[&str]) {
+    let left = namespace.objects();
+    assert!(!left.iter().any(|it| it.starts_with("pod/")), "{left:?}");
+    let reused = "reusing the disks of servers 1, 2 and 3 with their data";
+    namespace.zk(create).ends_with(0).says(reused);
 }

@@ -11,7 +11,7 @@ fn ctrl_c_gives_the_terminal_back() {
     let namespace = Namespace::new("keys");
     let dir = installed();
     let terminal = Terminal::start(Shell::Bash, &dir.path().display().to_string());
-    let create = format!("kubectl zk create zk -n {}", namespace.name);
+    let create = format!("kubectl zk create zk --replicas 1 -n {}", namespace.name);
     terminal.types(&create);
     terminal.presses("Enter");
     terminal.await_screen("starting");

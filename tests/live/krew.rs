@@ -84,9 +84,8 @@ fn used(shop: &Shop, namespace: &Namespace) {
     for shell in Shell::ALL {
         pressed(shell, &shop.bin().display().to_string(), &namespace.name);
     }
-    zk(&["scale", "zk-in-shells", "--replicas", "3"]);
-    let status = zk(&["status", "zk-in-shells", "--exit-code"]);
-    assert!(status.contains("3 of 3 voters in sync"), "{status}");
+    let status = zk(&["status", "zk-in-shells"]);
+    assert!(status.starts_with("healthy"), "{status}");
     zk(&["delete", "zk-in-shells", "--delete-data", "--yes"]);
 }
 

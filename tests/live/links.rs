@@ -3,6 +3,7 @@
 use serde_json::Value;
 use serde_json::json;
 
+use crate::going_disks::relabelled;
 use crate::namespace::Namespace;
 
 /// How many ports each of them has, and how many there are.
@@ -32,4 +33,8 @@ fn many_and_one_with_a_name_that_overwrites() {
     assert!(!environment.contains("OTHER_"), "{environment}");
     zk.roll("restart --id 1").ok();
     zk.is_whole(1, 0);
+    namespace
+        .kubectl(&["delete", "service", "zk-peer-1-service"])
+        .ok();
+    relabelled(&zk);
 }

@@ -1,6 +1,7 @@
 //! A server whose disk is lost joins the others; it never votes with no data.
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::Written;
 use crate::namespace::Namespace;
 use crate::run::await_until;
 use crate::run::stays;
@@ -8,11 +9,9 @@ use crate::run::stays;
 /// Everything on the disk of a server that runs.
 const WIPE: &str = "rm -rf /data/version-2 /data/conf /data/ensemble /data/myid; pkill -KILL java";
 
-#[test]
-fn a_pod_and_its_disk_deleted() {
-    let namespace = Namespace::new("disk");
-    let zk = namespace.create("zk", &[]);
-    let written = zk.write(200);
+#[track_caller]
+fn a_pod_and_its_disk_deleted(zk: &Ensemble<'_>, written: &Written) {
+    let namespace = zk.namespace;
     let disk = || namespace.field("pvc", "data-zk-server-2-0", ".metadata.uid");
     let before = disk();
     namespace
@@ -21,8 +20,8 @@ fn a_pod_and_its_disk_deleted() {
     namespace.kubectl(&["delete", "pod", "zk-server-2-0"]).ok();
     zk.await_healthy();
     assert_ne!(disk(), before);
-    joined(&zk, 2);
-    zk.verify_at(2, &written);
+    joined(zk, 2);
+    zk.verify_at(2, written);
 }
 
 /// The last that were written are on server 1 alone of those that vote: with it away, the wiped server 2 and server 3,
@@ -54,6 +53,7 @@ fn a_disk_wiped_under_a_pod_while_the_one_with_the_data_is_away() {
     assert_eq!(same, pod, "the container was made again, not the pod");
     joined(&zk, 2);
     zk.verify_at(2, &written);
+    a_pod_and_its_disk_deleted(&zk, &written);
 }
 
 /// The list that an empty disk began with: its own server only observes in it, and it has no leave to vote empty.

@@ -4,6 +4,7 @@ use std::process::Command;
 use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering;
 
+use http::Method;
 use serde_json::Value;
 
 use crate::bed;
@@ -14,9 +15,21 @@ use crate::run::run;
 use crate::turns;
 use crate::turns::Turn;
 
+const NAMESPACES: &str = "/api/v1/namespaces";
+
+/// On a busy machine a server may take seconds to answer, and is not down.
+pub(crate) const PATIENT: &str = "--probe-timeout=10s";
+
+/// Whether a command line says itself how long something may take.
+pub(crate) fn is_timed(line: &str) -> bool {
+    line.contains("--probe-timeout") || line.contains("--timeout")
+}
+
 /// Deleted, without waiting, when dropped; a test that failed says first how things were.
 pub(crate) struct Namespace {
     pub(crate) name: String,
+    /// Whether servers are given more time than the plugin would give them.
+    is_patient: bool,
     _turn: Option<Turn>,
 }
 
@@ -28,7 +41,8 @@ impl Namespace {
 
     /// A new namespace, when no other test runs and the nodes have recovered from the last one.
     pub(crate) fn alone(test: &str) -> Self {
-        let new = Self::with_turn(test, Some(turns::alone()));
+        let mut new = Self::with_turn(test, Some(turns::alone()));
+        new.is_patient = false;
         new.await_nodes();
         new
     }
@@ -58,10 +72,14 @@ impl Namespace {
         // Without a request a server has a fiftieth of the weight of one that asks for 100m, and starves beside another test's.
         let share = serde_json::json!({"apiVersion": "v1", "kind": "LimitRange", "metadata": {"name": "share"},
             "spec": {"limits": [{"type": "Container", "defaultRequest": {"cpu": "50m"}}]}});
-        let new = Self { name, _turn: turn };
-        let create = ["create", "--validate=false", "-f", "-"];
-        new.kubectl_with(&create, Some(&format!("{namespace}{share}")))
-            .ok();
+        let new = Self {
+            name,
+            is_patient: true,
+            _turn: turn,
+        };
+        let limits = format!("{NAMESPACES}/{}/limitranges", new.name);
+        read::send(Method::POST, NAMESPACES, &namespace).unwrap();
+        read::send(Method::POST, &limits, &share).unwrap();
         new
     }
 
@@ -74,6 +92,9 @@ impl Namespace {
     pub(crate) fn zk_command(&self, kubeconfig: &str, args: &[&str]) -> Command {
         let mut zk = bed::user(env!("CARGO_BIN_EXE_kubectl-zk"), kubeconfig);
         zk.args(args).args(["-n", &self.name]);
+        if self.is_patient && !is_timed(&args.join(" ")) {
+            zk.arg(PATIENT);
+        }
         zk
     }
 
@@ -92,8 +113,8 @@ impl Namespace {
     /// Makes an object.
     #[track_caller]
     pub(crate) fn apply(&self, object: &Value) {
-        self.kubectl_with(&["apply", "-f", "-"], Some(&object.to_string()))
-            .ok();
+        let apply = ["apply", "--validate=false", "-f", "-"];
+        self.kubectl_with(&apply, Some(&object.to_string())).ok();
     }
 
     /// An object, or null.
@@ -146,6 +167,7 @@ impl Drop for Namespace {
         if std::thread::panicking() {
             self.tell();
         }
-        self.kubectl(&["delete", "namespace", &self.name, "--wait=false"]);
+        let path = format!("{NAMESPACES}/{}", self.name);
+        read::send(Method::DELETE, &path, &Value::Null);
     }
 }

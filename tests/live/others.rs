@@ -37,24 +37,18 @@ fn of_the_chart_of_cloudpirates() {
     });
 }
 
+/// Its data moves as docs/backup.md describes it.
 #[test]
 fn of_the_chart_of_bitnami() {
-    goes_through_its_states(BITNAMI);
-}
-
-const BITNAMI: Layout = Layout {
-    manifest: include_str!("others/bitnami.yaml"),
-    name: "bn-zookeeper",
-    made_by: "Helm release bn (chart zookeeper-13.8.8)",
-    service: ("bn-zookeeper", 2181),
-    found: &["unsafe-rollout", "anonymous-login", "exposed-admin"],
-    ..USUAL
-};
-
-/// As docs/backup.md describes it.
-#[test]
-fn data_moves_to_a_new_ensemble() {
-    moves(BITNAMI, "/bitnami/zookeeper/data");
+    let layout = Layout {
+        manifest: include_str!("others/bitnami.yaml"),
+        name: "bn-zookeeper",
+        made_by: "Helm release bn (chart zookeeper-13.8.8)",
+        service: ("bn-zookeeper", 2181),
+        found: &["unsafe-rollout", "anonymous-login", "exposed-admin"],
+        ..USUAL
+    };
+    moves(layout, "/bitnami/zookeeper/data");
 }
 
 #[test]

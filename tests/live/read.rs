@@ -3,6 +3,7 @@
 use std::sync::LazyLock;
 use std::time::Duration;
 
+use http::Method;
 use kube::Client;
 use kube::Config;
 use kube::config::KubeConfigOptions;
@@ -65,13 +66,25 @@ static WAY: LazyLock<(Runtime, Client)> = LazyLock::new(|| {
     (runtime, client)
 });
 
-/// An object, or with `rest` such as `?labelSelector=…` a list; none if the kind is another, or there is no answer with one.
+/// An object, or with `rest` such as `?labelSelector=…` a list; null if there is none. None if the kind is another, or there is
+/// no answer.
 pub(crate) fn read(namespace: &str, kind: &str, rest: &str) -> Option<Value> {
     let (_, group, resource, _) = KINDS.iter().find(|it| it.0 == kind)?;
-    let request = http::Request::get(format!("/{group}/namespaces/{namespace}/{resource}{rest}"));
+    let path = format!("/{group}/namespaces/{namespace}/{resource}{rest}");
+    send(Method::GET, &path, &Value::Null)
+}
+
+/// What the API server answers; null for "not found", none for any other failure.
+pub(crate) fn send(method: Method, path: &str, body: &Value) -> Option<Value> {
+    let request = http::Request::builder().method(method).uri(path);
+    let request = request.header("content-type", "application/json");
+    let body = body.as_object().map(|_| body.to_string().into_bytes());
     let (runtime, client) = &*WAY;
-    let answer = client.request(request.body(Vec::new()).unwrap());
-    runtime.block_on(async { tokio::time::timeout(DEADLINE, answer).await.ok()?.ok() })
+    let answer = client.request(request.body(body.unwrap_or_default()).unwrap());
+    match runtime.block_on(async { tokio::time::timeout(DEADLINE, answer).await }) {
+        Ok(Err(kube::Error::Api(status))) if status.code == 404 => Some(Value::Null),
+        answer => answer.ok()?.ok(),
+    }
 }
 
 /// All objects with a label, as `kubectl get -o name` has them.

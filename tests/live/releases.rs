@@ -26,12 +26,12 @@ fn of_b31775b() {
         told.trim(),
         format!("zk-client.{}.svc:2181", namespace.name)
     );
-    zk.scale_to("--replicas 5").ok();
+    zk.scale_to("--replicas 5 --current-replicas 3").ok();
     writers.lap("3→5, beside servers of the release");
     zk.roll("restart --id 1").ok();
     zk.roll(&format!("replace --id {}", zk.follower())).ok();
     writers.lap("restart and replace");
-    zk.scale_to("--replicas 3 --delete-data").ok();
+    disks_deleted_with_their_servers(&zk);
     writers.lap("5→3");
     // One that joined while others wrote may have counted a digest; `writers` compares the data.
     let infos = infos(&zk).into_iter();
@@ -45,6 +45,16 @@ fn of_b31775b() {
     let links = namespace.kubectl(&["get", "pods", "-o", &links]).ok();
     assert_eq!(links, "false false false");
     writers.stop("of b31775b");
+}
+
+#[track_caller]
+fn disks_deleted_with_their_servers(zk: &Ensemble<'_>) {
+    let disk = |id: u8| format!("data-zk-server-{id}-0");
+    let uids = || [1, 2, 3].map(|id| zk.namespace.field("pvc", &disk(id), ".metadata.uid"));
+    let before = uids();
+    zk.scale_to("--replicas 3 --delete-data").ok();
+    assert_eq!(zk.disks(), [1, 2, 3].into());
+    assert_eq!(uids(), before);
 }
 
 /// Deleted and created again, on disks that the release marked.

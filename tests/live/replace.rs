@@ -1,9 +1,11 @@
 //! `replace` under writers: a disk whose data is damaged, one that serves; and what it refuses.
 
 use crate::ensemble::Ensemble;
+use crate::failover::nothing_acknowledged_is_lost_when_the_leaders_pod_is_deleted;
 use crate::namespace::Namespace;
 use crate::run::await_some;
 use crate::run::await_until;
+use crate::two_hands::two_replacements;
 
 /// `ZooKeeper` refuses an epoch that is older than its last transaction.
 const DAMAGE: &str = "echo 0 >/data/version-2/currentEpoch; pkill -KILL java";
@@ -12,8 +14,8 @@ const DAMAGE: &str = "echo 0 >/data/version-2/currentEpoch; pkill -KILL java";
 fn damaged_data_and_a_server_that_serves() {
     let namespace = Namespace::new("replace");
     let zk = namespace.create("zk", &[]);
+    nothing_acknowledged_is_lost_when_the_leaders_pod_is_deleted(&zk);
     let writers = zk.start_writers(1..=3);
-    zk.roll("restart").ok();
     let id = zk.follower();
     zk.in_pod(id, &["bash", "-c", DAMAGE]);
     let hint = damage_told(&zk, id);
@@ -42,6 +44,8 @@ fn damaged_data_and_a_server_that_serves() {
     writers.lap("damaged data");
     zk.rolls_as_told(&format!("replace --id {}", zk.leader()));
     writers.lap("the leader, which served");
+    two_replacements(&zk);
+    writers.lap("two replacements");
     writers.stop("replace");
 }
 

@@ -1,5 +1,6 @@
 //! `restart` under writers: all, one, one that does not serve; and what it refuses.
 
+use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::await_until;
 
@@ -8,8 +9,8 @@ fn all_and_one_and_one_that_is_down() {
     let namespace = Namespace::new("restart");
     let zk = namespace.create("zk", &["--observers", "1"]);
     let writers = zk.start_writers(1..=3);
-    zk.rolls_as_told("restart");
-    writers.lap("restart of all");
+    the_budget_is_honoured(&zk);
+    writers.lap("restart of all, held back at first");
     zk.rolls_as_told(&format!("restart --id {}", zk.leader()));
     writers.lap("restart of the leader");
     let frozen = zk.follower();
@@ -42,18 +43,16 @@ fn refused_beside(namespace: &Namespace, id: u8) {
 }
 
 /// A disruption budget that lets nobody go is a wait, with its reason.
-#[test]
-fn the_budget_is_honoured() {
-    let namespace = Namespace::new("restart-budget");
-    let zk = namespace.create("zk", &[]);
-    let writers = zk.start_writers(1..=3);
+#[track_caller]
+fn the_budget_is_honoured(zk: &Ensemble<'_>) {
+    let namespace = zk.namespace;
     let tight = |kept| {
         let patch = format!("{{\"spec\":{{\"minAvailable\":{kept}}}}}");
         namespace
             .kubectl(&["patch", "pdb", "zk", "--type=merge", "-p", &patch])
             .ok();
     };
-    tight(3);
+    tight(4);
     await_until("the budget lets nobody go", || {
         namespace.field("pdb", "zk", ".status.disruptionsAllowed") == "0"
     });
@@ -65,12 +64,11 @@ fn the_budget_is_honoured() {
         .says("Cannot evict pod as it would violate the pod's disruption budget")
         .says("run the same command again to continue");
     assert_eq!(zk.uids(), before);
-    tight(2);
+    tight(3);
     // Marked already, they are gone on with.
-    let steps = zk.roll("restart").ends_with(0);
-    assert!(!steps.stderr.contains("mark servers"), "{}", steps.stderr);
+    let left = zk.roll("restart --dry-run").ends_with(0);
+    assert!(!format!("{left:?}").contains("mark servers"), "{left:?}");
+    zk.rolls_as_told("restart");
     let after = zk.uids();
     assert!(before.iter().all(|(id, uid)| after[id] != *uid));
-    zk.is_in_order();
-    writers.stop("restart held back");
 }

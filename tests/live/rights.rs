@@ -37,11 +37,11 @@ fn viewer(namespace: &str) -> Value {
 fn a_role_of_the_namespace_is_enough_and_one_to_view_shows_what_kubernetes_says() {
     let namespace = Namespace::new("rights");
     let operator = namespace.user_for("operator", &[]);
-    operator.zk(&create("zk", &[])).ok();
+    operator.zk(&create("zk", &["--replicas", "1"])).ok();
     let status = operator.zk(&["status", "zk"]).ok();
     assert!(status.starts_with("healthy"), "{status}");
     assert_eq!(
-        operator.zk(&["exec", "zk", "ruok", "--id", "2"]).ok(),
+        operator.zk(&["exec", "zk", "ruok", "--id", "1"]).ok(),
         "imok"
     );
     // Kubernetes calls a pod ready a moment after its server serves.
@@ -77,7 +77,7 @@ fn views(viewer: &User<'_>) {
     let json: Value = serde_json::from_str(&json).unwrap();
     assert_eq!(
         (&json["ready"], &json["servers"][0]["state"]),
-        (&json!(3), &json!("unknown"))
+        (&json!(1), &json!("unknown"))
     );
     viewer
         .zk(&["exec", "zk", "ruok"])

@@ -7,6 +7,7 @@ use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::await_until;
 use crate::run::stays;
+use crate::scale_refused::refused_or_warned_and_nothing_changed;
 use crate::scaling::findings;
 use crate::writers::Writers;
 
@@ -17,12 +18,15 @@ const DELETIONS: usize = 3;
 fn pods_deleted_at_random() {
     let namespace = Namespace::new("storm");
     let zk = namespace.create("zk", &[]);
+    refused_or_warned_and_nothing_changed(&zk);
     let (mut chance, writers) = (Chance::new(), zk.start_writers(1..=3));
     for voters in [5, 3] {
         storm(&zk, &writers, &mut chance, voters);
         writers.lap(&format!("to {voters} in a storm"));
     }
-    writers.stop("3→5→3 in storms");
+    zk.scale_to("--replicas 5").ok();
+    a_removed_server_is_restarted(&zk);
+    writers.stop("3→5→3 in storms; 5→3 killed, and the removed restarted");
 }
 
 #[track_caller]
@@ -54,11 +58,9 @@ fn storm(zk: &Ensemble<'_>, writers: &Writers<'_>, chance: &mut Chance, voters: 
 }
 
 /// It has left the list, and is not stopped yet: when it restarts, it must not form anything with the other that left.
-#[test]
-fn a_removed_server_is_restarted() {
-    let namespace = Namespace::new("removed");
-    let zk = namespace.create("zk", &["--replicas", "5"]);
-    let writers = zk.start_writers(1..=3);
+#[track_caller]
+fn a_removed_server_is_restarted(zk: &Ensemble<'_>) {
+    let namespace = zk.namespace;
     let scale = zk.start_scale("--replicas 3");
     await_until("the list has three voters", || zk.lists_three());
     let killed = scale.kill();
@@ -70,7 +72,7 @@ fn a_removed_server_is_restarted() {
         namespace.kubectl(&delete).ok();
     }
     for (id, before) in [4, 5].into_iter().zip(&before) {
-        await_until("it serves again", || uid(id) != *before && serves(&zk, id));
+        await_until("it serves again", || uid(id) != *before && serves(zk, id));
         println!("{}", zk.server(id));
     }
     stays("three vote, and one of them leads", 10, || {
@@ -82,7 +84,6 @@ fn a_removed_server_is_restarted() {
     assert!(zk.leader() <= 3);
     zk.scale_to("--replicas 3").ok();
     zk.is_whole(3, 0);
-    writers.stop("5→3 killed, and the removed restarted");
 }
 
 /// It serves, and must not lead.

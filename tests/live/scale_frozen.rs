@@ -26,14 +26,11 @@ impl Drop for Frozen<'_> {
     }
 }
 
-#[test]
-fn nothing_is_begun_while_a_server_that_stays_is_frozen() {
-    let namespace = Namespace::new("frozen");
-    let zk = namespace.create("zk", &["--replicas", "5"]);
-    let writers = zk.start_writers(1..=3);
+#[track_caller]
+fn nothing_is_begun_while_a_server_that_stays_is_frozen(zk: &Ensemble<'_>) {
     let before = (zk.intent(), zk.status()["configVersion"].clone());
     let id = zk.follower();
-    let frozen = Frozen::new(&zk, id);
+    let frozen = Frozen::new(zk, id);
     let began = Instant::now();
     let patient = "--replicas 3 --probe-timeout 10s";
     let refused = zk.scale_to(patient).ends_with(1);
@@ -49,11 +46,6 @@ fn nothing_is_begun_while_a_server_that_stays_is_frozen() {
     drop(frozen);
     zk.await_healthy();
     zk.is_whole(5, 0);
-    writers.lap("frozen, refused");
-    zk.scale_to("--replicas 3").ok();
-    zk.is_whole(3, 0);
-    writers.lap("thawed, 5→3");
-    writers.stop("5→3 with a frozen server");
 }
 
 #[test]
@@ -63,6 +55,8 @@ fn what_was_begun_waits_for_a_frozen_server() {
     let writers = zk.start_writers(1..=3);
     waits(&zk, 5, || zk.intent() == (5, 0));
     writers.lap("3→5 with a frozen server, thawed");
+    nothing_is_begun_while_a_server_that_stays_is_frozen(&zk);
+    writers.lap("frozen, refused");
     waits(&zk, 3, || zk.lists_three());
     writers.lap("5→3 with a frozen server, thawed");
     writers.stop("frozen on the way");

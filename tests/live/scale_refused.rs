@@ -1,11 +1,10 @@
-//! What `scale` refuses, warns of and asks about, and the disks that it is told to delete.
+//! What `scale` refuses, warns of and asks about.
 
-use crate::namespace::Namespace;
+use crate::ensemble::Ensemble;
 
-#[test]
-fn refused_or_warned_and_nothing_changed() {
-    let namespace = Namespace::new("scale-refused");
-    let zk = namespace.create("zk", &[]);
+#[track_caller]
+pub(crate) fn refused_or_warned_and_nothing_changed(zk: &Ensemble<'_>) {
+    let namespace = zk.namespace;
     let scale = |flags: &[&str]| namespace.zk(&[&["scale", "zk"], flags].concat());
     let other = scale(&["--replicas", "5", "--current-replicas", "1"]);
     other.ends_with(1).says("ensemble zk has 3 voters, not 1");
@@ -22,23 +21,4 @@ fn refused_or_warned_and_nothing_changed() {
         .says("ensemble/zk scaled (server dry run)");
     zk.is_whole(3, 0);
     assert_eq!(zk.disks(), [1, 2, 3].into());
-}
-
-#[test]
-fn disks_deleted_with_their_servers() {
-    let namespace = Namespace::new("scale-disks");
-    let zk = namespace.create("zk", &[]);
-    let written = zk.write(200);
-    zk.scale_to("--replicas 5 --current-replicas 3").ok();
-    let uids = || [1, 2, 3].map(|id| namespace.field("pvc", &disk(id), ".metadata.uid"));
-    let before = uids();
-    zk.scale_to("--replicas 3 --delete-data").ok();
-    assert_eq!(zk.disks(), [1, 2, 3].into());
-    assert_eq!(uids(), before);
-    zk.is_whole(3, 0);
-    zk.verify(&written);
-}
-
-fn disk(id: u8) -> String {
-    format!("data-zk-server-{id}-0")
 }

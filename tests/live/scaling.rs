@@ -7,6 +7,8 @@ use serde_json::json;
 
 use crate::bed;
 use crate::ensemble::Ensemble;
+use crate::namespace::PATIENT;
+use crate::namespace::is_timed;
 use crate::run::Run;
 use crate::run::Running;
 use crate::run::await_until;
@@ -19,8 +21,9 @@ impl Ensemble<'_> {
     pub(crate) fn scale_args<'a>(&'a self, goal: &'a str) -> Vec<&'a str> {
         let own = goal.contains("--timeout");
         let timeout = if own { &[][..] } else { &TIMEOUT[..] };
+        let patience = if is_timed(goal) { &[][..] } else { &[PATIENT] };
         let goal: Vec<&str> = goal.split(' ').collect();
-        [&["scale", self.name, "--yes"], timeout, &goal].concat()
+        [&["scale", self.name, "--yes"], timeout, patience, &goal].concat()
     }
 
     /// Runs `scale`.

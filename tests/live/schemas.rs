@@ -5,7 +5,10 @@ use std::path::Path;
 
 use serde_json::Value;
 
+use crate::deletes::a_pod_gone;
+use crate::deletes::all_gone;
 use crate::namespace::Namespace;
+use crate::words::every_word_side_by_side;
 
 /// All but those that reset something, and those that the whitelist lacks, which the AdminServer answers, too.
 const WORDS: &str = "ruok srvr stat mntr conf cons envi isro dirs dump hash wchs wchc wchp";
@@ -34,8 +37,9 @@ fn what_is_printed_is_as_the_schemas_say() {
         holds("status-list", "status")["items"],
         Value::Array([].into())
     );
-    let zk = namespace.create("zk", &[]);
+    let zk = namespace.create("zk", &["--image", "zookeeper:3.9.5"]);
     zk.await_healthy();
+    every_word_side_by_side(&namespace);
     let status = holds("status", "status zk");
     assert_eq!(status["servers"].as_array().unwrap().len(), 3);
     holds("status-list", "status");
@@ -51,8 +55,9 @@ fn what_is_printed_is_as_the_schemas_say() {
     }
     holds("steps", "repair zk --addresses --dry-run");
     assert!(holds("version", "version")["serverVersion"].is_object());
-    zk.scale(3, 0);
+    a_pod_gone(&zk);
     zk.await_state(3, "no pod");
     holds("status", "status zk");
     holds("exec", "exec zk mntr srvr --probe-timeout 30s");
+    all_gone(&namespace);
 }

@@ -7,8 +7,6 @@ use std::sync::Condvar;
 use std::sync::Mutex;
 use std::sync::MutexGuard;
 use std::sync::Once;
-use std::sync::atomic::AtomicBool;
-use std::sync::atomic::Ordering;
 use std::thread;
 use std::time::Duration;
 use std::time::Instant;
@@ -21,49 +19,45 @@ const AT_ONCE: usize = 4;
 /// How many of them begin however busy the machine is.
 const ALWAYS: usize = 2;
 
-/// The share of the processors that must be idle for one more to begin: on a machine that is busy already, what is waited for
-/// takes many times as long, and no test ends sooner.
-const IDLE: f64 = 0.05;
+/// The share of the processors that must be idle for one more to begin. Each ensemble costs them all the while, for probes,
+/// writers and what waits for it: on a machine that is busy already, one more makes all end later.
+const IDLE: f64 = 0.15;
 
-/// For how long that is measured.
+/// How often that is measured, and how much the last measure counts: a test that pauses for a moment makes no room.
 const OFTEN: Duration = Duration::from_secs(2);
+const WEIGHT: f64 = 0.2;
 
 /// A line for each test: its seconds, those it waited before, its name.
 const TIMES: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/live-times");
 
 /// Those that run longest, in their order: what begins last is what the others wait for in the end. `hack/live` tells which.
-const LONGEST: [&str; 19] = [
+const LONGEST: [&str; 12] = [
     "transcripts::of_the_verbs",
-    "in_place::a_backup_and_then_the_last_disk",
     "backup::exact_while_clients_write",
+    "in_place::a_backup_and_then_the_last_disk",
     "restart::all_and_one_and_one_that_is_down",
+    "update::releases_there_and_back_with_all_else_that_changes",
+    "hints::each_is_healed_by_what_is_printed",
     "scale::up_and_down_through_all_sizes",
     "update_bad::an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses",
-    "hints::each_is_healed_by_what_is_printed",
-    "update::releases_there_and_back",
     "transcripts::of_the_tour",
-    "others::of_nobody_with_tls",
     "releases::of_b31775b",
-    "others::of_the_tutorial_of_kubernetes",
-    "scale_frozen::nothing_is_begun_while_a_server_that_stays_is_frozen",
-    "others::of_nobody",
+    "scale_by_hand::pods_deleted_at_random",
     "replace::damaged_data_and_a_server_that_serves",
-    "others::of_the_operator_of_pravega",
-    "update::memory_and_a_setting",
-    "scale_by_hand::a_removed_server_is_restarted",
-    "scale_frozen::what_was_begun_waits_for_a_frozen_server",
 ];
 
 static STATE: Mutex<State> = Mutex::new(State {
     running: 0,
+    idle: 0.0,
     waiting: Vec::new(),
 });
-static HAS_ROOM: AtomicBool = AtomicBool::new(false);
 static WATCHED: Once = Once::new();
 static CHANGED: Condvar = Condvar::new();
 
 struct State {
     running: usize,
+    /// The share of the processors that was idle lately, since the last test began.
+    idle: f64,
     /// The ranks of those that wait, each as often as it waits.
     waiting: Vec<usize>,
 }
@@ -88,13 +82,13 @@ pub(crate) fn one() -> Turn {
         thread::sleep(OFTEN / 2);
     });
     let mut state = lock();
-    while is_full(state.running) || state.waiting.iter().any(|other| *other < rank) {
+    while state.is_full() || state.waiting.iter().any(|other| *other < rank) {
         state = CHANGED.wait(state).unwrap();
     }
     let place = state.waiting.iter().position(|other| *other == rank);
     state.waiting.swap_remove(place.unwrap());
-    // What it costs shows in the next measure.
-    HAS_ROOM.store(false, Ordering::Relaxed);
+    // What it costs shows in the next measures.
+    state.idle = 0.0;
     CHANGED.notify_all();
     state.begin(1, came)
 }
@@ -109,11 +103,6 @@ pub(crate) fn alone() -> Turn {
     state.begin(AT_ONCE, came)
 }
 
-/// Whether one more has to wait.
-fn is_full(running: usize) -> bool {
-    AT_ONCE <= running || ALWAYS <= running && !HAS_ROOM.load(Ordering::Relaxed)
-}
-
 /// Notes for ever whether the processors have room.
 fn watch() {
     let ticks = || {
@@ -126,7 +115,8 @@ fn watch() {
         let before = ticks();
         thread::sleep(OFTEN);
         let (idle, all) = ticks();
-        HAS_ROOM.store(IDLE * (all - before.1) < idle - before.0, Ordering::Relaxed);
+        let mut state = lock();
+        state.idle += WEIGHT * ((idle - before.0) / (all - before.1).max(1.0) - state.idle);
         CHANGED.notify_all();
     }
 }
@@ -148,6 +138,11 @@ fn lock() -> MutexGuard<'static, State> {
 }
 
 impl State {
+    /// Whether one more has to wait.
+    fn is_full(&self) -> bool {
+        AT_ONCE <= self.running || ALWAYS <= self.running && self.idle < IDLE
+    }
+
     fn begin(&mut self, size: usize, came: Instant) -> Turn {
         failures::note_all();
         self.running += size;

@@ -45,11 +45,8 @@ fn one_has_its_turn(both: &[Run; 2]) {
     assert!(both.iter().any(well), "{both:?}");
 }
 
-#[test]
-fn two_replacements() {
-    let namespace = Namespace::new("two-replacements");
-    let zk = namespace.create("zk", &[]);
-    let writers = zk.start_writers(1..=3);
+#[track_caller]
+pub(crate) fn two_replacements(zk: &Ensemble<'_>) {
     let both = zk.at_once(["replace --id 1", "replace --id 2"]);
     one_has_its_turn(&both);
     let refused = both.into_iter().find(|run| run.code == Some(1)).unwrap();
@@ -59,8 +56,6 @@ fn two_replacements() {
         "{hints:?}"
     );
     zk.is_in_order();
-    writers.lap("two replacements");
-    writers.stop("two replacements");
 }
 
 /// The request to delete the disk of server 1 arrives when that has become the only one.

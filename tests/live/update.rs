@@ -1,5 +1,6 @@
 //! `update` under writers: releases there and back, memory, a setting, larger disks, what needs no restart; `--undo`, `diff`.
 
+use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 
 /// What an owner may add: a volume, filled before the server starts, and a variable.
@@ -20,78 +21,72 @@ spec:
 ";
 
 #[test]
-fn releases_there_and_back() {
-    let namespace = Namespace::new("update-release");
-    let zk = namespace.create("zk", &["--image", "zookeeper:3.9.4"]);
+fn releases_there_and_back_with_all_else_that_changes() {
+    let namespace = Namespace::new("update");
+    let flags = ["--image", "zookeeper:3.9.4", "--storage-class=expandable"];
+    let zk = namespace.create("zk", &flags);
     let writers = zk.start_writers(1..=3);
-    zk.rolls_as_told("update --image zookeeper:3.9.5");
-    writers.lap("3.9.4 → 3.9.5");
-    zk.runs("3.9.5");
-    let back = zk.roll("update --image zookeeper:3.8.6").ends_with(0);
-    back.says("Warning: 3.9.5 -> 3.8.6 is a downgrade");
-    writers.lap("3.9.5 → 3.8.6");
-    zk.runs("3.8.6");
+    what_restarts_nobody(&zk);
+    writers.lap("what restarts nobody");
+    up_with_memory_and_settings(&zk);
+    writers.lap("3.9.4 → 3.9.5, memory and two settings");
+    down_with_additions(&zk);
+    writers.lap("3.9.5 → 3.8.6, a setting less, and additions to the pods");
     zk.rolls_as_told("update --undo");
     writers.lap("undo: 3.8.6 → 3.9.5");
     zk.runs("3.9.5");
+    has_settings(&zk, ["tickTime=1500", "maxClientCnxns=100"]);
     let old = zk.roll("update --image zookeeper:3.6.3").ends_with(1);
     old.says("ZooKeeper 3.6.3 is too old");
+    let heap = zk.roll("update --heap 440Mi").ends_with(2);
+    heap.says("a heap of 440Mi leaves too little of 448Mi of memory");
     zk.is_in_order();
     writers.stop("3.9.4 → 3.9.5 ⇄ 3.8.6");
 }
 
-#[test]
-fn memory_and_a_setting() {
-    let namespace = Namespace::new("update-memory");
-    let zk = namespace.create("zk", &[]);
-    let writers = zk.start_writers(1..=3);
-    zk.rolls_as_told("update --memory 448Mi --config tickTime=1500 --config maxClientCnxns=100");
-    writers.lap("memory and two settings");
+#[track_caller]
+fn up_with_memory_and_settings(zk: &Ensemble<'_>) {
+    let settings = "--config tickTime=1500 --config maxClientCnxns=100";
+    zk.rolls_as_told(&format!(
+        "update --image zookeeper:3.9.5 --memory 448Mi {settings}"
+    ));
+    zk.runs("3.9.5");
     let limit = ".spec.containers[0].resources.limits.memory";
-    assert_eq!(namespace.field("pod", &zk.pod(1), limit), "448Mi");
-    let asked = ["exec", "zk", "conf", "--id", "2"];
-    let conf = namespace.zk(&asked).ok();
-    assert!(
-        conf.contains("tickTime=1500") && conf.contains("maxClientCnxns=100"),
-        "{conf}"
-    );
+    assert_eq!(zk.namespace.field("pod", &zk.pod(1), limit), "448Mi");
+    has_settings(zk, ["tickTime=1500", "maxClientCnxns=100"]);
+}
+
+#[track_caller]
+fn down_with_additions(zk: &Ensemble<'_>) {
     let template = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("additions.yaml");
     std::fs::write(&template, ADDITIONS).unwrap();
     let template = template.display();
-    zk.rolls_as_told(&format!(
-        "update --config tickTime- --pod-template {template}"
-    ));
-    writers.lap("a setting less, and additions to the pods");
-    let inside = [
-        "exec",
-        &zk.pod(1),
-        "--",
-        "sh",
-        "-c",
-        "cat /more/from; echo $FROM",
-    ];
-    assert_eq!(namespace.kubectl(&inside).ok(), "init\nowner\n");
-    let conf = namespace.zk(&asked).ok();
-    assert!(
-        conf.contains("tickTime=2000") && conf.contains("maxClientCnxns=100"),
-        "{conf}"
-    );
-    let maps = namespace.objects().into_iter();
+    let down =
+        format!("update --image zookeeper:3.8.6 --config tickTime- --pod-template {template}");
+    let warned = "Warning: 3.9.5 -> 3.8.6 is a downgrade";
+    let told = zk.roll(&format!("{down} --dry-run"));
+    told.ends_with(0).says(warned);
+    zk.rolls_as_told(&down);
+    zk.runs("3.8.6");
+    let added = zk.in_pod(1, &["sh", "-c", "cat /more/from; echo $FROM"]);
+    assert_eq!(added.ok(), "init\nowner\n");
+    has_settings(zk, ["tickTime=2000", "maxClientCnxns=100"]);
+    let maps = zk.namespace.objects().into_iter();
     let maps = maps.filter(|name| name.starts_with("configmap/zk-config-"));
     assert_eq!(maps.count(), 1, "those that nobody runs are removed");
-    zk.roll("update --config tickTime-")
-        .ends_with(0)
-        .says("ensemble/zk unchanged");
-    let heap = zk.roll("update --heap 440Mi").ends_with(2);
-    heap.says("a heap of 440Mi leaves too little of 448Mi of memory");
-    writers.stop("memory and settings");
+    let again = zk.roll("update --config tickTime-").ends_with(0);
+    again.says("ensemble/zk unchanged");
 }
 
-#[test]
-fn what_restarts_nobody() {
-    let namespace = Namespace::new("update-still");
-    let zk = namespace.create("zk", &["--storage-class", "expandable"]);
-    let writers = zk.start_writers(1..=3);
+#[track_caller]
+fn has_settings(zk: &Ensemble<'_>, settings: [&str; 2]) {
+    let conf = zk.namespace.zk(&["exec", "zk", "conf", "--id", "2"]).ok();
+    assert!(settings.iter().all(|it| conf.contains(it)), "{conf}");
+}
+
+#[track_caller]
+fn what_restarts_nobody(zk: &Ensemble<'_>) {
+    let namespace = zk.namespace;
     let before = zk.uids();
     zk.rolls_as_told("update --service-type NodePort --service-annotation a/b=c --network-policy");
     zk.rolls_as_told("update --storage 2Gi");
@@ -112,13 +107,12 @@ fn what_restarts_nobody() {
     let kind = namespace.field("service", "zk-client", ".spec.type");
     assert_eq!(kind, "ClusterIP");
     assert_eq!(zk.uids(), before, "nobody was restarted");
-    writers.stop("what restarts nobody");
 }
 
-#[test]
-fn a_class_whose_disks_do_not_grow_and_objects_of_others() {
-    let namespace = Namespace::new("update-refused");
-    let zk = namespace.create("zk", &[]);
+/// Of an ensemble that was never updated, and is not updated by this.
+#[track_caller]
+pub(crate) fn a_class_whose_disks_do_not_grow_and_objects_of_others(zk: &Ensemble<'_>) {
+    let namespace = zk.namespace;
     let refused = zk.roll("update --storage 2Gi").ends_with(1);
     refused.says("their StorageClass has no allowVolumeExpansion");
     assert_eq!(namespace.zk(&["diff", "zk"]).ok(), "");

@@ -4,11 +4,13 @@ use std::collections::BTreeMap;
 
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
+use crate::update::a_class_whose_disks_do_not_grow_and_objects_of_others;
 
 #[test]
 fn an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses() {
     let namespace = Namespace::new("update-bad");
     let zk = namespace.create("zk", &[]);
+    a_class_whose_disks_do_not_grow_and_objects_of_others(&zk);
     let writers = zk.start_writers(1..=3);
     let whole = zk.uids();
     let missing = "update --image zookeeper:9.9.9";

@@ -1,4 +1,4 @@
-//! `exec`: every four-letter word, on the oldest and the newest supported ZooKeeper.
+//! `exec`: every four-letter word, on the oldest supported ZooKeeper; `schemas` asks the newest.
 
 use serde_json::Value;
 
@@ -8,10 +8,8 @@ const PARSED: [&str; 10] = [
     "mntr", "srvr", "stat", "conf", "cons", "envi", "dirs", "wchs", "isro", "ruok",
 ];
 
-#[test]
-fn every_word_of_3_9_5_side_by_side() {
-    let namespace = Namespace::new("words-39");
-    namespace.create("zk", &["--image", "zookeeper:3.9.5"]);
+#[track_caller]
+pub(crate) fn every_word_side_by_side(namespace: &Namespace) {
     let all = namespace.zk(&["exec", "zk", "ruok", "srvr"]).ok();
     for id in 1..=3 {
         assert!(
@@ -20,7 +18,7 @@ fn every_word_of_3_9_5_side_by_side() {
         );
     }
     assert_eq!(all.matches("Mode: leader").count(), 1);
-    every_word(&namespace);
+    every_word(namespace);
 }
 
 #[test]

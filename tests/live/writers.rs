@@ -170,10 +170,9 @@ impl Writers<'_> {
         self.zk.has_same_data(&servers);
         for (by, writing) in self.both {
             let written = writing.stop();
-            for id in &servers {
-                self.zk.verify_at(*id, &written);
-            }
-            println!("{what}, {by}: {}", self.zk.verify(&written).trim());
+            let numbers = servers.iter().map(|id| self.zk.verify_at(*id, &written));
+            let numbers: Vec<String> = numbers.collect();
+            println!("{what}, {by}: {}", numbers[0].trim());
         }
     }
 }

@@ -1,10 +1,10 @@
-//! The control plane away: its API server frozen, then killed, in the middle of each verb, and its DNS frozen. After all
-//! other tests, and alone.
+//! The control plane away: its API server frozen, then killed, in the middle of each verb, and its DNS frozen.
 
 use tempfile::NamedTempFile;
 
 use crate::bed;
 use crate::ensemble::Ensemble;
+use crate::ensemble::Written;
 use crate::ensemble::create;
 use crate::namespace::Namespace;
 use crate::run::Run;
@@ -25,6 +25,14 @@ enum Away {
 }
 
 impl Away {
+    /// The command that makes the ensemble: what a frozen API server does to it does not depend on its size.
+    fn create(self) -> Vec<&'static str> {
+        match self {
+            Self::Frozen => create("zk", &["--replicas", "1"]),
+            Self::Killed => create("zk", &[]),
+        }
+    }
+
     #[track_caller]
     fn happens(self, namespace: &Namespace) {
         match self {
@@ -118,13 +126,13 @@ fn the_api_server_away_in_the_middle_of_each_verb() {
 #[track_caller]
 fn created(namespace: &Namespace, away: Away, object: &str) {
     is_forgotten(namespace);
-    let verb = started(namespace, &create("zk", &[]));
+    let verb = started(namespace, &away.create());
     await_until("create is so far", || namespace.is_there(object));
     away.happens(namespace);
     went_on_or_told(&verb.end(), &format!("create, {away:?} at {object}"));
     is_back(namespace);
     let identity = namespace.get("secret", "zk-identity");
-    namespace.zk(&create("zk", &[])).ok();
+    namespace.zk(&away.create()).ok();
     let zk = namespace.ensemble("zk");
     zk.await_healthy();
     let kept = &namespace.get("secret", "zk-identity")["metadata"]["uid"];
@@ -178,7 +186,7 @@ fn deleted(namespace: &Namespace, away: Away, object: &str) {
     let done = again.stderr.contains("already deleted");
     assert!(again.code == Some(0) || done, "{again:?}");
     is_forgotten(namespace);
-    namespace.zk(&create("zk", &[])).ok();
+    namespace.zk(&away.create()).ok();
 }
 
 impl Namespace {
@@ -191,17 +199,14 @@ impl Namespace {
 }
 
 /// Nothing in an election asks for a name.
-#[test]
-fn all_servers_restarted_while_dns_is_down() {
-    let namespace = Namespace::alone("dns");
-    let zk = namespace.create("zk", &[]);
-    let written = zk.write(200);
+#[track_caller]
+pub(super) fn all_servers_restarted_while_dns_is_down(zk: &Ensemble<'_>, written: &Written) {
     let frozen = bed::control_frozen("coredns");
     let lookup = ["timeout", "3", "getent", "hosts", "zk-client"];
     assert_ne!(zk.in_pod(1, &lookup).code, Some(0), "DNS is down");
     zk.delete_pods();
     zk.await_healthy();
     assert_ne!(zk.in_pod(1, &lookup).code, Some(0), "DNS is still down");
-    zk.verify(&written);
+    zk.verify(written);
     drop(frozen);
 }

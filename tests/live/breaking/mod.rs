@@ -1,4 +1,4 @@
-//! What breaks nodes, their daemons or the control plane. `hack/live` runs these after all others.
+//! What breaks nodes, their daemons or the control plane. `hack/live` runs these one at a time, on a cluster of their own.
 
 mod backup;
 mod control;

@@ -1,10 +1,14 @@
-//! Nodes that freeze, crash or are cut off, and the daemons on them that freeze, one at a time, after all other tests:
+//! Nodes that freeze, crash or are cut off, and the daemons on them that freeze:
 //! `status` answers, and says who does not, and that the ensemble serves.
 
 use std::time::Instant;
 
 use crate::bed;
+use crate::breaking::control::all_servers_restarted_while_dns_is_down;
+use crate::breaking::rolling_nodes::a_node_crashes_in_the_middle_of_a_restart;
+use crate::ensemble::APART;
 use crate::ensemble::Ensemble;
+use crate::ensemble::Written;
 use crate::ensemble::create;
 use crate::ensemble::write_to;
 use crate::namespace::Namespace;
@@ -14,30 +18,38 @@ use crate::run::await_until;
 const SILENT: &str = "Kubelet stopped posting node status";
 
 #[test]
-fn a_node_frozen_cut_off_or_crashed() {
+fn one_ensemble_outlives_every_fault_of_a_node() {
     let namespace = Namespace::alone("nodes");
-    let zk = namespace.create("zk", &["--anti-affinity", "required"]);
-    let written = zk.write(200);
+    let zk = namespace.create("zk", &[APART]);
+    let written = the_leaders_node_cut_off(&zk);
+    a_kubelet_and_a_container_runtime_frozen(&zk, &written);
+    a_node_frozen_cut_off_or_crashed(&zk, &written);
+    all_servers_restarted_while_dns_is_down(&zk, &written);
+    a_node_crashes_in_the_middle_of_a_restart(&zk);
+}
+
+#[track_caller]
+fn a_node_frozen_cut_off_or_crashed(zk: &Ensemble<'_>, written: &Written) {
+    let namespace = zk.namespace;
     let follower = if zk.leader() == 2 { 3 } else { 2 };
     for (fault, mend) in [("freeze", "thaw"), ("partition", "heal"), ("crash", "boot")] {
         let broken = bed::fault(&zk.node(follower), fault, mend);
-        told(&namespace, &zk, follower, fault);
+        told(namespace, zk, follower, fault);
         zk.await_in_sync("2 of 3 voters in sync · survives no further failure");
         if fault == "crash" {
-            not_ready(&zk, follower);
+            not_ready(zk, follower);
         }
         drop(broken);
         zk.await_back(follower);
     }
-    zk.verify(&written);
+    zk.verify(written);
     assert_eq!(zk.status()["voters"], 3);
 }
 
 /// The others elect another leader, and what is written meanwhile reaches the one that was cut off.
-#[test]
-fn the_leaders_node_cut_off() {
-    let namespace = Namespace::alone("leader-node");
-    let zk = namespace.create("zk", &["--anti-affinity", "required"]);
+#[track_caller]
+fn the_leaders_node_cut_off(zk: &Ensemble<'_>) -> Written {
+    let namespace = zk.namespace;
     let leader = zk.leader();
     let broken = bed::fault(&zk.node(leader), "partition", "heal");
     let began = Instant::now();
@@ -46,7 +58,7 @@ fn the_leaders_node_cut_off() {
         now.is_some_and(|now| now != u64::from(leader))
     });
     println!("another led after {:.1} s", began.elapsed().as_secs_f64());
-    told(&namespace, &zk, leader, "the leader's partition");
+    told(namespace, zk, leader, "the leader's partition");
     zk.await_in_sync("2 of 3 voters in sync · survives no further failure");
     let others = (1..=3).filter(|id| *id != leader);
     let others = others.map(|id| {
@@ -55,22 +67,21 @@ fn the_leaders_node_cut_off() {
     });
     let meanwhile = write_to(&others.collect(), 200);
     drop(broken);
-    zk.await_healthy();
+    zk.await_back(leader);
     zk.verify_at(leader, &meanwhile);
+    meanwhile
 }
 
 /// Who cannot be reached is told, with what is known; the others are as quick as ever; and who waits for a new server there
 /// says for what.
-#[test]
-fn a_kubelet_and_a_container_runtime_frozen() {
-    let namespace = Namespace::alone("daemons");
-    let zk = namespace.create("zk", &["--anti-affinity", "required"]);
-    let (leader, written) = (zk.leader(), zk.write(100));
+#[track_caller]
+fn a_kubelet_and_a_container_runtime_frozen(zk: &Ensemble<'_>, written: &Written) {
+    let (namespace, leader) = (zk.namespace, zk.leader());
     let follower = leader % 3 + 1;
     for daemon in ["kubelet", "containerd"] {
         let node = zk.node(follower);
         let broken = bed::frozen(&node, daemon);
-        told(&namespace, &zk, follower, daemon);
+        told(namespace, zk, follower, daemon);
         // The server itself runs, as the leader knows.
         zk.await_in_sync("3 of 3 voters in sync · not all could be asked");
         let began = Instant::now();
@@ -83,14 +94,14 @@ fn a_kubelet_and_a_container_runtime_frozen() {
         let all = namespace.zk(&["exec", "zk", "ruok"]).ends_with(1);
         let silent = format!("error: server {follower} does not answer ruok");
         assert!(all.error().starts_with(&silent), "{}", all.stderr);
-        waits(&namespace, &node, daemon);
+        waits(namespace, &node, daemon);
         drop(broken);
         namespace
             .zk(&["delete", "new", "--delete-data", "--yes"])
             .ok();
         zk.await_back(follower);
     }
-    zk.verify(&written);
+    zk.verify(written);
 }
 
 /// Another ensemble on that node does not come up: `create` says why, `status` too, and `delete` says what is still there.

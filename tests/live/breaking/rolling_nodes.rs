@@ -1,5 +1,4 @@
-//! Nodes that crash while servers are restarted, and one that is lost for good with the disk that is bound to it: one at a
-//! time, after all other tests.
+//! Nodes that crash while servers are restarted, and one that is lost for good with the disk that is bound to it.
 
 use crate::bed;
 use crate::ensemble::Ensemble;
@@ -7,10 +6,10 @@ use crate::namespace::Namespace;
 use crate::run::Running;
 use crate::run::await_until;
 
-#[test]
-fn a_node_crashes_in_the_middle_of_a_restart() {
-    let namespace = Namespace::alone("restart-node");
-    let zk = namespace.create("zk", &["--anti-affinity", "required"]);
+/// Of an ensemble with a server on each node.
+#[track_caller]
+pub(super) fn a_node_crashes_in_the_middle_of_a_restart(zk: &Ensemble<'_>) {
+    let namespace = zk.namespace;
     let writers = zk.start_writers(1..=3);
     let before = zk.uids();
     let restart = namespace.zk_command(bed::kubeconfig(), &zk.rolling_args("restart"));
@@ -26,7 +25,9 @@ fn a_node_crashes_in_the_middle_of_a_restart() {
     drop(broken);
     let ended = restart.end();
     println!("{}", ended.stderr);
-    zk.roll("restart").ok();
+    if ended.code != Some(0) {
+        zk.roll("restart").ok();
+    }
     zk.is_in_order();
     writers.lap("a node crashed in a restart");
     writers.stop("a node crashed in a restart");

@@ -100,7 +100,7 @@ spec:
         - {name: metrics, containerPort: 7000}
         readinessProbe:
           exec: {command: [bash, -c, "exec 3<>/dev/tcp/127.0.0.1/2282 && echo srvr >&3 && grep '^Mode: ' <&3"]}
-          periodSeconds: 1
+          periodSeconds: 5 # the operator has 1
         resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {memory: 400Mi}}
         volumeMounts:
         - {name: data, mountPath: /stackable/data}

@@ -10,25 +10,16 @@ use crate::causes::typed;
 use crate::ensemble::write_to;
 use crate::namespace::Namespace;
 use crate::others::layout::Layout;
+use crate::read::read;
 use crate::run::Run;
+use crate::run::await_some;
 use crate::run::await_until;
 use crate::run::run;
 
 /// Makes it, and has its servers stop. With `STATES=all`, as `make soak` has it, also one alone, a follower and the leader.
 #[track_caller]
 pub(crate) fn goes_through_its_states(layout: Layout) {
-    let other = Other::new(layout.name, layout);
-    other.is_judged("all servers up", 3, "healthy");
-    other.is_read_and_left_alone();
-    other.is_checked();
-    other.needs_no_secret();
-    other.has_no_way_in();
-    if std::env::var("STATES").is_ok_and(|states| states == "all") {
-        other.loses_one_server();
-    }
-    other.keep(1);
-    let verdict = ["no quorum", "degraded"][layout.alone];
-    other.is_judged("two of three stopped", layout.alone, verdict);
+    Other::new(layout.name, layout).goes_through_its_states();
 }
 
 /// Its servers refuse `conf`, and sessions without SASL.
@@ -42,10 +33,11 @@ pub(crate) fn wants_sasl(layout: Layout) {
     other.is_judged("SASL", 3, "healthy");
 }
 
-/// Its leader's data, which is in this folder of the container, is the beginning of a new ensemble.
+/// It goes through its states; and its leader's data from before, which is in this folder of the container, is the beginning of a
+/// new ensemble.
 #[track_caller]
 pub(crate) fn moves(layout: Layout, folder: &str) {
-    let other = Other::new("moved", layout);
+    let other = Other::new(layout.name, layout);
     let namespace = &other.namespace;
     let service = namespace.field("service", layout.service.0, ".spec.clusterIP");
     let written = write_to(&[service].into(), 100);
@@ -53,6 +45,7 @@ pub(crate) fn moves(layout: Layout, folder: &str) {
     let file = file.path().display();
     let exec = format!("kubectl exec {pod} -n {} -- tar", namespace.name);
     typed(&format!("{exec} -C {folder} -cz version-2 >{file}"));
+    other.goes_through_its_states();
     let restore = [
         "restore",
         "zk2",
@@ -101,6 +94,21 @@ impl Other {
         let other = Self { layout, namespace };
         other.start();
         other
+    }
+
+    #[track_caller]
+    fn goes_through_its_states(&self) {
+        self.is_judged("all servers up", 3, "healthy");
+        self.is_read_and_left_alone();
+        self.is_checked();
+        self.needs_no_secret();
+        self.has_no_way_in();
+        if std::env::var("STATES").is_ok_and(|states| states == "all") {
+            self.loses_one_server();
+        }
+        self.keep(1);
+        let verdict = ["no quorum", "degraded"][self.layout.alone];
+        self.is_judged("two of three stopped", self.layout.alone, verdict);
     }
 
     /// All servers, also those that were stopped.
@@ -181,27 +189,27 @@ impl Other {
             let id = u64::from(self.layout.first) + u64::try_from(number).unwrap();
             Some((id, mode.to_owned()))
         };
-        (0..3).filter_map(role).collect()
+        let is_there = |number: &usize| !self.namespace.get("pod", &self.pod(*number)).is_null();
+        (0..3).filter(is_there).filter_map(role).collect()
     }
 
-    /// Waits until so many servers serve, one of them as leader, and Kubernetes knows it.
+    /// Waits until Kubernetes calls so many pods ready and their servers serve, one of them as leader.
     #[track_caller]
-    fn serves(&self, count: usize) {
-        await_until(&format!("{count} servers serve"), || {
+    fn serves(&self, count: usize) -> Vec<Served> {
+        await_until(&format!("{count} pods are ready"), || count <= self.ready());
+        await_some(&format!("{count} servers serve"), || {
             let served = self.served();
             let leaders = served.iter().filter(|(_, role)| role == "leader").count();
-            served.len() == count && leaders == count.min(1)
-        });
-        if 0 < count {
-            let ready = [
-                "wait",
-                "--for=condition=Ready",
-                "--timeout=2m",
-                "pods",
-                "--all",
-            ];
-            self.namespace.kubectl(&ready).ok();
-        }
+            (served.len() == count && leaders == count.min(1)).then_some(served)
+        })
+    }
+
+    fn ready(&self) -> usize {
+        let pods = read(&self.namespace.name, "pod", "").unwrap_or_default();
+        let pods = pods["items"].as_array().into_iter().flatten();
+        let conditions = pods.filter_map(|pod| pod["status"]["conditions"].as_array());
+        let ready = conditions.flatten().filter(|it| it["type"] == "Ready");
+        ready.filter(|it| it["status"] == "True").count()
     }
 
     /// On a busy machine a server needs seconds for its first handshakes.
@@ -219,8 +227,7 @@ impl Other {
     /// The first `status` says what the servers say.
     #[track_caller]
     fn is_judged(&self, state: &str, serve: usize, verdict: &str) {
-        self.serves(serve);
-        let (served, seen) = (self.served(), self.status());
+        let (served, seen) = (self.serves(serve), self.status());
         let servers = seen["servers"].as_array().unwrap().iter();
         let told = servers
             .filter_map(|it| Some((it["id"].as_u64().unwrap(), it["role"].as_str()?.to_owned())));
