@@ -162,6 +162,11 @@ impl Member {
         wanted.is_some() && have.is_some() && wanted != have
     }
 
+    /// Whether it may serve without having said so: it did not answer, or its pod has lost the labels by which it is found.
+    pub(crate) fn is_unasked(&self) -> bool {
+        self.probe.is_silence() || self.workload.as_ref().is_some_and(|it| it.unlabelled)
+    }
+
     /// What it says of itself, if it serves.
     pub fn answer(&self) -> Option<&Answer> {
         match &self.probe {

@@ -8,6 +8,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::change::Verb;
 use crate::ensemble::intent::size::quorum;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
@@ -84,7 +85,7 @@ pub(crate) fn summarize(seen: &Observed) -> Summary {
     let may_serve = may_serve(seen);
     let lost = match weights {
         Some(weights) => weights.survive(&may_serve).is_none(),
-        None => may_serve.len() < quorum(voters),
+        None => may_serve.len() < quorum(voters) && !may_have_others(seen),
     };
     let verdict = match seen.verify() {
         Ok(_) if half_made(seen) => Verdict::Degraded,
@@ -126,6 +127,15 @@ pub(crate) fn summarize(seen: &Observed) -> Summary {
     }
 }
 
+/// Whether servers that could not be asked may have another list than the intent, which is the goal of an unfinished scale.
+fn may_have_others(seen: &Observed) -> bool {
+    let scales = seen
+        .change
+        .as_ref()
+        .is_some_and(|it| it.aim.verb == Verb::Scale);
+    scales && seen.committed().is_none() && seen.members.values().any(|it| is_silent(seen, it))
+}
+
 /// The voters that may serve for all that is known: they do not say no, and their pods run.
 fn may_serve(seen: &Observed) -> BTreeSet<ServerId> {
     let may = |it: &Member| votes(seen, it.id) && (serves(it) || is_silent(seen, it));
@@ -157,6 +167,7 @@ fn is_silent(seen: &Observed, member: &Member) -> bool {
     match member.probe {
         Probe::Forbidden(_) | Probe::Unreachable(_) | Probe::UsedUp(_) => true,
         Probe::Refused => !seen.is_ours(),
+        Probe::NotAsked if member.is_unasked() => true,
         Probe::NotAsked => !seen.is_ours() && elsewhere && !seen.lacks_pod(member.id),
         Probe::NotServing | Probe::Answered(_) => false,
     }

@@ -31,7 +31,7 @@ pub enum Refusal {
         observers: usize,
     },
     /// There is no quorum, without which nothing is changed.
-    #[error("the ensemble has no quorum: {0}")]
+    #[error("{}: {}", if matches!(.0, Unverified::Unasked(_)) { "it is not known whether the ensemble has a quorum" } else { "the ensemble has no quorum" }, .0)]
     NoQuorum(Unverified),
     /// Servers that stay are not in sync: without them the new quorum would not have all that was written.
     #[error("{} must stay but {} not in sync: {}", servers(.missing.iter().copied()), if .missing.len() == 1 { "is" } else { "are" }, arithmetic(*.voters, *.synced))]

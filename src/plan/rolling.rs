@@ -58,8 +58,7 @@ impl Roll<'_> {
             return None;
         }
         let Some((_, leader)) = self.seen.leader() else {
-            let why = self.seen.verify().err().unwrap_or(Unverified::NoLeader);
-            return Some(Next::Refuse(Refusal::NoQuorum(why)));
+            return Some(Next::Refuse(Refusal::NoQuorum(self.seen.unverified())));
         };
         let list = leader.config.as_ref();
         let drifted = list.map(|list| addresses::drifted(self.seen, list));

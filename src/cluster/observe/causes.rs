@@ -7,6 +7,7 @@ use std::net::IpAddr;
 use k8s_openapi::api::core;
 use k8s_openapi::api::core::v1::Event;
 use k8s_openapi::api::core::v1::Node;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use kube::Api;
 use kube::ResourceExt as _;
 use kube::api::ListParams;
@@ -15,6 +16,7 @@ use crate::cluster::Cluster;
 use crate::cluster::observe::facts;
 use crate::cluster::observe::lists;
 use crate::cluster::observe::lists::Subject;
+use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -38,7 +40,15 @@ impl Cluster {
     /// Adds to each server that does not serve what is known of the cause.
     pub(crate) async fn explain(&self, seen: &mut Observed) {
         let namespace = seen.namespace.clone();
+        let has_disks = !seen.ensemble().is_none_or(Ensemble::is_ephemeral);
         for member in seen.members.values_mut() {
+            // Also between two starts of its container, the pod has the volume.
+            let runs = |pod: &Pod| pod.phase == "Running" && !pod.deleting;
+            if has_disks && member.claim.is_none() && member.pod.as_ref().is_some_and(runs) {
+                member.claim = self
+                    .gone_claim(&namespace, seen.name.claim(member.id))
+                    .await;
+            }
             if let (None, Some(workload)) = (&member.pod, &mut member.workload) {
                 self.explain_workload(&namespace, workload).await;
                 let labels = labels::server_selector(&seen.name, member.id);
@@ -78,6 +88,14 @@ impl Cluster {
         };
         let stays = |pod: &core::v1::Pod| pod.metadata.deletion_timestamp.is_none();
         found.iter().filter(|it| stays(it)).any(|pod| !has(pod))
+    }
+
+    /// A claim that is not found by its labels, if it is not found by its name either.
+    async fn gone_claim(&self, namespace: &str, name: String) -> Option<Claim> {
+        let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
+        let named = ListParams::default().fields(&format!("metadata.name={name}"));
+        let found = lists::list(&claims, &named).await.ok()?;
+        found.is_empty().then(|| Claim::gone(name))
     }
 
     async fn explain_claim(&self, namespace: &str, claim: &mut Claim) {

@@ -52,6 +52,9 @@ pub enum InvalidSetting {
     /// It makes no sense without another.
     #[error("{0} needs {1}, which is not set")]
     Alone(&'static str, &'static str),
+    /// Each is valid, and no server starts with both.
+    #[error("{0}: no server would start")]
+    Together(String),
     /// In zoo.cfg it has no effect.
     #[error("ZooKeeper reads {0} only as a system property: use --jvm-flags=-D{0}=VALUE")]
     Property(String),
@@ -136,7 +139,7 @@ pub(crate) fn check_jvm_flags(flags: &str) -> Result<(), InvalidSetting> {
 /// That settings which want others have them, there or as system properties.
 ///
 /// # Errors
-/// The first that is missing.
+/// The first that is missing, or two that exclude each other.
 pub(crate) fn check_together(
     user: &BTreeMap<String, String>,
     jvm_flags: &str,
@@ -151,7 +154,34 @@ pub(crate) fn check_together(
             return Err(InvalidSetting::Alone(key, missing));
         }
     }
-    Ok(())
+    let all = effective(user);
+    let wrong = wrong_timeouts(&all).or_else(|| shared_port(&all));
+    wrong.map_or(Ok(()), |why| Err(InvalidSetting::Together(why)))
+}
+
+/// `QuorumPeerConfig`: unless they are set, a session lasts 2 to 20 ticks.
+fn wrong_timeouts(all: &BTreeMap<String, String>) -> Option<String> {
+    let number = |key: &str| all.get(key)?.parse::<i64>().ok().filter(|it| *it != -1);
+    let tick = number("tickTime")?;
+    let least = number("minSessionTimeout").unwrap_or(2 * tick);
+    let most = number("maxSessionTimeout").unwrap_or(20 * tick);
+    (most < least).then(|| {
+        format!("minSessionTimeout is {least} and maxSessionTimeout only {most} (unless set, 2 and 20 times tickTime)")
+    })
+}
+
+fn shared_port(all: &BTreeMap<String, String>) -> Option<String> {
+    let is_open = |key: &str| match key {
+        "admin.serverPort" => all["admin.enableServer"] != "false",
+        "metricsProvider.httpPort" => all["metricsProvider.className"].contains("Prometheus"),
+        _ => true,
+    };
+    let mut taken = BTreeMap::new();
+    PORTS.iter().filter(|key| is_open(key)).find_map(|key| {
+        let port = all.get(*key)?;
+        let other = taken.insert(port, key)?;
+        Some(format!("{other} and {key} are both {port}"))
+    })
 }
 
 /// The fixed key of this name, and what to use instead.

@@ -7,9 +7,12 @@ use crate::ensemble::Membership;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::intent::size;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Answer;
+use crate::ensemble::observed::Probe;
 use crate::ensemble::text::join;
+use crate::ensemble::text::servers;
 use crate::ensemble::zxid;
 
 /// Why a quorum is not verified (yet).
@@ -18,6 +21,9 @@ pub enum Unverified {
     /// No server leads.
     #[error("no server leads")]
     NoLeader,
+    /// No server that answers leads; these did not answer, and with them there may be a majority.
+    #[error("{} could not be asked", servers(.0.iter().copied()))]
+    Unasked(BTreeSet<ServerId>),
     /// More than one says that it leads: a hand-off, or worse.
     #[error("servers {0} both claim to be the leader")]
     TwoLeaders(String),
@@ -105,6 +111,37 @@ impl Observed {
             Some(synced) if synced < wanted => Err(Unverified::Unsynced { synced, wanted }),
             _ => Ok(leader),
         }
+    }
+
+    /// Why no quorum is seen, for a refusal: [`Self::verify`], unless servers that could not be asked may have one.
+    pub(crate) fn unverified(&self) -> Unverified {
+        let silent = self.members.values().filter(|it| it.is_unasked());
+        let silent: BTreeSet<ServerId> = silent.map(|it| it.id).collect();
+        let may_serve = |it: &Member| it.answer().is_some() || it.is_unasked();
+        match self.verify() {
+            Err(Unverified::NoLeader) if !silent.is_empty() && self.is_majority(may_serve) => {
+                Unverified::Unasked(silent)
+            }
+            verified => verified.err().unwrap_or(Unverified::NoConfig),
+        }
+    }
+
+    /// Whether the other voters run, and are a majority that could fill a server's empty disk.
+    pub(crate) fn may_fill(&self, id: ServerId) -> bool {
+        let runs =
+            |it: &Member| it.is_unasked() || !matches!(it.probe, Probe::Refused | Probe::NotAsked);
+        self.is_majority(|it| it.id != id && runs(it))
+    }
+
+    /// Whether the servers that count are a majority of the voters: as the servers say, else as intended, else of all.
+    fn is_majority(&self, counts: impl Fn(&Member) -> bool) -> bool {
+        let all = match (self.committed(), self.ensemble()) {
+            (Some(list), _) => voters(list),
+            (None, Some(ensemble)) => ensemble.replicas.ids().collect(),
+            (None, None) => self.members.keys().copied().collect(),
+        };
+        let voting = all.iter().filter_map(|id| self.members.get(id));
+        size::quorum(all.len()) <= voting.filter(|it| counts(it)).count()
     }
 
     /// A server's answer, if it serves.

@@ -8,6 +8,9 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Size;
 
+/// No phase of Kubernetes'.
+const GONE: &str = "Gone";
+
 /// A server's disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Claim {
@@ -23,7 +26,7 @@ pub struct Claim {
     pub marked: bool,
     /// The UUID in that mark.
     pub uuid: Option<String>,
-    /// `Pending`, `Bound`, `Lost`.
+    /// `Pending`, `Bound`, `Lost`; `Gone` if it was deleted under a running pod.
     pub phase: String,
     /// Why it is not bound, from its newest event.
     pub reason: Option<String>,
@@ -32,6 +35,21 @@ pub struct Claim {
 }
 
 impl Claim {
+    /// One that is gone while its pod runs: someone removed the finalizer that protects it.
+    pub(crate) fn gone(name: String) -> Self {
+        Self {
+            name,
+            deleting: true,
+            phase: GONE.to_owned(),
+            ..Self::default()
+        }
+    }
+
+    /// Whether there is no such object any more.
+    pub(crate) fn is_gone(&self) -> bool {
+        self.phase == GONE
+    }
+
     /// Whether what is on the disk outlives its pod: it is not being deleted, and has its volume.
     pub fn lasts(&self) -> bool {
         !self.deleting && self.phase != "Lost"

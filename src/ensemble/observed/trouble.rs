@@ -56,7 +56,7 @@ impl Member {
         let Some(pod) = &self.pod else {
             return Some(self.without_pod(seen));
         };
-        self.disk(pod, now)
+        self.disk(pod, seen)
             .or_else(|| self.unread(pod, seen))
             .or_else(|| {
                 let trouble = self.outdated(pod, pod.trouble(now)?);
@@ -105,8 +105,10 @@ impl Member {
             let lift = format!(
                 "; to lift the limit: kubectl zk update {name} --config maxClientCnxns=0 -n {namespace}"
             );
+            // An update needs a leader that answers.
+            let may_lift = seen.is_ours() && seen.leader().is_some();
             return Trouble {
-                what: what + if seen.is_ours() { &lift } else { "" },
+                what: what + if may_lift { &lift } else { "" },
                 lasting: false,
                 fix: Some(format!(
                     "kubectl zk exec {} cons --id {}",
@@ -196,14 +198,16 @@ impl Member {
             Unread::Unwritable => {
                 let what = "it cannot write to its disk: mend the owner and the permissions of /data/version-2, or the volume";
                 let replace = self
-                    .replacement()
+                    .replacement(seen)
                     .map(|it| format!("; or give it an empty disk: {it} -n {}", seen.namespace));
                 (
                     format!("{what}{}", replace.unwrap_or_default()),
                     Some(pod.logs()),
                 )
             }
-            Unread::Damaged(said) => (format!("its data is damaged: {said}"), self.replacement()),
+            Unread::Damaged(said) => {
+                return Some(self.without_data(pod, seen, format!("its data is damaged: {said}")));
+            }
         };
         Some(Trouble {
             what,
@@ -229,7 +233,7 @@ impl Member {
     /// A pod whose disk is bound to nodes that cannot take it waits for one of them to come back: its data comes with it.
     fn bound(&self, pod: &Pod, seen: &Observed, trouble: Trouble) -> Trouble {
         let why = pod.unschedulable.as_deref().unwrap_or_default();
-        match self.replacement().filter(|_| said::is_bound(why)) {
+        match self.replacement(seen).filter(|_| said::is_bound(why)) {
             Some(replace) => Trouble {
                 what: format!(
                     "{}; if the node of its disk is gone for good: {replace} -n {}",
@@ -242,25 +246,44 @@ impl Member {
         }
     }
 
-    /// The command that gives it an empty disk, for the plugin's own ensembles.
-    fn replacement(&self) -> Option<String> {
+    /// The command that gives it an empty disk, for the plugin's own ensembles, if the others can fill that.
+    fn replacement(&self, seen: &Observed) -> Option<String> {
         let (id, workload) = (self.id, self.workload.as_ref()?);
         let name = workload.name.strip_suffix(&format!("-server-{id}"))?;
-        Some(format!("kubectl zk replace {name} --id {id}"))
+        let replace = format!("kubectl zk replace {name} --id {id}");
+        seen.may_fill(id).then_some(replace)
     }
 
-    fn disk(&self, pod: &Pod, now: i64) -> Option<Trouble> {
+    /// Its data is of no use. Where the others cannot fill an empty disk, each way on may lose writes: it is named, and is no hint.
+    fn without_data(&self, pod: &Pod, seen: &Observed, what: String) -> Trouble {
+        if !seen.is_ours() || seen.may_fill(self.id) {
+            let (lasting, fix) = (true, self.replacement(seen));
+            return Trouble { what, lasting, fix };
+        }
+        let (name, namespace) = (&seen.name, &seen.namespace);
+        let way = match seen.members.len() {
+            1 => format!("to go back to a backup: kubectl zk restore {name} --from FILE"),
+            _ if self.claim.as_ref().is_some_and(|it| !it.lasts()) => format!(
+                "if they do not come back: kubectl zk repair {name} --quorum --lost {}",
+                self.id
+            ),
+            _ => format!("if they do not come back: kubectl zk repair {name} --quorum"),
+        };
+        let what = format!(
+            "{what}; no majority of other servers runs that could fill an empty disk; {way} -n {namespace}"
+        );
+        Trouble::lasting(what, pod.logs())
+    }
+
+    fn disk(&self, pod: &Pod, seen: &Observed) -> Option<Trouble> {
         let claim = self.claim.as_ref()?;
         if claim.phase == "Lost" {
-            return Some(Trouble {
-                what: format!("its disk {} has lost its volume", claim.name),
-                lasting: true,
-                fix: self.replacement(),
-            });
+            let what = format!("its disk {} has lost its volume", claim.name);
+            return Some(self.without_data(pod, seen, what));
         }
         let why = claim.reason.as_ref()?;
         let waits = claim.phase != "Bound" && pod.node.is_none();
-        (waits && pod.is_late(now)).then(|| {
+        (waits && pod.is_late(seen.now)).then(|| {
             Trouble::lasting(
                 format!("its disk {} is not available: {why}", claim.name),
                 format!("kubectl describe pvc {}", claim.name),

@@ -1,5 +1,7 @@
 //! What people have done, or are doing, to an ensemble: an announced change, disks that are being deleted, leftovers.
+//! Longer than 300 lines, as the tests of its four rules are half of it.
 
+use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::change::Change;
@@ -32,7 +34,9 @@ fn disks_going(seen: &Observed) -> Vec<Case> {
             "the disk of server {id}, PersistentVolumeClaim {},",
             claim.name
         );
-        let what = if claim.deleting {
+        let what = if claim.is_gone() {
+            format!("{disk} was deleted: its data is gone once its pod is")
+        } else if claim.deleting {
             format!("{disk} is being deleted: its data is gone once its pod is")
         } else {
             format!("{disk} has lost its volume")
@@ -141,13 +145,10 @@ fn without_intent(seen: &Observed) -> Vec<Case> {
         return Vec::new();
     }
     let name = &seen.name;
-    let marked = |id: &ServerId| {
-        let claim = seen.members[id].claim.as_ref();
-        claim.is_some_and(|claim| claim.marked)
-    };
     // Disks without a server were kept from before: their data is not for us to throw away.
     let kept = seen.disks.iter().any(|id| !seen.members.contains_key(id));
-    let lives = kept || seen.serving().next().is_some() || seen.members.keys().any(marked);
+    let may_serve = |it: &Member| it.answer().is_some() || it.is_unasked();
+    let lives = kept || seen.may_be_founded() || seen.members.values().any(may_serve);
     let missing = format!("ConfigMap {name} (the intent) is missing, but its StatefulSets exist");
     let (what, fix) = if lives {
         (missing, format!("kubectl zk create {name}"))
@@ -165,6 +166,7 @@ mod tests {
     use super::*;
     use crate::ensemble::change::Aim;
     use crate::ensemble::observed::Claim;
+    use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::Intent;
     use crate::ensemble::observed::Probe;
     use crate::ensemble::observed::Workload;
@@ -292,6 +294,12 @@ mod tests {
             torso.ends_with("[kubectl zk delete zk --delete-data -n default]"),
             "{torso}"
         );
+        let mut sealed = seen.clone();
+        sealed.sealed = Fact::Known(true);
+        assert_eq!(told(&NO_INTENT, &sealed), [lives]);
+        let mut silent = seen.clone();
+        silent.members.values_mut().last().unwrap().probe = Probe::Unreachable("late".to_owned());
+        assert_eq!(told(&NO_INTENT, &silent), [lives]);
         // Another's disk was kept from before.
         seen.disks.insert(ServerId::try_from(9).unwrap());
         assert_eq!(told(&NO_INTENT, &seen), [lives]);

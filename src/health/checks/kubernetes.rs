@@ -161,12 +161,25 @@ fn old_template(seen: &Observed) -> Vec<Case> {
     if ids.is_empty() || seen.updating {
         return Vec::new();
     }
-    let what = format!(
-        "the pods of {} run an older template: a restart or an update is not finished",
-        servers(ids.iter().copied())
-    );
-    let fix = in_namespace(seen, &format!("kubectl zk restart {}", seen.name));
+    let whose = servers(ids.iter().copied());
+    let restart = in_namespace(seen, &format!("kubectl zk restart {}", seen.name));
+    let (why, fix) = if ids.iter().all(|id| was_marked(&seen.members[id])) {
+        ("a restart or an update is not finished".to_owned(), restart)
+    } else {
+        (
+            format!("no restart changed it; if the new one is as it should be: {restart}"),
+            in_namespace(seen, &format!("kubectl zk diff {}", seen.name)),
+        )
+    };
+    let what = format!("the pods of {whose} run an older template: {why}");
     vec![Case::new(what).about(ids).mended_by(fix)]
+}
+
+/// Whether a restart marked its template after its pod was made. If not, someone may have removed a field, which leaves no trace
+/// in `managedFields`.
+fn was_marked(member: &Member) -> bool {
+    let marked = member.workload.as_ref().and_then(|it| it.marked);
+    marked.is_some() && member.pod.as_ref().and_then(|pod| pod.created) <= marked
 }
 
 fn old(seen: &Observed) -> Vec<ServerId> {

@@ -118,15 +118,21 @@ fn peer(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> Opti
     Some(Case::new(what).about([id]).mended_by(take_back(seen)))
 }
 
-/// The Service from which a container has the election port.
+/// The Service from which a container of an earlier release has the election port.
 fn election(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> Option<Case> {
     let name = seen.name.election_service(id);
     if routes.contains_key(&name) {
         return None;
     }
-    let what =
-        format!("Service {name} {MISSING}: a server that starts now does not find server {id}");
-    Some(Case::new(what).about([id]).mended_by(take_back(seen)))
+    let mut sets = seen.members.values().filter_map(|it| it.workload.as_ref());
+    let (what, severity) = if sets.any(|it| it.service_links) {
+        let what = format!("a server that starts now does not find server {id}");
+        (what, Severity::Critical)
+    } else {
+        ("the servers do without it".to_owned(), Severity::Warning)
+    };
+    let case = Case::new(format!("Service {name} {MISSING}: {what}")).about([id]);
+    Some(case.mended_by(take_back(seen)).rated(severity))
 }
 
 pub(super) const NO_CONFIG: Rule = Rule {

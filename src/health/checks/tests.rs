@@ -116,6 +116,19 @@ fn kubernetes_objects() {
             last(seen).pod.as_mut().unwrap().revision = Some("a".to_owned());
         },
         &[
+            "old-template: the pods of server 3 run an older template: no restart changed it; if the new one is as it should be: kubectl zk restart zk -n default [kubectl zk diff zk -n default]",
+        ],
+    );
+    check(
+        |seen| {
+            let marked = Some(seen.now);
+            last(seen).workload = Some(Workload {
+                marked,
+                ..workload(1, "b")
+            });
+            last(seen).pod.as_mut().unwrap().revision = Some("a".to_owned());
+        },
+        &[
             "old-template: the pods of server 3 run an older template: a restart or an update is not finished [kubectl zk restart zk -n default]",
         ],
     );

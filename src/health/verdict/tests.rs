@@ -2,6 +2,8 @@
 
 use super::*;
 use crate::ensemble::Right;
+use crate::ensemble::change::Aim;
+use crate::ensemble::change::Change;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::fixture;
 
@@ -151,6 +153,27 @@ fn nobody_could_be_asked() {
         line([SaysNo, Silent, Silent]),
         "unknown · 2 servers could not be asked, 1 does not serve"
     );
+}
+
+/// They run, and are not found to be asked.
+#[test]
+fn pods_without_their_labels_do_not_say_no() {
+    let mut seen = told([Leads, NoPod, NoPod], Some(2));
+    for member in seen.members.values_mut().skip(1) {
+        member.workload.as_mut().unwrap().unlabelled = true;
+    }
+    assert_eq!(summarize(&seen).verdict, Verdict::Degraded);
+}
+
+/// On the way from one server to three, the one may be all voters.
+#[test]
+fn the_goal_of_a_scale_does_not_say_who_votes() {
+    let mut seen = told([Silent, NoPod, NoPod], None);
+    seen.change = Some(Change {
+        aim: Aim::of(Verb::Scale),
+        ..Change::unreadable()
+    });
+    assert_eq!(summarize(&seen).verdict, Verdict::Unknown);
 }
 
 #[test]

@@ -26,7 +26,7 @@ pub fn next(seen: &Observed, run: &Run) -> Next {
     let Some((leader, config)) =
         leader.and_then(|(it, answer)| Some((it, answer.config.as_ref()?)))
     else {
-        let why = seen.verify().err().unwrap_or(Unverified::NoConfig);
+        let why = seen.unverified();
         return undecided(run, Refusal::NoQuorum(why.clone()), Reason::Quorum(why));
     };
     // Nothing is deleted for it: a server whose disk is being deleted may get a new address.

@@ -13,7 +13,6 @@ use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::intent::roles::roles;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
-use crate::ensemble::observed::quorum::Unverified;
 use crate::plan::refusal::Refusal;
 use crate::plan::run::Run;
 use crate::plan::run::readable;
@@ -108,11 +107,8 @@ impl Look<'_> {
         if self.is_intended() {
             return None;
         }
-        let no_quorum = |why| Some(Next::Refuse(Refusal::NoQuorum(why)));
-        match (self.seen.leaders().len(), self.config()) {
-            (0, _) => return no_quorum(Unverified::NoLeader),
-            (1, Some(_)) => {}
-            _ => return no_quorum(self.seen.verify().err().unwrap_or(Unverified::NoConfig)),
+        if self.seen.leaders().len() != 1 || self.config().is_none() {
+            return Some(Next::Refuse(Refusal::NoQuorum(self.seen.unverified())));
         }
         let drifted = self.drifted();
         if !drifted.is_empty() {

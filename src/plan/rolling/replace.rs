@@ -9,7 +9,6 @@ use crate::ensemble::change::Verb;
 use crate::ensemble::intent::size;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
-use crate::ensemble::observed::quorum::Unverified;
 use crate::plan::disks;
 use crate::plan::look::voters;
 use crate::plan::look::waits;
@@ -75,9 +74,7 @@ fn may_empty(id: ServerId, seen: &Observed) -> Option<Next> {
         return refuse(Refusal::NoServer([id].into()));
     }
     let Some((_, leader)) = seen.leader() else {
-        return refuse(Refusal::NoQuorum(
-            seen.verify().err().unwrap_or(Unverified::NoLeader),
-        ));
+        return refuse(Refusal::NoQuorum(seen.unverified()));
     };
     if seen.is_scaling() {
         return refuse(Refusal::Scaling);

@@ -16,6 +16,7 @@ use crate::engine::target::not_found;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::quorum::Unverified;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::health;
@@ -37,16 +38,20 @@ pub enum Goal {
 }
 
 impl Goal {
-    /// Whether it is reached.
-    fn is_reached(self, summary: &Summary) -> bool {
-        match self {
-            Self::Healthy => summary.verdict == Verdict::Healthy,
-            Self::Quorum => {
-                let serves = matches!(summary.verdict, Verdict::Healthy | Verdict::Degraded);
-                serves && summary.leaders < 2
+    /// Whether it is reached, and how the ensemble is.
+    fn judge(self, seen: &Observed) -> (bool, Summary) {
+        let summary = health::assess(seen).summary;
+        let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
+        let is_reached = match self {
+            // A Service sends no client to a pod that is not ready.
+            Self::Healthy => summary.verdict == Verdict::Healthy && pods.any(|pod| pod.ready),
+            Self::Quorum => matches!(summary.verdict, Verdict::Healthy | Verdict::Degraded),
+            Self::Synced => {
+                let lags = matches!(seen.verify(), Err(Unverified::Unsynced { .. }));
+                summary.in_sync == Some(summary.voters) && !lags
             }
-            Self::Synced => summary.in_sync == Some(summary.voters),
-        }
+        };
+        (is_reached && summary.leaders < 2, summary)
     }
 
     /// As a sentence about the ensemble continues.
@@ -75,8 +80,8 @@ pub(super) async fn wait(
     let last = RefCell::new(String::new());
     let looking = Again::new(context.cluster, name, asking);
     let step = || async {
-        let summed = |seen: &Observed| health::assess(seen).summary;
-        let waits = |summary: &Summary| !goal.is_reached(summary);
+        let summed = |seen: &Observed| goal.judge(seen);
+        let waits = |(is_reached, _): &(bool, Summary)| !is_reached;
         let (mut seen, mut next) = match looking.decided(summed, waits, |_| false).await {
             Ok(Some(Decided { seen, next, .. })) => (seen, next),
             Ok(None) => match context.cluster.observe_other(name, asking).await? {
@@ -92,7 +97,7 @@ pub(super) async fn wait(
             }
             Err(fault) => return Err(fault.into()),
         };
-        if goal == Goal::Healthy && goal.is_reached(&next) {
+        if goal == Goal::Healthy && next.0 {
             context
                 .cluster
                 .add_guarded(std::slice::from_mut(&mut seen), None)
@@ -103,8 +108,14 @@ pub(super) async fn wait(
         }
         pace.saw(stages(&seen));
         progress.borrow_mut().update(&lines(&seen));
-        *last.borrow_mut() = next.line();
-        Ok(goal.is_reached(&next).then_some(()))
+        let (is_reached, summary) = next;
+        *last.borrow_mut() = match summary.verdict {
+            Verdict::Healthy if goal == Goal::Healthy => {
+                "it serves, but no pod is ready".to_owned()
+            }
+            _ => summary.line(),
+        };
+        Ok(is_reached.then_some(()))
     };
     let waited = poll::until_at(&pace, timeout, step).await;
     drop(progress);
@@ -129,22 +140,46 @@ fn late(context: &Context<'_>, name: &EnsembleName, goal: Goal, error: Error, la
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ensemble::Member;
+    use crate::ensemble::Mode;
     use crate::ensemble::observed::fixture;
 
-    fn reached(serving: u8) -> [bool; 3] {
-        let mut seen = fixture::ensemble(3, serving);
-        seen.sealed = Fact::Known(true);
-        let summary = health::assess(&seen).summary;
-        [Goal::Healthy, Goal::Quorum, Goal::Synced].map(|goal| goal.is_reached(&summary))
+    fn reached(seen: &Observed) -> [bool; 3] {
+        [Goal::Healthy, Goal::Quorum, Goal::Synced].map(|goal| goal.judge(seen).0)
+    }
+
+    fn sealed(serving: u8) -> Observed {
+        let sealed = Fact::Known(true);
+        Observed {
+            sealed,
+            ..fixture::ensemble(3, serving)
+        }
     }
 
     #[test]
     fn what_is_reached_with_so_many() {
-        assert_eq!(reached(3), [true, true, true]);
-        assert_eq!(reached(2), [false, true, false]);
-        assert_eq!(reached(1), [false, false, false]);
+        assert_eq!(reached(&sealed(3)), [true, true, true]);
+        assert_eq!(reached(&sealed(2)), [false, true, false]);
+        assert_eq!(reached(&sealed(1)), [false, false, false]);
         // Not sealed yet.
-        let summary = health::assess(&fixture::ensemble(3, 3)).summary;
-        assert!(!Goal::Healthy.is_reached(&summary) && Goal::Synced.is_reached(&summary));
+        assert_eq!(reached(&fixture::ensemble(3, 3)), [false, true, true]);
+    }
+
+    #[test]
+    fn what_is_not_reached_though_all_serve() {
+        let with = |change: fn(&mut Member)| {
+            let mut seen = sealed(3);
+            seen.members.values_mut().for_each(change);
+            reached(&seen)
+        };
+        let unready = with(|it| it.pod.as_mut().unwrap().ready = false);
+        assert_eq!(unready, [false, true, true]);
+        let all_lead = with(|it| fixture::answer_mut(it).mode = Mode::Leader);
+        assert_eq!(all_lead, [false, false, false]);
+        let uncounted = with(|it| {
+            let monitor = fixture::answer_mut(it).monitor.get_or_insert_default();
+            monitor.synced_followers = Some(1);
+        });
+        assert_eq!(uncounted, [false, true, false]);
     }
 }

@@ -134,6 +134,36 @@ async fn a_disk_that_has_lost_its_volume() {
     world.zk("status zk --exit-code").await.succeeded();
 }
 
+/// As after `kubectl delete pvc`, and the usual patch that removes its finalizer.
+#[tokio::test(start_paused = true)]
+async fn a_claim_that_is_gone_under_its_pod() {
+    let without_claim = async |voters| {
+        let world = ensemble(voters, 0).await;
+        let claim = "data-zk-server-1-0";
+        world
+            .api
+            .store(|store| store.remove("persistentvolumeclaims", claim));
+        let shown = world.zk("status zk").await.stdout;
+        assert!(
+            shown.contains(&format!("{claim}, was deleted: its data is gone")),
+            "{shown}"
+        );
+        let told = refused(&world, &format!("restart zk --id {voters} --yes")).await;
+        assert!(told.contains("will be gone with its pod"), "{told}");
+        world
+    };
+    for voters in [1, 3] {
+        let world = without_claim(voters).await;
+        let cure = fix(&world, "disk-going").await.unwrap();
+        world.zk(&format!("{cure} --yes")).await.succeeded();
+        if let Some(last) = fix(&world, "disk-going").await {
+            assert_eq!((voters, &*last), (1, "replace zk --id 1 -n default"));
+            world.zk(&format!("{last} --yes")).await.succeeded();
+        }
+        world.zk("status zk --exit-code").await.succeeded();
+    }
+}
+
 /// The command that `status` prints for the finding of this id, without `kubectl zk`.
 async fn fix(world: &World, id: &str) -> Option<String> {
     let status = world.zk("status zk -o json").await.stdout;

@@ -111,6 +111,17 @@ async fn a_scale_is_not_finished() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_leader_that_does_not_answer_is_no_word_against_the_quorum() {
+    let world = ensemble(3, 0).await;
+    world.zoo.mood(1, Mood::Hangs);
+    for verb in ["restart zk", "replace zk --id 1", "scale zk --replicas 5"] {
+        let told = refused(&world, &format!("{verb} --yes")).await;
+        let why = "it is not known whether the ensemble has a quorum: server 1 could not be asked";
+        assert!(told.contains(why) && !told.contains("no quorum"), "{told}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn no_quorum() {
     let world = ensemble(3, 0).await;
     world.zoo.mood(1, Mood::Refuses);

@@ -273,8 +273,8 @@ async fn what_is_missing_or_other_than_it_should_be() {
       kubectl zk repair zk --addresses -n default
     warning: PodDisruptionBudget zk is missing: a drain may take more servers than the ensemble survives
       kubectl zk create zk -n default
-    info: the pods of server 1 run an older template: a restart or an update is not finished
-      kubectl zk restart zk -n default
+    info: the pods of server 1 run an older template: no restart changed it; if the new one is as it should be: kubectl zk restart zk -n default
+      kubectl zk diff zk -n default
     info: servers 1 and 2 are on the same node node-1: they would fail together, and the others are no majority
     ");
 }

@@ -178,4 +178,22 @@ fn what_wants_other_settings() {
     assert_eq!(check_together(&port, flags), Ok(()));
     assert!(check_together(&user(&["sslQuorum=true"]), "").is_err());
     assert_eq!(check_together(&user(&["sslQuorum=false"]), ""), Ok(()));
+    for (lines, why) in [
+        (
+            &["minSessionTimeout=60000"][..],
+            "is 60000 and maxSessionTimeout only 40000",
+        ),
+        (&["tickTime=6000", "maxSessionTimeout=9000"], "is 12000 and"),
+        (
+            &["admin.serverPort=7000"],
+            "and metricsProvider.httpPort are both 7000",
+        ),
+    ] {
+        let told = check_together(&user(lines), "").unwrap_err().to_string();
+        assert!(told.contains(why), "{told}");
+    }
+    let off = user(&["admin.enableServer=false", "metricsProvider.httpPort=8080"]);
+    assert_eq!(check_together(&off, ""), Ok(()));
+    let both = user(&["minSessionTimeout=60000", "maxSessionTimeout=60000"]);
+    assert_eq!(check_together(&both, ""), Ok(()));
 }

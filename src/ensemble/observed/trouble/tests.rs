@@ -27,10 +27,11 @@ fn member(pod: Pod) -> Member {
 
 /// The trouble of a server of `zk`, so many seconds after 1970.
 fn trouble(member: &Member, now: i64) -> Option<Trouble> {
-    member.trouble(&Observed {
-        now,
-        ..fixture::ensemble(1, 0)
-    })
+    let mut seen = fixture::ensemble(3, 0);
+    for other in seen.members.values_mut() {
+        other.probe = Probe::NotServing;
+    }
+    member.trouble(&Observed { now, ..seen })
 }
 
 #[track_caller]

@@ -125,6 +125,17 @@ fn the_servers_own_services() {
         &SERVER_SERVICE,
         |seen| drop(all_routes(seen).remove("zk-election-2")),
         &[
+            "server-service: Service zk-election-2 is missing or does not have the ensemble's labels: the servers do without it [kubectl zk update zk --force-conflicts -n default]",
+        ],
+    );
+    check(
+        &SERVER_SERVICE,
+        |seen| {
+            all_routes(seen).remove("zk-election-2");
+            let first = seen.members.get_mut(&id(1)).unwrap();
+            first.workload.as_mut().unwrap().service_links = true;
+        },
+        &[
             "server-service: Service zk-election-2 is missing or does not have the ensemble's labels: a server that starts now does not find server 2 [kubectl zk update zk --force-conflicts -n default]",
         ],
     );

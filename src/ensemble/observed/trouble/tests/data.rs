@@ -76,6 +76,20 @@ fn damaged_data_is_replaced() {
     assert_eq!(fix.as_deref(), Some("kubectl zk replace zk --id 1"));
 }
 
+/// `replace` would refuse, and name `status`.
+#[test]
+fn no_empty_disk_where_nobody_could_fill_it() {
+    let damaged = unread("CRC check failed");
+    for (size, way) in [
+        (1, "kubectl zk restore zk --from FILE -n default"),
+        (3, "kubectl zk repair zk --quorum -n default"),
+    ] {
+        let trouble = damaged.trouble(&fixture::ensemble(size, 0)).unwrap();
+        assert!(trouble.what.ends_with(way), "{trouble:?}");
+        assert_eq!(trouble.fix.unwrap(), "kubectl logs zk-server-1-0");
+    }
+}
+
 /// A node that is cordoned comes back, and the data with it: the disk is given up only for one that does not.
 #[test]
 fn a_disk_that_is_bound_to_other_nodes() {

@@ -38,6 +38,17 @@ fn told(counted: u64, change: impl Fn(&mut Member)) -> (String, Option<String>) 
 }
 
 #[test]
+fn the_limit_is_not_lifted_without_a_leader_that_answers() {
+    let lifts = |id: u8| {
+        let (mut seen, id) = (fixture::ensemble(3, 3), ServerId::try_from(id).unwrap());
+        seen.members.get_mut(&id).unwrap().probe = Probe::UsedUp("used up".to_owned());
+        let trouble = seen.members[&id].trouble(&seen).unwrap();
+        trouble.what.contains("maxClientCnxns=0")
+    };
+    assert_eq!([1, 2].map(lifts), [false, true]);
+}
+
+#[test]
 fn a_server_hangs_if_the_leader_has_lost_it_and_its_node_is_well() {
     let hangs = "it does not answer: no answer within 3s, and the leader does not count it as a follower in sync";
     let restart = Some("kubectl zk restart zk --id 3".to_owned());
