@@ -7,7 +7,7 @@ SHELL := bash
 fast := $(patsubst tests/%.rs,%,$(wildcard tests/*.rs)) $(patsubst tests/%/main.rs,%,$(wildcard tests/*/main.rs))
 fast := $(filter-out live parity,$(fast))
 
-.PHONY: help demo demo-down build krew test test-fast lint docs screens bench chaos soak
+.PHONY: help demo demo-down build krew test test-build test-fast lint docs screens bench chaos soak
 
 help: ## print this
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -24,7 +24,11 @@ build: ## the plugin, as it is released: target/release/kubectl-zk
 krew: ## the release's archive for this machine, and krew's manifest of it: dist/, krew/zk.yaml
 	hack/krew
 
-test: test-fast ## all tests, those on the test bed too: its real cluster, its kubectl
+# All at once, so that no core waits.
+test-build:
+	cargo test --locked --no-run --all-targets
+
+test: test-build test-fast ## all tests, those on the test bed too: its real cluster, its kubectl
 	testbed/testbed up
 	failed=0; \
 	(eval "$$(testbed/testbed env)"; cargo test --locked --test parity) || failed=1; \

@@ -21,7 +21,7 @@ const ALWAYS: usize = 2;
 
 /// The share of the processors that must be idle for one more to begin. Each ensemble costs them all the while, for probes,
 /// writers and what waits for it: on a machine that is busy already, one more makes all end later.
-const IDLE: f64 = 0.15;
+const IDLE: f64 = 0.1;
 
 /// How often that is measured, and how much the last measure counts: a test that pauses for a moment makes no room.
 const OFTEN: Duration = Duration::from_secs(2);
