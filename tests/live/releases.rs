@@ -6,7 +6,10 @@ use serde_json::json;
 
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
+use crate::run::await_some;
 use crate::run::await_until;
+use crate::scaling::findings;
+use crate::scaling::is_late;
 use crate::scaling::knew_late;
 
 /// What `create zk --dry-run=client --with-identity -o yaml` printed, of three small servers.
@@ -116,8 +119,10 @@ fn made<'a>(namespace: &'a Namespace, objects: &str) -> Ensemble<'a> {
 /// What `status` has to say, being healthy. Where the scheduler puts servers is no matter of their release.
 #[track_caller]
 fn infos(zk: &Ensemble<'_>) -> Vec<String> {
-    zk.await_healthy();
-    let status = zk.status();
+    let status = await_some("it is healthy, and no server answers late", || {
+        let is_whole = |it: &Value| it["verdict"] == "healthy" && !findings(it).iter().any(is_late);
+        Some(zk.status()).filter(is_whole)
+    });
     let told = status["findings"].as_array().unwrap().iter();
     let id = |finding: &Value| finding["id"].as_str().unwrap().to_owned();
     let told = told.filter(|finding| !knew_late(finding));

@@ -125,8 +125,7 @@ impl Ensemble<'_> {
                 return false;
             }
             let found = findings(&status);
-            let late = |finding: &Value| LATE.iter().any(|id| finding["id"] == *id);
-            assert!(found.iter().all(late), "{status}");
+            assert!(found.iter().all(is_late), "{status}");
             found.is_empty()
         });
         status
@@ -177,6 +176,11 @@ fn wanted(voters: u8, observers: u8) -> Vec<(Value, Value)> {
 /// while others wrote: `ZooKeeper` then counts a digest or two that differ, and has the same data all the same (`writers`
 /// compares it).
 const EXPECTED: [&str; 4] = ["size", "co-located", "kept-disks", "digest-mismatch"];
+
+/// Whether a finding may only mean that a server answered late.
+pub(crate) fn is_late(finding: &Value) -> bool {
+    LATE.iter().any(|id| finding["id"] == *id)
+}
 
 /// What `status` finds where a server answers late.
 const LATE: [&str; 3] = ["server-down", "unsynced", "behind"];
