@@ -1,4 +1,5 @@
 //! What the verbs that restart servers refuse, and that they then change nothing.
+//! Longer than 300 lines, as it is one list of refusals, each with all that is printed.
 
 use crate::fake::World;
 use crate::fake::ensemble::Mood;
