@@ -35,9 +35,9 @@ use crate::manifest::services;
 /// The volume with the data; the claim's template has the same name.
 pub const DATA: &str = "data";
 
-/// Serves: `srvr` answers with its mode. A server that looks for a quorum is alive and not ready. One process, as it runs
-/// every other second.
-const READY: &str = "exec 3<>/dev/tcp/127.0.0.1/2181 && printf srvr >&3 && while read -r line <&3; do [[ $line != Mode:* ]] || exit 0; done; exit 1";
+/// Serves: `srvr` answers with its mode. A server that looks for a quorum is alive and not ready. One process while it serves;
+/// otherwise it asks again for up to 4 s, which outlasts an election, and makes a server that starts ready at once.
+const READY: &str = "while ((SECONDS < 4)); do exec 3<>/dev/tcp/127.0.0.1/2181 && printf srvr >&3 && while read -r line <&3; do [[ $line != Mode:* ]] || exit 0; done; sleep 0.3; done; exit 1";
 
 /// Where the pod may write besides its disk.
 const SCRATCH: [(&str, &str); 2] = [("tmp", "/tmp"), ("logs", "/logs")];
@@ -130,9 +130,9 @@ fn container(ensemble: &Ensemble, role: &Role<'_>) -> Container {
         }),
         readiness_probe: Some(Probe {
             exec: Some(asks_itself()),
-            period_seconds: Some(2),
-            timeout_seconds: Some(3),
-            failure_threshold: Some(2),
+            period_seconds: Some(5),
+            timeout_seconds: Some(7),
+            failure_threshold: Some(1),
             ..Probe::default()
         }),
         liveness_probe: Some(Probe {

@@ -72,6 +72,9 @@ pub(crate) const DEFAULTS: &[(&str, &str)] = &[
     ("admin.serverPort", "8080"),
     ("autopurge.purgeInterval", "1"),
     ("autopurge.snapRetainCount", "3"),
+    // A server that looks for a leader waits twice as long each time, up to a minute, and once more after it has learnt a
+    // new member list (`FastLeaderElection.lookForLeader`).
+    ("fastleader.maxNotificationInterval", "800"),
     ("initLimit", "10"),
     ("maxClientCnxns", "60"),
     (
