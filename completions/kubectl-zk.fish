@@ -355,7 +355,7 @@ zstd\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l from -d 'Take what a server has on its disk, not what the leader sends: its folder version-2, or a tar archive of it, - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep -d 'In the folder, keep only so many backups of the ensemble, the newest; with --schedule, 7 if neither flag is given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep-days -d 'There, keep only those of the last days; with --keep, those in addition' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep-days -d 'In the folder, keep only the backups of so many days; with --keep, a backup stays if either flag keeps it' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l timeout -d 'How long the leader may take to send the data; until then, it keeps what clients write in its memory' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l schedule -d 'Have Kubernetes make backups at these times, as in a crontab: "0 3 * * *", @daily; none ends that' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l to -d 'Where scheduled backups go: pvc/CLAIM, or s3://BUCKET/FOLDER/' -r
@@ -776,7 +776,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s y -l y
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l lost -d 'With --quorum, the servers whose disks are given up unread' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l confirm -d 'Replace the ensemble\'s data without a question: its name once more' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l save-to -d 'Where its data is copied before it is replaced' -r -f -a "(__fish_complete_directories)"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Everything is changed'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l dry-run -d 'Only show the steps that would be taken, and change nothing; not with --quorum' -r -f -a "none\t'Everything is changed'
 client\t'Nothing is sent to be changed'
 server\t'The server checks everything and keeps nothing'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s o -l output -d 'Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name' -r

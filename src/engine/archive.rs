@@ -177,7 +177,7 @@ fn entries<T, E: From<NoBackup>>(
     let mut files = archive.entries().map_err(io)?;
     let manifest = files.next().ok_or(NoBackup::Manifest)?.map_err(io)?;
     let manifest = known(manifest).ok_or(NoBackup::Manifest)?;
-    let snapshot = files.next().ok_or(NoBackup::Manifest)?.map_err(io)?;
+    let snapshot = files.next().ok_or(NoBackup::Empty)?.map_err(io)?;
     let mut snapshot = Summed::new(snapshot);
     let result = read(&manifest, &mut snapshot)?;
     let (_, file) = snapshot.into_file(manifest.snapshot.name.clone());

@@ -18,6 +18,9 @@ use crate::ensemble::observed::standing::Stand;
 use crate::ensemble::observed::standing::stand;
 use crate::ensemble::text::servers;
 
+/// For how long after an interruption the same command continues what has finished by itself, in seconds.
+const SAME_RUN: i64 = 3_600;
+
 /// What exists of the ensemble.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Site {
@@ -146,7 +149,7 @@ fn dropped(site: &Site, ids: BTreeSet<ServerId>) -> Next {
 }
 
 /// The new UUID, if the same command has handed over to a `create` that is not finished, and the data is still there: clients may
-/// have written since.
+/// have written since. A single server finishes by itself; that is a new restore only once nobody can mean the interrupted one.
 pub(crate) fn only_starts(aim: &Aim, seen: &Observed, site: &Site) -> Option<String> {
     let change = seen
         .change
@@ -154,8 +157,8 @@ pub(crate) fn only_starts(aim: &Aim, seen: &Observed, site: &Site) -> Option<Str
         .filter(|it| it.aim.verb == Verb::Create)?;
     let seeded = change.seeded.as_ref().filter(|it| it.aim == *aim)?;
     let is_there = site.disks.values().any(|it| it.uid == seeded.disk) || seen.leader().is_some();
-    (is_there && (stand(change, seen) != Stand::Over || seen.is_scaling()))
-        .then(|| seeded.uuid.clone())
+    let is_open = stand(change, seen) != Stand::Over || seen.is_scaling();
+    (is_there && (is_open || seen.now < change.seen + SAME_RUN)).then(|| seeded.uuid.clone())
 }
 
 /// Why its servers must not be stopped for that.
@@ -171,7 +174,7 @@ pub(crate) enum Refusal {
     #[error("it has no server {0}")]
     Unknown(ServerId),
     /// It may serve behind a broken network.
-    #[error("server {0} is given up, but its pod runs, as far as Kubernetes knows")]
+    #[error("--lost names server {0}, but its pod runs, as far as Kubernetes knows")]
     Runs(ServerId),
     /// No answer is not an answer.
     #[error("server {0} could not be asked whether it serves")]

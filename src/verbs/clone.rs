@@ -84,7 +84,7 @@ pub const VERB: Verb = Verb {
 /// Create an ensemble with the data and the settings of another
 ///
 /// The copy is exact, as that of `backup`, and the original goes on serving. Sessions are not copied, nor nodes that end with a
-/// session, nor how the original is reached from outside. The flags of `create` say what shall differ. If interrupted, run the
+/// session, nor how the original is reached from outside. The flags of `create` change its settings. If interrupted, run the
 /// same command again: it continues unless the original's data has changed since.
 #[derive(Args, Debug)]
 pub(crate) struct CloneArgs {

@@ -8,6 +8,7 @@ pub(crate) mod finish;
 mod made;
 pub(crate) mod options;
 mod print;
+mod restored;
 mod verb;
 
 use std::path::Path;

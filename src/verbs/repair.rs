@@ -108,7 +108,7 @@ pub struct RepairArgs {
     lost: Vec<ServerId>,
     #[command(flatten)]
     pub(crate) replacing: Replacing,
-    /// Only show the steps that would be taken, and change nothing
+    /// Only show the steps that would be taken, and change nothing; not with --quorum
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     dry_run: DryRun,
     /// Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name

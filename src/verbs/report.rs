@@ -1,8 +1,7 @@
 //! `report`: what somebody far away needs to help with an ensemble, in one file. How an archive is written is for `archive`; what
-//! is left out of it, for `clean`.
+//! is left out of it, for `view::clean`.
 
 mod archive;
-mod clean;
 
 use std::io;
 use std::io::Write as _;

@@ -207,9 +207,8 @@ pub(crate) async fn run(
     } else {
         unpacked.former(context.ui, &args.name)?
     };
-    unpacked
-        .write(context, &wished(&args, former), args.timeout)
-        .await?;
+    let ensemble = unpacked.kept_by(context.ui, wished(&args, former));
+    unpacked.write(context, &ensemble, args.timeout).await?;
     let create = context.in_namespace(&format!("kubectl zk create {}", args.name));
     context
         .ui

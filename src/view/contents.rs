@@ -18,6 +18,7 @@ use crate::view::backup::BackupView;
 use crate::view::backup::Subtree;
 use crate::view::backup::largest;
 use crate::view::backup::parts;
+use crate::view::clean;
 use crate::zookeeper::copy::contents::Contents;
 use crate::zookeeper::copy::node::Node;
 use crate::zookeeper::message::record::Acl;
@@ -96,7 +97,10 @@ fn entry(acl: &Acl) -> String {
 }
 
 impl ContentsView {
-    pub(crate) fn new(backup: Option<BackupView>, node: NodeView, contents: &Contents) -> Self {
+    pub(crate) fn new(mut backup: Option<BackupView>, node: NodeView, contents: &Contents) -> Self {
+        if let Some(settings) = backup.as_mut().and_then(|it| it.ensemble.as_mut()) {
+            clean::object(settings);
+        }
         Self {
             api_version: API_VERSION,
             kind: "BackupContents",

@@ -4,6 +4,7 @@
 pub mod answers;
 pub mod backup;
 pub mod check;
+pub(crate) mod clean;
 pub mod connection;
 pub(crate) mod contents;
 pub mod diff;

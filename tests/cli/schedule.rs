@@ -263,5 +263,5 @@ async fn the_newest_are_kept() {
     assert!(left.len() == 5 && left[3].starts_with("zk-backup-2"));
     assert_eq!(left[4], "zk-backup-30000101-000000.tgz");
     let outcome = world.zk("backup zk -o zk.tgz --keep 1").await;
-    insta::assert_snapshot!(outcome.stderr, @"error: --keep needs an existing folder: -o zk.tgz");
+    insta::assert_snapshot!(outcome.stderr, @"error: --keep needs an existing folder, not zk.tgz");
 }

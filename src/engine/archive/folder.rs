@@ -108,7 +108,7 @@ impl Files {
                 }
             };
             match log::each(BufReader::new(file), add) {
-                Err(BadLog::Behind(_)) => is_damaged = true,
+                Err(BadLog::Behind(_) | BadLog::Cut(_)) => is_damaged = true,
                 read => read.map_err(|why| NoBackup::Log(name.to_owned(), why))?,
             }
             Ok(())
@@ -147,6 +147,9 @@ impl Files {
         let (mut snapshots, mut logs) = (BTreeMap::new(), BTreeSet::new());
         let mut packed = None;
         self.each(|name, file| {
+            if name == "manifest.json" {
+                return Err(NoBackup::Backup);
+            }
             logs.extend(number(name, "log"));
             let unpacked = name.strip_suffix(".gz");
             if let Some(zxid) = name

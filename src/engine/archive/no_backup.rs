@@ -24,6 +24,14 @@ pub(crate) enum NoBackup {
     /// It has neither a manifest nor a whole snapshot.
     #[error("it has neither the manifest of a backup nor a server's snapshot")]
     Other,
+    /// What `backup` wrote, in the place of what a server has on its disk.
+    #[error(
+        "it has a manifest.json, so it is not a server's data: use the backup's file as it was written"
+    )]
+    Backup,
+    /// A manifest alone.
+    #[error("it is damaged: it has no snapshot")]
+    Empty,
     /// An archive of several disks.
     #[error("it has the data of several servers, in {} and {}: unpack it, and name one folder", .0.display(), .1.display())]
     Several(PathBuf, PathBuf),

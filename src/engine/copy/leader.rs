@@ -123,6 +123,6 @@ fn left(context: &Context<'_>, seen: &Observed) -> Option<String> {
     let exec = context.in_namespace(&format!("kubectl exec {pod}"));
     let backup = context.in_namespace(&format!("kubectl zk backup {name} --from -"));
     Some(format!(
-        "only if most of its servers are lost for good, back up what each other has on its disk, and use the copy with the highest transaction: {exec} -- tar -C /data -cz version-2 | {backup}"
+        "only if most of its servers are lost for good, back up the disk of each remaining server, and use the copy with the highest transaction: {exec} -- tar -C /data -cz version-2 | {backup}"
     ))
 }

@@ -42,9 +42,9 @@ pub struct BackupArgs {
     /// The ensemble
     #[arg(value_parser = parse::any_ensemble, required = true)]
     pub name: Option<EnsembleName>,
-    /// The same as -o
+    /// The same as -o; a name without a dot must be an existing folder
     #[arg(value_name = "FOLDER", value_hint = ValueHint::DirPath)]
-    folder: Option<PathBuf>,
+    pub(super) folder: Option<PathBuf>,
     /// The file, a compressed tar archive, or a folder for it, also in a bucket: s3://BUCKET/FOLDER/; NAME-backup-TIME.tgz if not
     /// given, - for standard output
     #[arg(short = 'o', long, value_name = "FILE", value_hint = ValueHint::FilePath)]
@@ -79,7 +79,7 @@ pub(super) struct Keep {
     /// In the folder, keep only so many backups of the ensemble, the newest; with --schedule, 7 if neither flag is given
     #[arg(long = "keep", id = "keep", value_name = "N", requires = "place", value_parser = at_least_one)]
     pub(super) count: Option<NonZeroU32>,
-    /// There, keep only those of the last days; with --keep, those in addition
+    /// In the folder, keep only the backups of so many days; with --keep, a backup stays if either flag keeps it
     #[arg(long = "keep-days", id = "keep_days", value_name = "DAYS", requires = "place", value_parser = at_least_one)]
     pub(super) days: Option<NonZeroU32>,
 }

@@ -77,7 +77,9 @@ fn verify(ui: &Ui, file: &Given) -> Result<(), Error> {
 /// Why it cannot be relied on. A single snapshot may leave an access list to the log that follows it.
 fn flaw(sums: &Sums) -> Option<String> {
     if sums.may_lack_data() {
-        return Some("may lack data, or have some that the server had not: their digests differ, or logs are missing".to_owned());
+        return Some(
+            "may lack data: the digests differ, or logs are missing or cut short".to_owned(),
+        );
     }
     let node = sums.unlisted.as_ref().filter(|_| sums.manifest.is_some())?;
     Some(format!("lacks the access list of node {node:?}"))

@@ -71,13 +71,18 @@ impl<'a> Place<'a> {
             .as_ref()
             .map_or_else(|| is_folder(named), |it| it.is_folder);
         if let Some(flag) = args.keep.flag().filter(|_| !is_folder) {
-            let text = format!("{flag} needs an existing folder: -o {}", named.display());
+            let text = format!("{flag} needs an existing folder, not {}", named.display());
             let hint = address.map(|_| "in a bucket, the name of a folder ends with /");
             return Err(hint
                 .into_iter()
                 .fold(Error::new(Kind::Usage, text), Error::hint));
         }
         is_meant(named)?;
+        let is_bare = address.is_none() && named.extension().is_none() && named != Path::new("-");
+        if args.folder.is_some() && is_bare && !named.exists() && !is_folder {
+            let text = format!("there is no folder {}", named.display());
+            return Err(Error::new(Kind::Usage, text).hint("create it, or name a file with -o"));
+        }
         let promised = (!is_folder).then(|| Compression::of(named));
         let compression = args.compression.or(promised).unwrap_or_default();
         let end = if args.is_last { "-before-restore" } else { "" };

@@ -64,8 +64,8 @@ fn moment<'a>(name: &'a str, backup: &'a BackupView) -> (&'a str, Option<&'a str
 /// The names of those that do not stay. The best count first, which are exact and lack nothing, and of these the newest. A new one
 /// that is not exact does not count: it takes the place of none that is.
 fn going(mut others: Vec<(String, BackupView)>, made: &BackupView, keep: Keep) -> Vec<String> {
-    others.sort_by_key(|(name, it)| {
-        std::cmp::Reverse((it.is_good(), it.taken_at.clone(), name.clone()))
+    others.sort_by(|(name, it), (other_name, other)| {
+        (other.is_good(), moment(other_name, other)).cmp(&(it.is_good(), moment(name, it)))
     });
     let goes = |(before, (name, it)): (u32, (String, BackupView))| {
         let newer = before + u32::from(made.exact || !it.is_good());
@@ -186,5 +186,10 @@ mod tests {
         assert_eq!(going(others(), &on(4, true).1, keep(1, 0)), ["2", "1", "3"]);
         assert_eq!(going(others(), &on(4, false).1, keep(1, 0)), ["1", "3"]);
         assert_eq!(going(others(), &on(9, false).1, keep(0, 1)), ["1", "3"]);
+        let same_second = ["0.tgz", "0-6.tgz"].map(|name| (name.to_owned(), on(1, true).1));
+        assert_eq!(
+            going(same_second.into(), &on(4, true).1, keep(2, 0)),
+            ["0.tgz"]
+        );
     }
 }

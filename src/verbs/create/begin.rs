@@ -32,6 +32,8 @@ use crate::poll;
 use crate::verbs::create::admitted::admitted;
 use crate::verbs::create::discard;
 use crate::verbs::create::options::Options;
+use crate::verbs::create::restored::has_the_backup;
+use crate::verbs::create::restored::keeps_its_settings;
 
 /// How often to look again because someone else was quicker.
 const TRIES: usize = 5;
@@ -237,10 +239,15 @@ async fn survey(
 ) -> Result<Survey, Error> {
     let going = RefCell::new(Vec::new());
     let look = || async {
-        let meant = |there: &Intent| begin::meant(wish, options.says_nothing, there);
+        let remembered = RefCell::new(Intent::Absent);
+        let meant = |there: &Intent| {
+            remembered.replace(there.clone());
+            begin::meant(wish, options.says_nothing, there)
+        };
         let survey = context.cluster.survey(&wish.name, meant).await?;
         if survey.going.is_empty() {
             has_the_backup(&survey, options)?;
+            keeps_its_settings(context, &survey, options, &remembered.into_inner())?;
             return Ok(Some(survey));
         }
         if going.replace(survey.going.clone()) != survey.going {
@@ -259,16 +266,6 @@ async fn survey(
         }
         _ => error,
     })
-}
-
-/// Without the disk that was filled, an empty ensemble would be founded, and pass for the backup.
-fn has_the_backup(survey: &Survey, options: &Options) -> Result<(), Error> {
-    let mut disks = survey.ground.claims.values();
-    if options.restored.is_none() || disks.any(|disk| disk.founded == options.restored) {
-        return Ok(());
-    }
-    let text = "someone deleted or replaced the disk that the backup was restored to";
-    Err(Error::new(Kind::Refused, text).hint("run the same command again"))
 }
 
 fn say_begin(context: &Context<'_>, begin: &Begin) {

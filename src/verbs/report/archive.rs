@@ -10,7 +10,7 @@ use tar::Builder;
 use tar::Header;
 
 use crate::ui::format::value;
-use crate::verbs::report::clean;
+use crate::view::clean;
 
 /// The archive.
 pub(super) struct Archive {

@@ -163,8 +163,9 @@ pub(super) async fn of_backup(
     backup: &BackupView,
     backs_up: bool,
 ) -> String {
-    let top = backup
-        .top
+    let mut top: Vec<_> = backup.top.iter().collect();
+    top.sort_by_key(|it| &it.path);
+    let top = top
         .iter()
         .map(|it| format!("  {}: {} nodes\n", it.path, it.nodes));
     let clients: u64 = seen.serving().map(|(_, it)| it.connections).sum();
@@ -250,7 +251,9 @@ async fn how_far(context: &Context<'_>, seen: &Observed, id: ServerId) -> String
         Some(Vote { epoch, zxid }) => {
             format!("server {id} is at epoch {epoch}, transaction {zxid}, by its log\n")
         }
-        None => format!("how far server {id} has come is known only once its disk is read\n"),
+        None => {
+            format!("the last transaction of server {id} is not known until its disk is read\n")
+        }
     }
 }
 

@@ -66,6 +66,15 @@ pub(super) async fn is_free(
     };
     let why = format!("{other} exists, and no existing data is replaced");
     let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
+    let change = context.cluster.announced(name).await.ok().flatten();
+    if let Some(finish) = change.and_then(|it| it.aim.command(name)) {
+        let finish = context.in_namespace(&finish);
+        return Err(refused(name, &why)
+            .hint(format!(
+                "a change of it is not finished; to finish that: {finish}"
+            ))
+            .hint("or choose another name"));
+    }
     Err(refused(name, &why)
         .hint("choose another name")
         .hint(format!("or, if nobody needs its data any more: {delete}")))

@@ -60,6 +60,7 @@ pub(crate) async fn first_disk(
 ) -> Result<(Ensemble, String), Error> {
     let ui = context.ui;
     let ensemble = wish.over(unpacked.former(ui, name)?)?.founded_by_one();
+    let ensemble = unpacked.kept_by(ui, ensemble);
     ensemble.advice().iter().for_each(|it| ui.warning(it));
     let survey = context.cluster.survey(name, |_| ensemble.clone()).await?;
     if let Some(refusal) = in_the_way(&ensemble, &survey.ground) {

@@ -192,6 +192,9 @@ impl InPlace<'_> {
     ) -> Result<(), Error> {
         let (context, folder) = (self.context, &self.flags.save_to);
         before::may_begin(context, seed::refusal(aim, seen), seen, what)?;
+        if let Some(backup) = backup {
+            backup.fits(context, intent(seen)?)?;
+        }
         before::can_finish(context, intent(seen)?, self.others.needs, folder).await?;
         let cost = match backup {
             Some(it) => before::of_backup(context, seen, &it.manifest, self.backs_up(seen)).await,

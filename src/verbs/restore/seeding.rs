@@ -184,8 +184,8 @@ fn words(next: &Next) -> String {
         Next::Drop(ids) => format!("delete the data of {}", servers(ids.iter().copied())),
         Next::Make => "create a disk for server 1".to_owned(),
         Next::Send(_) => "write the data to the disk of server 1".to_owned(),
-        Next::Commit(_) => "the data has arrived: after this step, it cannot be undone".to_owned(),
-        Next::Swap(_) => "move what that disk had before to /data/before".to_owned(),
+        Next::Commit(_) => "the data has arrived: from now on, --undo is not possible".to_owned(),
+        Next::Swap(_) => "move the old data of server 1 to /data/before".to_owned(),
         Next::Fence(_) => "give the ensemble a new UUID, so that no old disk can join".to_owned(),
         Next::Start(_) => "start server 1, and let the others join".to_owned(),
     }

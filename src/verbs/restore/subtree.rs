@@ -56,12 +56,20 @@ pub(super) async fn run(
         session: &mut session,
         progress: Progress::new(context.ui),
         with_data: args.overwrite,
+        ephemeral: None,
     };
     let there = look.at(&wanted).await.map_err(unseen)?;
+    let ephemeral = look.ephemeral.take();
     drop(look);
     has_parent(context, args, &mut session, &wanted[0], there[0]).await?;
     // It would not live as long as somebody thinks.
     let _ = session.close().await;
+    if let Some(path) = ephemeral {
+        let text = format!(
+            "nothing was restored: node {path} is ephemeral now, and its data would end with a client's session"
+        );
+        return Err(Error::new(Kind::Refused, text).hint("stop that client first, or use --to"));
+    }
     let others = count(&there, |it| matches!(it, There::Other(..)));
     ask(context, args, others)?;
     let deeds = feasible(context, deeds(&wanted, &there));
@@ -118,7 +126,9 @@ fn picked(
     }
     if picker.nodes.iter().all(|node| node.is_above) {
         let node = if from.is_empty() { "/" } else { from };
-        let text = format!("{name} has no node {node} to restore");
+        let has_root = picker.nodes.iter().any(|node| node.path.is_empty());
+        let below = if has_root { "below " } else { "" };
+        let text = format!("{name} has no node {below}{node} to restore");
         return Err(Error::new(Kind::NotFound, text)
             .hint("nodes that end with their session, and ZooKeeper's own, are never restored"));
     }
@@ -172,7 +182,7 @@ fn ask(context: &Context<'_>, args: &RestoreArgs, others: usize) -> Result<(), E
         return Ok(());
     }
     let question = format!(
-        "Overwrite the data of {others} nodes of ensemble {} in namespace {}, context {}, with older data?",
+        "Overwrite the data of {others} nodes of ensemble {} in namespace {}, context {}, with older data? Their access lists stay.",
         args.name, context.cluster.namespace, context.cluster.context
     );
     if context.ui.confirm(&question)? {

@@ -18,6 +18,8 @@ pub(super) struct Look<'a, 'b> {
     pub(super) progress: Progress<'b>,
     /// Whether the data counts, too.
     pub(super) with_data: bool,
+    /// The first node that would be overwritten, and ends with a client's session.
+    pub(super) ephemeral: Option<String>,
 }
 
 impl Look<'_, '_> {
@@ -76,6 +78,9 @@ impl Look<'_, '_> {
         if data == node.data.as_deref().unwrap_or_default() {
             Ok(There::Node(had))
         } else {
+            if stat.ephemeral_owner != 0 {
+                self.ephemeral.get_or_insert_with(|| node.path.clone());
+            }
             Ok(There::Other(had, stat.version))
         }
     }

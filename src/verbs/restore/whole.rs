@@ -37,6 +37,10 @@ use crate::zookeeper::copy::parted;
 const MAY_LACK: &str =
     "data may be missing: digests differ, or the server's logs are missing or damaged";
 
+/// Without this setting, a server takes a node with a time to live for one of an ended session, and deletes it
+/// (`EphemeralType.get`, `ZooKeeperServer.loadData`).
+const TTL: &str = "extendedTypesEnabled";
+
 /// What is written to the disk.
 pub(crate) struct Unpacked {
     pub(super) manifest: BackupView,
@@ -82,6 +86,39 @@ impl Unpacked {
             annotations: BTreeMap::new(),
             ..known
         })
+    }
+
+    /// Whether these servers would delete its nodes with a time to live.
+    fn loses_nodes_in(&self, ensemble: &Ensemble) -> bool {
+        let is_set = ensemble.config.get(TTL).is_some_and(|it| it == "true")
+            || ensemble.jvm_flags.contains(&format!("{TTL}=true"));
+        0 < self.exact.contents.with_ttl && !is_set
+    }
+
+    /// A new ensemble with the setting that its data needs.
+    pub(super) fn kept_by(&self, ui: &Ui, mut ensemble: Ensemble) -> Ensemble {
+        if self.loses_nodes_in(&ensemble) {
+            ui.warning(&format!(
+                "the backup has nodes with a time to live, so the ensemble gets the setting {TTL}=true"
+            ));
+            ensemble.config.insert(TTL.to_owned(), "true".to_owned());
+        }
+        ensemble
+    }
+
+    /// Refuses an existing ensemble without that setting.
+    pub(super) fn fits(&self, context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+        if !self.loses_nodes_in(ensemble) {
+            return Ok(());
+        }
+        let name = &ensemble.name;
+        let text = format!(
+            "cannot restore ensemble {name}: the backup has nodes with a time to live, which its servers would delete"
+        );
+        let update = format!("first: kubectl zk update {name} --config {TTL}=true");
+        Err(Error::new(Kind::Refused, text)
+            .hint(context.in_namespace(&update))
+            .hint("or restore under another name"))
     }
 
     /// Sends it to the first disk, or `beside` the data there, as [`Filling`] has it.

@@ -15,6 +15,8 @@ pub struct Contents {
     pub nodes: u64,
     /// Those that end with their session.
     pub ephemerals: u64,
+    /// Those that have a time to live.
+    pub with_ttl: u64,
     /// The bytes of all data.
     pub bytes: u64,
     /// The nodes with the most data, the largest first.
@@ -42,6 +44,7 @@ impl Contents {
         self.nodes += 1;
         self.bytes += bytes;
         self.ephemerals += u64::from(node.stat.session().is_some());
+        self.with_ttl += u64::from(node.stat.has_ttl());
         self.rank(bytes, &node.path);
         if node.path == CONFIG_NODE {
             self.members = members(node);

@@ -45,12 +45,15 @@ pub enum BadLog {
     /// More follows what looks like its end. A server would start without that, and say nothing.
     #[error("it is damaged after transaction {0:#x}: it seems to end there, but more follows")]
     Behind(i64),
+    /// Its file ends in a transaction. A server takes room in advance, so it was the copy that was cut off.
+    #[error("it is cut short after transaction {0:#x}")]
+    Cut(i64),
     /// A transaction that nobody knows.
     #[error("it is damaged after transaction {0:#x}: {1}")]
     Malformed(i64, Malformed),
 }
 
-/// Reads all transactions, in their order. One that is cut off is none: the server had not acknowledged it.
+/// Reads all transactions, in their order. Half of one, with unused room behind it, is none: the server had not acknowledged it.
 ///
 /// # Errors
 /// It is damaged, or no log.
@@ -78,9 +81,11 @@ pub fn each(mut log: impl Read, mut each: impl FnMut(Transaction)) -> Result<(),
 
 /// The next transaction's checksum and its bytes. Servers take room in advance, filled with zeros.
 fn entry(log: &mut impl Read, last: i64) -> Result<Option<(u32, Vec<u8>)>, BadLog> {
-    let Some(about) = piece(log, ABOUT)? else {
-        return Ok(None);
-    };
+    let about = at_most(log, ABOUT)?;
+    if about.len() < ABOUT {
+        let is_room = about.iter().all(|byte| *byte == 0);
+        return is_room.then_some(None).ok_or(BadLog::Cut(last));
+    }
     let mut decoder = Decoder::new(&about);
     let read = decoder.long().and_then(|sum| Ok((sum, decoder.int()?)));
     let (sum, length) = read.map_err(|why| BadLog::Malformed(last, why))?;
@@ -98,7 +103,9 @@ fn entry(log: &mut impl Read, last: i64) -> Result<Option<(u32, Vec<u8>)>, BadLo
     if has_whole(&bytes, sum) {
         return Err(BadLog::Behind(last));
     }
-    Ok(None)
+    (length < bytes.len())
+        .then_some(None)
+        .ok_or(BadLog::Cut(last))
 }
 
 /// Whether a transaction of this checksum ends in these bytes: then it was not cut off, but its length is wrong.
@@ -182,7 +189,10 @@ mod tests {
         let first = HEAD + entry(1).len();
         for end in 0..log.len() {
             let whole = usize::from(first <= end);
-            assert_eq!(zxids(&log[..end]).unwrap().len(), whole, "{end}");
+            // A checksum begins with four zeros.
+            let is_between = end <= HEAD + 4 || (first..=first + 4).contains(&end);
+            let read = zxids(&log[..end]).ok().map(|it| it.len());
+            assert_eq!(read, is_between.then_some(whole), "{end}");
             let in_room = zxids(&[&log[..end.max(HEAD)], &[0; 99]].concat());
             assert_eq!(in_room.unwrap().len(), whole, "{end}");
         }

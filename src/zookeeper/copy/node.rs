@@ -63,9 +63,14 @@ impl Persisted {
         }
     }
 
+    /// Whether it has a time to live.
+    pub fn has_ttl(&self) -> bool {
+        self.owner & TTL == TTL
+    }
+
     /// The session that it dies with.
     pub fn session(&self) -> Option<i64> {
-        let lives = self.owner == 0 || self.owner == CONTAINER || self.owner & TTL == TTL;
+        let lives = self.owner == 0 || self.owner == CONTAINER || self.has_ttl();
         (!lives).then_some(self.owner)
     }
 }

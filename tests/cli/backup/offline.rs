@@ -165,7 +165,7 @@ async fn what_is_no_place_in_a_bucket_is_found_first() {
     }
     insta::assert_snapshot!(all, @r#"
     error: invalid address "s3://": expected s3://BUCKET/KEY
-    error: --keep needs an existing folder: -o s3://b/zk.tgz
+    error: --keep needs an existing folder, not s3://b/zk.tgz
     error: invalid argument "s3.example.com" for "--s3-endpoint" flag: expected a URL such as https://s3.example.com:9000
     "#);
     assert_eq!(world.api.log(), "");

@@ -216,8 +216,8 @@ fn of_repair() {
           --confirm <NAME>                  Replace the ensemble's data without a question: its name
                                             once more
           --save-to <FOLDER>                Where its data is copied before it is replaced [default: .]
-          --dry-run[=<none|client|server>]  Only show the steps that would be taken, and change nothing
-                                            [possible values: none, client, server]
+          --dry-run[=<none|client|server>]  Only show the steps that would be taken, and change nothing;
+                                            not with --quorum [possible values: none, client, server]
       -o, --output <FORMAT>                 Output format: the status if not given; json, yaml,
                                             jsonpath=…, custom-columns=… for the steps, or name
           --timeout <DURATION>              How long it may take [default: 5m]

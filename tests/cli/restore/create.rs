@@ -132,3 +132,59 @@ async fn the_word_of_its_own_pod_is_enough() {
         assert_eq!(said.exit, exit, "{said}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn after_restore_a_flag_does_not_drop_the_settings_in_the_backup() {
+    let (world, from) = (empty(), "--from tests/cli/restore/zk.tgz");
+    let restore = format!("restore new {from} --image zookeeper:3.9.4");
+    world.zk(&restore).await.succeeded();
+    let said = world.zk("create new --memory 3Gi").await;
+    assert!(
+        said.failed()
+            .stderr
+            .contains("image: zookeeper:3.9.4 -> zookeeper:3.9.5"),
+        "{said}"
+    );
+    let again = format!("create new {from} --memory 3Gi");
+    world.zk(&again).await.succeeded();
+    assert_eq!(world.zoo.times_asked("new-restore filled"), 1);
+}
+
+/// Its settings have `extendedTypesEnabled` among the flags of Java.
+#[tokio::test(start_paused = true)]
+async fn nodes_with_a_time_to_live_get_servers_that_keep_them() {
+    let from = "--from tests/cli/restore/ttl.tgz";
+    for (flags, is_added) in [("", false), ("--jvm-flags=-Da=b", true)] {
+        let world = empty();
+        let line = format!("create new {from} {flags}");
+        world.zk(line.trim()).await.succeeded();
+        let intent = world.api.object("configmaps", "new").unwrap()["data"].to_string();
+        assert_eq!(
+            intent.contains(r#"Enabled\": \"true"#),
+            is_added,
+            "{intent}"
+        );
+    }
+    let (world, line) = (
+        World::with_zk().await,
+        format!("restore zk {from} --confirm zk"),
+    );
+    let said = world.zk(&line).await;
+    assert!(
+        said.failed()
+            .stderr
+            .contains("--config extendedTypesEnabled=true"),
+        "{said}"
+    );
+    assert_eq!(world.api.changes(), "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_password_among_the_settings_is_not_shown() {
+    let show = "backup show tests/cli/restore/ttl.tgz -o json";
+    let shown = World::default().zk(show).await;
+    assert!(
+        shown.succeeded().stdout.contains("-Dx.password=(left out)"),
+        "{shown}"
+    );
+}

@@ -47,7 +47,10 @@ async fn newer_data_is_overwritten_only_if_told_and_after_asking() {
     let line = format!("restore zk --from {from} --path /app");
     let overwrite = format!("{line} --overwrite");
     let asked = world.zk_answering("n\n", &overwrite).await;
-    insta::assert_snapshot!(asked.failed().stderr, @"Overwrite the data of 2 nodes of ensemble zk in namespace default, context test, with older data? (y/N): error: nothing was restored");
+    insta::assert_snapshot!(asked.failed().stderr, @r"
+    Overwrite the data of 2 nodes of ensemble zk in namespace default, context test, with older data? Their access lists
+      stay. (y/N): error: nothing was restored
+    ");
     world.zk(&format!("{line} --to /old")).await.succeeded();
     let done = world.zk(&format!("{overwrite} --yes")).await;
     insta::assert_snapshot!(done.succeeded().stderr, @"ensemble/zk: nodes created: 0, overwritten: 2, left as they are: 0");

@@ -33,7 +33,7 @@ static NAMED: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(&format!("(?i){NAMES}")).expect("a regular expression"));
 
 /// A text without the values of secrets.
-pub(super) fn text(text: &str) -> String {
+pub(crate) fn text(text: &str) -> String {
     let found = ASSIGNED
         .captures_iter(text)
         .chain(PLACED.captures_iter(text));
@@ -51,7 +51,7 @@ pub(super) fn text(text: &str) -> String {
 }
 
 /// An object without them, and without what repeats or only counts its changes.
-pub(super) fn object(value: &mut Value) {
+pub(crate) fn object(value: &mut Value) {
     match value {
         Value::String(own) => *own = document(own).unwrap_or_else(|| text(own)),
         Value::Array(items) => list(items),

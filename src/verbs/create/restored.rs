@@ -1,0 +1,47 @@
+//! What `create` makes sure of where a backup was restored to the first disk. Must not know what is in the backup.
+
+use crate::cluster::observe::preflight::Survey;
+use crate::engine::Context;
+use crate::ensemble::observed::Intent;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::verbs::create::options::Options;
+
+/// Without the disk that was filled, an empty ensemble would be founded, and pass for the backup.
+pub(super) fn has_the_backup(survey: &Survey, options: &Options) -> Result<(), Error> {
+    let mut disks = survey.ground.claims.values();
+    if options.restored.is_none() || disks.any(|disk| disk.founded == options.restored) {
+        return Ok(());
+    }
+    let text = "someone deleted or replaced the disk that the backup was restored to";
+    Err(Error::new(Kind::Refused, text).hint("run the same command again"))
+}
+
+/// Flags describe a whole ensemble: they would drop the settings that came with the backup, which the disk remembers.
+pub(super) fn keeps_its_settings(
+    context: &Context<'_>,
+    survey: &Survey,
+    options: &Options,
+    remembered: &Intent,
+) -> Result<(), Error> {
+    let (ground, name) = (&survey.ground, &survey.ensemble.name);
+    let is_waiting = ground.intent == Intent::Absent
+        && ground.identity.is_none()
+        && ground.claims.values().any(|disk| disk.restored);
+    let differences = match remembered {
+        Intent::Known(kept) if is_waiting => kept.differences(&survey.ensemble),
+        _ => Vec::new(),
+    };
+    if differences.is_empty() || options.restored.is_some() || options.discard_data {
+        return Ok(());
+    }
+    let listed: Vec<String> = differences.iter().map(ToString::to_string).collect();
+    let text = format!(
+        "cannot create ensemble {name}: its backup was restored with other settings: {}",
+        listed.join("; ")
+    );
+    let create = context.in_namespace(&format!("kubectl zk create {name}"));
+    Err(Error::new(Kind::Refused, text)
+        .hint(format!("to keep them: {create}"))
+        .hint("to change only what your flags say, add --from and the same backup"))
+}
