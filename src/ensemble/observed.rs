@@ -65,6 +65,8 @@ pub struct Observed {
     pub sealed: Fact<bool>,
     /// How many pods its disruption budget keeps; none where there is no budget.
     pub budget: Fact<Option<i32>>,
+    /// Whether that budget selects by other labels than those of its servers.
+    pub budget_strays: bool,
     /// The change that is announced: one at a time.
     pub change: Option<Change>,
     /// Servers that are being removed for good, and whose remains may still exist (design: "Scale down").
@@ -203,6 +205,8 @@ pub struct Workload {
     pub service_links: bool,
     /// The ConfigMaps without which its pod does not start.
     pub config_maps: Vec<String>,
+    /// What the server's container needs and does not have, if the plugin made it: `env[ZK_ENSEMBLE]`.
+    pub lacks: Vec<String>,
 }
 
 impl Observed {

@@ -106,6 +106,7 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
         (!ids.is_empty()).then(|| format!("{} {how}", servers(ids.into_iter())))
     };
     match source {
+        Source::Answers if seen.members.is_empty() => Some("there is no server".to_owned()),
         Source::Answers => silent(&was_not_asked, "could not be asked")
             .or_else(|| silent(&|it| it.answer().is_none(), "did not serve")),
         Source::Members if !seen.knows_voters() => {

@@ -88,6 +88,17 @@ fn zoo_cfg(ensemble: &Ensemble) -> String {
     text
 }
 
+/// Whether it has the name of a configuration, and other files than that name stands for.
+pub(crate) fn is_replaced(map: &ConfigMap) -> bool {
+    let name = map.metadata.name.as_deref().unwrap_or_default();
+    let digits = name.rsplit_once("-config-").map(|(_, digits)| digits);
+    let is_hash = |it: &str| it.len() == HASH_DIGITS && it.bytes().all(|it| it.is_ascii_hexdigit());
+    let files = map.data.as_ref().filter(|it| it.contains_key("zoo.cfg"));
+    digits
+        .zip(files)
+        .is_some_and(|(digits, files)| is_hash(digits) && digits != hash(files))
+}
+
 fn hash(data: &BTreeMap<String, String>) -> String {
     let mut hasher = digest::Context::new(&SHA256);
     for part in data.iter().flat_map(|(name, text)| [name, text]) {

@@ -60,6 +60,8 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         warn_of_others(context, &first, |_| true);
     }
     let found = Box::pin(changes(context, &args, &first, &wish)).await?;
+    // Where no setting changes, --undo would undo the update before.
+    let has_way_back = first.updating || !found.intent.is_empty();
     let changes = RefCell::new(found);
     let aim = aim(&args, &wish);
     let undo = context.in_namespace(&format!("kubectl zk update {} --undo", args.name));
@@ -68,7 +70,7 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         name: &args.name,
         doing: Doing {
             what: "update",
-            stuck: if args.undo {
+            stuck: if args.undo || !has_way_back {
                 format!("once the cause is fixed: {}", by_name(context, &args))
             } else {
                 format!("to go back: {undo}")

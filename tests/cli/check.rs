@@ -36,7 +36,7 @@ async fn a_healthy_ensemble() {
       ok        it is known which servers are in sync
 
     Disks and changes
-      ok        no disk is lost or being deleted
+      ok        no disk is being deleted or has lost its volume
       ok        no quorum is missing for lack of disks
       ok        every disk says which ensemble it belongs to
       ok        nobody is changing the ensemble
@@ -47,12 +47,14 @@ async fn a_healthy_ensemble() {
       ok        each server's Services lead to it
       ok        every server has its StatefulSet
       ok        the configuration that the servers start with is there
+      ok        nobody has replaced that configuration
       ok        the identity is there
       ok        the identity is that of the disks
       ok        the identity is older than the servers
       ok        servers that start find the others without DNS
       ok        the StatefulSets have the ensemble's image
       ok        nobody else has set fields of its objects
+      ok        its pod templates have what the servers need
       ok        every object has the ensemble's label
 
     Kubernetes
@@ -105,7 +107,7 @@ async fn a_healthy_ensemble() {
       ok        no NetworkPolicy keeps the servers from each other
       ok        every server has a readiness probe
 
-    66 ok, 7 unknown, 6 skipped
+    68 ok, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -188,7 +190,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    33 ok, 1 warning, 1 info, 38 unknown, 6 skipped
+    35 ok, 1 warning, 1 info, 38 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

@@ -41,10 +41,14 @@ const HARMLESS: &str = r#"--overrides={"spec":{
 }}"#;
 const UNTRUE: &str = r#"{"data":{"addresses":"ZK_PEER_1_SERVICE_HOST=10.1.1.1\n"}}"#;
 const ANOTHERS: &str = r#"{"stringData":{"ensemble":"0a"}}"#;
+const NO_PROBE: &str = r#"{"spec":{"template":{"spec":{"containers":[{"name":"zookeeper-server-3","readinessProbe":null}]}}}}"#;
+const NO_DIGEST: &str = r#"{"data":{"superDigest":null}}"#;
+const OTHER_PODS: &str = r#"{"spec":{"selector":{"matchLabels":{"name":"web"}}}}"#;
+const READY_ONLY: &str = r#"{"spec":{"publishNotReadyAddresses":false}}"#;
 const GARBLED: &str = r#"{"data":{"ensemble.json":"{"}}"#;
 
 /// Of each kind of object one; after it, nothing is left of it.
-const TROUBLES: [Trouble<'_>; 24] = [
+const TROUBLES: [Trouble<'_>; 28] = [
     Trouble {
         made: &[
             "debug",
@@ -188,6 +192,26 @@ const TROUBLES: [Trouble<'_>; 24] = [
         id: "stale-addresses",
         steps: 1,
     },
+    Trouble {
+        made: &["patch", "service", "zk-peer-3", "-p", READY_ONLY],
+        id: "server-service",
+        steps: 1,
+    },
+    Trouble {
+        made: &["patch", "pdb", "zk", "-p", OTHER_PODS],
+        id: "no-budget",
+        steps: 1,
+    },
+    Trouble {
+        made: &["patch", "statefulset", "zk-server-3", "-p", NO_PROBE],
+        id: "removed-field",
+        steps: 1,
+    },
+    Trouble {
+        made: &["patch", "secret", "zk-identity", "-p", NO_DIGEST],
+        id: "no-identity",
+        steps: 1,
+    },
 ];
 
 #[test]
@@ -207,6 +231,7 @@ fn each_is_healed_by_what_is_printed() {
             steps: 1,
         },
     );
+    a_replaced_configuration_goes(&zk, &config);
     a_wrong_secret_does_not_reach_the_disks(&zk);
     what_others_added_goes(&zk);
     a_finalizer_is_told(&zk);
@@ -214,6 +239,16 @@ fn each_is_healed_by_what_is_printed() {
     zk.verify(&written);
     everything_is_gone(&zk);
     zk.verify(&written);
+}
+
+/// It cannot be edited, so people replace it.
+fn a_replaced_configuration_goes(zk: &Ensemble<'_>, name: &str) {
+    let namespace = &zk.namespace.name;
+    typed(&format!(
+        "kubectl get configmap {name} -n {namespace} -o yaml | sed s/tickTime=2000/tickTime=2s/ | kubectl replace --force -f -"
+    ));
+    assert_eq!(gravest(zk)["id"], "other-config");
+    assert_eq!(mend(zk), 1);
 }
 
 /// Every change marks the disks anew, but not with a UUID that none of them has.

@@ -62,6 +62,7 @@ pub(crate) fn join_one(
         let maps = maps.as_ref()?;
         Some(maps.iter().find(|it| found(it)).map(|map| &map.fact))
     };
+    let budget = (world.budgets.iter().flatten()).find(|it| of_it(&it.about));
     let mut seen = Observed {
         namespace: namespace.to_owned(),
         now: now(),
@@ -69,10 +70,10 @@ pub(crate) fn join_one(
         maker: None,
         intent: intent(named(name.intent()).flatten()),
         sealed: named(name.seal()).map_or(Fact::Unknown, |seal| Fact::Known(seal.is_some())),
-        budget: world.budgets.as_ref().map_or(Fact::Unknown, |list| {
-            let budget = list.iter().find(|budget| of_it(&budget.about));
-            Fact::Known(budget.map(|budget| budget.fact.keeps))
+        budget: (world.budgets.as_ref()).map_or(Fact::Unknown, |_| {
+            Fact::Known(budget.map(|it| it.fact.keeps))
         }),
+        budget_strays: budget.is_some_and(|it| it.fact.selector != Some(labels::selector(&name))),
         change: named(name.intent()).flatten().and_then(change),
         leaving: named(name.intent())
             .flatten()

@@ -1,5 +1,5 @@
-//! What others set in the objects of an ensemble that pods and clients depend on: its StatefulSets, Services and
-//! disruption budget; and pods that pose as its servers. Pure.
+//! What others set in the objects of an ensemble that pods and clients depend on: its StatefulSets, Services,
+//! configuration and disruption budget; and pods that pose as its servers. Pure.
 
 use crate::cluster::observe::kept::About;
 use crate::cluster::observe::lists::World;
@@ -13,7 +13,8 @@ pub(crate) fn of(world: &World, of_it: &dyn Fn(&About) -> bool) -> Vec<Foreign> 
     let sets = world.stateful_sets.iter().map(|set| &set.about);
     let services = world.services.iter().map(|service| &service.about);
     let budgets = world.budgets.iter().flatten().map(|budget| &budget.about);
-    let all = sets.chain(services).chain(budgets);
+    let maps = world.config_maps.iter().flatten().map(|map| &map.about);
+    let all = sets.chain(services).chain(budgets).chain(maps);
     let ours = all.filter(|about| of_it(about));
     ours.flat_map(|about| about.foreign.clone()).collect()
 }

@@ -21,6 +21,7 @@ use serde::de::DeserializeOwned;
 
 use crate::cluster::observe::facts;
 use crate::cluster::observe::facts::described;
+use crate::cluster::observe::facts::foreign::editor;
 use crate::cluster::observe::facts::foreign::foreign;
 use crate::cluster::observe::facts::workload::workload;
 use crate::ensemble::Ensemble;
@@ -29,6 +30,7 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed;
 use crate::ensemble::observed::Foreign;
+use crate::ensemble::observed::Part;
 use crate::ensemble::observed::Workload;
 use crate::manifest::addresses;
 use crate::manifest::backup_job;
@@ -73,6 +75,11 @@ pub(crate) trait Fact: Clone + Debug {
 
     /// What an object says.
     fn of(object: &Self::Object) -> Self;
+
+    /// What others set in it outside of a specification.
+    fn edited(_: &Self::Object) -> Option<Foreign> {
+        None
+    }
 }
 
 /// A pod.
@@ -106,6 +113,8 @@ pub(crate) struct Service {
     pub ports: Vec<i32>,
     /// and those that lead where the convention has it.
     pub direct: BTreeSet<i32>,
+    /// Whether it leads to ready pods only.
+    pub needs_ready: bool,
 }
 
 /// A disruption budget.
@@ -113,12 +122,15 @@ pub(crate) struct Service {
 pub(crate) struct Budget {
     /// How many pods it keeps.
     pub keeps: i32,
+    /// The labels that it selects by; none where it has expressions, too.
+    pub selector: Option<Labels>,
 }
 
 impl<'de, T: Fact> Deserialize<'de> for Kept<T> {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let object = T::Object::deserialize(from)?;
-        let (about, fact) = (About::of(&object), T::of(&object));
+        let (mut about, fact) = (About::of(&object), T::of(&object));
+        about.foreign.extend(T::edited(&object));
         Ok(Self { about, fact })
     }
 }
@@ -195,6 +207,18 @@ impl Fact for ConfigMap {
             ..Self::default()
         }
     }
+
+    fn edited(map: &Self) -> Option<Foreign> {
+        let editor = editor(&map.metadata).filter(|_| config_map::is_replaced(map))?;
+        Some(Foreign {
+            object: described(map),
+            server: None,
+            field: "data".to_owned(),
+            part: Part::Value,
+            by: editor.manager.clone().unwrap_or_default(),
+            since: editor.time.as_ref().map(|time| time.0.as_second()),
+        })
+    }
 }
 
 impl Fact for Service {
@@ -214,6 +238,7 @@ impl Fact for Service {
             selector: spec.and_then(|it| it.selector.clone()).unwrap_or_default(),
             ports: ports().map(|port| port.port).collect(),
             direct: ports().filter_map(direct).collect(),
+            needs_ready: spec.and_then(|it| it.publish_not_ready_addresses) != Some(true),
         }
     }
 }
@@ -222,8 +247,11 @@ impl Fact for Budget {
     type Object = PodDisruptionBudget;
 
     fn of(budget: &PodDisruptionBudget) -> Self {
+        let selector = budget.spec.as_ref().and_then(|it| it.selector.as_ref());
+        let plain = selector.filter(|it| it.match_expressions.iter().flatten().next().is_none());
         Self {
             keeps: facts::keeps(budget),
+            selector: plain.and_then(|it| it.match_labels.clone()),
         }
     }
 }

@@ -41,6 +41,7 @@ fn route(service: &Kept<Service>, servers: &[(ServerId, &Pod)]) -> Route {
             .collect(),
         selector: labels::query(&service.selector),
         ports: service.direct.clone(),
+        needs_ready: service.needs_ready,
         created,
     }
 }
@@ -87,6 +88,7 @@ mod tests {
             routes["nobody"],
             Route {
                 ports: [2181, 2888].into(),
+                needs_ready: true,
                 ..Route::default()
             }
         );

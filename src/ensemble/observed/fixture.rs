@@ -66,6 +66,7 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
         })),
         sealed: Fact::Known(false),
         budget: Fact::Known(Some(i32::from(size) - 1)),
+        budget_strays: false,
         change: None,
         leaving: BTreeSet::new(),
         updating: false,
@@ -111,6 +112,7 @@ fn routes(servers: &BTreeSet<ServerId>) -> BTreeMap<String, Route> {
         servers,
         selector: "name=zookeeper-pod".to_owned(),
         ports: ports.iter().copied().collect(),
+        needs_ready: false,
         created: None,
     };
     let own = servers.iter().flat_map(|&id| {

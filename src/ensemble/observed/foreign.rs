@@ -92,6 +92,8 @@ impl Observed {
     pub(crate) fn is_altered(&self, id: ServerId) -> bool {
         let mut fields = self.foreign.iter();
         let has_field = fields.any(|it| it.server == Some(id) && it.part == Part::Pod);
-        has_field || self.other_images().contains_key(&id)
+        let workload = self.members.get(&id).and_then(|it| it.workload.as_ref());
+        let lacks = workload.is_some_and(|it| !it.lacks.is_empty());
+        has_field || lacks || self.other_images().contains_key(&id)
     }
 }

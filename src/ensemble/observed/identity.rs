@@ -7,4 +7,6 @@ pub struct Identity {
     pub since: i64,
     /// Who else wrote its data last, and the UUID that it has now; none if only the plugin did.
     pub edited: Option<(String, String)>,
+    /// The keys that somebody removed.
+    pub lacks: Vec<&'static str>,
 }

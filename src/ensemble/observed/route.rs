@@ -19,6 +19,8 @@ pub struct Route {
     pub selector: String,
     /// Its ports, as numbers, that lead to the container's port of the same number, or of the convention's name for it.
     pub ports: BTreeSet<i32>,
+    /// Whether it leads to ready pods only: a server is ready only once the others have found it.
+    pub needs_ready: bool,
     /// When it was made, in seconds since 1970.
     pub created: Option<i64>,
 }
@@ -47,7 +49,7 @@ impl Observed {
         let stands = |member: &Member| member.pod.as_ref().is_some_and(|pod| !pod.deleting);
         let leads = |id: ServerId| {
             let route = routes.get(&self.name.peer_service(id));
-            route.is_some_and(|it| it.servers.contains(&id) && it.has_ports())
+            route.is_some_and(|it| it.servers.contains(&id) && it.has_ports() && !it.needs_ready)
         };
         let voters = list.voters().map(|(id, _)| id);
         let standing = voters.filter(|id| self.members.get(id).is_some_and(stands));

@@ -37,7 +37,8 @@ pub(crate) fn stand(change: &Change, seen: &Observed) -> Stand {
 pub fn back(aim: &Aim, seen: &Observed) -> Option<String> {
     let name = &seen.name;
     match aim.verb {
-        Verb::Update => Some(format!("kubectl zk update {name} --undo")),
+        // Until the intent is written, that would undo the update before.
+        Verb::Update if seen.updating => Some(format!("kubectl zk update {name} --undo")),
         Verb::Delete => Some(format!("kubectl zk create {name}")),
         Verb::Restore | Verb::Quorum if seen.change.as_ref()?.seeded.is_none() => {
             Some(format!("kubectl zk restore {name} --undo"))

@@ -3,6 +3,7 @@
 pub(crate) mod max_buffer;
 mod pod;
 pub(crate) mod said;
+mod silent;
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
@@ -92,40 +93,6 @@ impl Member {
         }
     }
 
-    /// One that its node says is well, and that neither answers nor follows, hangs: only another process mends that.
-    fn silent(&self, pod: &Pod, seen: &Observed, why: &str) -> Trouble {
-        let what = format!("it does not answer: {why}");
-        let silent = matches!(self.probe, Probe::Unreachable(_) | Probe::UsedUp(_));
-        let hangs = silent && seen.is_uncounted(self.id);
-        let well = (pod.ready || pod.fails_probe) && pod.node_trouble.is_none() && !pod.deleting;
-        // A restart would run what somebody else wants.
-        let other = seen.is_altered(self.id);
-        if matches!(self.probe, Probe::UsedUp(_)) && !seen.is_uncounted(self.id) {
-            let (name, namespace) = (&seen.name, &seen.namespace);
-            let lift = format!(
-                "; to lift the limit: kubectl zk update {name} --config maxClientCnxns=0 -n {namespace}"
-            );
-            // An update needs a leader that answers.
-            let may_lift = seen.is_ours() && seen.leader().is_some();
-            return Trouble {
-                what: what + if may_lift { &lift } else { "" },
-                lasting: false,
-                fix: Some(format!(
-                    "kubectl zk exec {} cons --id {}",
-                    seen.name, self.id
-                )),
-            };
-        }
-        if !(hangs && well && seen.is_ours()) || other {
-            return pod.silent(what);
-        }
-        Trouble {
-            what: format!("{what}, and the leader does not count it as a follower in sync"),
-            lasting: false,
-            fix: Some(format!("kubectl zk restart {} --id {}", seen.name, self.id)),
-        }
-    }
-
     fn unlabelled(&self, workload: &Workload, name: &EnsembleName) -> Trouble {
         let labels = labels::query(&labels::server_selector(name, self.id)).replace(',', " ");
         let pod = format!("{}-0", workload.name);
@@ -150,6 +117,12 @@ impl Member {
                 Some(why) => Trouble::lasting(
                     format!("its pod cannot be created: {}", said::of_creation(why)),
                     match said::quota(why) {
+                        Some(_)
+                            if why.contains("must specify requests.cpu")
+                                && seen.sealed.is(&true) =>
+                        {
+                            format!("kubectl zk update {} --cpu 100m", seen.name)
+                        }
                         Some(quota) => format!("kubectl describe resourcequota {quota}"),
                         None if said::is_of_limits(why) => {
                             "kubectl describe limitranges".to_owned()

@@ -19,12 +19,17 @@ pub(super) const NO_BUDGET: Rule = Rule {
     check: no_budget,
 };
 
-/// A disruption budget that is missing.
+/// A disruption budget that is missing, or is about other pods.
 fn no_budget(seen: &Observed) -> Vec<Case> {
-    if !seen.is_ours() || seen.budget != Fact::Known(None) {
-        return Vec::new();
+    match seen.budget {
+        _ if !seen.is_ours() => Vec::new(),
+        Fact::Known(None) => vec![unguarded(seen, "is missing")],
+        _ if seen.budget_strays => {
+            let case = unguarded(seen, "does not select by the servers' labels");
+            vec![case.mended_by(take_back(seen))]
+        }
+        _ => Vec::new(),
     }
-    vec![unguarded(seen, "is missing")]
 }
 
 pub(super) const LOW_BUDGET: Rule = Rule {

@@ -20,7 +20,7 @@ use crate::health::rule::Source;
 pub(super) const DISK_GOING: Rule = Rule {
     id: "disk-going",
     severity: Severity::Critical,
-    fine: "no disk is lost or being deleted",
+    fine: "no disk is being deleted or has lost its volume",
     sees: &[Source::Disks],
     check: disks_going,
 };
@@ -44,7 +44,7 @@ fn disks_going(seen: &Observed) -> Vec<Case> {
         let alone = majority == Some(false);
         let copy = seen.copied(id).filter(|_| alone && seen.is_ours());
         let what = copy.map_or(what.clone(), |copy| {
-            format!("{what}, and the others are no majority without it: take a copy first: {copy}")
+            format!("{what}, and the disks that stay are no majority, so new servers must get the data; take a copy first: {copy}")
         });
         let fix = match majority {
             Some(true) => Some(format!("kubectl zk replace {} --id {id}", seen.name)),

@@ -26,12 +26,34 @@ pub(super) const NO_IDENTITY: Rule = Rule {
 
 /// What runs goes on without it.
 fn no_identity(seen: &Observed) -> Vec<Case> {
-    if !is_settled(seen) || !seen.identity.is(&None) {
-        return Vec::new();
-    }
     let name = seen.name.identity();
-    let what = format!("Secret {name} (the identity) is missing: no pod can start");
-    vec![Case::new(what).mended_by(create_again(seen))]
+    match &seen.identity {
+        _ if !is_settled(seen) => Vec::new(),
+        Fact::Known(None) => {
+            let what = format!("Secret {name} (the identity) is missing: no pod can start");
+            vec![Case::new(what).mended_by(create_again(seen))]
+        }
+        Fact::Known(Some(it)) if !it.lacks.is_empty() => vec![incomplete(seen, &it.lacks)],
+        _ => Vec::new(),
+    }
+}
+
+/// It may be made again only where every disk remembers the UUID.
+fn incomplete(seen: &Observed, lacks: &[&str]) -> Case {
+    let (name, keys) = (seen.name.identity(), lacks.join(" and no "));
+    let (so, severity) = match lacks {
+        ["password"] => ("the member list cannot be changed", Severity::Warning),
+        _ => ("no pod can start", Severity::Critical),
+    };
+    let remembers = |it: &Member| it.claim.as_ref().is_some_and(|claim| claim.uuid.is_some());
+    let fix = if seen.members.values().all(remembers) {
+        let delete = in_namespace(seen, &format!("kubectl delete secret {name}"));
+        format!("{delete} && {}", create_again(seen))
+    } else {
+        in_namespace(seen, &format!("kubectl edit secret {name}"))
+    };
+    let what = format!("Secret {name} (the identity) has no {keys}: {so}");
+    Case::new(what).mended_by(fix).rated(severity)
 }
 
 pub(super) const OTHER_IDENTITY: Rule = Rule {
@@ -47,6 +69,7 @@ fn other_identity(seen: &Observed) -> Vec<Case> {
     let Fact::Known(Some(Identity {
         edited: Some((by, has)),
         since,
+        lacks,
     })) = &seen.identity
     else {
         return Vec::new();
@@ -55,7 +78,7 @@ fn other_identity(seen: &Observed) -> Vec<Case> {
     let mut started = seen
         .serving()
         .filter_map(|(it, _)| it.pod.as_ref()?.running_since);
-    if started.any(|it| *since < it) {
+    if !lacks.is_empty() || started.any(|it| *since < it) {
         return Vec::new();
     }
     let claims = seen.members.values().filter_map(|it| it.claim.as_ref());
@@ -120,7 +143,7 @@ mod tests {
         let identity = match since {
             Fact::Known(since) => Fact::Known(since.map(|since| Identity {
                 since,
-                edited: None,
+                ..Identity::default()
             })),
             Fact::Unknown => Fact::Unknown,
         };
@@ -146,11 +169,38 @@ mod tests {
     }
 
     #[test]
+    fn one_without_a_key() {
+        let found = |key, uuid: Option<&str>| {
+            let mut seen = with(Fact::Unknown);
+            let lacks = vec![key];
+            seen.identity = Fact::Known(Some(Identity {
+                lacks,
+                ..Identity::default()
+            }));
+            for member in seen.members.values_mut() {
+                member.claim.get_or_insert_default().uuid = uuid.map(str::to_owned);
+            }
+            told(&NO_IDENTITY, &seen)
+        };
+        assert_eq!(
+            [found("password", Some("a")), found("ensemble", None)].concat(),
+            [
+                "no-identity: Secret zk-identity (the identity) has no password: the member list cannot be changed [kubectl delete secret zk-identity -n default && kubectl zk create zk -n default]",
+                "no-identity: Secret zk-identity (the identity) has no ensemble: no pod can start [kubectl edit secret zk-identity -n default]"
+            ]
+        );
+    }
+
+    #[test]
     fn one_with_another_uuid() {
         let found = |has: &str, marks: [&str; 3]| {
             let mut seen = with(Fact::Unknown);
             let edited = Some(("kubectl-edit".to_owned(), has.to_owned()));
-            seen.identity = Fact::Known(Some(Identity { since: 40, edited }));
+            seen.identity = Fact::Known(Some(Identity {
+                since: 40,
+                edited,
+                lacks: Vec::new(),
+            }));
             for (member, mark) in seen.members.values_mut().zip(marks) {
                 let uuid = Some(mark.to_owned());
                 member.claim = Some(Claim {

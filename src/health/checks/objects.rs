@@ -100,6 +100,7 @@ fn server_services(seen: &Observed) -> Vec<Case> {
 fn peer(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> Option<Case> {
     let name = seen.name.peer_service(id);
     let only: BTreeSet<ServerId> = [id].into();
+    let mut when = "";
     let how = match routes.get(&name) {
         None => MISSING.to_owned(),
         Some(route) if route.servers != only => format!(
@@ -112,9 +113,14 @@ fn peer(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> Opti
                 PORTS[0], PORTS[1]
             )
         }
+        Some(route) if route.needs_ready => {
+            when = " while it looks for a quorum";
+            "must have publishNotReadyAddresses".to_owned()
+        }
         Some(_) => return None,
     };
-    let what = format!("Service {name} {how}: the other servers cannot connect to server {id}");
+    let what =
+        format!("Service {name} {how}: the other servers cannot connect to server {id}{when}");
     Some(Case::new(what).about([id]).mended_by(take_back(seen)))
 }
 

@@ -99,6 +99,12 @@ fn kubernetes_objects() {
         ],
     );
     check(
+        |seen| seen.budget_strays = true,
+        &[
+            "no-budget: PodDisruptionBudget zk does not select by the servers' labels: a drain may take more servers than the ensemble survives [kubectl zk update zk --force-conflicts -n default]",
+        ],
+    );
+    check(
         |seen| seen.budget = Fact::Known(Some(1)),
         &[
             "low-budget: PodDisruptionBudget zk has minAvailable 1, but should have 2: a drain may take more servers than the ensemble survives [kubectl zk create zk -n default]",

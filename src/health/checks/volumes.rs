@@ -1,4 +1,5 @@
 //! Where the servers keep their data, and how full it is there. Must not know how that was seen.
+//! Longer than 300 lines, as the tests of its four rules are a third of it.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
@@ -85,11 +86,14 @@ fn lost_disks(seen: &Observed) -> Vec<Case> {
                 })
     };
     let (old, new): (Vec<ServerId>, Vec<ServerId>) = voters.partition(is_old);
-    if old.is_empty() || new.len() < old.len() {
+    if old.is_empty() {
+        return all_lost(seen, new).into_iter().collect();
+    }
+    if new.len() < old.len() {
         return Vec::new();
     }
     let what = format!(
-        "the disk is gone or another one at {}: unless it was filled since, no quorum can form; bring the old disks back, or give up the last writes",
+        "the disks of {} are gone or were replaced: unless they were filled since, no quorum can form; bring the old disks back, or give up the last writes",
         servers(new.iter().copied())
     );
     let gone = new.iter().copied().filter(|id| {
@@ -105,6 +109,21 @@ fn lost_disks(seen: &Observed) -> Vec<Case> {
             .about(new)
             .mended_by(repair.map(|it| in_namespace(seen, &it))),
     ]
+}
+
+/// An ensemble that had a quorum, and whose claims can be seen.
+fn all_lost(seen: &Observed, voters: Vec<ServerId>) -> Option<Case> {
+    let has_disks = seen.ensemble().is_some_and(|it| !it.is_ephemeral());
+    let is_known = seen.missing_rights.is_empty() && seen.sealed.is(&true) && seen.change.is_none();
+    let restore = in_namespace(
+        seen,
+        &format!("kubectl zk restore {} --from FILE", seen.name),
+    );
+    let what = format!(
+        "the disks of all servers are gone or were replaced: unless they were filled since, no quorum can form; bring the old disks back, or restore a backup: {restore}"
+    );
+    let is_lost = has_disks && is_known && !voters.is_empty() && seen.refused_disks().is_empty();
+    is_lost.then(|| Case::new(what).about(voters))
 }
 
 pub(super) const UNMARKED_DISK: Rule = Rule {
@@ -197,11 +216,20 @@ mod tests {
             .for_each(|it| it.probe = Probe::NotServing);
         let said = told(&LOST_DISKS, &seen).concat();
         assert!(
-            said.starts_with("lost-disks: the disk is gone or another one at servers 2 and 3"),
+            said.starts_with("lost-disks: the disks of servers 2 and 3 are gone"),
             "{said}"
         );
         assert!(
             said.ends_with("[kubectl zk repair zk --quorum --lost 3 -n default]"),
+            "{said}"
+        );
+        seen.sealed = Fact::Known(true);
+        seen.members
+            .values_mut()
+            .for_each(|it| it.claim = Some(Claim::default()));
+        let said = told(&LOST_DISKS, &seen).concat();
+        assert!(
+            said.ends_with("restore zk --from FILE -n default [-]"),
             "{said}"
         );
     }

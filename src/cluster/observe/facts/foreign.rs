@@ -1,5 +1,5 @@
 //! The fields of an object that others set, by its managed fields (Kubernetes: Server-Side Apply, "Field management"). Pure:
-//! what they mean, and whether they stay, is decided elsewhere.
+//! what they mean, and whether they stay, is decided elsewhere. Longer than 300 lines, as all of it walks the same paths.
 
 use std::collections::BTreeSet;
 
@@ -79,6 +79,15 @@ pub(crate) fn foreign(metadata: &ObjectMeta) -> Vec<Field> {
 pub(super) fn entries(metadata: &ObjectMeta) -> impl Iterator<Item = &ManagedFieldsEntry> {
     let entries = metadata.managed_fields.iter().flatten();
     entries.filter(|entry| entry.subresource.as_deref().unwrap_or_default().is_empty())
+}
+
+/// The last of the others that manage some of the data of a Secret or a ConfigMap.
+pub(crate) fn editor(metadata: &ObjectMeta) -> Option<&ManagedFieldsEntry> {
+    let writes = |entry: &ManagedFieldsEntry| {
+        !is_ours(entry) && fields(entry).is_some_and(|it| it.contains_key("f:data"))
+    };
+    let others = entries(metadata).filter(|it| writes(it));
+    others.max_by_key(|entry| entry.time.as_ref().map(|time| time.0))
 }
 
 pub(super) fn is_ours(entry: &ManagedFieldsEntry) -> bool {

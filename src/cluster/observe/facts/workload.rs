@@ -6,11 +6,23 @@ use k8s_openapi::api::apps::v1::StatefulSetStatus;
 use k8s_openapi::api::core::v1::PodSpec;
 
 use crate::cluster::observe::facts::containers::server;
+use crate::cluster::observe::facts::label;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
+use k8s_openapi::api::core::v1::Container;
 
 /// What `kubectl rollout restart` writes into a template: a pod of another time is of another revision.
 pub(crate) const RESTARTED: &str = "kubectl.kubernetes.io/restartedAt";
+
+/// The variables and mounts that every release gave a server, and without which it does not start, or not safely.
+const VARIABLES: [&str; 5] = [
+    "ZK_SERVER_ID",
+    "ZK_SERVERS",
+    "ZK_ENSEMBLE",
+    "ZK_SUPER_DIGEST",
+    "ZK_SERVER_HEAP",
+];
+const MOUNTS: [&str; 5] = ["/data", "/zk", "/founded", "/tmp", "/logs"];
 
 /// A StatefulSet's facts.
 pub(crate) fn workload(set: &StatefulSet) -> observed::Workload {
@@ -18,6 +30,8 @@ pub(crate) fn workload(set: &StatefulSet) -> observed::Workload {
     let status = set.status.as_ref();
     let is_newest =
         |status: &StatefulSetStatus| set.metadata.generation <= status.observed_generation;
+    let is_ours = label(&set.metadata, labels::MANAGED_BY) == Some(labels::MANAGER);
+    let ours = template(set).and_then(server).filter(|_| is_ours);
     observed::Workload {
         name: set.metadata.name.clone().unwrap_or_default(),
         uid: set.metadata.uid.clone().unwrap_or_default(),
@@ -33,7 +47,25 @@ pub(crate) fn workload(set: &StatefulSet) -> observed::Workload {
         image: template(set).and_then(|pod| server(pod)?.image.clone()),
         service_links: template(set).is_some_and(|pod| pod.enable_service_links != Some(false)),
         config_maps: template(set).map(needed).unwrap_or_default(),
+        lacks: ours.map(lacks).unwrap_or_default(),
     }
+}
+
+/// A field that somebody removes leaves no trace in the managed fields.
+fn lacks(server: &Container) -> Vec<String> {
+    let has_variable = |name| server.env.iter().flatten().any(|it| it.name == name);
+    let has_mount = |path| (server.volume_mounts.iter().flatten()).any(|it| it.mount_path == path);
+    let fields = [
+        ("command", server.command.is_some()),
+        ("readinessProbe", server.readiness_probe.is_some()),
+    ];
+    let fields = fields.into_iter().filter(|(_, has)| !has);
+    let variables = VARIABLES.into_iter().filter(|name| !has_variable(*name));
+    let mounts = MOUNTS.into_iter().filter(|path| !has_mount(*path));
+    (fields.map(|(field, _)| field.to_owned()))
+        .chain(variables.map(|name| format!("env[{name}]")))
+        .chain(mounts.map(|path| format!("volumeMounts[{path}]")))
+        .collect()
 }
 
 /// The ensemble of the pods that it makes, and knows again by its selector.

@@ -7,13 +7,13 @@ use futures::StreamExt as _;
 use futures::stream;
 use k8s_openapi::api::batch::v1::CronJob;
 use k8s_openapi::api::core::v1::Secret;
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::ManagedFieldsEntry;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::Api;
 use kube::core::ObjectMeta;
 
 use crate::cluster::Cluster;
 use crate::cluster::observe::facts;
+use crate::cluster::observe::facts::foreign::editor;
 use crate::cluster::observe::lists::Scope;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -22,7 +22,9 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backups::Backups;
 use crate::ensemble::observed::backups::longest_pause;
 use crate::ensemble::observed::identity::Identity;
+use crate::manifest::identity::DIGEST;
 use crate::manifest::identity::ENSEMBLE;
+use crate::manifest::identity::PASSWORD;
 
 /// For how many ensembles they are asked for at once.
 const AT_ONCE: usize = 16;
@@ -112,21 +114,6 @@ fn backups(job: CronJob) -> Backups {
     }
 }
 
-/// The last of the others that manage some of its data.
-fn editor(metadata: &ObjectMeta) -> Option<&ManagedFieldsEntry> {
-    let writes = |entry: &ManagedFieldsEntry| {
-        let fields = entry.fields_v1.as_ref();
-        entry.manager.as_deref() != Some(labels::MANAGER)
-            && fields.is_some_and(|it| it.0.get("f:data").is_some())
-    };
-    let others = metadata
-        .managed_fields
-        .iter()
-        .flatten()
-        .filter(|it| writes(it));
-    others.max_by_key(|entry| seconds(entry.time.as_ref()))
-}
-
 fn if_untouched(metadata: ObjectMeta) -> Option<((String, String), Identity)> {
     let identity = editor(&metadata).is_none().then(|| untouched(&metadata))?;
     Some(((metadata.namespace?, metadata.name?), identity))
@@ -136,15 +123,31 @@ fn untouched(metadata: &ObjectMeta) -> Identity {
     Identity {
         since: facts::created(metadata).unwrap_or(0),
         edited: None,
+        lacks: lacks(metadata),
     }
+}
+
+/// The keys that nobody manages: one that is removed leaves the managed fields, too. Where these are wiped, nothing is known.
+fn lacks(metadata: &ObjectMeta) -> Vec<&'static str> {
+    let entries = metadata.managed_fields.iter().flatten();
+    let data: Vec<_> = entries
+        .filter_map(|it| it.fields_v1.as_ref()?.0.get("f:data"))
+        .collect();
+    let is_gone = |key: &str| data.iter().all(|it| it.get(format!("f:{key}")).is_none());
+    let keys = [ENSEMBLE, PASSWORD, DIGEST].into_iter();
+    keys.filter(|key| !data.is_empty() && is_gone(key))
+        .collect()
 }
 
 fn edited(secret: &Secret) -> Identity {
     let (made, editor) = (untouched(&secret.metadata), editor(&secret.metadata));
     let uuid = secret.data.as_ref().and_then(|data| data.get(ENSEMBLE));
     let uuid = uuid.map(|it| String::from_utf8_lossy(&it.0).into_owned());
+    let has = |key: &str| secret.data.as_ref().is_some_and(|it| it.contains_key(key));
+    let keys = [ENSEMBLE, PASSWORD, DIGEST].into_iter();
     let changed = editor.and_then(|it| seconds(it.time.as_ref()));
     Identity {
+        lacks: keys.filter(|key| !has(key)).collect(),
         since: made.since.max(changed.unwrap_or(0)),
         edited: editor.map(|it| {
             (

@@ -16,6 +16,9 @@ const LATE_SERVICE: i64 = 120;
 /// How long a server that cannot read its data runs at most before it ends, in seconds: its port is open for a moment.
 const READING: i64 = 30;
 
+/// How long a server may take to load its data before it is taken to hang, in seconds.
+const LOADING: i64 = 300;
+
 impl Pod {
     /// Seconds since it was made.
     pub(super) fn age(&self, now: i64) -> i64 {
@@ -65,6 +68,20 @@ impl Pod {
             lasting: false,
             fix: Some(fix),
         }
+    }
+
+    /// Whether the container that runs has been ready: then it has loaded its data.
+    pub(crate) fn was_ready(&self) -> bool {
+        let times = self.running_since.zip(self.unready_since);
+        self.ready || times.is_some_and(|(started, unready)| started < unready)
+    }
+
+    /// Whether its server may still be loading its data: it accepts connections then, and answers none.
+    pub(super) fn may_load(&self, now: i64) -> bool {
+        !self.was_ready()
+            && self
+                .running_since
+                .is_some_and(|since| now < since + LOADING)
     }
 
     /// Where to look for what is the matter with the container of another.

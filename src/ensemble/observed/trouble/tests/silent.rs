@@ -123,3 +123,42 @@ fn a_server_that_started_without_the_leaders_service_is_to_be_restarted() {
         assert_eq!(fix(service, started), "kubectl logs zk-server-3-0");
     }
 }
+
+#[test]
+fn a_server_that_has_just_started_is_not_restarted_while_it_may_load() {
+    let started = |since| {
+        told(1, |member| {
+            let pod = member.pod.as_mut().unwrap();
+            (pod.ready, pod.fails_probe) = (false, true);
+            (pod.running_since, pod.unready_since) = (Some(since), Some(690));
+        })
+    };
+    let loads = "it does not answer: no answer within 3s; it may still be loading its data";
+    assert_eq!(started(701).0, loads);
+    assert_eq!(started(700).1.unwrap(), "kubectl zk restart zk --id 3");
+}
+
+#[test]
+fn an_observer_or_the_only_server_hangs_if_its_probe_fails_too() {
+    let fix = |mut seen: Observed, id, fails: bool| {
+        let member = seen.members.get_mut(&ServerId::any(id)).unwrap();
+        member.probe = Probe::Unreachable("no answer within 3s".to_owned());
+        member.claim.get_or_insert_default().phase = "Bound".to_owned();
+        let pod = member.pod.as_mut().unwrap();
+        (pod.ready, pod.fails_probe) = (!fails, fails);
+        let trouble = seen.members[&ServerId::any(id)].trouble(&seen);
+        trouble.unwrap().fix.unwrap()
+    };
+    let one = fixture::ensemble(1, 1);
+    assert_eq!(
+        fix(one.clone(), 1, true),
+        "kubectl delete pod zk-server-1-0"
+    );
+    assert_eq!(fix(one, 1, false), "kubectl describe pod zk-server-1-0");
+    let mut three = fixture::ensemble(3, 3);
+    for member in three.members.values_mut() {
+        let list = &mut fixture::answer_mut(member).config.as_mut().unwrap().servers;
+        list.get_mut(&ServerId::any(3)).unwrap().role = Role::Observer;
+    }
+    assert_eq!(fix(three, 3, true), "kubectl zk restart zk --id 3");
+}

@@ -1,0 +1,70 @@
+//! A server that runs and does not answer: whether it loads its data, has no connection left, or hangs.
+
+use crate::ensemble::Member;
+use crate::ensemble::Membership;
+use crate::ensemble::Observed;
+use crate::ensemble::observed::Claim;
+use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::trouble::Trouble;
+
+impl Member {
+    /// One that its node says is well, and that neither answers nor follows, hangs: only another process mends that.
+    pub(super) fn silent(&self, pod: &Pod, seen: &Observed, why: &str) -> Trouble {
+        let what = format!("it does not answer: {why}");
+        if matches!(self.probe, Probe::UsedUp(_)) && !seen.is_uncounted(self.id) {
+            let (name, namespace) = (&seen.name, &seen.namespace);
+            let lift = format!(
+                "; to lift the limit: kubectl zk update {name} --config maxClientCnxns=0 -n {namespace}"
+            );
+            // An update needs a leader that answers.
+            let may_lift = seen.is_ours() && seen.leader().is_some();
+            return Trouble {
+                what: what + if may_lift { &lift } else { "" },
+                lasting: false,
+                fix: Some(format!(
+                    "kubectl zk exec {} cons --id {}",
+                    seen.name, self.id
+                )),
+            };
+        }
+        let silent = matches!(self.probe, Probe::Unreachable(_) | Probe::UsedUp(_));
+        let well = (pod.ready || pod.fails_probe) && pod.node_trouble.is_none() && !pod.deleting;
+        if silent && well && pod.may_load(seen.now) {
+            return Trouble {
+                fix: Some(pod.log()),
+                ..Trouble::passing(format!("{what}; it may still be loading its data"))
+            };
+        }
+        // A restart would run what somebody else wants.
+        let may_restart = silent && well && seen.is_ours() && !seen.is_altered(self.id);
+        match self.hangs(pod, seen).filter(|_| may_restart) {
+            Some((sign, fix)) => Trouble {
+                fix: Some(fix),
+                ..Trouble::passing(format!("{what}, and {sign}"))
+            },
+            None => pod.silent(what),
+        }
+    }
+
+    /// What else shows that it hangs, and what starts it again. `restart` waits for the only server.
+    fn hangs(&self, pod: &Pod, seen: &Observed) -> Option<(&'static str, String)> {
+        let restart = format!("kubectl zk restart {} --id {}", seen.name, self.id);
+        if seen.is_uncounted(self.id) {
+            return Some((
+                "the leader does not count it as a follower in sync",
+                restart,
+            ));
+        }
+        let mut observers = seen.committed().into_iter().flat_map(Membership::observers);
+        let fix = if observers.any(|(id, _)| id == self.id) && seen.leader().is_some() {
+            restart
+        } else if seen.members.len() == 1 && self.claim.as_ref().is_some_and(Claim::lasts) {
+            format!("kubectl delete pod {}", pod.name)
+        } else {
+            return None;
+        };
+        pod.fails_probe
+            .then_some(("its readiness probe fails, too", fix))
+    }
+}

@@ -1,0 +1,63 @@
+//! What others took out of a server's StatefulSet. Kubernetes does not record who did.
+
+use std::collections::BTreeMap;
+
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::text::servers;
+use crate::health::checks::objects::is_settled;
+use crate::health::checks::objects::take_back;
+use crate::health::finding::Severity;
+use crate::health::rule::Case;
+use crate::health::rule::Rule;
+use crate::health::rule::Source;
+
+pub(crate) const REMOVED_FIELD: Rule = Rule {
+    id: "removed-field",
+    severity: Severity::Warning,
+    fine: "its pod templates have what the servers need",
+    sees: &[Source::Settled, Source::Sets],
+    check: removed_field,
+};
+
+/// Pod templates without something that the next start needs.
+fn removed_field(seen: &Observed) -> Vec<Case> {
+    let mut same: BTreeMap<String, Vec<ServerId>> = BTreeMap::new();
+    for member in seen.members.values().filter(|_| is_settled(seen)) {
+        if let Some(set) = member.workload.as_ref().filter(|it| !it.lacks.is_empty()) {
+            same.entry(set.lacks.join(", "))
+                .or_default()
+                .push(member.id);
+        }
+    }
+    let case = |(fields, ids): (String, Vec<ServerId>)| {
+        let whose = servers(ids.iter().copied());
+        let what = format!("someone removed {fields} from the pod template of {whose}");
+        Case::new(what).about(ids).mended_by(take_back(seen))
+    };
+    same.into_iter().map(case).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensemble::observed::Fact;
+    use crate::ensemble::observed::fixture;
+    use crate::health::checks::tests::told;
+
+    #[test]
+    fn a_server_without_the_seal_must_not_restart() {
+        let mut seen = fixture::ensemble(3, 3);
+        seen.sealed = Fact::Known(true);
+        assert!(told(&REMOVED_FIELD, &seen).is_empty());
+        let last = seen.members.values_mut().last().unwrap();
+        last.workload.as_mut().unwrap().lacks = vec!["volumeMounts[/founded]".to_owned()];
+        assert_eq!(
+            told(&REMOVED_FIELD, &seen),
+            [
+                "removed-field: someone removed volumeMounts[/founded] from the pod template of server 3 [kubectl zk update zk --force-conflicts -n default]"
+            ]
+        );
+        assert!(seen.is_altered(ServerId::any(3)) && !seen.is_altered(ServerId::any(2)));
+    }
+}
