@@ -14,6 +14,8 @@ use crate::error::Exit;
 use crate::flags::common::DryRun;
 use crate::flags::parse::duration;
 use crate::health::checks::foreign::FOREIGN_FIELD;
+use crate::health::checks::foreign::config::OTHER_CONFIG;
+use crate::health::checks::foreign::removed::REMOVED_FIELD;
 use crate::health::finding::Finding;
 use crate::plan::simulate::Plan;
 use crate::plan::step::Step;
@@ -77,10 +79,10 @@ pub(crate) fn warn_of_others(
     seen: &Observed,
     wanted: impl Fn(&Finding) -> bool,
 ) {
-    let update = format!("kubectl zk update {} --force-conflicts", seen.name);
-    let update = context.in_namespace(&update);
-    for finding in FOREIGN_FIELD.findings(seen).into_iter().filter(wanted) {
-        let what = finding.what;
+    let rules = [FOREIGN_FIELD, REMOVED_FIELD, OTHER_CONFIG];
+    let findings = rules.iter().flat_map(|rule| rule.findings(seen));
+    for finding in findings.filter(wanted) {
+        let (what, update) = (finding.what, finding.fix.unwrap_or_default());
         let stays = "it stays, and what is in a StatefulSet counts when its server restarts";
         let text = format!("{what}: {stays}; to take it back: {update}");
         context.ui.warning(&text);

@@ -65,7 +65,7 @@ pub struct Observed {
     pub sealed: Fact<bool>,
     /// How many pods its disruption budget keeps; none where there is no budget.
     pub budget: Fact<Option<i32>>,
-    /// Whether that budget selects by other labels than those of its servers.
+    /// Whether that budget selects by labels that one of its servers does not have.
     pub budget_strays: bool,
     /// The change that is announced: one at a time.
     pub change: Option<Change>,

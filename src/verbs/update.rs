@@ -40,6 +40,7 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::merge::disk;
+use crate::health::checks::foreign::removed::REMOVED_FIELD;
 use crate::plan::rolling::update;
 use crate::plan::rolling::update::Changes;
 use crate::plan::run::Run;
@@ -57,7 +58,8 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
     release::check(context, &first, &wish)?;
     advise(context, &first, &wish);
     if !args.force_conflicts {
-        warn_of_others(context, &first, |_| true);
+        // What was removed, it puts back.
+        warn_of_others(context, &first, |it| it.id != REMOVED_FIELD.id);
     }
     let found = Box::pin(changes(context, &args, &first, &wish)).await?;
     // Where no setting changes, --undo would undo the update before.

@@ -9,6 +9,7 @@ use k8s_openapi::api::core::v1::ConfigMap;
 use crate::cluster::observe::by_hand;
 use crate::cluster::observe::facts;
 use crate::cluster::observe::foreign;
+use crate::cluster::observe::foreign::strays;
 use crate::cluster::observe::kept::About;
 use crate::cluster::observe::kept::Kept;
 use crate::cluster::observe::lists::World;
@@ -73,7 +74,7 @@ pub(crate) fn join_one(
         budget: (world.budgets.as_ref()).map_or(Fact::Unknown, |_| {
             Fact::Known(budget.map(|it| it.fact.keeps))
         }),
-        budget_strays: budget.is_some_and(|it| it.fact.selector != Some(labels::selector(&name))),
+        budget_strays: budget.is_some_and(|it| strays(&it.fact, world, &name, &of_it)),
         change: named(name.intent()).flatten().and_then(change),
         leaving: named(name.intent())
             .flatten()

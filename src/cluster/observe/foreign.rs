@@ -2,11 +2,14 @@
 //! configuration and disruption budget; and pods that pose as its servers. Pure.
 
 use crate::cluster::observe::kept::About;
+use crate::cluster::observe::kept::Budget;
 use crate::cluster::observe::lists::World;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
 use crate::ensemble::observed::Foreign;
 use crate::ensemble::observed::Stranger;
+use crate::manifest::services::selects;
 
 /// The fields that others set.
 pub(crate) fn of(world: &World, of_it: &dyn Fn(&About) -> bool) -> Vec<Foreign> {
@@ -34,4 +37,22 @@ pub(crate) fn strangers(
         owner: pod.owner.clone(),
     };
     strange.map(stranger).collect()
+}
+
+/// Whether somebody gave a disruption budget other labels to select by, which a server's pod does not have.
+pub(crate) fn strays(
+    budget: &Budget,
+    world: &World,
+    name: &EnsembleName,
+    of_it: &dyn Fn(&About) -> bool,
+) -> bool {
+    let other = budget
+        .selector
+        .as_ref()
+        .filter(|it| **it != labels::selector(name));
+    let mut pods = world
+        .pods
+        .iter()
+        .filter(|pod| of_it(&pod.about) && pod.about.server.is_some());
+    other.is_some_and(|selector| pods.any(|pod| !selects(selector, &pod.fact.labels)))
 }

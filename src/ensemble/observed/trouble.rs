@@ -117,10 +117,7 @@ impl Member {
                 Some(why) => Trouble::lasting(
                     format!("its pod cannot be created: {}", said::of_creation(why)),
                     match said::quota(why) {
-                        Some(_)
-                            if why.contains("must specify requests.cpu")
-                                && seen.sealed.is(&true) =>
-                        {
+                        Some(_) if wants_cpu(why, seen) => {
                             format!("kubectl zk update {} --cpu 100m", seen.name)
                         }
                         Some(quota) => format!("kubectl describe resourcequota {quota}"),
@@ -263,6 +260,12 @@ impl Member {
             )
         })
     }
+}
+
+/// Whether a quota refuses a server of a founded ensemble for not asking for processor time.
+fn wants_cpu(why: &str, seen: &Observed) -> bool {
+    let has_none = seen.ensemble().is_some_and(|it| it.cpu.is_none());
+    has_none && seen.sealed.is(&true) && why.contains("requests.cpu for: zookeeper-server-")
 }
 
 #[cfg(test)]

@@ -1,9 +1,9 @@
 //! What others set in an ensemble's objects: it comes to bear at the next restart, or it does already. And what poses as
 //! one of its servers.
 
-pub(super) mod config;
+pub(crate) mod config;
 pub(super) mod image;
-pub(super) mod removed;
+pub(crate) mod removed;
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

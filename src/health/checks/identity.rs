@@ -46,7 +46,7 @@ fn incomplete(seen: &Observed, lacks: &[&str]) -> Case {
         _ => ("no pod can start", Severity::Critical),
     };
     let remembers = |it: &Member| it.claim.as_ref().is_some_and(|claim| claim.uuid.is_some());
-    let fix = if seen.members.values().all(remembers) {
+    let fix = if !seen.members.is_empty() && seen.members.values().all(remembers) {
         let delete = in_namespace(seen, &format!("kubectl delete secret {name}"));
         format!("{delete} && {}", create_again(seen))
     } else {

@@ -61,7 +61,7 @@ pub(super) const NOT_READY: Rule = Rule {
     check: not_ready,
 };
 
-/// How long a pod may not be ready, in seconds, where another container keeps it from that, or where it was ready before.
+/// How long a pod may not be ready, in seconds, where another container keeps it from that.
 const HELD: i64 = 30;
 
 /// The same where its server may only just have begun to serve: how long that took is not known.
@@ -70,11 +70,7 @@ const UNREADY: i64 = 120;
 /// Servers that serve, and to which no client is sent.
 fn not_ready(seen: &Observed) -> Vec<Case> {
     let late = |pod: &Pod| {
-        let patience = if pod.other.is_some() || pod.was_ready() {
-            HELD
-        } else {
-            UNREADY
-        };
+        let patience = if pod.other.is_some() { HELD } else { UNREADY };
         let since = pod.unready_since;
         since.is_some_and(|since| since + patience < seen.now)
     };

@@ -86,7 +86,8 @@ fn lost_disks(seen: &Observed) -> Vec<Case> {
                 })
     };
     let (old, new): (Vec<ServerId>, Vec<ServerId>) = voters.partition(is_old);
-    if old.is_empty() {
+    // An observer has all the data, too.
+    if new.is_empty() || !seen.disks.iter().chain(&old).any(is_old) {
         return all_lost(seen, new).into_iter().collect();
     }
     if new.len() < old.len() {

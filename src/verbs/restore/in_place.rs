@@ -193,7 +193,7 @@ impl InPlace<'_> {
         let (context, folder) = (self.context, &self.flags.save_to);
         before::may_begin(context, seed::refusal(aim, seen), seen, what)?;
         if let Some(backup) = backup {
-            backup.fits(context, intent(seen)?)?;
+            backup.fits(context, seen)?;
         }
         before::can_finish(context, intent(seen)?, self.others.needs, folder).await?;
         let cost = match backup {

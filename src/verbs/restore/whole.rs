@@ -16,6 +16,7 @@ use crate::engine::archive::summed;
 use crate::engine::identity::new_uuid;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
 use crate::ensemble::intent::service::Exposure;
 use crate::error::Error;
 use crate::error::Kind;
@@ -107,18 +108,18 @@ impl Unpacked {
     }
 
     /// Refuses an existing ensemble without that setting.
-    pub(super) fn fits(&self, context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
-        if !self.loses_nodes_in(ensemble) {
+    pub(super) fn fits(&self, context: &Context<'_>, seen: &Observed) -> Result<(), Error> {
+        if !seen.ensemble().is_some_and(|it| self.loses_nodes_in(it)) {
             return Ok(());
         }
-        let name = &ensemble.name;
+        let name = &seen.name;
         let text = format!(
             "cannot restore ensemble {name}: the backup has nodes with a time to live, which its servers would delete"
         );
-        let update = format!("first: kubectl zk update {name} --config {TTL}=true");
-        Err(Error::new(Kind::Refused, text)
-            .hint(context.in_namespace(&update))
-            .hint("or restore under another name"))
+        let update = format!("or first: kubectl zk update {name} --config {TTL}=true");
+        let update = seen.leader().map(|_| context.in_namespace(&update));
+        let error = Error::new(Kind::Refused, text).hint("restore under another name");
+        Err(update.into_iter().fold(error, Error::hint))
     }
 
     /// Sends it to the first disk, or `beside` the data there, as [`Filling`] has it.

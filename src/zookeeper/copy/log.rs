@@ -27,6 +27,9 @@ const ABOUT: usize = 12;
 /// What stands behind each transaction.
 const END: u8 = b'B';
 
+/// How much room a server has behind the end at least (`FilePadding`): only a larger transaction may be written past it.
+const ROOM: usize = 4096;
+
 /// How much of the room behind the end is read at once.
 const PIECE: usize = 64 << 10;
 
@@ -103,7 +106,7 @@ fn entry(log: &mut impl Read, last: i64) -> Result<Option<(u32, Vec<u8>)>, BadLo
     if has_whole(&bytes, sum) {
         return Err(BadLog::Behind(last));
     }
-    (length < bytes.len())
+    (length < bytes.len() || ROOM < ABOUT + length)
         .then_some(None)
         .ok_or(BadLog::Cut(last))
 }

@@ -64,7 +64,6 @@ impl Member {
         } else {
             return None;
         };
-        pod.fails_probe
-            .then_some(("its readiness probe fails, too", fix))
+        (pod.fails_probe && pod.was_ready()).then_some(("its readiness probe fails, too", fix))
     }
 }

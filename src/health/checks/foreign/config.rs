@@ -28,7 +28,10 @@ fn other_config(seen: &Observed) -> Vec<Case> {
             "{} replaced ConfigMap {name} (the configuration): a server that starts with it may fail, or ignore the ensemble's settings",
             edit.by
         );
-        (is_used && is_settled(seen)).then(|| Case::new(what).mended_by(mend(seen, edit)))
+        (is_used && is_settled(seen)).then(|| {
+            let case = Case::new(what).about(seen.members.keys().copied());
+            case.mended_by(mend(seen, edit))
+        })
     };
     seen.foreign.iter().filter_map(case).collect()
 }

@@ -46,7 +46,7 @@ mod tests {
     use crate::health::checks::tests::told;
 
     #[test]
-    fn a_server_without_the_seal_must_not_restart() {
+    fn a_server_without_the_seal() {
         let mut seen = fixture::ensemble(3, 3);
         seen.sealed = Fact::Known(true);
         assert!(told(&REMOVED_FIELD, &seen).is_empty());

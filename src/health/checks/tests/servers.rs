@@ -143,15 +143,6 @@ fn servers_that_serve_and_get_no_clients() {
             "not-ready: server 3 serves, but its pod is not ready yet, so Services send it no clients: its readiness probe has not passed [kubectl zk restart zk --id 3 -n default]",
         ],
     );
-    check(
-        |seen| {
-            unready(seen, 31, None);
-            last(seen).pod.as_mut().unwrap().running_since = Some(0);
-        },
-        &[
-            "not-ready: server 3 serves, but its pod is not ready yet, so Services send it no clients: its readiness probe has not passed [kubectl zk restart zk --id 3 -n default]",
-        ],
-    );
     let mesh = |has_ended| {
         Some(Other {
             name: "mesh".to_owned(),

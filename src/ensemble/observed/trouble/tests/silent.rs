@@ -146,6 +146,7 @@ fn an_observer_or_the_only_server_hangs_if_its_probe_fails_too() {
         member.claim.get_or_insert_default().phase = "Bound".to_owned();
         let pod = member.pod.as_mut().unwrap();
         (pod.ready, pod.fails_probe) = (!fails, fails);
+        (pod.running_since, pod.unready_since) = (Some(1), Some(2));
         let trouble = seen.members[&ServerId::any(id)].trouble(&seen);
         trouble.unwrap().fix.unwrap()
     };
