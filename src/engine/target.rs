@@ -89,19 +89,17 @@ pub(crate) async fn with_identity(
         cluster.observe_any(name, asking),
         cluster.identity(&cluster.namespace, name)
     );
-    match seen? {
-        Some(seen) if seen.maker.is_some() => Ok(seen),
-        Some(seen) if seen.has_schedule() => {
-            let backups = cluster.backups(&cluster.namespace, name).await;
-            Ok(Observed {
-                identity,
-                backups,
-                ..seen
-            })
-        }
-        Some(seen) => Ok(Observed { identity, ..seen }),
-        None => Err(not_found(context, name).await),
+    let Some(mut seen) = seen? else {
+        return Err(not_found(context, name).await);
+    };
+    if seen.maker.is_some() {
+        return Ok(seen);
     }
+    if seen.has_schedule() {
+        seen.backups = cluster.backups(&cluster.namespace, name).await;
+    }
+    seen.evictions = Box::pin(cluster.evictions(&seen)).await;
+    Ok(Observed { identity, ..seen })
 }
 
 /// The ensemble with all that may be known of it, for those who show everything.

@@ -87,6 +87,8 @@ pub struct Observed {
     pub backups: Fact<Option<Backups>>,
     /// The last of them.
     pub last_backup: Option<LastBackup>,
+    /// Why its servers' pods were evicted lately, the newest last. Only `status` and `check` look at that.
+    pub evictions: BTreeMap<ServerId, Vec<String>>,
     /// The znodes near the root. Only `check` looks at them.
     pub znodes: Fact<Znodes>,
     /// What the AdminServers tell; only those that answered are there.

@@ -31,6 +31,7 @@ async fn a_healthy_ensemble() {
       ok        no server's data differs from the leader's
       ok        no server runs standalone
       ok        no server was restarted by Kubernetes
+      ok        no server was seen to be evicted again and again
       ok        all servers run the same release
       ok        the member list is known
       ok        it is known which servers are in sync
@@ -107,7 +108,7 @@ async fn a_healthy_ensemble() {
       ok        no NetworkPolicy keeps the servers from each other
       ok        every server has a readiness probe
 
-    68 ok, 7 unknown, 6 skipped
+    69 ok, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -190,7 +191,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    35 ok, 1 warning, 1 info, 38 unknown, 6 skipped
+    36 ok, 1 warning, 1 info, 38 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

@@ -264,4 +264,6 @@ async fn the_newest_are_kept() {
     assert_eq!(left[4], "zk-backup-30000101-000000.tgz");
     let outcome = world.zk("backup zk -o zk.tgz --keep 1").await;
     insta::assert_snapshot!(outcome.stderr, @"error: --keep needs an existing folder, not zk.tgz");
+    let outcome = world.zk("backup zk nightly").await;
+    assert!(outcome.stderr.contains("there is no folder nightly"));
 }

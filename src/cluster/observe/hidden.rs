@@ -1,5 +1,6 @@
 //! What may not be seen. Knows how to find out by asking for it; what is missing for want of a right is for others to say.
 
+mod evictions;
 mod guarded;
 
 use k8s_openapi::api::authorization::v1::ResourceAttributes;

@@ -261,18 +261,24 @@ pub(crate) async fn last_event(
     (kind, name, uid): Subject<'_>,
     wanted: impl Fn(&Event) -> bool,
 ) -> Option<Event> {
-    let events: Api<Event> = Api::namespaced(client.clone(), namespace);
-    let fields = format!("involvedObject.kind={kind},involvedObject.name={name}");
-    let found = list(&events, &ListParams::default().fields(&fields))
-        .await
-        .ok()?;
-    let time = |event: &Event| {
-        let last = event.last_timestamp.as_ref().map(|time| time.0);
-        last.or(event.event_time.as_ref().map(|time| time.0))
-    };
+    let found = events(client, namespace, kind, name).await;
     let of_it = |event: &Event| {
         let about = event.involved_object.uid.as_deref();
         about.is_none_or(|about| about == uid) && wanted(event)
     };
-    found.into_iter().filter(of_it).max_by_key(time)
+    found.into_iter().filter(of_it).max_by_key(time_of)
+}
+
+/// The events about every object that had this name. None where events may not be seen.
+pub(crate) async fn events(client: &Client, namespace: &str, kind: &str, name: &str) -> Vec<Event> {
+    let events: Api<Event> = Api::namespaced(client.clone(), namespace);
+    let fields = format!("involvedObject.kind={kind},involvedObject.name={name}");
+    let found = list(&events, &ListParams::default().fields(&fields)).await;
+    found.unwrap_or_default()
+}
+
+/// When it happened last.
+pub(crate) fn time_of(event: &Event) -> Option<jiff::Timestamp> {
+    let last = event.last_timestamp.as_ref().map(|time| time.0);
+    last.or(event.event_time.as_ref().map(|time| time.0))
 }

@@ -178,5 +178,7 @@ mod tests {
         );
         assert_eq!(back(&to(3), &seen), None);
         assert_eq!(back(&Aim::of(Verb::Restart), &seen), None);
+        let unwritten = back(&Aim::of(Verb::Update), &seen);
+        assert_eq!(unwritten, None, "it would undo the update before");
     }
 }

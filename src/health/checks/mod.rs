@@ -60,6 +60,7 @@ pub const GROUPS: &[Group] = &[
             servers::DIGEST_MISMATCH,
             servers::STANDALONE,
             servers::RESTARTED,
+            servers::EVICTED,
             servers::MIXED_VERSIONS,
             by_hand::MEMBERS_UNKNOWN,
             by_hand::SYNC_UNKNOWN,

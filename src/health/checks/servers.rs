@@ -263,6 +263,25 @@ fn restarted(seen: &Observed) -> Vec<Case> {
     ends.collect()
 }
 
+pub(super) const EVICTED: Rule = Rule {
+    id: "evicted",
+    severity: Severity::Warning,
+    fine: "no server was seen to be evicted again and again",
+    sees: &[],
+    check: evicted,
+};
+
+/// Servers whose node ends one pod after another; in between they serve.
+fn evicted(seen: &Observed) -> Vec<Case> {
+    let case = |(id, reasons): (&ServerId, &Vec<String>)| {
+        let (count, why) = (reasons.len(), reasons.last()?.trim().trim_end_matches('.'));
+        let what = format!("server {id} was evicted {count} times in the last 10 minutes: {why}");
+        let events = in_namespace(seen, "kubectl get events --field-selector reason=Evicted");
+        (1 < count).then(|| Case::new(what).about([*id]).mended_by(events))
+    };
+    seen.evictions.iter().filter_map(case).collect()
+}
+
 fn times(count: i32) -> String {
     match count {
         1 => "once".to_owned(),

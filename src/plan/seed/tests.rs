@@ -1,6 +1,7 @@
 //! Every set of lost servers, disturbed before every step; and each refusal.
 
 use super::*;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::fixture;
 
@@ -211,4 +212,27 @@ fn whichever_old_disk_comes_back_at_any_step() {
         });
         assert!(ends, "{lost:b} {dead} {back}");
     }
+}
+
+/// A single server starts by itself after an interruption, and clients may have written since.
+#[test]
+fn what_has_finished_by_itself_is_not_restored_again_within_an_hour() {
+    let (aim, mut seen) = (Aim::of(Verb::Restore), fixture::ensemble(1, 1));
+    (seen.sealed, seen.now) = (Fact::Known(true), 10_000);
+    let continues = [3_599, 3_600].map(|ago| {
+        let (disk, uuid) = ("disk".to_owned(), "new".to_owned());
+        let change = Change {
+            aim: Aim::of(Verb::Create),
+            seen: seen.now - ago,
+            seeded: Some(Seeded {
+                aim: aim.clone(),
+                disk,
+                uuid,
+            }),
+            ..Change::unreadable()
+        };
+        seen.change = Some(change);
+        only_starts(&aim, &seen, &Site::default()).is_some()
+    });
+    assert_eq!(continues, [true, false]);
 }

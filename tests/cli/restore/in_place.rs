@@ -142,21 +142,6 @@ async fn once_servers_may_have_started_it_does_not_restore_again() {
     assert_eq!(world.zoo.times_asked("zk-restore filled"), 1);
 }
 
-/// All that was left to do has happened by itself, and clients may have written since.
-#[tokio::test(start_paused = true)]
-async fn nor_does_it_once_they_serve() {
-    let ((line, _folder), world) = (line("--confirm zk"), World::with_zk().await);
-    world.zk(&line).await.succeeded();
-    let last = *changes(&world).last().unwrap();
-    let world = World::with_zk().await;
-    world.api.fault(When::After(last), How::Drop);
-    world.zk(&line).await;
-    world.api.forget();
-    tokio::time::sleep(std::time::Duration::from_secs(120)).await;
-    world.zk(&line).await.succeeded();
-    assert_eq!(world.zoo.times_asked("zk-restore filled"), 1);
-}
-
 /// It is cut off after the point of no return, and another tool creates the StatefulSets again: the old disks serve, maybe for days.
 #[tokio::test(start_paused = true)]
 async fn after_servers_ran_with_their_old_data_it_asks_and_backs_up_again() {

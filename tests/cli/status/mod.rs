@@ -1,5 +1,6 @@
 //! `status` of ensembles that are well, in every format.
 
+mod evicted;
 mod hurt;
 mod list;
 mod narrow;

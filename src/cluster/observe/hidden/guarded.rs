@@ -66,7 +66,7 @@ impl Cluster {
         }
     }
 
-    /// Adds both to the plugin's ensembles. Without `listed`, each identity is asked for, unless the first may not be seen.
+    /// Adds both to the plugin's ensembles, and their evictions. Without `listed`, each identity is asked for, unless the first may not be seen.
     pub(crate) async fn add_guarded(&self, all: &mut [Observed], listed: Option<&Untouched>) {
         let mut ours: Vec<&mut Observed> = all.iter_mut().filter(|it| it.is_ours()).collect();
         let mut asks = listed.is_some();
@@ -81,6 +81,7 @@ impl Cluster {
             } else if asks && seen.identity == Fact::Unknown {
                 seen.identity = self.identity(&seen.namespace, &seen.name).await;
             }
+            seen.evictions = self.evictions(seen).await;
             if seen.has_schedule() {
                 seen.backups = self.backups(&seen.namespace, &seen.name).await;
             }

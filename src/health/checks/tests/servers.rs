@@ -179,3 +179,19 @@ fn a_full_heap_is_named_and_cured() {
         ],
     );
 }
+
+#[test]
+fn one_eviction_is_no_loop() {
+    let evicted = |seen: &mut Observed, count| {
+        let id = last(seen).id;
+        seen.evictions
+            .insert(id, vec!["Too large. ".to_owned(); count]);
+    };
+    check(|seen| evicted(seen, 1), &[]);
+    check(
+        |seen| evicted(seen, 2),
+        &[
+            "evicted: server 3 was evicted 2 times in the last 10 minutes: Too large [kubectl get events --field-selector reason=Evicted -n default]",
+        ],
+    );
+}
