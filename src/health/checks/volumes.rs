@@ -1,5 +1,4 @@
 //! Where the servers keep their data, and how full it is there. Must not know how that was seen.
-//! Longer than 300 lines, as the tests of its four rules are a third of it.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
