@@ -6,6 +6,16 @@
     </encoder>
   </appender>
 
+  <!-- A server without a quorum tries each other one every 0.8 s: why it failed, without the stack. -->
+  <appender name="BRIEF" class="ch.qos.logback.core.ConsoleAppender">
+    <encoder>
+      <pattern>%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n%ex{0}</pattern>
+    </encoder>
+  </appender>
+  <logger name="org.apache.zookeeper.server.quorum.QuorumCnxManager" additivity="false">
+    <appender-ref ref="BRIEF"/>
+  </logger>
+
   <!-- "Processing srvr command from …", one line a question, by NIO and by Netty. -->
   <logger name="org.apache.zookeeper.server.NIOServerCnxn" level="WARN"/>
   <logger name="org.apache.zookeeper.server.NettyServerCnxn" level="WARN"/>
