@@ -88,7 +88,7 @@ pub struct Observed {
     /// The last of them.
     pub last_backup: Option<LastBackup>,
     /// Why its servers' pods were evicted lately, the newest last. Only `status` and `check` look at that.
-    pub evictions: BTreeMap<ServerId, Vec<String>>,
+    pub evictions: Fact<BTreeMap<ServerId, Vec<String>>>,
     /// The znodes near the root. Only `check` looks at them.
     pub znodes: Fact<Znodes>,
     /// What the AdminServers tell; only those that answered are there.

@@ -1,5 +1,7 @@
 //! Servers, counts and checksums as text. Knows no ensemble.
 
+use std::fmt::Display;
+
 use crate::ensemble::ServerId;
 
 /// Ids as people read them: `1, 2 and 3`.
@@ -18,12 +20,15 @@ pub fn servers(ids: impl ExactSizeIterator<Item = ServerId>) -> String {
     format!("{noun} {}", join(ids))
 }
 
+/// `1 node`, `3 nodes`
+pub fn count(number: impl Display, noun: &str) -> String {
+    let number = number.to_string();
+    let plural = if number == "1" { "" } else { "s" };
+    format!("{number} {noun}{plural}")
+}
+
 /// `3 voters`, `5 voters and 1 observer`
 pub fn counted(voters: usize, observers: usize) -> String {
-    let count = |number: usize, noun: &str| match number {
-        1 => format!("1 {noun}"),
-        number => format!("{number} {noun}s"),
-    };
     match observers {
         0 => count(voters, "voter"),
         some => format!("{} and {}", count(voters, "voter"), count(some, "observer")),

@@ -11,6 +11,7 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::right::each_once;
 use crate::ensemble::right::listed;
+use crate::ensemble::text::count;
 use crate::ensemble::text::servers;
 use crate::health::checks::GROUPS;
 use crate::health::checks::admins::shared_transaction;
@@ -116,10 +117,7 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
         Source::Znodes => match &seen.znodes {
             Fact::Unknown => Some("the znodes could not be looked at".to_owned()),
             Fact::Known(znodes) if 0 < znodes.unseen => {
-                let looked = match znodes.seen.len() {
-                    1 => "1 znode".to_owned(),
-                    count => format!("{count} znodes"),
-                };
+                let looked = count(znodes.seen.len(), "znode");
                 Some(format!("only {looked} could be looked at"))
             }
             Fact::Known(_) => None,
@@ -170,6 +168,9 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
                 &|it| !told.contains_key(&it.id),
                 "did not answer at port 8080",
             )
+        }
+        Source::Events if seen.evictions == Fact::Unknown => {
+            Some("events could not be looked at (list events)".to_owned())
         }
         Source::Settled if !is_settled(seen) => {
             Some("the ensemble is not complete, or is being changed".to_owned())

@@ -49,6 +49,8 @@ pub enum Source {
     Volumes,
     /// The zones of the nodes.
     Zones,
+    /// The events about the pods.
+    Events,
     /// The NetworkPolicies.
     Policies,
     /// The StatefulSets and pods that another tool made.
@@ -79,6 +81,7 @@ impl Source {
             | Self::Clocks => Some("pods/portforward"),
             Self::Volumes => Some("pods/exec"),
             Self::Zones => Some("nodes"),
+            Self::Events => Some("events"),
             Self::Policies => Some("networkpolicies.networking.k8s.io"),
             Self::Intent => Some("configmaps"),
             Self::Sets | Self::Maker => Some("statefulsets.apps"),

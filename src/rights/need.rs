@@ -89,7 +89,11 @@ pub(crate) const JUDGES: &[Need] = &[
         "the servers' addresses; ensembles made by hand",
     ),
     less(BUDGETS, "list", "whether it limits a drain"),
-    less("events", "list", "why a server has no pod, or no disk"),
+    less(
+        "events",
+        "list",
+        "why a server has no pod, or no disk; evictions",
+    ),
     less(
         "pods/log",
         "get",

@@ -6,6 +6,7 @@ use jiff::Timestamp;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::ensemble::text::count;
 use crate::ui::Cell;
 use crate::ui::Look;
 use crate::ui::Table;
@@ -133,7 +134,10 @@ impl ContentsView {
                 node.path, node.version, node.modified
             ),
             format!("acl:      {acl}"),
-            format!("in all:   {} nodes with {data} of data", self.nodes),
+            format!(
+                "in all:   {} with {data} of data",
+                count(self.nodes, "node")
+            ),
         ];
         let lines = self.backup.iter().map(of).chain(lines);
         lines.chain(self.largest.iter().map(large)).collect()

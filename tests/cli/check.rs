@@ -31,7 +31,7 @@ async fn a_healthy_ensemble() {
       ok        no server's data differs from the leader's
       ok        no server runs standalone
       ok        no server was restarted by Kubernetes
-      ok        no server was seen to be evicted again and again
+      ok        no server was evicted again and again
       ok        all servers run the same release
       ok        the member list is known
       ok        it is known which servers are in sync

@@ -92,7 +92,7 @@ pub(crate) fn join_one(
         }),
         identity: Fact::Unknown,
         backups: Fact::Unknown,
-        evictions: BTreeMap::new(),
+        evictions: Fact::Unknown,
         last_backup: named(name.backup_job())
             .flatten()
             .and_then(backup_job::last),

@@ -261,7 +261,7 @@ pub(crate) async fn last_event(
     (kind, name, uid): Subject<'_>,
     wanted: impl Fn(&Event) -> bool,
 ) -> Option<Event> {
-    let found = events(client, namespace, kind, name).await;
+    let found = events(client, namespace, kind, name).await?;
     let of_it = |event: &Event| {
         let about = event.involved_object.uid.as_deref();
         about.is_none_or(|about| about == uid) && wanted(event)
@@ -270,11 +270,16 @@ pub(crate) async fn last_event(
 }
 
 /// The events about every object that had this name. None where events may not be seen.
-pub(crate) async fn events(client: &Client, namespace: &str, kind: &str, name: &str) -> Vec<Event> {
+pub(crate) async fn events(
+    client: &Client,
+    namespace: &str,
+    kind: &str,
+    name: &str,
+) -> Option<Vec<Event>> {
     let events: Api<Event> = Api::namespaced(client.clone(), namespace);
     let fields = format!("involvedObject.kind={kind},involvedObject.name={name}");
     let found = list(&events, &ListParams::default().fields(&fields)).await;
-    found.unwrap_or_default()
+    found.ok()
 }
 
 /// When it happened last.

@@ -8,6 +8,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Version;
 use crate::ensemble::observed::End;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::ensemble::text::servers;
@@ -266,8 +267,8 @@ fn restarted(seen: &Observed) -> Vec<Case> {
 pub(super) const EVICTED: Rule = Rule {
     id: "evicted",
     severity: Severity::Warning,
-    fine: "no server was seen to be evicted again and again",
-    sees: &[],
+    fine: "no server was evicted again and again",
+    sees: &[Source::Events],
     check: evicted,
 };
 
@@ -279,7 +280,10 @@ fn evicted(seen: &Observed) -> Vec<Case> {
         let events = in_namespace(seen, "kubectl get events --field-selector reason=Evicted");
         (1 < count).then(|| Case::new(what).about([*id]).mended_by(events))
     };
-    seen.evictions.iter().filter_map(case).collect()
+    match &seen.evictions {
+        Fact::Known(all) => all.iter().filter_map(case).collect(),
+        Fact::Unknown => Vec::new(),
+    }
 }
 
 fn times(count: i32) -> String {

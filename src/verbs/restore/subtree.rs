@@ -10,6 +10,7 @@ use crate::engine::archive::parts::each;
 use crate::engine::session;
 use crate::engine::target::not_found_by;
 use crate::ensemble::Chroot;
+use crate::ensemble::text;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -182,8 +183,11 @@ fn ask(context: &Context<'_>, args: &RestoreArgs, others: usize) -> Result<(), E
         return Ok(());
     }
     let question = format!(
-        "Overwrite the data of {others} nodes of ensemble {} in namespace {}, context {}, with older data? Their access lists stay.",
-        args.name, context.cluster.namespace, context.cluster.context
+        "Overwrite the data of {} of ensemble {} in namespace {}, context {}, with older data? Access lists stay.",
+        text::count(others, "node"),
+        args.name,
+        context.cluster.namespace,
+        context.cluster.context
     );
     if context.ui.confirm(&question)? {
         Ok(())

@@ -4,6 +4,7 @@ use crate::cluster::server::access::Opened;
 use crate::engine::Context;
 use crate::engine::session;
 use crate::ensemble::Observed;
+use crate::ensemble::text::count;
 use crate::ui::terminal::escape;
 use crate::zookeeper::error::SessionError;
 
@@ -36,10 +37,10 @@ async fn lines(session: &mut Opened) -> Result<String, SessionError> {
 
 /// An access list may hide it, and servers before ZooKeeper 3.6 do not count.
 async fn line(session: &mut Opened, path: &str) -> Result<String, SessionError> {
-    let count = match session.descendants(path).await {
-        Ok(below) => (i64::from(below) + 1).to_string(),
-        Err(SessionError::Server(_)) => "an unknown number of".to_owned(),
+    let nodes = match session.descendants(path).await {
+        Ok(below) => count(i64::from(below) + 1, "node"),
+        Err(SessionError::Server(_)) => "an unknown number of nodes".to_owned(),
         Err(why) => return Err(why),
     };
-    Ok(format!("  {}: {count} nodes\n", escape::line(path)))
+    Ok(format!("  {}: {nodes}\n", escape::line(path)))
 }

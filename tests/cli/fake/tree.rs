@@ -22,6 +22,8 @@ pub(crate) struct Tree {
     pub(crate) data: BTreeMap<String, String>,
     /// Nobody may look at it.
     pub(crate) hidden: Option<&'static str>,
+    /// It ends with a session.
+    pub(crate) ephemeral: Option<&'static str>,
     /// Nobody may make nodes.
     pub(crate) closed: bool,
     /// What is made is gone at once.
@@ -70,7 +72,8 @@ pub(crate) fn answer(tree: &mut Tree, request: &str) -> Vec<u8> {
         }
         "get" if there => {
             let data = tree.data.get(path).map_or("", String::as_str);
-            reply(0, &[text(data), vec![0; 68]].concat())
+            let owner = i64::from(tree.ephemeral == Some(path)).to_be_bytes();
+            reply(0, &[&text(data)[..], &[0; 44], &owner, &[0; 16]].concat())
         }
         "exists" if there || path == "/" => {
             let count = i32::try_from(children(tree, path).len()).unwrap();

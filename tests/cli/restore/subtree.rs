@@ -48,9 +48,13 @@ async fn newer_data_is_overwritten_only_if_told_and_after_asking() {
     let overwrite = format!("{line} --overwrite");
     let asked = world.zk_answering("n\n", &overwrite).await;
     insta::assert_snapshot!(asked.failed().stderr, @r"
-    Overwrite the data of 2 nodes of ensemble zk in namespace default, context test, with older data? Their access lists
-      stay. (y/N): error: nothing was restored
+    Overwrite the data of 2 nodes of ensemble zk in namespace default, context test, with older data? Access lists stay.
+      (y/N): error: nothing was restored
     ");
+    world.zoo.tree(|tree| tree.ephemeral = Some("/app/a"));
+    let refused = world.zk(&format!("{overwrite} --yes")).await;
+    assert!(refused.failed().stderr.contains("/app/a is ephemeral now"));
+    world.zoo.tree(|tree| tree.ephemeral = None);
     world.zk(&format!("{line} --to /old")).await.succeeded();
     let done = world.zk(&format!("{overwrite} --yes")).await;
     insta::assert_snapshot!(done.succeeded().stderr, @"ensemble/zk: nodes created: 0, overwritten: 2, left as they are: 0");

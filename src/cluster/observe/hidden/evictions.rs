@@ -9,6 +9,7 @@ use crate::cluster::Cluster;
 use crate::cluster::observe::lists;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::Fact;
 
 /// For how long an eviction counts, in seconds.
 const RECENT: i64 = 600;
@@ -18,16 +19,19 @@ const FIRST: i64 = 10;
 
 impl Cluster {
     /// Why each server's pods were evicted lately, the newest last. Asked only for pods that were made again since.
-    pub(crate) async fn evictions(&self, seen: &Observed) -> BTreeMap<ServerId, Vec<String>> {
+    pub(crate) async fn evictions(&self, seen: &Observed) -> Fact<BTreeMap<ServerId, Vec<String>>> {
         let since = (seen.now - RECENT).max(seen.created.unwrap_or(0) + FIRST);
         let mut all = BTreeMap::new();
         for member in seen.members.values() {
             if let Some(pod) = member.pod.as_ref().filter(|it| Some(since) < it.created) {
                 let events = lists::events(&self.client, &seen.namespace, "Pod", &pod.name).await;
+                let Some(events) = events else {
+                    return Fact::Unknown;
+                };
                 all.insert(member.id, evicted(events, since));
             }
         }
-        all
+        Fact::Known(all)
     }
 }
 
