@@ -9,6 +9,7 @@ use tokio::time::timeout;
 use crate::cluster::Fault;
 use crate::cluster::observe::logs::Container;
 use crate::cluster::observe::logs::Tail;
+use crate::cluster::observe::logs::Wanted;
 use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;
@@ -39,6 +40,9 @@ const MESSAGES: usize = 3;
 
 /// How long that may take: the rest is known already.
 const PATIENCE: Duration = Duration::from_secs(1);
+
+/// How long a whole log may take: the kubelet keeps 10 MiB of it, unless it is set otherwise.
+const WHOLE: Duration = Duration::from_secs(10);
 
 /// How severe a line is, the most severe first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
@@ -104,14 +108,34 @@ pub(crate) async fn end_of(
         since: end.since,
         previous: end.previous,
     };
-    let container = Container {
-        pod: &pod.name,
-        name: &pod.container,
-    };
-    let text = context.cluster.log(container, tail).await?;
+    let text = context.cluster.log(container(pod), tail).await?;
     // The kubelet's words, with status 200, where the container is gone already.
     let gone = text.starts_with("unable to retrieve container logs");
     Ok(Some(text.trim_end().to_owned()).filter(|text| !gone && !text.is_empty()))
+}
+
+/// The last thing that `find` finds in the whole log of a server's container. None unless the log was read to its end.
+pub(crate) async fn last_in<T>(
+    context: &Context<'_>,
+    pod: &Pod,
+    find: impl Fn(&str) -> Option<T>,
+) -> Option<T> {
+    let read = async {
+        let log = context.cluster.open_log(container(pod), Wanted::default());
+        let (mut log, mut last) = (log.await.ok()?, None);
+        while let Some((_, line)) = log.next().await.ok()? {
+            last = find(&line).or(last);
+        }
+        last
+    };
+    timeout(WHOLE, read).await.ok()?
+}
+
+fn container(pod: &Pod) -> Container<'_> {
+    Container {
+        pod: &pod.name,
+        name: &pod.container,
+    }
 }
 
 /// What servers that do not serve warned of last, and their pods' last events, by their ids: a few of them. One that hangs says nothing of that.

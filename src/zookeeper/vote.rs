@@ -14,10 +14,9 @@ pub(crate) struct Vote {
     pub(crate) zxid: Zxid,
 }
 
-/// The last vote for this server in a log. Each election begins with its own; one without data has none.
-pub(crate) fn last_for(id: ServerId, log: &str) -> Option<Vote> {
-    let mark = format!("n.state:LOOKING, n.leader:{id},");
-    let line = log.lines().rev().find(|line| line.contains(&mark))?;
+/// The vote for this server in a line of a log. Each election begins with its own; one without data has none.
+pub(crate) fn of(id: ServerId, line: &str) -> Option<Vote> {
+    let (_, line) = line.split_once(&format!("n.state:LOOKING, n.leader:{id},"))?;
     let number = |name: &str| {
         let (digits, _) = line.split_once(name)?.1.split_once(',')?;
         hexadecimal(digits).filter(|it| 0 <= it.cast_signed())
@@ -33,20 +32,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_last_vote_for_it_and_for_no_other() {
+    fn a_vote_for_it_and_for_no_other() {
         let line = |leader: u8, zxid: &str| {
             format!(
                 "INFO  [WorkerReceiver[myid=1]] - Notification: my state:LOOKING; n.sid:1, n.state:LOOKING, n.leader:{leader}, n.round:0x1, n.peerEpoch:0x5, n.zxid:0x{zxid}, message format version:0x2\n"
             )
         };
-        let log = [
-            (1, "0"),
-            (1, "500000342"),
-            (12, "500000999"),
-            (2, "ffffffffffffffff"),
-        ];
-        let log = log.map(|(id, zxid)| line(id, zxid)).concat();
-        let of = |id| last_for(ServerId::any(id), &log).map(|it| (it.epoch, it.zxid.0));
-        assert_eq!([1, 2, 3].map(of), [Some((5, 0x5_0000_0342)), None, None]);
+        let log = [(1, "500000342"), (12, "500000999"), (1, "ffffffffffffffff")];
+        let votes = log.map(|(id, zxid)| of(ServerId::any(1), &line(id, zxid)));
+        let votes = votes.map(|it| it.map(|it| (it.epoch, it.zxid.0)));
+        assert_eq!(votes, [Some((5, 0x5_0000_0342)), None, None]);
     }
 }

@@ -113,9 +113,8 @@ fn repaired(zk: &Ensemble<'_>) -> Written {
         .lines()
         .filter(|it| it.starts_with("server 3 is at epoch"));
     let far: Vec<Vec<&str>> = far.map(|it| it.split(", ").take(2).collect()).collect();
-    let is_new = far[0] == [far[1][0], "before its first transaction"];
     assert!(
-        far.len() == 2 && (is_new || far[0] == far[1]),
+        matches!(&far[..], [log, disk] if log == disk || *log == [disk[0], "before its first transaction"]),
         "by its log and by its disk: {repaired:?}"
     );
     assert!(before + 1000 < epoch());

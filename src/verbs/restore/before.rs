@@ -6,14 +6,14 @@ use futures::future::join_all;
 
 use crate::cluster::change::making::Making;
 use crate::engine::Context;
-use crate::engine::log::End;
-use crate::engine::log::end_of;
+use crate::engine::log::last_in;
 use crate::engine::refused::create::refused;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::change::Aim;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::text::count;
 use crate::ensemble::text::servers;
 use crate::error::Error;
 use crate::error::Kind;
@@ -32,9 +32,6 @@ use crate::verbs::restore::top;
 use crate::view::backup::BackupView;
 use crate::zookeeper::vote;
 use crate::zookeeper::vote::Vote;
-
-/// How many lines of a log have a vote for certain: between two stand those about each server that cannot be reached.
-const VOTES: i64 = 500;
 
 /// The rights beyond those of `create` and `restore`.
 const MORE: &[Need] = &[
@@ -167,14 +164,15 @@ pub(super) async fn of_backup(
     top.sort_by_key(|it| &it.path);
     let top = top
         .iter()
-        .map(|it| format!("  {}: {} nodes\n", it.path, it.nodes));
+        .map(|it| format!("  {}: {}\n", it.path, count(it.nodes, "node")));
     let clients: u64 = seen.serving().map(|(_, it)| it.connections).sum();
     let now = match seen.leader() {
         Some((_, it)) => format!(
-            "the ensemble has {} nodes, as after transaction {}, and {clients} clients\n{}",
+            "the ensemble has {} nodes, as after transaction {}, and {}\n{}",
             // A server counts the root twice.
             it.znodes.saturating_sub(1),
             it.zxid,
+            count(clients, "client"),
             Box::pin(top::of(context, seen)).await
         ),
         None => "no server leads\n".to_owned(),
@@ -235,14 +233,8 @@ async fn how_far(context: &Context<'_>, seen: &Observed, id: ServerId) -> String
         .members
         .get(&id)
         .filter(|it| matches!(it.probe, Probe::NotServing));
-    let end = End {
-        lines: VOTES,
-        ..End::default()
-    };
-    let vote = async {
-        let log = end_of(context, looking?.pod.as_ref()?, end).await.ok()??;
-        vote::last_for(id, &log)
-    };
+    // A server that reaches no other votes once, and then only logs that it reaches none.
+    let vote = async { last_in(context, looking?.pod.as_ref()?, |it| vote::of(id, it)).await };
     match vote.await {
         // A leader votes with the first number of its epoch, which no transaction has.
         Some(Vote { epoch, zxid }) if zxid.counter() == 0 => {

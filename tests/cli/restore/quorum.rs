@@ -93,3 +93,27 @@ async fn a_damaged_disk_is_passed_over_only_if_its_epoch_is_older() {
         );
     }
 }
+
+/// A server that reaches no other votes once, and then fills its log with its attempts.
+#[tokio::test(start_paused = true)]
+async fn the_question_tells_the_last_vote_however_long_ago_it_was() {
+    let world = without_quorum([(1, 1); 3]).await;
+    let vote = |zxid| {
+        format!(
+            "2026-12-18T21:13:04Z n.state:LOOKING, n.leader:3, n.peerEpoch:0x1, n.zxid:{zxid}, message\n"
+        )
+    };
+    let attempts = "2026-12-18T21:13:05Z Cannot open channel to 1\n".repeat(5000);
+    let log = [vote("0x0"), vote("0x100000007"), attempts].concat().leak();
+    world
+        .api
+        .store(|store| store.logs = [("zk-server-3-0", &*log)].into());
+    let said = world.zk("repair zk --quorum").await;
+    for told in [
+        "the last transaction of server 2 is not known",
+        "server 3 is at epoch 1, transaction 0x100000007, by its log",
+    ] {
+        assert!(said.stderr.contains(told), "{said}");
+    }
+    assert!(!world.api.log().contains("tailLines"));
+}
