@@ -19,7 +19,8 @@ fn a_followers_service_and_the_leaders_made_again() {
     moved_and_mended(&zk, leader);
     writers.lap("the leader's address, with its restart");
     writers.stop("addresses repaired");
-    with_a_new_secret(&zk, followers[0]);
+    // The hint restarts a follower, which then has the new address before the leader has.
+    with_a_new_secret(&zk, zk.leader());
 }
 
 /// No server knows the password that `repair` needs, and `restart` refuses while an address differs: the hint is no circle.

@@ -3,10 +3,12 @@
 
 use std::collections::BTreeSet;
 
+use crate::ensemble::Member;
 use crate::ensemble::Membership;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 pub use crate::ensemble::addresses::drifted;
+use crate::ensemble::addresses::is_same_host;
 use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::plan::disks;
@@ -47,7 +49,10 @@ pub fn next(seen: &Observed, run: &Run) -> Next {
     let drifted = drifted(seen, config);
     let next = drifted.iter().min_by_key(|id| **id == leader.id);
     match (next, config.version) {
-        (Some(id), Some(version)) => restate(seen, *id, version, leader.id),
+        (Some(id), Some(version)) => {
+            let first = ahead(seen, config, leader).filter(|_| *id == leader.id);
+            restate(seen, first.unwrap_or(*id), version, leader.id)
+        }
         (Some(_), None) => Next::Refuse(Refusal::NoQuorum(Unverified::NoConfig)),
         (None, version) if run.changed && run.barrier != version => {
             Next::Do(Step::Barrier { via: leader.id })
@@ -73,6 +78,21 @@ fn silent(seen: &Observed, config: &Membership) -> impl Iterator<Item = ServerId
     };
     let voters = config.voters().map(|(id, _)| id);
     voters.filter(move |id| !seen.answer_of(*id).is_some_and(plays))
+}
+
+/// A voter that was restarted, and so has the leader's new address before the leader has. To it the new list would be no change
+/// (`ZooKeeper`: `QuorumPeer.processReconfig`): it would go on following a leader that has handed over and commits nothing, and
+/// where the two are a majority, for ever. Stating its own line again gives it the leader's list first.
+fn ahead(seen: &Observed, config: &Membership, leader: &Member) -> Option<ServerId> {
+    let has_it = |list: &Membership| {
+        let both = list.servers.get(&leader.id).zip(leader.address.as_ref());
+        both.is_some_and(|(line, address)| is_same_host(address, &line.host))
+    };
+    let is_ahead = |id: &ServerId| {
+        let list = seen.answer_of(*id).and_then(|it| it.config.as_ref());
+        list.is_some_and(has_it) && !has_it(config)
+    };
+    config.voters().map(|(id, _)| id).find(is_ahead)
 }
 
 fn restate(seen: &Observed, id: ServerId, version: u64, leader: ServerId) -> Next {
@@ -134,6 +154,23 @@ mod tests {
         assert_eq!(next(&seen, &Run::default()), restate(1, 2));
         moved(&mut seen, 3);
         assert_eq!(next(&seen, &Run::default()), restate(3, 1));
+    }
+
+    #[test]
+    fn a_follower_that_has_the_leaders_new_address_gets_the_leaders_list_first() {
+        let mut seen = ensemble();
+        moved(&mut seen, 1);
+        let learns = |seen: &mut Observed, number| {
+            let answer = answer_mut(seen.members.get_mut(&id(number)).unwrap());
+            let line = answer.config.as_mut().unwrap().servers.get_mut(&id(1));
+            "10.9.9.9".clone_into(&mut line.unwrap().host);
+            match next(seen, &Run::default()) {
+                Next::Do(Step::Restate { server, .. }) => server,
+                other => panic!("{other:?}"),
+            }
+        };
+        assert_eq!(learns(&mut seen, 3), id(3));
+        assert_eq!(learns(&mut seen, 1), id(1), "it does not hand over");
     }
 
     #[test]

@@ -29,7 +29,10 @@ impl fmt::Display for Step {
             Self::Start { servers: ids } => write!(f, "start {} without a vote", named(ids)),
             Self::Reconfigure { join, leave, .. } => f.write_str(&changes(join, leave)),
             Self::Restate { server, .. } => {
-                write!(f, "reconfigure: update the address of server {server}")
+                write!(
+                    f,
+                    "reconfigure: list server {server} with the address of its Service"
+                )
             }
             Self::Barrier { .. } => f.write_str("commit a write under the new member list"),
             Self::Stop { servers: ids } => write!(f, "stop {}", named(ids)),
