@@ -1,97 +1,74 @@
-//! Killed at every command of founding, of joining and of a restart, then run again: as if nothing had happened.
+//! The disk as a kill would leave it at every command of founding, of joining and of a restart, then the script again: as if
+//! nothing had happened.
 
 use std::collections::HashSet;
 use std::fs;
 
 use crate::alone::plain;
-use crate::pod::ENDS;
 use crate::pod::Pod;
 use crate::standalone::standalone;
 
-/// Sourced by bash before the script: kills the whole process group before command number `KILL_AT`, subshells included.
+/// Sourced by bash before the script: copies the disk before every command, subshells included. A kill runs no trap, so that is
+/// all that it would leave. A copy counts once it has its mark.
 const HOOK: &str = r#"
 unset BASH_ENV
+copies=0
 step() {
-  local dots
-  printf . >>"$KILL_STEPS"
-  read -r dots <"$KILL_STEPS" || :
-  ((${#dots} < KILL_AT)) || kill -KILL 0
+  local copy=$COPIES/$BASHPID-$((++copies))
+  cp --archive "$ZK_DATA" "$copy" && : >"$copy.whole" || :
 }
 set -o functrace
 trap step DEBUG
 "#;
 
-/// Runs the script until it is killed at that command. Returns whether it was.
-fn killed_at(command: usize, pod: &mut Pod) -> bool {
+/// Runs the script, and then gives the pod each of the disks that it had on the way, and the name of that moment.
+fn with_each_disk(mut pod: Pod, check: impl Fn(&Pod, &str)) {
+    let copies = pod.root().join("copies");
+    fs::create_dir(&copies).unwrap();
     pod.mount("hook", HOOK);
-    let root = pod.root().to_str().unwrap().to_owned();
-    for (name, value) in [
-        ("BASH_ENV", format!("{root}/hook")),
-        ("KILL_STEPS", format!("{root}/steps")),
-        ("KILL_AT", command.to_string()),
-    ] {
-        pod.set(name, &value);
+    let hook = pod.root().join("hook");
+    pod.set("BASH_ENV", hook.to_str().unwrap());
+    pod.set("COPIES", copies.to_str().unwrap());
+    pod.starts();
+    pod.unset("BASH_ENV");
+    let names = fs::read_dir(&copies).unwrap();
+    let names = names.map(|it| it.unwrap().file_name().into_string().unwrap());
+    let names: Vec<String> = names.collect();
+    let (mut seen, mut commands) = (HashSet::new(), 0);
+    for moment in names.iter().filter_map(|it| it.strip_suffix(".whole")) {
+        fs::remove_dir_all(pod.path("")).unwrap();
+        fs::rename(copies.join(moment), pod.path("")).unwrap();
+        if seen.insert(pod.disk()) {
+            check(&pod, moment);
+        }
+        commands += 1;
     }
-    let end = pod.start(ENDS).end();
-    for name in ["BASH_ENV", "KILL_STEPS", "KILL_AT"] {
-        pod.unset(name);
-    }
+    let disks = seen.len();
     assert!(
-        [0, 128 + 9].contains(&end.code),
-        "killed at {command}: {end:?}"
+        60 < commands && 4 < disks,
+        "{commands} commands, {disks} disks: is the hook alive?"
     );
-    end.code != 0
 }
 
 /// Each disk that a kill leaves behind comes out, after a second run, as an uninterrupted run leaves it.
 fn survives_every_kill(pod: fn() -> Pod) {
     let uninterrupted = pod();
     uninterrupted.starts();
-    let mut seen = HashSet::new();
-    let mut command = 1;
-    loop {
-        let mut victim = pod();
-        if !killed_at(command, &mut victim) {
-            break;
-        }
-        if seen.insert(victim.disk()) {
-            victim.starts();
-            assert_eq!(
-                victim.disk(),
-                uninterrupted.disk(),
-                "killed at command {command}"
-            );
-        }
-        command += 1;
-    }
-    assert!(
-        60 < command && 3 < seen.len(),
-        "{command} commands, {} disks: is the hook alive?",
-        seen.len()
-    );
+    with_each_disk(pod(), |victim, moment| {
+        victim.starts();
+        assert_eq!(victim.disk(), uninterrupted.disk(), "killed at {moment}");
+    });
 }
 
 /// Each disk that a kill of a founder leaves behind joins once the ensemble is sealed, whatever the kill left.
 fn never_founds_after_the_seal(pod: fn() -> Pod) {
-    let mut seen = HashSet::new();
-    for command in (1..).step_by(3) {
-        let mut victim = pod();
-        if !killed_at(command, &mut victim) {
-            break;
-        }
-        if seen.insert(victim.disk()) {
-            victim.seal();
-            victim.starts();
-            assert!(!victim.has("initialize"), "killed at command {command}");
-            assert!(
-                victim
-                    .list()
-                    .contains("server.1=10.96.0.1:2888:3888:observer;2181\n"),
-                "killed at command {command}"
-            );
-        }
-    }
-    assert!(4 < seen.len());
+    with_each_disk(pod(), |victim, moment| {
+        victim.seal();
+        victim.starts();
+        assert!(!victim.has("initialize"), "killed at {moment}");
+        let observer = "server.1=10.96.0.1:2888:3888:observer;2181\n";
+        assert!(victim.list().contains(observer), "killed at {moment}");
+    });
 }
 
 /// A member of three whose Services were all made again, with a list that was proposed when it went down.
