@@ -28,10 +28,13 @@ krew: ## the release's archive for this machine, and krew's manifest of it: dist
 test-build:
 	cargo test --locked --no-run --all-targets
 
-test: test-build test-fast ## all tests, those on the test bed too: its real cluster, its kubectl
-	testbed/testbed up
-	failed=0; \
-	(eval "$$(testbed/testbed env)"; cargo test --locked --test parity) || failed=1; \
+# What waits most, the cluster's start and kubectl's deadlines, runs beside what computes most.
+test: test-build ## all tests, those on the test bed too: its real cluster, its kubectl
+	failed=0 log=$$(mktemp); \
+	(testbed/testbed up && eval "$$(testbed/testbed env)" && cargo test --locked --test parity) >"$$log" 2>&1 & \
+	$(MAKE) --no-print-directory test-fast || failed=1; \
+	wait $$! || failed=1; \
+	cat "$$log"; rm "$$log"; \
 	hack/live || failed=1; \
 	exit $$failed
 

@@ -19,7 +19,7 @@ const PATIENCE: Duration = Duration::from_secs(180);
 
 /// How long after a look the next one is, at least; after a long one twice as long as it took, so that looking does not make
 /// slow what is looked at.
-const PACE: Duration = Duration::from_millis(250);
+const PACE: Duration = Duration::from_millis(500);
 const LONGEST_PACE: Duration = Duration::from_secs(2);
 
 /// What a command said, and how it ended.

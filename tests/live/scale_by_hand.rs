@@ -18,15 +18,23 @@ const DELETIONS: usize = 3;
 fn pods_deleted_at_random() {
     let namespace = Namespace::new("storm");
     let zk = namespace.create("zk", &[]);
-    refused_or_warned_and_nothing_changed(&zk);
     let (mut chance, writers) = (Chance::new(), zk.start_writers(1..=3));
     for voters in [5, 3] {
         storm(&zk, &writers, &mut chance, voters);
         writers.lap(&format!("to {voters} in a storm"));
     }
+    writers.stop("3→5→3 in storms");
+}
+
+#[test]
+fn the_pods_of_removed_servers_deleted() {
+    let namespace = Namespace::new("removed");
+    let zk = namespace.create("zk", &[]);
+    refused_or_warned_and_nothing_changed(&zk);
+    let writers = zk.start_writers(1..=3);
     zk.scale_to("--replicas 5").ok();
     a_removed_server_is_restarted(&zk);
-    writers.stop("3→5→3 in storms; 5→3 killed, and the removed restarted");
+    writers.stop("5→3 killed, and the removed restarted");
 }
 
 #[track_caller]

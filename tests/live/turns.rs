@@ -13,8 +13,8 @@ use std::time::Instant;
 
 use crate::failures;
 
-/// How many ensembles run at once: on two cores more only take longer, each.
-const AT_ONCE: usize = 4;
+/// How many ensembles run at once at most, where all of them mostly wait.
+const AT_ONCE: usize = 6;
 
 /// How many of them begin however busy the machine is.
 const ALWAYS: usize = 2;
@@ -31,7 +31,7 @@ const WEIGHT: f64 = 0.2;
 const TIMES: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/live-times");
 
 /// Those that run longest, in their order: what begins last is what the others wait for in the end. `hack/live` tells which.
-const LONGEST: [&str; 12] = [
+const LONGEST: [&str; 25] = [
     "transcripts::of_the_verbs",
     "backup::exact_while_clients_write",
     "in_place::a_backup_and_then_the_last_disk",
@@ -42,8 +42,21 @@ const LONGEST: [&str; 12] = [
     "update_bad::an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses",
     "transcripts::of_the_tour",
     "releases::of_b31775b",
-    "scale_by_hand::pods_deleted_at_random",
+    "scale_by_hand::the_pods_of_removed_servers_deleted",
     "replace::damaged_data_and_a_server_that_serves",
+    "scale_frozen::what_was_begun_waits_for_a_frozen_server",
+    "others::of_the_operator_of_pravega",
+    "others::of_nobody_with_tls",
+    "two_hands::a_disk_is_deleted_late",
+    "others::of_nobody",
+    "others::of_cp_helm_charts",
+    "others::of_the_tutorial_of_kubernetes",
+    "schedule::to_a_claim_to_a_bucket_and_to_another_ensemble",
+    "connection::what_is_printed_answers",
+    "addresses::a_followers_service_and_the_leaders_made_again",
+    "silence::no_answer_is_no_word_against_the_quorum",
+    "rbac::of_the_verbs_that_change_it",
+    "by_hand::the_example_is_read_and_left_alone",
 ];
 
 static STATE: Mutex<State> = Mutex::new(State {

@@ -218,6 +218,8 @@ impl<'a> Place<'a> {
         command
             .args(words.concat())
             .env_clear()
+            // A third of kubectl's start is garbage collection.
+            .env("GOGC", "off")
             .current_dir(self.dir.path());
         command
             .env("HOME", self.dir.path())

@@ -109,7 +109,7 @@ fn writers(zk: &Ensemble<'_>, round: u32) -> [(&'static str, Writing); 2] {
         .namespace
         .field("service", "zk-client", ".spec.clusterIP");
     let both = [
-        ("list", zk.address(1), &["--multis"][..]),
+        ("server 1", zk.address(1), &["--multis"][..]),
         ("service", service, &[]),
     ];
     let both = both.map(|(by, address, flags)| {
