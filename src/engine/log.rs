@@ -114,17 +114,17 @@ pub(crate) async fn end_of(
     Ok(Some(text.trim_end().to_owned()).filter(|text| !gone && !text.is_empty()))
 }
 
-/// The last thing that `find` finds in the whole log of a server's container. None unless the log was read to its end.
+/// What is known after the whole log of a server's container, by what each line adds to it. None unless the log was read to its end.
 pub(crate) async fn last_in<T>(
     context: &Context<'_>,
     pod: &Pod,
-    find: impl Fn(&str) -> Option<T>,
+    after: impl Fn(Option<T>, &str) -> Option<T>,
 ) -> Option<T> {
     let read = async {
         let log = context.cluster.open_log(container(pod), Wanted::default());
         let (mut log, mut last) = (log.await.ok()?, None);
         while let Some((_, line)) = log.next().await.ok()? {
-            last = find(&line).or(last);
+            last = after(last, &line);
         }
         last
     };

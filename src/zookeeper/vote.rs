@@ -14,8 +14,13 @@ pub(crate) struct Vote {
     pub(crate) zxid: Zxid,
 }
 
-/// The vote for this server in a line of a log. Each election begins with its own; one without data has none.
-pub(crate) fn of(id: ServerId, line: &str) -> Option<Vote> {
+/// What a line of a log tells of the vote for this server. A voter begins each election with its own; an observer, or one without
+/// data, has none, whatever it had in an earlier election.
+pub(crate) fn after(last: Option<Vote>, id: ServerId, line: &str) -> Option<Vote> {
+    of(id, line).or(last.filter(|_| !line.contains("New election. My id")))
+}
+
+fn of(id: ServerId, line: &str) -> Option<Vote> {
     let (_, line) = line.split_once(&format!("n.state:LOOKING, n.leader:{id},"))?;
     let number = |name: &str| {
         let (digits, _) = line.split_once(name)?.1.split_once(',')?;
@@ -42,5 +47,11 @@ mod tests {
         let votes = log.map(|(id, zxid)| of(ServerId::any(1), &line(id, zxid)));
         let votes = votes.map(|it| it.map(|it| (it.epoch, it.zxid.0)));
         assert_eq!(votes, [Some((5, 0x5_0000_0342)), None, None]);
+        let vote = of(ServerId::any(1), &line(1, "7"));
+        let later = |line| after(vote, ServerId::any(1), line);
+        assert_eq!(
+            ["Cannot open channel", "New election. My id = 1"].map(later),
+            [vote, None]
+        );
     }
 }

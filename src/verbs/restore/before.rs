@@ -234,7 +234,12 @@ async fn how_far(context: &Context<'_>, seen: &Observed, id: ServerId) -> String
         .get(&id)
         .filter(|it| matches!(it.probe, Probe::NotServing));
     // A server that reaches no other votes once, and then only logs that it reaches none.
-    let vote = async { last_in(context, looking?.pod.as_ref()?, |it| vote::of(id, it)).await };
+    let vote = async {
+        last_in(context, looking?.pod.as_ref()?, |last, line| {
+            vote::after(last, id, line)
+        })
+        .await
+    };
     match vote.await {
         // A leader votes with the first number of its epoch, which no transaction has.
         Some(Vote { epoch, zxid }) if zxid.counter() == 0 => {
