@@ -8,6 +8,7 @@ use crate::engine::Context;
 use crate::engine::ask::may_ask;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::addresses::mending;
 use crate::ensemble::intent::size::quorum;
 use crate::error::Error;
 use crate::error::Kind;
@@ -63,7 +64,6 @@ pub(crate) async fn refused(
     let error = Error::new(Kind::Refused, text);
     let in_namespace = |command: &str| context.in_namespace(command);
     let status = in_namespace(&format!("kubectl zk status {}", seen.name));
-    let repair = in_namespace(&format!("kubectl zk repair {} --addresses", seen.name));
     match refusal {
         Refusal::Unseen(_) => match context.cluster.see_whole(&seen.name).await {
             Err(fault) => fault.into(),
@@ -88,12 +88,12 @@ pub(crate) async fn refused(
             let others_have_all = quorum(*voters) <= *lasting || disks::are_safe(seen);
             with_ways_out(error, seen, going, others_have_all, in_namespace)
         }
-        Refusal::Drifted(_) => error.hint(repair),
+        Refusal::Drifted(_) | Refusal::Alone(_) => error.hint(mending(seen)),
         Refusal::Misled(_) | Refusal::OtherImage(_) => error.hint(in_namespace(&format!(
             "kubectl zk update {} --force-conflicts",
             seen.name
         ))),
-        Refusal::Unsynced { .. } if drifted(seen) => error.hint(repair),
+        Refusal::Unsynced { .. } if drifted(seen) => error.hint(mending(seen)),
         Refusal::Stuck(stuck) => {
             let error = match stuck.iter().find_map(|(id, _)| fix(seen, *id)) {
                 Some(fix) => error.hint(in_namespace(&fix)),

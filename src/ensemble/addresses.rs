@@ -1,8 +1,10 @@
-//! The addresses in a member list against those of the servers' Services. Knows which differ; not what to do about it.
+//! The addresses in a member list against those of the servers' Services. Knows which differ, and which command
+//! mends that; not how.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
 
+use crate::ensemble::Ensemble;
 use crate::ensemble::Membership;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -27,6 +29,30 @@ pub fn drifted(seen: &Observed, config: &Membership) -> BTreeSet<ServerId> {
     };
     let lines = config.servers.iter().filter(differs);
     lines.map(|(id, _)| *id).collect()
+}
+
+/// The only voter, if it has another address than its list says. A leader hands over when its address is reconfigured, and fails
+/// where there is nobody to hand over to (`ZooKeeper`: `Leader.getDesignatedLeader`).
+pub(crate) fn moved_alone(seen: &Observed) -> Option<ServerId> {
+    let mut voters = seen.committed()?.voters();
+    let (id, line) = voters.next().filter(|_| voters.next().is_none())?;
+    let address = seen.members.get(&id)?.address.as_ref()?;
+    (!is_same_host(address, &line.host)).then_some(id)
+}
+
+/// The command that brings the addresses into the list. The only voter takes them when it starts. Its container alone is ended
+/// where `restart` refuses: its data would end with its pod, or observers would not be in sync with it meanwhile.
+pub(crate) fn mending(seen: &Observed) -> String {
+    let (name, namespace) = (&seen.name, &seen.namespace);
+    let is_ephemeral = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
+    match moved_alone(seen) {
+        Some(id) if is_ephemeral || 1 < seen.members.len() => {
+            let pod = name.pod(id);
+            format!("kubectl exec {pod} -n {namespace} -- bash -c 'kill 1'")
+        }
+        Some(_) => format!("kubectl zk restart {name} -n {namespace}"),
+        None => format!("kubectl zk repair {name} --addresses -n {namespace}"),
+    }
 }
 
 /// Whether two texts are one host: an IPv6 address has many spellings, and Java's (`fd00:0:0:0:0:0:0:1`) is not Kubernetes'

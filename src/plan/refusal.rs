@@ -115,6 +115,9 @@ pub enum Refusal {
     /// Addresses in the list that no longer match the Services: joining servers could not reach these servers.
     #[error("the member list has a different address for {} than {}", servers(.0.iter().copied()), if .0.len() == 1 { "its Service" } else { "their Services" })]
     Drifted(BTreeSet<ServerId>),
+    /// The only voter has a new address: there is no other to lead while the list changes.
+    #[error("server {0} is the only voter, and can take its new address only when it starts")]
+    Alone(ServerId),
     /// Services that do not lead to their servers: one that restarts could not reach these.
     #[error("{}: a server that restarts could not reach {}", misled(.0), if .0.len() == 1 { "it" } else { "them" })]
     Misled(BTreeSet<ServerId>),

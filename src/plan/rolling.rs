@@ -60,7 +60,11 @@ impl Roll<'_> {
         let Some((_, leader)) = self.seen.leader() else {
             return Some(Next::Refuse(Refusal::NoQuorum(self.seen.unverified())));
         };
-        let list = leader.config.as_ref();
+        // An only server takes its address when it starts, and has no other to reach.
+        let list = leader
+            .config
+            .as_ref()
+            .filter(|_| 1 < self.seen.members.len());
         let drifted = list.map(|list| addresses::drifted(self.seen, list));
         if let Some(drifted) = drifted.filter(|ids| !ids.is_empty()) {
             return Some(Next::Refuse(Refusal::Drifted(drifted)));

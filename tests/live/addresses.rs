@@ -21,6 +21,7 @@ fn a_followers_service_and_the_leaders_made_again() {
     writers.stop("addresses repaired");
     // The hint restarts a follower, which then has the new address before the leader has.
     with_a_new_secret(&zk, zk.leader());
+    zk.await_healthy();
 }
 
 /// No server knows the password that `repair` needs, and `restart` refuses while an address differs: the hint is no circle.
@@ -46,7 +47,6 @@ pub(crate) fn with_a_new_secret(zk: &Ensemble<'_>, id: u8) {
     );
     zk.namespace.zk(&["status", "zk", "--wait=synced"]).ok();
     zk.namespace.zk(&repair).ok();
-    zk.await_healthy();
 }
 
 /// Whoever joins learns the list with the old address, and could not reach the leader there.

@@ -1,6 +1,7 @@
 //! One server, and servers without disks.
 
 use crate::addresses::with_a_new_secret;
+use crate::causes::typed;
 use crate::namespace::Namespace;
 
 #[test]
@@ -12,6 +13,9 @@ fn one_server_keeps_its_data() {
     zk.delete_pods();
     zk.await_healthy();
     with_a_new_secret(&zk, 1);
+    // The restart gave the server its address, and left the file of addresses as it was.
+    typed(zk.status()["findings"][0]["fix"].as_str().unwrap());
+    zk.await_healthy();
     zk.verify(&written);
 }
 

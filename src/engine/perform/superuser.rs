@@ -84,12 +84,7 @@ fn relearns(seen: &Observed) -> String {
     let leader = seen.leader().map(|(leader, _)| leader.id);
     let mut followers = seen.voters_in_sync().into_iter();
     let follower = followers.find(|id| Some(*id) != leader);
-    let lasts = seen.ensemble().is_some_and(|it| !it.is_ephemeral());
-    let only = leader.filter(|_| lasts && seen.members.len() == 1);
-    match follower
-        .or(only)
-        .filter(|_| seen.committed().is_some_and(differ))
-    {
+    match follower.filter(|_| seen.committed().is_some_and(differ)) {
         Some(id) => format!("kubectl delete pod {}", seen.name.pod(id)),
         None => format!("kubectl zk restart {}", seen.name),
     }

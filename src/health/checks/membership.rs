@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::addresses::mending;
 use crate::ensemble::membership::ITSELF;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::text::join;
@@ -68,11 +69,10 @@ fn configurations(seen: &Observed) -> Vec<Case> {
         };
         let ours = config.version == committed.version && seen.is_ours();
         let fix = if ours {
-            format!("kubectl zk repair {} --addresses", seen.name)
+            mending(seen)
         } else {
-            format!("kubectl zk exec {} conf", seen.name)
+            in_namespace(seen, &format!("kubectl zk exec {} conf", seen.name))
         };
-        let fix = in_namespace(seen, &fix);
         Some(Case::new(what).about([member.id]).mended_by(fix))
     };
     seen.members.values().filter_map(differs).collect()

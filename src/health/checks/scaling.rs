@@ -6,6 +6,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::addresses::is_same_host;
+use crate::ensemble::addresses::mending;
 use crate::ensemble::change::Verb;
 use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::membership::Role;
@@ -101,10 +102,7 @@ fn addresses(seen: &Observed) -> Vec<Case> {
         let what = format!(
             "server {id} is at {address} (Service {service}), but the member list says {host}: the others cannot reach it there"
         );
-        let fix = format!("kubectl zk repair {} --addresses", seen.name);
-        Case::new(what)
-            .about([id])
-            .mended_by(in_namespace(seen, &fix))
+        Case::new(what).about([id]).mended_by(mending(seen))
     };
     moved.map(case).collect()
 }

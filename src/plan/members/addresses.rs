@@ -1,5 +1,6 @@
 //! How the member list comes to have the addresses that the servers' Services have: each differing line is stated again, one
-//! at a time, the leader's last, as its own text is what makes it step down (`ZooKeeper`: `Leader.getDesignatedLeader`).
+//! at a time, the leader's last, as its own text is what makes it step down (`ZooKeeper`: `Leader.getDesignatedLeader`). Before
+//! that, all voters must have the leader's text.
 
 use std::collections::BTreeSet;
 
@@ -9,6 +10,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 pub use crate::ensemble::addresses::drifted;
 use crate::ensemble::addresses::is_same_host;
+use crate::ensemble::addresses::moved_alone;
 use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::plan::disks;
@@ -31,6 +33,9 @@ pub fn next(seen: &Observed, run: &Run) -> Next {
         let why = seen.unverified();
         return undecided(run, Refusal::NoQuorum(why.clone()), Reason::Quorum(why));
     };
+    if let Some(id) = moved_alone(seen) {
+        return Next::Refuse(Refusal::Alone(id));
+    }
     // Nothing is deleted for it: a server whose disk is being deleted may get a new address.
     let (going, first) = (disks::going(seen), !run.changed);
     if let Some(refusal) = disks::refused(seen, &going).filter(|_| first) {

@@ -35,14 +35,25 @@ fn moved(size: Goal, leader: ServerId, servers: &BTreeSet<ServerId>) -> World {
     world
 }
 
-/// Each step restates one line that differs, the leader's after the others, through a server that the step is not about.
+/// They have started again, and have all addresses.
+fn restarted(world: &mut World, servers: &[ServerId]) {
+    let mut list = world.list.clone();
+    for (id, line) in &mut list.servers {
+        line.host = world.seen.members[id].address.clone().unwrap();
+    }
+    for id in servers {
+        answer_mut(world.seen.members.get_mut(id).unwrap()).config = Some(list.clone());
+    }
+}
+
+/// Each step restates one line that differs, through a server that the step is not about. The leader's comes after the others,
+/// and is a change to every voter; the line of one to which it would be none comes before.
 fn check(world: &World, step: &Step, wrote: bool) {
     let seen = &world.seen;
     let leader = seen.leader().map(|(leader, _)| leader.id).unwrap();
-    let by_it = |id: &ServerId| {
-        let answer = seen.answer_of(*id);
-        answer.is_some_and(|it| it.votes() && it.config.as_ref() == Some(&world.list))
-    };
+    let list_of = |id: &ServerId| seen.answer_of(*id).filter(|it| it.votes())?.config.as_ref();
+    let by_it = |id: &ServerId| list_of(id).is_some_and(|it| it.version == world.list.version);
+    let is_ahead = |id: &ServerId| list_of(id) != Some(&world.list);
     assert!(voters(&world.list).iter().all(by_it), "all are in sync");
     let differs = drifted(seen, &world.list);
     match step {
@@ -51,12 +62,12 @@ fn check(world: &World, step: &Step, wrote: bool) {
             version,
             via,
         } => {
-            assert!(differs.contains(server) && world.list.version == Some(*version));
-            assert!(
-                *server != leader || differs.len() == 1,
-                "the leader is last"
-            );
-            assert!(by_it(via) && (via != server || voters(&world.list).len() == 1));
+            assert!(differs.contains(server) || is_ahead(server));
+            assert!(world.list.version == Some(*version) && by_it(via));
+            if *server == leader {
+                assert!(differs.len() == 1 && *via != leader, "the leader is last");
+                assert!(!voters(&world.list).iter().any(is_ahead));
+            }
         }
         Step::Barrier { via } => assert!(differs.is_empty() && by_it(via) && !wrote),
         other => panic!("{other:?}"),
@@ -94,11 +105,23 @@ fn every_address_comes_to_the_list() {
         let all: Vec<ServerId> = size.roles().into_keys().collect();
         for servers in subsets(&all) {
             for leader in size.voters.ids() {
-                let mut world = moved(size, leader, &servers);
-                assert_eq!(drive(&mut world), servers.len());
-                let stated = |id: &ServerId| world.list.servers[id].host == format!("new-{id}");
-                assert!(all.iter().all(|id| stated(id) == servers.contains(id)));
-                cases += 1;
+                let others = size.voters.ids().filter(|id| *id != leader);
+                let others: Vec<ServerId> = others.collect();
+                if others.is_empty() && servers.contains(&leader) {
+                    let world = moved(size, leader, &servers);
+                    let refusal = refused(next(&world.seen, &Run::default()));
+                    assert_eq!(refusal, Refusal::Alone(leader));
+                    continue;
+                }
+                for count in 0..=others.len() {
+                    let mut world = moved(size, leader, &servers);
+                    restarted(&mut world, &others[..count]);
+                    let is_one_more = 0 < count && servers == [leader].into();
+                    assert_eq!(drive(&mut world), servers.len() + usize::from(is_one_more));
+                    let stated = |id: &ServerId| world.list.servers[id].host == format!("new-{id}");
+                    assert!(all.iter().all(|id| stated(id) == servers.contains(id)));
+                    cases += 1;
+                }
             }
         }
     }
