@@ -7,7 +7,7 @@ SHELL := bash
 fast := $(patsubst tests/%.rs,%,$(wildcard tests/*.rs)) $(patsubst tests/%/main.rs,%,$(wildcard tests/*/main.rs))
 fast := $(filter-out live parity,$(fast))
 
-.PHONY: help demo demo-down build krew test test-build test-fast lint docs screens bench chaos soak
+.PHONY: help demo demo-down build krew test test-build test-fast test-parity lint docs screens bench chaos soak
 
 help: ## print this
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -28,15 +28,14 @@ krew: ## the release's archive for this machine, and krew's manifest of it: dist
 test-build:
 	cargo test --locked --no-run --all-targets
 
-# What waits most, the cluster's start and kubectl's deadlines, runs beside what computes most.
+# What waits most, for kubectl's deadlines, runs beside what computes most.
 test: test-build ## all tests, those on the test bed too: its real cluster, its kubectl
-	failed=0 log=$$(mktemp); \
-	(testbed/testbed up && eval "$$(testbed/testbed env)" && cargo test --locked --test parity) >"$$log" 2>&1 & \
-	$(MAKE) --no-print-directory test-fast || failed=1; \
-	wait $$! || failed=1; \
-	cat "$$log"; rm "$$log"; \
-	hack/live || failed=1; \
-	exit $$failed
+	testbed/testbed up
+	$(MAKE) --no-print-directory --jobs 2 --output-sync --keep-going test-fast test-parity
+	hack/live
+
+test-parity:
+	cargo test --locked --test parity
 
 test-fast: ## the tests that need no cluster
 	testbed/unittest

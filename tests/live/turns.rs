@@ -31,7 +31,7 @@ const WEIGHT: f64 = 0.2;
 const TIMES: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/live-times");
 
 /// Those that run longest, in their order: what begins last is what the others wait for in the end. `hack/live` tells which.
-const LONGEST: [&str; 25] = [
+const LONGEST: &[&str] = &[
     "transcripts::of_the_verbs",
     "backup::exact_while_clients_write",
     "in_place::a_backup_and_then_the_last_disk",
@@ -57,6 +57,21 @@ const LONGEST: [&str; 25] = [
     "silence::no_answer_is_no_word_against_the_quorum",
     "rbac::of_the_verbs_that_change_it",
     "by_hand::the_example_is_read_and_left_alone",
+    "scale_observers::observers_come_vote_and_go",
+    "lost_disk::a_disk_wiped_under_a_pod_while_the_one_with_the_data_is_away",
+    "scale_leader::the_leader_leaves",
+    "others::of_nobody_with_sasl",
+    "others::of_altinity",
+    "going_disks::a_limit_that_is_too_small",
+    "others::of_strimzi",
+    "mended::a_quota_on_pods_and_one_on_disks",
+    "others::of_the_chart_of_bitnami",
+    "pipelines::what_kubectl_applied_is_changed_without_force",
+    "going_disks::two_of_three",
+    "krew::installed_used_upgraded_and_gone",
+    "addresses::the_leaders_service_made_again_and_nobody_restarted",
+    "mended::an_identity_that_was_removed",
+    "by_hand_shapes::several_shapes_beside_one_of_ours",
 ];
 
 static STATE: Mutex<State> = Mutex::new(State {

@@ -14,8 +14,8 @@ const HOOK: &str = r#"
 unset BASH_ENV
 copies=0
 step() {
-  local copy=$COPIES/$BASHPID-$((++copies))
-  cp --archive "$ZK_DATA" "$copy" && : >"$copy.whole" || :
+  local copy=$COPIES/line-${BASH_LINENO[0]}-$BASHPID-$((++copies))
+  cp --archive "$ZK_DATA" "$copy" && : >"$copy.whole" || : >"$COPIES/failed"
 }
 set -o functrace
 trap step DEBUG
@@ -31,6 +31,7 @@ fn with_each_disk(mut pod: Pod, check: impl Fn(&Pod, &str)) {
     pod.set("COPIES", copies.to_str().unwrap());
     pod.starts();
     pod.unset("BASH_ENV");
+    assert!(!copies.join("failed").exists(), "a copy failed");
     let names = fs::read_dir(&copies).unwrap();
     let names = names.map(|it| it.unwrap().file_name().into_string().unwrap());
     let names: Vec<String> = names.collect();
