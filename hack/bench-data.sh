@@ -58,10 +58,11 @@ bench_copy() {
     row "$what" "$(seconds "${ours[0]}")" "a walk with 64 requests in flight: $(seconds "$walk")" "$ratio times faster" "≥ 20" "$ratio" ">=" 20
     inside write 10 >/dev/null
     ours=() raws=()
-    for ((i = 0; i < 3; i++)); do
+    for ((i = 0; i < rounds; i++)); do
         raws+=("$(inside write 10)")
         ours+=("$(inside write 10 & sleep 3 && backup "$1" && wait)")
     done
+    say "99th percentiles without a backup: ${raws[*]}; with one: ${ours[*]}"
     calm=$(median "${raws[@]}") during=$(median "${ours[@]}")
     ratio=$(scaled "$during" "$calm" 2)
     row "a writer's 99th percentile over 10 s, with a backup in them" "$during ms" "without: $calm ms" "$ratio times it" "≤ 1.1" "$ratio" "<=" 1.1
