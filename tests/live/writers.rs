@@ -15,10 +15,10 @@ use crate::run::await_until;
 
 /// Slow enough to leave the servers time for other things, and to read everything back at once: a write costs three servers some
 /// 3 ms of processor. The writers of `make chaos` pause for 5 ms.
-const PACE: [&str; 2] = ["--pause", "200"];
+const PACE: [&str; 2] = ["--pause", "100"];
 
 /// How many more acknowledgements of each show that it has gone on.
-const GONE_ON: usize = 5;
+const GONE_ON: usize = 10;
 
 /// Both writers.
 pub(crate) struct Writers<'a> {
