@@ -29,7 +29,7 @@ const LONGEST: Duration = Duration::from_secs(1);
 const AT_ONCE: Duration = Duration::from_millis(5);
 
 /// The longest that it becomes while something is about to happen that no news tell of, and for how long that is expected.
-const NEAR: (Duration, Duration) = (Duration::from_millis(500), Duration::from_secs(10));
+const NEAR: (Duration, Duration) = (Duration::from_millis(250), Duration::from_secs(10));
 
 /// Tells that something may have changed; it ends where nobody can tell.
 pub(crate) type News = BoxStream<'static, ()>;
@@ -40,6 +40,7 @@ pub struct Pace {
     seen: RefCell<String>,
     changed: Cell<Instant>,
     news: RefCell<Option<News>>,
+    quiet: Cell<bool>,
 }
 
 impl Default for Pace {
@@ -49,6 +50,7 @@ impl Default for Pace {
             seen: RefCell::default(),
             changed: Cell::new(Instant::now()),
             news: RefCell::default(),
+            quiet: Cell::new(false),
         }
     }
 }
@@ -88,35 +90,44 @@ impl Pace {
         }
     }
 
+    /// Whether news could have come during the last wait, and none did.
+    pub(crate) fn is_quiet(&self) -> bool {
+        self.quiet.get()
+    }
+
     async fn wait(&self) {
         let now = self.next.get();
-        let told = listen(self.news.take(), now);
+        self.quiet.set(true);
+        let told = self.listen(now);
         let (news, ()) = join(told, tokio::time::sleep(now.min(FIRST))).await;
-        let news = news.and_then(heard);
+        let news = news.and_then(|news| self.heard(news));
         if news.is_none() {
+            self.quiet.set(false);
             tokio::time::sleep(now.saturating_sub(FIRST)).await;
         }
         let longer = if news.is_some() { now * 2 } else { now * 5 / 4 };
         self.next.set(longer.clamp(FIRST, LONGEST));
         self.news.replace(news);
     }
-}
 
-/// Waits for news, at most so long; gives who tells them, if more may come.
-async fn listen(news: Option<News>, longest: Duration) -> Option<News> {
-    let mut news = news?;
-    match tokio::time::timeout(longest, news.next()).await {
-        Ok(None) => None,
-        _ => Some(news),
+    /// Waits for news, at most so long; gives who tells them, if more may come.
+    async fn listen(&self, longest: Duration) -> Option<News> {
+        let mut news = self.news.take()?;
+        if let Ok(told) = tokio::time::timeout(longest, news.next()).await {
+            self.quiet.set(false);
+            told?;
+        }
+        Some(news)
     }
-}
 
-/// What has come meanwhile is heard: one look is for all of it.
-fn heard(mut news: News) -> Option<News> {
-    while let Some(told) = news.next().now_or_never() {
-        told?;
+    /// What has come meanwhile is heard: one look is for all of it.
+    fn heard(&self, mut news: News) -> Option<News> {
+        while let Some(told) = news.next().now_or_never() {
+            self.quiet.set(false);
+            told?;
+        }
+        Some(news)
     }
-    Some(news)
 }
 
 /// Runs `step` until it gives a value, at most for `timeout`, or until a signal comes.

@@ -1,9 +1,11 @@
 //! Drives a plan to its end: look, decide, do, look again. Every wait has its reason on the screen; what is done is said
 //! before it is done. Must not know which plan it is.
 
+mod driven;
 mod look;
 mod memory;
 
+use std::cell::Cell;
 use std::cell::RefCell;
 use std::time::Duration;
 
@@ -46,6 +48,8 @@ use crate::ui::Progress;
 use crate::ui::render;
 use crate::view::steps::StepsView;
 
+pub(crate) use crate::engine::drive::driven::Driven;
+
 /// How long what may pass is given to pass before it counts: an election, a server that just comes back.
 const GRACE: Duration = Duration::from_secs(10);
 
@@ -73,38 +77,29 @@ pub(crate) struct Drive<'a, N> {
     pub(crate) output: &'a Format,
 }
 
-/// What was done, and how it is now.
-pub(crate) struct Driven {
-    pub(crate) seen: Observed,
-    pub(crate) steps: Vec<Step>,
-}
-
-impl Driven {
-    /// Nothing was to be done.
-    pub(crate) fn nothing(seen: Observed) -> Self {
-        Self {
-            seen,
-            steps: Vec::new(),
-        }
-    }
-}
-
 /// Whether nothing is to be done, and waited for: then nothing is announced.
 pub(crate) fn is_idle(seen: &Observed, plan: &Plan) -> bool {
     plan.steps.is_empty() && plan.waits.is_none() && seen.change.is_none() && !seen.updating
 }
 
 impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
-    /// The first look, and every step from there to the goal if nothing fails. What may pass is looked at again.
-    pub(crate) async fn preview(&self, aim: &Aim) -> Result<(Observed, Plan), Error> {
+    /// Every step from what was just seen to the goal if nothing fails. What may pass is looked at again.
+    pub(crate) async fn preview(
+        &self,
+        aim: &Aim,
+        seen: &Observed,
+    ) -> Result<(Observed, Plan), Error> {
         let began = Instant::now();
         let progress = RefCell::new(Progress::new(self.context.ui));
         let memory = RefCell::new(Memory::default());
         let look = Look::new(self.context, self.name);
+        let first = Cell::new(Some(seen.clone()));
         let step = || async {
-            let Some(seen) = look.whole(&memory).await? else {
-                return Ok(None);
+            let seen = match first.take() {
+                None => look.whole(&memory).await?,
+                first => first,
             };
+            let Some(seen) = seen else { return Ok(None) };
             turn::check(self.context, &seen, aim, &self.doing).await?;
             match simulate::plan(seen.clone(), Run::default(), &self.next) {
                 Ok(plan) => Ok(Some((seen, plan))),
@@ -138,7 +133,7 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
             (self.next)(seen, &memory.run)
         };
         let step = || async {
-            let Some(decided) = look.decided(&memory, decide).await? else {
+            let Some(decided) = look.decided(&memory, pace.is_quiet(), decide).await? else {
                 return Ok(None);
             };
             let Decided { seen, looked, next } = decided;

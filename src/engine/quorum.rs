@@ -71,7 +71,8 @@ pub(crate) async fn wait(
     };
     let step = || async {
         let waits = |next: &Next| matches!(next, Next::Wait(_));
-        let Decided { seen, next, .. } = match looking.decided(decide, waits, |_| false).await {
+        let decided = looking.decided(pace.is_quiet(), decide, waits, |_| false);
+        let Decided { seen, next, .. } = match decided.await {
             // Its servers were recreated after someone had begun to delete it: the rest went with the intent.
             Ok(Some(decided)) if !decided.seen.is_ours() => return Err(gone(context, name)),
             Ok(Some(decided)) => decided,
@@ -106,6 +107,9 @@ pub(crate) async fn wait(
             }
             Next::Wait(why) => {
                 may_ask(context, &seen).await?;
+                if seen.members.values().any(Member::is_about_to_serve) {
+                    pace.expect();
+                }
                 *last.borrow_mut() = waits_for(&seen, why);
                 Ok(None)
             }

@@ -86,7 +86,7 @@ async fn announce(
     aim: &Aim,
     doing: &Doing<'_>,
 ) -> Result<Result<Option<Announced>, Fault>, Error> {
-    let seen = match context.cluster.observe(name, Asking::default()).await {
+    let seen = match Box::pin(look(context, name)).await {
         Ok(Some(seen)) => seen,
         Ok(None) => return Err(gone(context, name)),
         Err(fault) => return Ok(Err(fault)),
@@ -113,6 +113,15 @@ async fn announce(
         Ok(Set::Stale) => Ok(None),
         Err(fault) => Err(fault),
     })
+}
+
+/// The servers are asked only where a change is announced: they tell how far it has come.
+async fn look(context: &Context<'_>, name: &EnsembleName) -> Result<Option<Observed>, Fault> {
+    let cluster = context.cluster;
+    match cluster.observe(name, Asking::nobody()).await? {
+        Some(seen) if seen.change.is_some() => cluster.observe(name, Asking::default()).await,
+        seen => Ok(seen),
+    }
 }
 
 /// The current disk of the server to be replaced.

@@ -9,11 +9,11 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::membership::Role;
-use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::ensemble::text::servers;
 use crate::plan::refusal::Refusal;
@@ -191,11 +191,7 @@ impl Reason {
 
     /// Whether it may end at any moment, seconds before a pod shows that: a joining server runs, and is being filled.
     pub(crate) fn is_near(&self, seen: &Observed) -> bool {
-        let runs = |id| {
-            seen.members
-                .get(id)
-                .is_some_and(|it| matches!(it.probe, Probe::NotServing))
-        };
+        let runs = |id| seen.members.get(id).is_some_and(Member::is_about_to_serve);
         matches!(self, Self::Joining(id, _) if runs(id))
     }
 }
@@ -207,14 +203,18 @@ fn because(why: Option<&String>) -> String {
 impl Step {
     /// Whether it has its effect when it is done: no controller and no server has work to do after it.
     pub(crate) fn is_immediate(&self) -> bool {
-        matches!(
-            self,
+        match self {
+            // No leader hands over for it.
+            Self::Reconfigure { join, leave, .. } => {
+                leave.is_empty() && join.values().all(|role| *role == Role::Participant)
+            }
             Self::Seal
-                | Self::Intend { .. }
-                | Self::Budget { .. }
-                | Self::Barrier { .. }
-                | Self::Wish { .. }
-        )
+            | Self::Intend { .. }
+            | Self::Budget { .. }
+            | Self::Barrier { .. }
+            | Self::Wish { .. } => true,
+            _ => false,
+        }
     }
 
     /// Whether servers lose their vote, or data goes: to be asked about before it is done.

@@ -65,9 +65,9 @@ async fn after_a_step_it_looks_at_once_and_then_as_after_a_change() {
 
 #[tokio::test(start_paused = true)]
 async fn what_is_expected_is_looked_for_often_but_not_for_ever() {
-    let waits = waits(24, |pace, _| pace.expect()).await;
-    assert_eq!(waits[..4], [150, 300, 500, 500]);
-    assert_eq!(waits[21..], [500, 1000, 1000]);
+    let waits = waits(44, |pace, _| pace.expect()).await;
+    assert_eq!(waits[..3], [150, 250, 250]);
+    assert_eq!(waits[40..], [250, 500, 1000, 1000]);
 }
 
 /// When each look is, in milliseconds, where news come at these times, and then end if `ends`.
@@ -96,6 +96,17 @@ async fn news_end_the_wait_and_what_comes_together_is_one() {
     assert_eq!(quiet, [0, 150, 450, 1050, 2050, 3050, 4050]);
     let busy = told(7, &[1200, 1210, 1220, 2000], false).await;
     assert_eq!(busy, [0, 150, 450, 1050, 1200, 1350, 2000]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn it_is_quiet_only_where_news_could_have_come() {
+    let one = futures::stream::iter([()]).chain(futures::stream::pending());
+    let (told, untold) = (Pace::told_by(one.boxed()), Pace::default());
+    assert!(!told.is_quiet());
+    for is_quiet in [false, true] {
+        join(told.wait(), untold.wait()).await;
+        assert_eq!((told.is_quiet(), untold.is_quiet()), (is_quiet, false));
+    }
 }
 
 #[tokio::test(start_paused = true)]

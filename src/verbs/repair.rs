@@ -140,7 +140,7 @@ impl RepairArgs {
 /// # Errors
 /// A refusal, before anything is touched; a fault; the deadline.
 pub async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error> {
-    ours(context, &args.name, "repair").await?;
+    let first = ours(context, &args.name, "repair").await?;
     let drive = Drive {
         context,
         name: &args.name,
@@ -152,7 +152,7 @@ pub async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error>
         output: &args.output,
     };
     let aim = Aim::of(Verb::Repair);
-    let (seen, plan) = drive.preview(&aim).await?;
+    let (seen, plan) = drive.preview(&aim, &first).await?;
     if args.dry_run != DryRun::None {
         let steps = whole(context, &seen, plan)?;
         let what = ("repaired", args.dry_run);

@@ -97,7 +97,7 @@ pub struct ReplaceArgs {
 /// # Errors
 /// A refusal, before anything is touched; a fault; a server that does not come back; the deadline.
 pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error> {
-    ours(context, &args.name, "replace a server of").await?;
+    let first = ours(context, &args.name, "replace a server of").await?;
     let id = args.id;
     let what = format!("replace server {id} of");
     let may_empty = Cell::new(true);
@@ -124,7 +124,7 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
         timeout: args.how.timeout,
         output: &args.how.output,
     };
-    let (seen, plan) = drive.preview(&aim).await?;
+    let (seen, plan) = drive.preview(&aim, &first).await?;
     if args.how.is_dry_run() {
         return args
             .how

@@ -127,7 +127,7 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
         timeout: args.how.timeout,
         output: &args.how.output,
     };
-    let (seen, plan) = drive.preview(&aim).await?;
+    let (seen, plan) = drive.preview(&aim, &first).await?;
     let restarted = whom.ids(&first);
     warn_of_others(context, &first, |finding| {
         finding.servers.iter().any(|id| restarted.contains(id))

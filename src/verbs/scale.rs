@@ -113,7 +113,7 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
         output: &args.output,
     };
     let aim = aim(goal);
-    let (seen, plan) = drive.preview(&aim).await?;
+    let (seen, plan) = drive.preview(&aim, &first).await?;
     check_current(&args, &seen)?;
     if args.dry_run != DryRun::None {
         return dry_run(context, &args, &seen, &wish, plan).await;

@@ -88,7 +88,7 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         timeout: args.how.timeout,
         output: &args.how.output,
     };
-    let (seen, plan) = drive.preview(&aim).await?;
+    let (seen, plan) = drive.preview(&aim, &first).await?;
     if args.how.is_dry_run() {
         return args.how.planned(context, &seen, plan, done_as(&args));
     }

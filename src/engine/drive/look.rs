@@ -32,21 +32,22 @@ impl<'a> Look<'a> {
         }
     }
 
-    /// Everything; none while the API server is down, which is remembered.
+    /// Everything, asked as patiently as at a verb's first look; none while the API server is down, which is remembered.
     pub(crate) async fn whole(&self, memory: &RefCell<Memory>) -> Result<Option<Observed>, Error> {
-        let found = self.context.cluster.observe(self.name, asking()).await;
-        self.there(memory, found)
+        let found = self.context.cluster.observe(self.name, Asking::default());
+        self.there(memory, found.await)
     }
 
     /// What comes next; none likewise.
     pub(crate) async fn decided(
         &self,
         memory: &RefCell<Memory>,
+        is_quiet: bool,
         decide: impl Fn(&Observed) -> Next,
     ) -> Result<Option<Decided<Next>>, Error> {
         let waits = |next: &Next| matches!(next, Next::Wait(reason) if reason.shows_in_pods());
         let shows = |next: &Next| matches!(next, Next::Do(Step::Restart { .. }));
-        let decided = self.again.decided(decide, waits, shows).await;
+        let decided = self.again.decided(is_quiet, decide, waits, shows).await;
         self.there(memory, decided)
     }
 

@@ -48,6 +48,11 @@ impl fmt::Display for Stage {
 }
 
 impl Member {
+    /// Whether it may serve at any moment, seconds before its pod shows that.
+    pub(crate) fn is_about_to_serve(&self) -> bool {
+        matches!(self.stage(), Stage::Starting | Stage::Looking)
+    }
+
     /// How far it has come.
     pub fn stage(&self) -> Stage {
         let Some(pod) = &self.pod else {

@@ -52,7 +52,7 @@ pub(crate) async fn complete(
         timeout,
         output: &Format::Table,
     };
-    let (now, plan) = drive.preview(&Aim::of(Verb::Create)).await?;
+    let (now, plan) = drive.preview(&Aim::of(Verb::Create), &seen).await?;
     let steps = plan.steps;
     if steps.is_empty() || steps.iter().any(|step| step.takes_away(&now)) {
         return Ok(seen);

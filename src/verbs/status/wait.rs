@@ -82,7 +82,8 @@ pub(super) async fn wait(
     let step = || async {
         let summed = |seen: &Observed| goal.judge(seen);
         let waits = |(is_reached, _): &(bool, Summary)| !is_reached;
-        let (mut seen, mut next) = match looking.decided(summed, waits, |_| false).await {
+        let decided = looking.decided(pace.is_quiet(), summed, waits, |_| false);
+        let (mut seen, mut next) = match decided.await {
             Ok(Some(Decided { seen, next, .. })) => (seen, next),
             Ok(None) => match context.cluster.observe_other(name, asking).await? {
                 Some(seen) => {

@@ -1,4 +1,7 @@
-//! What waiting costs: the pods are listed each time; all else, and servers that serve, are asked only now and then.
+//! What waiting costs: the pods are listed when they may have changed; all else, and servers that serve, only now and then.
+
+use std::cell::Cell;
+use std::time::Duration;
 
 use kubectl_zk::cluster::Connection;
 use kubectl_zk::cluster::observe::again::Again;
@@ -44,6 +47,7 @@ async fn who_waits_asks_for_little() {
 struct Costs<'a> {
     world: &'a World,
     again: Again<'a>,
+    is_quiet: Cell<bool>,
 }
 
 impl Costs<'_> {
@@ -54,8 +58,9 @@ impl Costs<'_> {
     /// If something is done, whether that shows in the pods.
     async fn of_what(&self, waits: bool, shows: bool) -> [usize; 3] {
         let before = self.so_far();
-        let decided = self.again.decided(|_| (), |()| waits, |()| shows).await;
-        assert!(decided.unwrap().is_some(), "the ensemble is there");
+        let (again, is_quiet) = (&self.again, self.is_quiet.get());
+        let decided = again.decided(is_quiet, |_| (), |()| waits, |()| shows);
+        assert!(decided.await.unwrap().is_some(), "the ensemble is there");
         let now = self.so_far();
         [0, 1, 2].map(|n| now[n] - before[n])
     }
@@ -78,6 +83,7 @@ async fn what_is_done_is_decided_from_a_whole_look() {
     let costs = Costs {
         world: &world,
         again,
+        is_quiet: Cell::new(false),
     };
     assert_eq!(costs.of(true).await, [1, 1, 1], "nothing was known");
     assert_eq!(costs.of(true).await, [1, 0, 0], "it waits");
@@ -98,4 +104,10 @@ async fn what_is_done_is_decided_from_a_whole_look() {
     world.zoo.mood(1, Mood::Looks(usize::MAX));
     touch("90002");
     assert_eq!(costs.of(true).await, [1, 0, 1], "it plays another part");
+    costs.is_quiet.set(true);
+    assert_eq!(costs.of(true).await, [0, 0, 0], "no pod has changed");
+    assert_eq!(costs.of(false).await, [1, 1, 1], "a watch decides nothing");
+    costs.of(true).await;
+    tokio::time::advance(Duration::from_secs(2)).await;
+    assert_eq!(costs.of(true).await[0], 1, "the watch may be dead");
 }

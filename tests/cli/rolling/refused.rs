@@ -150,7 +150,7 @@ async fn a_silent_server_that_follows() {
     insta::assert_snapshot!(refused(&world, "replace zk --id 3 --yes").await, @"
     server 1: leader
     server 2: follower
-    server 3: unreachable: it does not answer: no answer within 2s
+    server 3: unreachable: it does not answer: no answer within 3s
     waiting: server 3 cannot be asked, but the leader counts it as in sync: its node's kubelet does not answer, but the server runs
     error: cannot replace server 3 of ensemble zk: server 3 cannot be asked, but the leader counts it as in sync: its node's kubelet does not answer, but the server runs
     hint: kubectl zk status zk -n default

@@ -147,7 +147,7 @@ async fn a_node_that_is_gone() {
     world.zoo.mood(3, Mood::Hangs);
     world.api.store(|store| store.lose("node-3"));
     insta::assert_snapshot!(world.zk("replace zk --id 3 --yes").await.succeeded().stderr, @"
-    server 3 (node node-3): it does not answer: no answer within 2s; node node-3 is not ready: Kubelet stopped posting node status; in sync, with all data: 1 and 2
+    server 3 (node node-3): it does not answer: no answer within 3s; node node-3 is not ready: Kubelet stopped posting node status; in sync, with all data: 1 and 2
       delete the disk and the pod of server 3, without waiting for its node
     delete the disk and the pod of server 3, without waiting for its node
     ensemble/zk server 3 replaced

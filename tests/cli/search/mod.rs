@@ -150,9 +150,9 @@ fn bad_ends(text: &str, strides: Strides) -> usize {
 #[test]
 fn without_the_slot_two_replacements_destroy_it() {
     let starts = Starts::new();
-    let mut moments = (28..40).flat_map(|second| (20..36).map(move |third| (second, third)));
+    let mut moments = (26..34).flat_map(|second| (20..36).map(move |third| (second, third)));
     let found = moments.find_map(|(second, third)| {
-        let text = format!("3; replace-1; replace-2; 14 {second} {third}; hour; no-slot");
+        let text = format!("3; replace-1; replace-2; 8 {second} {third}; hour; no-slot");
         let schedule: Schedule = text.parse().unwrap();
         let run = schedule.run(&starts);
         let lost = run.faults.iter().any(|fault| fault.starts_with("lost"));

@@ -1,0 +1,225 @@
+//! What servers said and when, and which of them must be asked again. Must not know how they are asked.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use crate::ensemble::Mode;
+use crate::ensemble::observed::Answer;
+use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::Probe;
+
+/// How old an answer may be while the pod does not change. Others show first what happens to a server that serves.
+const OLDEST: Duration = Duration::from_secs(3);
+
+/// The same for a leader whose servers all serve: only its count of them can be waited for then.
+const LEADER: Duration = Duration::from_millis(1500);
+
+/// The same for a server that does not answer. It takes longer than this from opening its port to serving.
+const SILENT: Duration = Duration::from_millis(500);
+
+/// The same for what may end at any moment: an election, or an older member list than another server has.
+const BRIEF: Duration = Duration::from_millis(200);
+
+/// By the pods' uids.
+#[derive(Clone, Default)]
+pub(super) struct Answers(BTreeMap<String, Said>);
+
+/// What a server said, when, and the version of its pod then.
+#[derive(Clone)]
+struct Said {
+    probe: Probe,
+    when: Instant,
+    version: String,
+    /// Its pod is being deleted.
+    ends: bool,
+}
+
+impl Answers {
+    /// Adds what the server in this pod said.
+    pub(super) fn note(&mut self, pod: &Pod, probe: Probe, when: Instant) {
+        let version = pod.version.clone();
+        let said = Said {
+            probe,
+            when,
+            version,
+            ends: pod.deleting,
+        };
+        self.0.insert(pod.uid.clone(), said);
+    }
+
+    /// Forgets servers that do not run any more, and that one served before its pod was deleted.
+    pub(super) fn keep(&mut self, pods: &[&Pod]) {
+        self.0.retain(|uid, said| {
+            let pod = pods.iter().find(|pod| pod.uid == *uid && pod.running);
+            let ended = std::mem::replace(&mut said.ends, pod.is_none_or(|pod| pod.deleting));
+            pod.is_some() && (ended == said.ends || !said.serves())
+        });
+    }
+
+    /// Whether it cannot be told what the server in this pod would say now.
+    pub(super) fn is_due(&self, pod: &Pod, now: Instant) -> bool {
+        let holds = |said: &Said| {
+            let has_turn = self.next_in_turn(now) == Some(&pod.uid);
+            said.version == pod.version && now < said.when + self.lasts(said) && !has_turn
+        };
+        !self.0.get(&pod.uid).is_some_and(holds)
+    }
+
+    /// Whether a server plays another part than before: what the others say may be different as well.
+    pub(super) fn differ(&self, before: &Self) -> bool {
+        let part = |all: &Self, uid: &String| {
+            let answer = all.0.get(uid)?.answer()?;
+            Some((answer.mode, answer.config.clone()))
+        };
+        self.0
+            .keys()
+            .any(|uid| part(self, uid) != part(before, uid))
+    }
+
+    pub(super) fn probes(&self) -> BTreeMap<String, Probe> {
+        let probe = |(uid, said): (&String, &Said)| (uid.clone(), said.probe.clone());
+        self.0.iter().map(probe).collect()
+    }
+
+    fn lasts(&self, said: &Said) -> Duration {
+        let newest = self.0.values().map(Said::list_version).max().flatten();
+        match said.answer() {
+            Some(_) if said.list_version().is_some_and(|it| Some(it) < newest) => BRIEF,
+            Some(it) if it.mode == Mode::Leader && self.all_serve(it) => LEADER,
+            _ => OLDEST,
+        }
+    }
+
+    fn all_serve(&self, leader: &Answer) -> bool {
+        let listed = leader.config.as_ref().map_or(0, |it| it.servers.len());
+        listed <= self.0.len() && self.0.values().all(Said::serves)
+    }
+
+    /// Servers that do not serve are asked in turns: they mostly begin together, and questions slow their start down.
+    fn next_in_turn(&self, now: Instant) -> Option<&String> {
+        let waiting = || self.0.iter().filter(|(_, it)| !it.serves() && !it.ends);
+        let (_, last) = waiting().max_by_key(|(_, said)| said.when)?;
+        let pause = match last.probe {
+            Probe::NotServing => BRIEF,
+            _ => SILENT,
+        };
+        let (uid, _) = waiting().min_by_key(|(_, said)| said.when)?;
+        (last.when + pause <= now).then_some(uid)
+    }
+}
+
+impl Said {
+    fn answer(&self) -> Option<&Answer> {
+        match &self.probe {
+            Probe::Answered(answer) => Some(answer),
+            _ => None,
+        }
+    }
+
+    fn serves(&self) -> bool {
+        self.answer().is_some()
+    }
+
+    fn list_version(&self) -> Option<u64> {
+        self.answer()?.config.as_ref()?.version
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensemble::ServerId;
+    use crate::ensemble::observed::fixture;
+
+    fn pod(number: u8) -> Pod {
+        Pod {
+            uid: number.to_string(),
+            running: true,
+            ..Pod::default()
+        }
+    }
+
+    /// What this server of three says; server 1 leads.
+    fn serving(number: u8) -> Probe {
+        let seen = fixture::ensemble(3, 3);
+        seen.members[&ServerId::any(number)].probe.clone()
+    }
+
+    fn said(probes: [Probe; 3]) -> Answers {
+        let mut answers = Answers::default();
+        for (number, probe) in (1..).zip(probes) {
+            answers.note(&pod(number), probe, Instant::now());
+        }
+        answers
+    }
+
+    fn due(answers: &Answers, after: Duration) -> Vec<u8> {
+        let is_due = |number: &u8| answers.is_due(&pod(*number), Instant::now() + after);
+        (1..=3).filter(is_due).collect()
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn how_long_an_answer_holds() {
+        let all = said([1, 2, 3].map(serving));
+        assert!(due(&all, SILENT).is_empty());
+        assert_eq!(due(&all, LEADER), [1]);
+        assert_eq!(due(&all, OLDEST), [1, 2, 3]);
+        let silent = said([serving(1), serving(2), Probe::Refused]);
+        assert!(due(&silent, BRIEF).is_empty());
+        assert_eq!(due(&silent, LEADER), [3]);
+        let changed = Pod {
+            version: "8".to_owned(),
+            ..pod(2)
+        };
+        assert!(all.is_due(&changed, Instant::now()));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn servers_that_do_not_serve_take_turns() {
+        let mut answers = said([0; 3].map(|_| Probe::NotServing));
+        for number in [1, 2, 3, 1] {
+            assert!(due(&answers, Duration::ZERO).is_empty());
+            tokio::time::advance(BRIEF).await;
+            assert_eq!(due(&answers, Duration::ZERO), [number]);
+            answers.note(&pod(number), Probe::NotServing, Instant::now());
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn an_older_list_is_asked_for_again_soon() {
+        let mut late = serving(2);
+        if let Probe::Answered(answer) = &mut late {
+            answer.config.as_mut().unwrap().version = Some(9);
+        }
+        let answers = said([serving(1), late, serving(3)]);
+        assert_eq!(due(&answers, BRIEF), [2]);
+        assert!(answers.differ(&said([1, 2, 3].map(serving))));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_server_that_is_being_stopped_does_not_serve_and_takes_no_turn() {
+        let mut answers = said([serving(1), serving(2), Probe::Refused]);
+        let ends = |number| Pod {
+            deleting: true,
+            ..pod(number)
+        };
+        answers.keep(&[&pod(1), &ends(2), &ends(3)]);
+        assert_eq!(answers.probes().into_keys().collect::<Vec<_>>(), ["1", "3"]);
+        assert_eq!(answers.next_in_turn(Instant::now() + OLDEST), None);
+        answers.note(&ends(2), serving(2), Instant::now());
+        answers.keep(&[&ends(2)]);
+        assert_eq!(answers.probes().len(), 1, "it has said so since");
+    }
+
+    #[tokio::test]
+    async fn a_server_that_only_starts_plays_no_part() {
+        let starting = said([serving(1), serving(2), Probe::NotServing]);
+        let mut before = starting.clone();
+        before.keep(&[&pod(1), &pod(2)]);
+        assert!(!starting.differ(&before));
+        let all = said([1, 2, 3].map(serving));
+        assert!(all.differ(&before) && starting.differ(&all));
+    }
+}
