@@ -92,6 +92,7 @@ pub(crate) async fn with_identity(
     let Some(mut seen) = seen? else {
         return Err(not_found(context, name).await);
     };
+    cluster.add_stalled(std::slice::from_mut(&mut seen)).await;
     if seen.maker.is_some() {
         return Ok(seen);
     }

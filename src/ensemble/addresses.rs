@@ -45,11 +45,8 @@ pub(crate) fn moved_alone(seen: &Observed) -> Option<ServerId> {
 pub(crate) fn mending(seen: &Observed) -> String {
     let (name, namespace) = (&seen.name, &seen.namespace);
     let is_ephemeral = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
-    match moved_alone(seen) {
-        Some(id) if is_ephemeral || 1 < seen.members.len() => {
-            let pod = name.pod(id);
-            format!("kubectl exec {pod} -n {namespace} -- bash -c 'kill 1'")
-        }
+    match moved_alone(seen).and_then(|id| seen.members.get(&id)?.pod.as_ref()) {
+        Some(pod) if is_ephemeral || 1 < seen.members.len() => pod.end_container(namespace),
         Some(_) => format!("kubectl zk restart {name} -n {namespace}"),
         None => format!("kubectl zk repair {name} --addresses -n {namespace}"),
     }

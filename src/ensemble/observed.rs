@@ -89,6 +89,8 @@ pub struct Observed {
     pub last_backup: Option<LastBackup>,
     /// Why its servers' pods were evicted lately, the newest last. Only `status` and `check` look at that.
     pub evictions: Fact<BTreeMap<ServerId, Vec<String>>>,
+    /// Whether its leader was seen to commit no write while requests wait. Only `status` and `check` try that.
+    pub stalled: bool,
     /// The znodes near the root. Only `check` looks at them.
     pub znodes: Fact<Znodes>,
     /// What the AdminServers tell; only those that answered are there.

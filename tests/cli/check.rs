@@ -14,6 +14,7 @@ async fn a_healthy_ensemble() {
 
     Members
       ok        no more than one server leads
+      ok        no write was seen stuck at the leader
       ok        all servers use the same member list
       ok        every server is a member
       ok        every member has a pod
@@ -108,7 +109,7 @@ async fn a_healthy_ensemble() {
       ok        no NetworkPolicy keeps the servers from each other
       ok        every server has a readiness probe
 
-    69 ok, 7 unknown, 6 skipped
+    70 ok, 7 unknown, 6 skipped
     ");
     world
         .zk("check zk --fail-on warning --exit-code")
@@ -131,6 +132,7 @@ async fn what_is_wrong_and_what_is_unknown() {
 
     Members
       unknown   no more than one server leads: server 2 could not be asked
+      unknown   no write was seen stuck at the leader: server 2 could not be asked
       unknown   all servers use the same member list: server 2 could not be asked
       unknown   every server is a member: server 2 could not be asked
       unknown   every member has a pod: server 2 could not be asked
@@ -191,7 +193,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no session was seen to miss its pings: server 2 could not be asked
       skipped   the quorum survives the loss of any zone: the servers' nodes are in no zone
 
-    36 ok, 1 warning, 1 info, 38 unknown, 6 skipped
+    36 ok, 1 warning, 1 info, 39 unknown, 6 skipped
     ");
     let code = world.zk("check zk --fail-on warning").await.exit as u8;
     assert_eq!(code, 3);

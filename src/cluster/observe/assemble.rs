@@ -92,6 +92,7 @@ pub(crate) fn join_one(
         }),
         identity: Fact::Unknown,
         backups: Fact::Unknown,
+        stalled: false,
         evictions: Fact::Unknown,
         last_backup: named(name.backup_job())
             .flatten()

@@ -2,6 +2,7 @@
 
 mod evictions;
 mod guarded;
+mod stall;
 
 use k8s_openapi::api::authorization::v1::ResourceAttributes;
 use k8s_openapi::api::authorization::v1::SelfSubjectAccessReview;

@@ -82,6 +82,7 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
         zones: Fact::Known((1..=size).map(|n| (id(n), format!("z{n}"))).collect()),
         barriers: Fact::Known(BTreeSet::new()),
         backups: Fact::Known(None),
+        stalled: false,
         evictions: Fact::Known(BTreeMap::new()),
         last_backup: None,
         znodes: Fact::Known(Znodes::default()),

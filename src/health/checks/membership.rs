@@ -1,5 +1,7 @@
 //! The members of the ensemble, according to its servers, against the existing servers.
 
+pub(super) mod stall;
+
 use std::collections::BTreeSet;
 
 use crate::ensemble::Member;

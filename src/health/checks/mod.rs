@@ -35,6 +35,7 @@ pub const GROUPS: &[Group] = &[
         is_of_hand_made: false,
         rules: &[
             membership::TWO_LEADERS,
+            membership::stall::LEADER_STALLED,
             membership::CONFIG_DIFFERS,
             membership::NOT_A_MEMBER,
             membership::MEMBER_WITHOUT_POD,

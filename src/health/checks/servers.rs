@@ -11,6 +11,7 @@ use crate::ensemble::observed::End;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::quorum::Unverified;
+use crate::ensemble::observed::stage::Stage;
 use crate::ensemble::text::servers;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -48,6 +49,8 @@ fn not_serving(seen: &Observed) -> Vec<Case> {
         let end = ended.and_then(|pod| pod.last_end.as_ref());
         let memory = more_memory(seen).filter(|_| end.is_some_and(End::lacked_memory));
         let fix = memory.or_else(|| Some(in_namespace(seen, &trouble.fix?)));
+        // It is the leader that keeps it out.
+        let fix = fix.filter(|_| !(seen.stalled && member.stage() == Stage::Looking));
         let case = Case::new(what).about([member.id]).mended_by(fix);
         Some(case.rated(severity))
     });

@@ -1,4 +1,4 @@
-//! `status --wait`: looks until an ensemble is as it is to be. Only reads: for scripts, after `create --no-wait`, or after
+//! `status --wait`: looks until an ensemble is as it is to be. Changes nothing: for scripts, after `create --no-wait`, or after
 //! what others do.
 
 use std::cell::RefCell;
@@ -99,10 +99,9 @@ pub(super) async fn wait(
             Err(fault) => return Err(fault.into()),
         };
         if goal == Goal::Healthy && next.0 {
-            context
-                .cluster
-                .add_guarded(std::slice::from_mut(&mut seen), None)
-                .await;
+            let one = std::slice::from_mut(&mut seen);
+            context.cluster.add_guarded(one, None).await;
+            context.cluster.add_stalled(one).await;
             // Waiting does not make a backup.
             seen.backups = Fact::Unknown;
             next = summed(&seen);

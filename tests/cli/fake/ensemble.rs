@@ -25,6 +25,7 @@ use crate::fake::leader;
 use crate::fake::members::Members;
 use crate::fake::nobody::Nobody;
 use crate::fake::server::Server;
+use crate::fake::server::Writes;
 use crate::fake::server::id;
 use crate::fake::session;
 use crate::fake::texts;
@@ -248,7 +249,14 @@ impl Zoo {
 
 impl Zoo {
     async fn session(self, pod: &str, first: [u8; 4], stream: &mut DuplexStream) {
-        if self.question(pod, "session").mood != Mood::Serves {
+        let server = self.question(pod, "session");
+        if let Writes::Stuck(waiting) = server.writes {
+            self.change(pod, |it| it.writes = Writes::Stuck(waiting + 1));
+        }
+        if matches!(server.writes, Writes::Stuck(_) | Writes::Unheard) {
+            return std::future::pending().await;
+        }
+        if server.mood != Mood::Serves {
             return;
         }
         let heard = |request: &str| {

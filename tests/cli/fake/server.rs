@@ -5,11 +5,36 @@ use std::time::Duration;
 use crate::fake::ensemble::Mood;
 use crate::fake::leader::Sends;
 
+/// What becomes of the writes that a server takes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Writes {
+    /// They are committed at once.
+    Done,
+    /// They are committed, and one always waits.
+    Busy,
+    /// The same, but no new session reaches it.
+    Unheard,
+    /// None is committed: so many wait.
+    Stuck(usize),
+}
+
+impl Writes {
+    /// How many wait.
+    pub(crate) fn outstanding(self) -> usize {
+        match self {
+            Self::Done => 0,
+            Self::Busy | Self::Unheard => 1,
+            Self::Stuck(waiting) => waiting,
+        }
+    }
+}
+
 /// One server.
 #[derive(Clone, Debug)]
 pub(crate) struct Server {
     pub(crate) mood: Mood,
     pub(crate) leads: bool,
+    pub(crate) writes: Writes,
     /// The voters of the list it goes by.
     pub(crate) voters: u8,
     /// How many of them do not follow, if it leads.
@@ -53,6 +78,7 @@ impl Server {
             outside: 0,
             raves: None,
             drips: None,
+            writes: Writes::Done,
         }
     }
 

@@ -37,6 +37,8 @@ pub(crate) fn answer(server: &Server, word: &str) -> Vec<u8> {
     let recorded = String::from_utf8(recorded(server, word)).unwrap();
     // One when it was recorded, beside a client's; a probe holds two open.
     let recorded = recorded.replace("Connections: 2\n", "Connections: 3\n");
+    let waiting = format!("Outstanding: {}", server.writes.outstanding());
+    let recorded = recorded.replace("Outstanding: 0", &waiting);
     let text = match word {
         "srvr" | "stat" if server.observes => recorded
             .replace("0x100000004", server.zxid)

@@ -6,6 +6,7 @@ mod list;
 mod narrow;
 mod node;
 mod relabelled;
+mod stalled;
 mod wait;
 
 use crate::fake::World;

@@ -196,10 +196,21 @@ impl Pod {
 
     /// The server's log.
     pub(super) fn log(&self) -> String {
+        format!("kubectl logs {}", self.with_container())
+    }
+
+    /// The command that ends the server's container. It starts again in the same pod, with the same settings and data.
+    pub(crate) fn end_container(&self, namespace: &str) -> String {
+        let pod = self.with_container();
+        format!("kubectl exec {pod} -n {namespace} -- bash -c 'kill 1'")
+    }
+
+    /// kubectl takes the first container unless it is told another.
+    fn with_container(&self) -> String {
         if self.after_others {
-            format!("kubectl logs {} -c {}", self.name, self.container)
+            format!("{} -c {}", self.name, self.container)
         } else {
-            format!("kubectl logs {}", self.name)
+            self.name.clone()
         }
     }
 

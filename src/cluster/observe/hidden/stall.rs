@@ -1,0 +1,71 @@
+//! Whether a leader commits writes, which no four-letter word tells. Must not know what is done about one that does not.
+
+use futures::StreamExt as _;
+use futures::stream;
+
+use crate::cluster::Cluster;
+use crate::cluster::server::access::Access;
+use crate::cluster::server::access::NoSession;
+use crate::cluster::server::asking::Asking;
+use crate::cluster::server::asking::Depth;
+use crate::cluster::server::probe::probe_at;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::intent::size;
+use crate::ensemble::observed::Answer;
+use crate::ensemble::observed::Probe;
+use crate::zookeeper::error::SessionError;
+
+/// How many leaders are tried at once.
+const AT_ONCE: usize = 16;
+
+impl Cluster {
+    /// Notes of each ensemble whether its leader is stalled.
+    pub(crate) async fn add_stalled(&self, all: &mut [Observed]) {
+        let each = stream::iter(all).for_each_concurrent(AT_ONCE, |seen| async {
+            seen.stalled = Box::pin(self.is_stalled(seen)).await;
+        });
+        each.await;
+    }
+
+    /// Whether requests wait at a leader that commits none. Only where that may be so, it is tried by opening a session, which is
+    /// a write.
+    async fn is_stalled(&self, seen: &Observed) -> bool {
+        let leader = seen.leader().filter(|_| may_be_stalled(seen));
+        let Some((pod, before)) = leader.and_then(|(it, said)| Some((it.pod.as_ref()?, said)))
+        else {
+            return false;
+        };
+        let (dial, usual) = (self.dial(&seen.namespace), Asking::default().deadline);
+        let leader = Access::seen(&*dial, pod, self.patience.of(usual).max(usual));
+        is_unanswered(leader).await && stands_still(before, &probe_at(leader, Depth::Sparing).await)
+    }
+}
+
+/// Requests wait, though a majority answers, and no voter was seen on its way to the leader's last transaction. Without a
+/// majority the leader is not to blame, and gives up by itself.
+fn may_be_stalled(seen: &Observed) -> bool {
+    let voters = seen.voters_in_sync();
+    let all = seen.committed().map_or(1, |list| list.voters().count());
+    let lags = |id: &ServerId| seen.lag(*id).is_some_and(|lag| 0 < lag);
+    seen.serving().any(|(_, said)| 0 < said.outstanding)
+        && size::quorum(all) <= voters.len()
+        && !voters.iter().any(lags)
+}
+
+async fn is_unanswered(leader: Access<'_>) -> bool {
+    match leader.session().await {
+        Ok(session) => {
+            // It expires if the server does not hear this.
+            let _ = session.close().await;
+            false
+        }
+        Err(why) => matches!(why, NoSession::Session(SessionError::DeadlinePassed { .. })),
+    }
+}
+
+/// It has taken the request, and committed nothing meanwhile: the way to it is not to blame.
+fn stands_still(before: &Answer, after: &Probe) -> bool {
+    matches!(after, Probe::Answered(after)
+        if (after.mode, after.zxid) == (before.mode, before.zxid) && before.outstanding < after.outstanding)
+}

@@ -1,0 +1,57 @@
+//! A leader that serves and commits nothing.
+
+use crate::ensemble::Observed;
+use crate::health::finding::Severity;
+use crate::health::rule::Case;
+use crate::health::rule::Rule;
+use crate::health::rule::Source;
+
+pub(crate) const LEADER_STALLED: Rule = Rule {
+    id: "leader-stalled",
+    severity: Severity::Critical,
+    fine: "no write was seen stuck at the leader",
+    sees: &[Source::Answers],
+    check: stalled,
+};
+
+fn stalled(seen: &Observed) -> Vec<Case> {
+    let Some((leader, _)) = seen.leader().filter(|_| seen.stalled) else {
+        return Vec::new();
+    };
+    let what = format!(
+        "server {} leads, but has committed no write for seconds while requests wait: clients cannot write or connect",
+        leader.id
+    );
+    // `restart` refuses while a voter is not in sync, and a new pod may have another template or an empty disk.
+    let pod = leader.pod.as_ref().filter(|_| seen.is_ours());
+    let fix = pod.map(|pod| pod.end_container(&seen.namespace));
+    vec![Case::new(what).about([leader.id]).mended_by(fix)]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensemble::ServerId;
+    use crate::ensemble::observed::Probe;
+    use crate::ensemble::observed::fixture;
+    use crate::health::checks::servers::SERVER_DOWN;
+    use crate::health::checks::tests::told;
+
+    #[test]
+    fn the_leader_is_to_be_restarted_and_no_other() {
+        let mut seen = fixture::ensemble(3, 3);
+        assert!(told(&LEADER_STALLED, &seen).is_empty());
+        seen.members.get_mut(&ServerId::any(3)).unwrap().probe = Probe::NotServing;
+        seen.stalled = true;
+        let [found] = told(&LEADER_STALLED, &seen).try_into().unwrap();
+        assert!(found.starts_with("leader-stalled: server 1 leads, but"));
+        assert!(found.ends_with("[kubectl exec zk-server-1-0 -n default -- bash -c 'kill 1']"));
+        let [down] = told(&SERVER_DOWN, &seen).try_into().unwrap();
+        assert!(down.ends_with("[-]"), "{down}");
+        let leader = seen.members.get_mut(&ServerId::any(1)).unwrap();
+        let pod = leader.pod.as_mut().unwrap();
+        (pod.after_others, pod.container) = (true, "server".to_owned());
+        let [found] = told(&LEADER_STALLED, &seen).try_into().unwrap();
+        assert!(found.contains("zk-server-1-0 -c server -n"), "{found}");
+    }
+}
