@@ -39,6 +39,10 @@ const SNAPSHOTS: &str = "Not able to find valid snapshots";
 /// What `FileTxnSnapLog` throws before it reads anything.
 const UNWRITABLE: &str = "Cannot write to data directory";
 
+/// So many bytes of a log's end become the termination message, from the middle of a line on (the kubelet's
+/// `MaxContainerTerminationMessageLogLength`).
+const LOG_END: usize = 2048;
+
 /// Why a server could not read its data.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Unread<'a> {
@@ -108,7 +112,10 @@ fn of_end(message: &str) -> &str {
         let frame = line.starts_with("at ") || line.starts_with("... ");
         !line.is_empty() && !frame && !NOISE.iter().any(|noise| line.contains(noise))
     };
-    let mut lines = message.lines().map(str::trim).rev();
+    let is_cut = LOG_END <= message.len();
+    let whole = message.split_once('\n').filter(|_| is_cut);
+    let whole = whole.map_or(message, |(_, rest)| rest);
+    let mut lines = whole.lines().map(str::trim).rev();
     let cause = lines
         .clone()
         .find_map(|line| line.strip_prefix("Caused by: "));

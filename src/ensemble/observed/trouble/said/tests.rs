@@ -115,3 +115,11 @@ fn identities() {
     assert_eq!(lost_identity(text), Some("my-zk"));
     assert_eq!(lost_identity("secret \"other\" not found"), None);
 }
+
+#[test]
+fn a_line_that_the_kubelet_has_cut_is_no_cause() {
+    let log = format!("[myid:] - INFO  [main] - {}\n", "x".repeat(1500)).repeat(2);
+    let end = &log[log.len() - LOG_END..];
+    assert!(!end.lines().next().unwrap().contains("INFO"));
+    assert_eq!(of_end(end), "");
+}
