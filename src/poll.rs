@@ -31,6 +31,9 @@ const AT_ONCE: Duration = Duration::from_millis(5);
 /// The longest that it becomes while something is about to happen that no news tell of, and for how long that is expected.
 const NEAR: (Duration, Duration) = (Duration::from_millis(250), Duration::from_secs(10));
 
+/// How long it is at least, whatever the news, while the end is seconds away.
+const FAR: Duration = Duration::from_millis(600);
+
 /// Tells that something may have changed; it ends where nobody can tell.
 pub(crate) type News = BoxStream<'static, ()>;
 
@@ -41,6 +44,7 @@ pub struct Pace {
     changed: Cell<Instant>,
     news: RefCell<Option<News>>,
     quiet: Cell<bool>,
+    far: Cell<bool>,
 }
 
 impl Default for Pace {
@@ -51,6 +55,7 @@ impl Default for Pace {
             changed: Cell::new(Instant::now()),
             news: RefCell::default(),
             quiet: Cell::new(false),
+            far: Cell::new(false),
         }
     }
 }
@@ -82,6 +87,11 @@ impl Pace {
         }
     }
 
+    /// Lets news gather during the next wait: the end is seconds away.
+    pub(crate) fn relax(&self) {
+        self.far.set(true);
+    }
+
     /// What was seen, as text that differs after a change.
     pub(crate) fn saw(&self, now: String) {
         if self.seen.replace(now) != *self.seen.borrow() {
@@ -97,13 +107,14 @@ impl Pace {
 
     async fn wait(&self) {
         let now = self.next.get();
+        let least = if self.far.take() { FAR } else { now.min(FIRST) };
         self.quiet.set(true);
         let told = self.listen(now);
-        let (news, ()) = join(told, tokio::time::sleep(now.min(FIRST))).await;
+        let (news, ()) = join(told, tokio::time::sleep(least)).await;
         let news = news.and_then(|news| self.heard(news));
         if news.is_none() {
             self.quiet.set(false);
-            tokio::time::sleep(now.saturating_sub(FIRST)).await;
+            tokio::time::sleep(now.saturating_sub(least)).await;
         }
         let longer = if news.is_some() { now * 2 } else { now * 5 / 4 };
         self.next.set(longer.clamp(FIRST, LONGEST));

@@ -107,9 +107,7 @@ pub(crate) async fn wait(
             }
             Next::Wait(why) => {
                 may_ask(context, &seen).await?;
-                if seen.members.values().any(Member::is_about_to_serve) {
-                    pace.expect();
-                }
+                set_pace(&pace, &seen);
                 *last.borrow_mut() = waits_for(&seen, why);
                 Ok(None)
             }
@@ -139,6 +137,16 @@ pub(crate) async fn wait(
             missing => error.hint(unseen(missing)),
         }
     })
+}
+
+/// A server serves seconds after its container has started, and its pod shows that later still.
+fn set_pace(pace: &Pace, seen: &Observed) {
+    let runs = |member: &Member| member.pod.as_ref().is_some_and(|pod| pod.running);
+    if seen.members.values().any(Member::is_about_to_serve) {
+        pace.expect();
+    } else if !seen.members.values().any(runs) {
+        pace.relax();
+    }
 }
 
 /// Retries a server at once. Without the right to, its controller retries in its own time. False if its pod has changed since

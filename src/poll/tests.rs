@@ -64,6 +64,16 @@ async fn after_a_step_it_looks_at_once_and_then_as_after_a_change() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn it_waits_longer_only_while_the_end_is_far() {
+    let first = |pace: &Pace, number| {
+        if number == 0 {
+            pace.relax();
+        }
+    };
+    assert_eq!(waits(2, first).await, [600, 300]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn what_is_expected_is_looked_for_often_but_not_for_ever() {
     let waits = waits(44, |pace, _| pace.expect()).await;
     assert_eq!(waits[..3], [150, 250, 250]);

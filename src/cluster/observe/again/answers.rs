@@ -17,7 +17,7 @@ const OLDEST: Duration = Duration::from_secs(3);
 const LEADER: Duration = Duration::from_millis(1500);
 
 /// The same for a server that does not answer. It takes longer than this from opening its port to serving.
-const SILENT: Duration = Duration::from_millis(500);
+const SILENT: Duration = Duration::from_millis(700);
 
 /// The same for what may end at any moment: an election, or an older member list than another server has.
 const BRIEF: Duration = Duration::from_millis(200);
