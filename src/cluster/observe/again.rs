@@ -126,23 +126,29 @@ impl<'a> Again<'a> {
             last.pods_listed = Instant::now();
             last.world.pods = self.cluster.pods(&self.cluster.of(self.name)).await?;
         }
-        self.ask(&last.world.pods, &mut last.answers).await;
+        if !self.ask(&last.world.pods, &mut last.answers).await {
+            return Ok(None);
+        }
         let (world, probes) = (last.world.clone(), last.answers.probes());
         self.last.replace(Some(last));
         Ok(self.joined(world, &probes).await)
     }
 
     /// Asks those that are due, and the others only if one of these plays another part than before. A server that is being stopped
-    /// will not serve again, and is slow to say so.
-    async fn ask(&self, pods: &[Kept<Pod>], answers: &mut Answers) {
+    /// will not serve again, and is slow to say so. False where the last one has begun to serve: a whole look is due then.
+    async fn ask(&self, pods: &[Kept<Pod>], answers: &mut Answers) -> bool {
         answers.keep(&pods.iter().map(facts).collect::<Vec<_>>());
         let (now, before) = (Instant::now(), answers.clone());
         let staying = pods.iter().filter(|pod| !facts(pod).deleting).cloned();
         let (due, others): (Vec<_>, Vec<_>) = staying.partition(|it| before.is_due(facts(it), now));
         self.asked(&due, answers).await;
+        if answers.all_serve() && !before.all_serve() {
+            return false;
+        }
         if answers.differ(&before) {
             self.asked(&others, answers).await;
         }
+        true
     }
 
     async fn asked(&self, pods: &[Kept<Pod>], answers: &mut Answers) {

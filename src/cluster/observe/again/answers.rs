@@ -78,6 +78,13 @@ impl Answers {
             .any(|uid| part(self, uid) != part(before, uid))
     }
 
+    /// Whether all that were asked serve, and they are as many as any list has.
+    pub(super) fn all_serve(&self) -> bool {
+        let listed = |it: &Answer| it.config.as_ref().map_or(0, |list| list.servers.len());
+        let serves = |said: &Said| said.answer().is_some_and(|it| listed(it) <= self.0.len());
+        !self.0.is_empty() && self.0.values().all(serves)
+    }
+
     pub(super) fn probes(&self) -> BTreeMap<String, Probe> {
         let probe = |(uid, said): (&String, &Said)| (uid.clone(), said.probe.clone());
         self.0.iter().map(probe).collect()
@@ -87,14 +94,9 @@ impl Answers {
         let newest = self.0.values().map(Said::list_version).max().flatten();
         match said.answer() {
             Some(_) if said.list_version().is_some_and(|it| Some(it) < newest) => BRIEF,
-            Some(it) if it.mode == Mode::Leader && self.all_serve(it) => LEADER,
+            Some(it) if it.mode == Mode::Leader && self.all_serve() => LEADER,
             _ => OLDEST,
         }
-    }
-
-    fn all_serve(&self, leader: &Answer) -> bool {
-        let listed = leader.config.as_ref().map_or(0, |it| it.servers.len());
-        listed <= self.0.len() && self.0.values().all(Said::serves)
     }
 
     /// Servers that do not serve are asked in turns: they mostly begin together, and questions slow their start down.
@@ -221,5 +223,9 @@ mod tests {
         assert!(!starting.differ(&before));
         let all = said([1, 2, 3].map(serving));
         assert!(all.differ(&before) && starting.differ(&all));
+        assert_eq!(
+            [all, starting, before].map(|it| it.all_serve()),
+            [true, false, false]
+        );
     }
 }
