@@ -26,6 +26,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::quorum;
 use crate::ensemble::observed::stage::Stage;
 use crate::error::Error;
@@ -119,6 +120,13 @@ pub(crate) async fn wait(
                     Ok(None)
                 }
                 Err(fault) => Err(identity_gone(context, name, fault)),
+                // All are in sync, and nobody has begun to delete it: another look would show only the seal.
+                Ok(seen)
+                    if next == Next::Seal && seen.verify().is_ok() && taken.is_held().await =>
+                {
+                    let sealed = Fact::Known(true);
+                    Ok(Some(Observed { sealed, ..seen }))
+                }
                 Ok(seen) => {
                     if !was_sealed.replace(true) {
                         pace.go_on();

@@ -30,7 +30,6 @@ use crate::engine::manifests;
 use crate::engine::quorum;
 use crate::engine::refused::create::half_made;
 use crate::engine::turn::Taken;
-use crate::engine::turn::overtaken;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::connect_string::CLIENT_PORT;
@@ -48,6 +47,7 @@ use crate::ui::render;
 use crate::verbs::create::begin::Settled;
 use crate::verbs::create::begin::settle;
 use crate::verbs::create::finish::complete;
+use crate::verbs::create::finish::finished_by_another;
 use crate::verbs::create::finish::stop;
 use crate::verbs::create::made::say_made;
 use crate::verbs::create::options::Options;
@@ -232,7 +232,8 @@ async fn make(
     let rest = make_rest(context.cluster, survey, secret, begin.seal_first, making).await;
     let (rest, since) = match rest {
         Err(fault) if fault.is_stale() && making.held.is_some() => {
-            return Err(overtaken(context, name, "create").await);
+            Box::pin(finished_by_another(context, &survey.ensemble)).await?;
+            (Vec::new(), context.cluster.now())
         }
         rest => rest.map_err(|fault| half_made(context, survey, fault, making))?,
     };

@@ -137,6 +137,12 @@ impl<'a> Taken<'a> {
         !held.is_err_and(|fault| fault.is_stale())
     }
 
+    /// Whether it is known to be announced still, now.
+    pub(crate) async fn is_held(&self) -> bool {
+        let id = self.id();
+        self.context.cluster.hold(self.held(&id)).await.is_ok()
+    }
+
     /// Records from time to time that a command drives it. It does no harm if that is lost: it only informs others.
     pub(crate) async fn is_alive(&self, seen: &Observed) {
         let now = self.context.cluster.now();

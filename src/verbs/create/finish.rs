@@ -4,11 +4,13 @@ use std::time::Duration;
 
 use crate::cluster::change::making::Making;
 use crate::cluster::observe::preflight::Survey;
+use crate::cluster::server::asking::Asking;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
 use crate::engine::quorum;
 use crate::engine::refused::Doing;
 use crate::engine::turn::Taken;
+use crate::engine::turn::overtaken;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::change::Aim;
@@ -59,6 +61,25 @@ pub(crate) async fn complete(
     }
     let driven = drive.run(taken).await?;
     quorum::seal(context, &driven.seen).await
+}
+
+/// Whether a `create` that is no longer announced may go on: the same one, run beside it, has come to its end first.
+///
+/// # Errors
+/// Anything else has overtaken it; a fault.
+pub(super) async fn finished_by_another(
+    context: &Context<'_>,
+    wish: &Ensemble,
+) -> Result<(), Error> {
+    let seen = context
+        .cluster
+        .observe(&wish.name, Asking::nobody())
+        .await?;
+    let is_done = |seen: &Observed| seen.change.is_none() && seen.sealed.is(&true);
+    match seen.filter(is_done) {
+        Some(seen) if seen.ensemble() == Some(wish) => Ok(()),
+        _ => Err(overtaken(context, &wish.name, "create").await),
+    }
 }
 
 /// Does not wait: running it again continues.

@@ -90,14 +90,7 @@ async fn makes_an_ensemble() {
     patch persistentvolumeclaims/data-zk-server-1-0
     patch persistentvolumeclaims/data-zk-server-2-0
     patch persistentvolumeclaims/data-zk-server-3-0
-    list pods labelSelector=name=zookeeper-pod,instance=zk
-    list configmaps labelSelector=managed-by=kubectl-zk,instance=zk
-    list statefulsets labelSelector=managed-by=kubectl-zk,instance=zk
-    list persistentvolumeclaims labelSelector=managed-by=kubectl-zk,instance=zk
-    list services labelSelector=managed-by=kubectl-zk,instance=zk
-    list poddisruptionbudgets labelSelector=managed-by=kubectl-zk,instance=zk
-    get secrets/zk-identity
-    list persistentvolumeclaims labelSelector=managed-by=kubectl-zk,instance=zk
+    get configmaps/zk
     get configmaps/zk
     patch configmaps/zk fieldManager=kubectl-zk
     ");
