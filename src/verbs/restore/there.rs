@@ -74,8 +74,8 @@ impl Look<'_, '_> {
         if !self.with_data || node.is_above {
             return Ok(There::Node(had));
         }
-        let (data, stat) = self.session.get_data(&node.path).await?;
-        if data == node.data.as_deref().unwrap_or_default() {
+        let (data, stat) = self.session.get_data_or_null(&node.path).await?;
+        if data == node.data {
             Ok(There::Node(had))
         } else {
             if stat.ephemeral_owner != 0 {

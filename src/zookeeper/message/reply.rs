@@ -78,7 +78,15 @@ pub fn stat(decoder: &mut Decoder<'_>) -> Result<Stat, Malformed> {
 
 /// To getData and reconfig: data and the node's numbers. Null data is empty.
 pub fn data(decoder: &mut Decoder<'_>) -> Result<(Vec<u8>, Stat), Malformed> {
-    let data = decoder.buffer()?.unwrap_or_default().to_vec();
+    let (data, stat) = data_or_null(decoder)?;
+    Ok((data.unwrap_or_default(), stat))
+}
+
+/// The same, where null data is none.
+pub(crate) fn data_or_null(
+    decoder: &mut Decoder<'_>,
+) -> Result<(Option<Vec<u8>>, Stat), Malformed> {
+    let data = decoder.buffer()?.map(<[u8]>::to_vec);
     Ok((data, Stat::decode(decoder)?))
 }
 

@@ -78,6 +78,15 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         self.call(Request::GetData { path }, reply::data).await
     }
 
+    /// The same, where null data is none.
+    pub(crate) async fn get_data_or_null(
+        &mut self,
+        path: &str,
+    ) -> Result<(Option<Vec<u8>>, Stat), SessionError> {
+        self.call(Request::GetData { path }, reply::data_or_null)
+            .await
+    }
+
     /// Replaces a node's data.
     pub async fn set_data(
         &mut self,

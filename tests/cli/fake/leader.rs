@@ -105,7 +105,7 @@ fn written() -> Writer<Vec<u8>> {
     for (path, data) in [("", ""), ("/app", "hello"), ("/app/a", "you"), ("/b", "")] {
         let node = Node {
             path: path.to_owned(),
-            data: Some(data.as_bytes().to_vec()),
+            data: (path != "/b").then(|| data.as_bytes().to_vec()),
             acl: -1,
             stat: Persisted::new(3, 1000, 0),
         };

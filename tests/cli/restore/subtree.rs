@@ -63,6 +63,17 @@ async fn newer_data_is_overwritten_only_if_told_and_after_asking() {
     assert_eq!(written(&world), [beside, over]);
 }
 
+/// Clients tell the two apart: the backup has null in `/b`.
+#[tokio::test(start_paused = true)]
+async fn empty_data_is_overwritten_with_null() {
+    let from = backup("subtree-null.tgz").await;
+    let world = World::with_zk().await;
+    world.zoo.tree(|tree| tree.nodes.extend(["/b".to_owned()]));
+    let line = format!("restore zk --from {from} --path /b --overwrite --yes");
+    world.zk(&line).await.succeeded();
+    assert_eq!(written(&world), ["set /b="]);
+}
+
 #[tokio::test(start_paused = true)]
 async fn what_stops_it() {
     let from = backup("subtree-refused.tgz").await;
