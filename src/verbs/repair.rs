@@ -141,11 +141,16 @@ impl RepairArgs {
 /// A refusal, before anything is touched; a fault; the deadline.
 pub async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error> {
     let first = ours(context, &args.name, "repair").await?;
+    let announced = first.change.as_ref().map(|it| it.aim.verb);
+    let next = match announced {
+        Some(Verb::Repair) => addresses::next_again,
+        _ => addresses::next,
+    };
     let drive = Drive {
         context,
         name: &args.name,
         doing: Doing::members(),
-        next: addresses::next,
+        next,
         wish: &Ensemble::clone,
         making: Making::default(),
         timeout: args.timeout,

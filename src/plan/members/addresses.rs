@@ -66,6 +66,16 @@ pub fn next(seen: &Observed, run: &Run) -> Next {
     }
 }
 
+/// The same after a run that was interrupted, maybe between its last reconfiguration and the write.
+pub fn next_again(seen: &Observed, run: &Run) -> Next {
+    match (next(seen, run), seen.leader()) {
+        (Next::Done, Some((leader, _))) if run.barrier != run.version => {
+            Next::Do(Step::Barrier { via: leader.id })
+        }
+        (next, _) => next,
+    }
+}
+
 /// What was begun waits; what was not is refused.
 fn undecided(run: &Run, refusal: Refusal, reason: Reason) -> Next {
     if run.changed {
@@ -127,6 +137,7 @@ mod tests {
     use super::*;
     use crate::ensemble::observed::fixture;
     use crate::ensemble::observed::fixture::answer_mut;
+    use crate::plan::simulate;
 
     fn id(number: u8) -> ServerId {
         ServerId::try_from(number).unwrap()
@@ -217,5 +228,11 @@ mod tests {
         assert_eq!(next(&ensemble(), &run), Next::Do(barrier.clone()));
         run.did(&barrier);
         assert_eq!(next(&ensemble(), &run), Next::Done);
+    }
+
+    #[test]
+    fn the_same_command_after_an_interruption_writes_too() {
+        let plan = simulate::plan(ensemble(), Run::default(), next_again).unwrap();
+        assert_eq!(plan.steps, [Step::Barrier { via: id(1) }]);
     }
 }
