@@ -9,6 +9,7 @@ use crate::engine::ask::may_ask;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::addresses::mending;
+use crate::ensemble::change::SILENCE;
 use crate::ensemble::intent::size::quorum;
 use crate::error::Error;
 use crate::error::Kind;
@@ -79,10 +80,13 @@ pub(crate) async fn refused(
                 "kubectl get configmap {intent} -o yaml"
             )))
         }
-        Refusal::Busy { go_on, back, .. } => {
+        Refusal::Busy { go_on, back, driven, .. } => {
+            let wait = driven.then(|| {
+                format!("wait until it is done; a command that was killed counts as gone after {SILENCE} seconds")
+            });
             let finish = go_on.iter().map(|command| format!("to finish that: {command}"));
             let back = back.iter().map(|command| format!("or to revert it: {command}"));
-            finish.chain(back).fold(error, Error::hint)
+            wait.into_iter().chain(finish).chain(back).fold(error, Error::hint)
         }
         Refusal::DisksGo { going, lasting, voters } => {
             let others_have_all = quorum(*voters) <= *lasting || disks::are_safe(seen);

@@ -1,9 +1,8 @@
 //! Which command may change an ensemble: announces a change before its first step, unless another one is in the way, and
 //! writes to what it relies on. Must not know what is changed.
 
+pub(crate) mod passing;
 mod taken;
-
-use std::cell::RefCell;
 
 use jiff::Timestamp;
 
@@ -16,6 +15,7 @@ use crate::engine::identity;
 use crate::engine::refused::Doing;
 use crate::engine::refused::refused;
 use crate::engine::target::gone;
+use crate::engine::turn::passing::Passing;
 use crate::engine::turn::taken::PATIENCE;
 pub(crate) use crate::engine::turn::taken::Taken;
 use crate::ensemble::EnsembleName;
@@ -42,22 +42,12 @@ pub(crate) async fn take<'a>(
     relied: Relied,
     doing: &Doing<'_>,
 ) -> Result<Taken<'a>, Error> {
-    let last = RefCell::new(None);
+    let passing = Passing::default();
     // Not by `until`: nothing has begun yet, and a signal ends it at once.
     let taken = poll::within(PATIENCE, || async {
-        match announce(context, name, aim, doing).await {
-            Err(error) => Err(error),
-            Ok(Err(fault)) if fault.may_pass() => {
-                last.replace(Some(fault));
-                Ok(None)
-            }
-            Ok(taken) => Ok(taken?),
-        }
+        passing.tried(announce(context, name, aim, doing).await?)
     });
-    let taken = taken.await.map_err(|error| match last.take() {
-        Some(fault) => Error::from(fault),
-        None => error,
-    })?;
+    let taken = taken.await.map_err(|error| passing.instead_of(error))?;
     let Announced { change, before } = taken;
     let goes_on = before.as_ref().is_some_and(|it| it.id == change.id);
     // What that left behind must stay announced.

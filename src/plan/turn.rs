@@ -76,6 +76,9 @@ fn cell(mine: &Aim, theirs: &Aim, stand: Stand) -> Turn {
         // The way back is open at any moment.
         (Verb::Undo, Verb::Update) => Overtakes,
 
+        (Verb::Restore, Verb::Restore) if driven => {
+            Refused("that is another backup than this one; one change at a time")
+        }
         _ if driven => Refused("one change at a time"),
 
         // A newer release may leave what this one does not understand.

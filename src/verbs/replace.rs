@@ -16,6 +16,7 @@ use crate::engine::refused::RUN_AGAIN;
 use crate::engine::rolling::Rolling;
 use crate::engine::target::ours;
 use crate::engine::turn::Taken;
+use crate::engine::turn::passing::Passing;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -212,14 +213,11 @@ async fn finish(
     mut driven: Driven,
 ) -> Result<Exit, Error> {
     // Ended without it, the next run would take the new disk for an old one that is to be emptied.
-    driven.seen = poll::within(args.how.timeout, || async {
-        match quorum::sealed(context, &driven.seen).await {
-            Ok(seen) => Ok(Some(seen)),
-            Err(fault) if fault.may_pass() => Ok(None),
-            Err(fault) => Err(Error::from(fault)),
-        }
-    })
-    .await?;
+    let passing = Passing::default();
+    let marked = poll::within(args.how.timeout, || async {
+        passing.tried(quorum::sealed(context, &driven.seen).await.map(Some))
+    });
+    driven.seen = marked.await.map_err(|error| passing.behind(error))?;
     taken.end(&mut driven.seen).await?;
     done(
         context,

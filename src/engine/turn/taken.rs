@@ -11,6 +11,7 @@ use crate::cluster::change::announce::Relied;
 use crate::cluster::change::intent::Set;
 use crate::engine::Context;
 use crate::engine::identity::change_id;
+use crate::engine::turn::passing::Passing;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Right;
@@ -106,13 +107,7 @@ impl<'a> Taken<'a> {
     /// A fault that does not pass.
     pub(crate) async fn fence(&self, relied: Relied) -> Result<(), Error> {
         let (id, cluster) = (self.id(), self.context.cluster);
-        poll::until(PATIENCE, || async {
-            match cluster.fence(self.held(&id), relied).await {
-                Err(fault) if fault.may_pass() => Ok(None),
-                fenced => fenced.map(Some).map_err(Error::from),
-            }
-        })
-        .await
+        patiently(|| async { cluster.fence(self.held(&id), relied).await.map(Some) }).await
     }
 
     /// From now on something may have changed.
@@ -182,13 +177,7 @@ impl<'a> Taken<'a> {
     /// # Errors
     /// A fault that does not pass.
     pub(crate) async fn ends(&self) -> Result<(), Error> {
-        poll::until(PATIENCE, || async {
-            match self.replace(None).await {
-                Err(fault) if fault.may_pass() => Ok(None),
-                result => result.map_err(Error::from),
-            }
-        })
-        .await
+        patiently(|| self.replace(None)).await
     }
 
     /// Runs the change; if it fails, records that no command drives it any more.
@@ -231,4 +220,14 @@ impl<'a> Taken<'a> {
             Err(fault) => Err(fault),
         }
     }
+}
+
+/// Tries until it is done, while the faults may pass.
+async fn patiently<F>(attempt: impl Fn() -> F) -> Result<(), Error>
+where
+    F: Future<Output = Result<Option<()>, Fault>>,
+{
+    let passing = Passing::default();
+    let done = poll::until(PATIENCE, || async { passing.tried(attempt().await) });
+    done.await.map_err(|error| passing.instead_of(error))
 }

@@ -8,6 +8,7 @@ use crate::cluster::change::intent::Set;
 use crate::cluster::server::asking::Asking;
 use crate::engine::Context;
 use crate::engine::target::gone;
+use crate::engine::turn::passing::Passing;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::error::Error;
@@ -36,20 +37,17 @@ pub(super) async fn end(
     if compared.iter().any(|it| it.template.is_some()) {
         return Err(changed(context, args));
     }
-    let looked = RefCell::new(seen.clone());
+    let (looked, passing) = (RefCell::new(seen.clone()), Passing::default());
     let ended = poll::until(args.how.timeout, || async {
         let last = looked.borrow().clone();
-        match context.cluster.end_update(&last, wish).await {
-            Ok(Set::Done) => Ok(Some(())),
-            Ok(Set::Stale) => {
-                looked.replace(look(context, args, wish).await?);
-                Ok(None)
-            }
-            Err(fault) if fault.may_pass() => Ok(None),
-            Err(fault) => Err(Error::from(fault)),
+        let set = passing.tried(context.cluster.end_update(&last, wish).await.map(Some))?;
+        if set == Some(Set::Stale) {
+            looked.replace(look(context, args, wish).await?);
         }
+        Ok::<_, Error>((set == Some(Set::Done)).then_some(()))
     });
-    ended.await.map_err(|error| match error.kind {
+    let ended = ended.await.map_err(|error| passing.behind(error));
+    ended.map_err(|error| match error.kind {
         Kind::Deadline | Kind::Interrupted | Kind::Terminated => error.hint(go_on(context, args)),
         _ => error,
     })?;

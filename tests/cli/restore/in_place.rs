@@ -7,6 +7,7 @@ use crate::fake::World;
 use crate::fake::ensemble::Mood;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
+use crate::restore::backup;
 
 fn line(flags: &str) -> (String, TempDir) {
     let folder = tempfile::tempdir().unwrap();
@@ -128,6 +129,27 @@ async fn cut_off_at_each_change_it_continues_or_is_undone() {
         assert_eq!(same, [false, true, false, false], "{at}");
     }
     assert!(5 < undone && undone + 5 < cuts.len(), "{undone}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn just_after_it_was_killed_only_the_same_backup_goes_on() {
+    let ((line, _folder), whole) = (line("--confirm zk --timeout 20s"), World::with_zk().await);
+    let other = line.replace("tests/cli/restore/zk.tgz", &backup("another.tgz").await);
+    whole.zk(&line).await.succeeded();
+    let (announced, world) = (changes(&whole)[0] + 1, World::with_zk().await);
+    world.api.fault(When::After(announced), How::Drop);
+    let cut = world.zk(&line).await;
+    assert!(cut.failed().stderr.contains("connection"), "{cut}");
+    world.api.forget();
+    let refused = world.zk(&other).await;
+    let (error, hints) = refused.failed().stderr.split_once('\n').unwrap();
+    assert!(error.contains("another backup than this one"), "{error}");
+    insta::assert_snapshot!(hints, @r"
+    hint: wait until it is done; a command that was killed counts as gone after 60 seconds
+    hint: to finish that: kubectl zk restore zk --from FILE -n default
+    hint: or to revert it: kubectl zk restore zk --undo -n default
+    ");
+    world.zk(&line).await.succeeded();
 }
 
 #[tokio::test(start_paused = true)]
