@@ -7,6 +7,7 @@ use crate::cluster::change::remove::Thing;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ground::Ground;
+use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Kind;
@@ -60,17 +61,29 @@ pub async fn discard(
     for thing in &things {
         context.cluster.remove(thing, false).await?;
     }
-    poll::until(PATIENCE, || async {
-        Ok::<_, Error>(
-            context
-                .cluster
-                .things(name)
-                .await?
-                .is_empty()
-                .then_some(true),
-        )
-    })
-    .await
+    let gone = poll::until(PATIENCE, || async {
+        // Another `create` may have made new ones meanwhile.
+        let is_old = |it: &Thing| things.iter().any(|old| old.uid == it.uid);
+        let left = context.cluster.things(name).await?;
+        Ok::<_, Error>((!left.iter().any(is_old)).then_some(true))
+    });
+    gone.await.map_err(|error| not_gone(context, name, error))
+}
+
+/// A finalizer keeps a disk as long as any pod uses it.
+fn not_gone(context: &Context<'_>, name: &EnsembleName, error: Error) -> Error {
+    if error.kind != Kind::Deadline {
+        return error;
+    }
+    let text = format!("the old data of ensemble {name} is being deleted, and is not gone yet");
+    let describe = format!("kubectl describe pvc -l {}={name}", labels::INSTANCE);
+    Error::new(Kind::Deadline, text)
+        .caused_by(error)
+        .hint(format!(
+            "see what still uses it: {}",
+            context.in_namespace(&describe)
+        ))
+        .hint("then run the same command again")
 }
 
 /// What is left of the ensemble, none of it in use.

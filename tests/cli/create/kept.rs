@@ -2,6 +2,8 @@
 
 use crate::delete::is_of_what_was_seen;
 use crate::fake::World;
+use crate::fake::faults::How;
+use crate::fake::faults::When;
 
 /// What `delete zk` leaves, without the disks of some.
 async fn remains(lost: &[u8]) -> World {
@@ -101,6 +103,21 @@ async fn a_lost_identity_comes_back_from_the_disks() {
         .store(|store| store.remove("secrets", "zk-identity"));
     world.zk("create zk").await.succeeded();
     assert_eq!(uuid(&world), before);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_discarded_disk_that_does_not_go() {
+    let world = remains(&[1, 3]).await;
+    world.api.fault(
+        When::Always("delete persistentvolumeclaims"),
+        How::Status(404, "NotFound"),
+    );
+    let outcome = world.zk("create zk --discard-data --yes").await;
+    insta::assert_snapshot!(outcome.stderr, @r"
+    error: the old data of ensemble zk is being deleted, and is not gone yet: it was not done within 60s
+    hint: see what still uses it: kubectl describe pvc -l app.kubernetes.io/instance=zk -n default
+    hint: then run the same command again
+    ");
 }
 
 #[tokio::test(start_paused = true)]
