@@ -6,6 +6,7 @@ pub(crate) mod begin;
 pub mod discard;
 pub(crate) mod finish;
 mod made;
+mod make;
 pub(crate) mod options;
 mod print;
 mod restored;
@@ -16,19 +17,13 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
-use k8s_openapi::api::core::v1::Secret;
 
-use crate::cluster::Cluster;
-use crate::cluster::Fault;
-use crate::cluster::change::making::Made;
 use crate::cluster::change::making::Making;
 use crate::cluster::observe::preflight::Survey;
 use crate::engine::Context;
 use crate::engine::address::client_address;
-use crate::engine::identity::wanted_identity;
 use crate::engine::manifests;
 use crate::engine::quorum;
-use crate::engine::refused::create::half_made;
 use crate::engine::turn::Taken;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -44,14 +39,14 @@ use crate::health;
 use crate::ui::Format;
 use crate::ui::Ui;
 use crate::ui::render;
-use crate::verbs::create::begin::Settled;
 use crate::verbs::create::begin::settle;
 use crate::verbs::create::finish::complete;
 use crate::verbs::create::finish::finished_by_another;
 use crate::verbs::create::finish::stop;
-use crate::verbs::create::made::say_made;
+use crate::verbs::create::make::make;
 use crate::verbs::create::options::Options;
 pub use crate::verbs::create::print::print;
+use crate::verbs::create::restored::still_has_the_backup;
 pub use crate::verbs::create::verb::VERB;
 use crate::view::status::EnsembleStatus;
 
@@ -191,17 +186,33 @@ pub(crate) async fn run(
 pub(crate) async fn towards(
     context: &Context<'_>,
     ensemble: Ensemble,
-    options: Options,
+    mut options: Options,
 ) -> Result<Exit, Error> {
+    loop {
+        if let Some(exit) = Box::pin(attempt(context, &ensemble, &options)).await? {
+            return Ok(exit);
+        }
+        // This run may have taken back the last object that it made: it looks at everything again.
+        Box::pin(finished_by_another(context, &ensemble.name)).await?;
+        options.discard_data = false;
+    }
+}
+
+/// Nothing where another command has ended its change before all objects were applied.
+async fn attempt(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    options: &Options,
+) -> Result<Option<Exit>, Error> {
     let making = Making {
         force: options.force_conflicts,
         dry_run: options.dry_run == DryRun::Server,
         ..Making::default()
     };
-    let settled = Box::pin(settle(context, &ensemble, &options, making)).await?;
+    let settled = Box::pin(settle(context, ensemble, options, making)).await?;
     let Some(taken) = &settled.taken else {
-        make(context, &settled, &options, making).await?;
-        return Ok(Exit::Success);
+        make(context, &settled, options, making).await?;
+        return Ok(Some(Exit::Success));
     };
     let id = taken.id();
     let making = Making {
@@ -209,68 +220,16 @@ pub(crate) async fn towards(
         ..making
     };
     let work = async {
-        let since = make(context, &settled, &options, making).await?;
+        let Some(since) = make(context, &settled, options, making).await? else {
+            return Ok(None);
+        };
         if !options.wait {
-            return stop(context, &settled.survey, taken).await;
+            return stop(context, &settled.survey, taken).await.map(Some);
         }
-        Box::pin(finish(context, &settled.survey, since, &options, taken)).await
+        let finished = Box::pin(finish(context, &settled.survey, since, options, taken));
+        finished.await.map(Some)
     };
     taken.leaving_on_error(Box::pin(work)).await
-}
-
-/// Creates everything that is missing, and reports the result for each object. Gives the time when all was there that a
-/// server needs, in seconds since 1970.
-async fn make(
-    context: &Context<'_>,
-    settled: &Settled<'_>,
-    options: &Options,
-    making: Making<'_>,
-) -> Result<i64, Error> {
-    let (begin, survey) = (&settled.begin, &settled.survey);
-    let name = &survey.ensemble.name;
-    let secret = wanted_identity(&survey.ensemble, begin)?;
-    let rest = make_rest(context.cluster, survey, secret, begin.seal_first, making).await;
-    let (rest, since) = match rest {
-        Err(fault) if fault.is_stale() && making.held.is_some() => {
-            Box::pin(finished_by_another(context, &survey.ensemble)).await?;
-            (Vec::new(), context.cluster.now())
-        }
-        rest => rest.map_err(|fault| half_made(context, survey, fault, making))?,
-    };
-    context.pass_on_warnings();
-    let made: Vec<Made> = settled.made.iter().cloned().chain(rest).collect();
-    say_made(context, name, &made, options.dry_run);
-    if !options.output.is_for_people() {
-        let namespace = Some(context.cluster.namespace.as_str());
-        let text = manifests::text(&survey.objects, None, namespace, &options.output)?;
-        context.ui.data(&text)?;
-    }
-    Ok(since)
-}
-
-/// All but the intent, in the order of their dependencies; and when the servers' turn came.
-async fn make_rest(
-    cluster: &Cluster,
-    survey: &Survey,
-    secret: Option<Secret>,
-    seal_first: bool,
-    making: Making<'_>,
-) -> Result<(Vec<Made>, i64), Fault> {
-    let (objects, versions) = (&survey.objects, &survey.versions);
-    let mut made = cluster
-        .apply(&survey.ensemble, objects, versions, making)
-        .await?;
-    let next = made.last().map_or(making, |last| making.after(last));
-    cluster.hold_before(next).await?;
-    if let Some(secret) = secret {
-        made.push(cluster.make_identity(&secret, making).await?);
-    }
-    if seal_first {
-        made.push(cluster.seal(&survey.ensemble, making).await?);
-    }
-    let since = cluster.now();
-    made.extend(cluster.apply_servers(objects, versions, making).await?);
-    Ok((made, since))
 }
 
 /// Waits for the quorum and shows it. An existing one is verified at the first look.
@@ -283,6 +242,9 @@ async fn finish(
 ) -> Result<Exit, Error> {
     let ensemble = &survey.ensemble;
     let seen = quorum::wait(context, taken, &ensemble.name, since, options.timeout).await?;
+    if !taken.is_in(&seen) {
+        still_has_the_backup(context, &ensemble.name, options).await?;
+    }
     let mut seen = Box::pin(complete(context, taken, seen, options.timeout)).await?;
     if survey.ground.claims.values().any(|disk| disk.restored) {
         context.cluster.forget_backup(&ensemble.name).await?;

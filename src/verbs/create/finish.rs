@@ -12,6 +12,7 @@ use crate::engine::refused::Doing;
 use crate::engine::turn::Taken;
 use crate::engine::turn::overtaken;
 use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::change::Aim;
 use crate::ensemble::change::Verb;
@@ -63,22 +64,17 @@ pub(crate) async fn complete(
     quorum::seal(context, &driven.seen).await
 }
 
-/// Whether a `create` that is no longer announced may go on: the same one, run beside it, has come to its end first.
+/// Whether a `create` that is no longer announced may begin again: the ensemble is founded, and nothing else is under way.
 ///
 /// # Errors
-/// Anything else has overtaken it; a fault.
+/// Another change is announced, or the ensemble is gone; a fault.
 pub(super) async fn finished_by_another(
     context: &Context<'_>,
-    wish: &Ensemble,
+    name: &EnsembleName,
 ) -> Result<(), Error> {
-    let seen = context
-        .cluster
-        .observe(&wish.name, Asking::nobody())
-        .await?;
-    let is_done = |seen: &Observed| seen.change.is_none() && seen.sealed.is(&true);
-    match seen.filter(is_done) {
-        Some(seen) if seen.ensemble() == Some(wish) => Ok(()),
-        _ => Err(overtaken(context, &wish.name, "create").await),
+    match context.cluster.observe(name, Asking::nobody()).await? {
+        Some(seen) if seen.change.is_none() && seen.sealed.is(&true) => Ok(()),
+        _ => Err(overtaken(context, name, "create").await),
     }
 }
 

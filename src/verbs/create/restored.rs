@@ -2,6 +2,7 @@
 
 use crate::cluster::observe::preflight::Survey;
 use crate::engine::Context;
+use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Kind;
@@ -13,8 +14,26 @@ pub(super) fn has_the_backup(survey: &Survey, options: &Options) -> Result<(), E
     if options.restored.is_none() || disks.any(|disk| disk.founded == options.restored) {
         return Ok(());
     }
+    Err(replaced().hint("run the same command again"))
+}
+
+/// The same of an ensemble that another command has finished: it may be a new one of the same name.
+pub(super) async fn still_has_the_backup(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    options: &Options,
+) -> Result<(), Error> {
+    match &options.restored {
+        Some(uuid) if *uuid != context.cluster.uuid(name).await? => {
+            Err(replaced().hint(context.in_namespace(&format!("kubectl zk status {name}"))))
+        }
+        _ => Ok(()),
+    }
+}
+
+fn replaced() -> Error {
     let text = "someone deleted or replaced the disk that the backup was restored to";
-    Err(Error::new(Kind::Refused, text).hint("run the same command again"))
+    Error::new(Kind::Refused, text)
 }
 
 /// Flags describe a whole ensemble: they would drop the settings that came with the backup, which the disk remembers.

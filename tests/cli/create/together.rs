@@ -1,8 +1,12 @@
 //! Two `create` at once.
 
+use std::time::Duration;
+
 use kubectl_zk::error::Exit;
 
 use crate::fake::World;
+use crate::fake::faults::How;
+use crate::fake::faults::When;
 
 /// Both find the name free, one of them takes it, and both go on to the same ensemble.
 #[tokio::test(start_paused = true)]
@@ -18,6 +22,29 @@ async fn the_same_wish_makes_one_ensemble() {
         .matches("create configmaps/zk field")
         .count();
     assert_eq!(intents, 2, "they did not meet");
+}
+
+/// The slower one finds its change ended, and takes back what it has just made: the other has counted on that.
+#[tokio::test(start_paused = true)]
+async fn what_was_missing_is_there_when_both_have_ended() {
+    let world = World::with_zk().await;
+    let all = world.api.names();
+    world
+        .api
+        .store(|store| store.remove("poddisruptionbudgets", "zk"));
+    let slow = How::Slow(Duration::from_secs(20));
+    world
+        .api
+        .fault(When::Once("patch poddisruptionbudgets/zk"), slow);
+    let (one, other) = tokio::join!(world.zk("create zk"), world.zk("create zk"));
+    one.succeeded();
+    other.succeeded();
+    let changes = world.api.changes();
+    assert!(
+        changes.contains("delete poddisruptionbudgets"),
+        "they did not meet: {changes}"
+    );
+    assert_eq!(world.api.names(), all);
 }
 
 /// The one that comes second is refused before it has touched anything.

@@ -1,0 +1,69 @@
+//! Applies the objects of an ensemble whose name is taken. Must not know how the quorum is waited for.
+
+use k8s_openapi::api::core::v1::Secret;
+
+use crate::cluster::Cluster;
+use crate::cluster::Fault;
+use crate::cluster::change::making::Made;
+use crate::cluster::change::making::Making;
+use crate::cluster::observe::preflight::Survey;
+use crate::engine::Context;
+use crate::engine::identity::wanted_identity;
+use crate::engine::manifests;
+use crate::engine::refused::create::half_made;
+use crate::error::Error;
+use crate::verbs::create::begin::Settled;
+use crate::verbs::create::made::say_made;
+use crate::verbs::create::options::Options;
+
+/// Creates everything that is missing, and reports the result for each object. Gives the time when all was there that a
+/// server needs, in seconds since 1970; none where its change is no longer announced.
+pub(super) async fn make(
+    context: &Context<'_>,
+    settled: &Settled<'_>,
+    options: &Options,
+    making: Making<'_>,
+) -> Result<Option<i64>, Error> {
+    let (begin, survey) = (&settled.begin, &settled.survey);
+    let name = &survey.ensemble.name;
+    let secret = wanted_identity(&survey.ensemble, begin)?;
+    let rest = make_rest(context.cluster, survey, secret, begin.seal_first, making).await;
+    let (rest, since) = match rest {
+        Err(fault) if fault.is_stale() && making.held.is_some() => return Ok(None),
+        rest => rest.map_err(|fault| half_made(context, survey, fault, making))?,
+    };
+    context.pass_on_warnings();
+    let made: Vec<Made> = settled.made.iter().cloned().chain(rest).collect();
+    say_made(context, name, &made, options.dry_run);
+    if !options.output.is_for_people() {
+        let namespace = Some(context.cluster.namespace.as_str());
+        let text = manifests::text(&survey.objects, None, namespace, &options.output)?;
+        context.ui.data(&text)?;
+    }
+    Ok(Some(since))
+}
+
+/// All but the intent, in the order of their dependencies; and when the servers' turn came.
+async fn make_rest(
+    cluster: &Cluster,
+    survey: &Survey,
+    secret: Option<Secret>,
+    seal_first: bool,
+    making: Making<'_>,
+) -> Result<(Vec<Made>, i64), Fault> {
+    let (objects, versions) = (&survey.objects, &survey.versions);
+    let mut made = cluster
+        .apply(&survey.ensemble, objects, versions, making)
+        .await?;
+    let next = made.last().map_or(making, |last| making.after(last));
+    cluster.hold_before(next).await?;
+    if let Some(secret) = secret {
+        made.push(cluster.make_identity(&secret, making).await?);
+    }
+    if seal_first {
+        made.push(cluster.seal(&survey.ensemble, making).await?);
+    }
+    let since = cluster.now();
+    made.extend(cluster.apply_servers(objects, versions, making).await?);
+    Ok((made, since))
+}
