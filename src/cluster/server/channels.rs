@@ -35,6 +35,9 @@ const CLOSED: [&str; 2] = ["connection reset by peer", "broken pipe"];
 /// How much of an answer waits for its reader. The streams share one socket: a reader that is slow holds up the others.
 const BUFFER: usize = 1 << 20;
 
+/// The most bytes in one message. The API server, the kubelet and the container runtime each pay for every message.
+const MESSAGE: usize = 64 << 10;
+
 /// One of the streams: its bytes, and what the kubelet says when it cannot serve it.
 pub(crate) struct Forwarded {
     stream: DuplexStream,
@@ -77,7 +80,8 @@ struct Channel {
 
 /// The messages of one stream's bytes.
 fn outgoing(index: usize, read: ReadHalf<DuplexStream>) -> BoxStream<'static, Vec<u8>> {
-    let bytes = ReaderStream::new(read).take_while(|read| std::future::ready(read.is_ok()));
+    let bytes = ReaderStream::with_capacity(read, MESSAGE)
+        .take_while(|read| std::future::ready(read.is_ok()));
     let number = u8::try_from(2 * index).unwrap_or(u8::MAX);
     let message = move |read: io::Result<Bytes>| [&[number], &*read.unwrap_or_default()].concat();
     bytes.map(message).boxed()
