@@ -1,6 +1,7 @@
 //! `create`: creates an ensemble, or completes a partial one, until its servers report a quorum.
 
 mod admitted;
+mod again;
 pub(crate) mod before;
 pub(crate) mod begin;
 pub mod discard;
@@ -39,9 +40,9 @@ use crate::health;
 use crate::ui::Format;
 use crate::ui::Ui;
 use crate::ui::render;
+use crate::verbs::create::again::finished_by_another;
 use crate::verbs::create::begin::settle;
 use crate::verbs::create::finish::complete;
-use crate::verbs::create::finish::finished_by_another;
 use crate::verbs::create::finish::stop;
 use crate::verbs::create::make::make;
 use crate::verbs::create::options::Options;
@@ -133,6 +134,7 @@ impl CreateArgs {
             Options {
                 says_nothing,
                 restored: None,
+                must_exist: false,
                 discard_data,
                 dry_run,
                 with_identity,
@@ -192,9 +194,9 @@ pub(crate) async fn towards(
         if let Some(exit) = Box::pin(attempt(context, &ensemble, &options)).await? {
             return Ok(exit);
         }
-        // This run may have taken back the last object that it made: it looks at everything again.
+        // The other command need not have made all that is missing.
         Box::pin(finished_by_another(context, &ensemble.name)).await?;
-        options.discard_data = false;
+        (options.discard_data, options.must_exist) = (false, true);
     }
 }
 

@@ -137,6 +137,7 @@ async fn create_copy(
     .await?;
     let options = Options {
         says_nothing: false,
+        must_exist: false,
         ..Options::continuing(Some(uuid), timeout)
     };
     Box::pin(create::towards(context, ensemble, options)).await

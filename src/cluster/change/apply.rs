@@ -1,20 +1,19 @@
 //! Makes objects: server-side apply in the order in which they need each other, and what is made once by POST.
 //! Knows how to make them; not whether they should be.
 
+mod late;
+
 use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::Secret;
 use k8s_openapi::api::core::v1::Service;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use kube::ResourceExt as _;
-use kube::api::DeleteParams;
 use kube::api::PatchParams;
 use kube::api::PostParams;
-use kube::api::Preconditions;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::change::addresses::at_former_address;
-use crate::cluster::change::announce::Held;
 use crate::cluster::change::making::Change;
 use crate::cluster::change::making::Made;
 use crate::cluster::change::making::Making;
@@ -241,29 +240,5 @@ impl Cluster {
             self.unmake_if_overtaken(object, &after, held).await?;
         }
         Ok((after, created))
-    }
-}
-
-impl Cluster {
-    /// What was created while another change was announced, that change has not seen: it is removed again, as far as that is
-    /// allowed.
-    async fn unmake_if_overtaken<K: Object>(
-        &self,
-        object: &K,
-        made: &ObjectMeta,
-        held: Held<'_>,
-    ) -> Result<(), Fault> {
-        let Err(fault) = self.hold(held).await else {
-            return Ok(());
-        };
-        if fault.is_stale() {
-            let preconditions = Preconditions {
-                uid: made.uid.clone(),
-                resource_version: made.resource_version.clone(),
-            };
-            let params = DeleteParams::background().preconditions(preconditions);
-            drop(self.api::<K>().delete(&object.name_any(), &params).await);
-        }
-        Err(fault)
     }
 }

@@ -30,6 +30,7 @@ use crate::plan::turn::Turn;
 use crate::plan::turn::beside;
 use crate::poll;
 use crate::verbs::create::admitted::admitted;
+use crate::verbs::create::again::still_exists;
 use crate::verbs::create::discard;
 use crate::verbs::create::options::Options;
 use crate::verbs::create::restored::has_the_backup;
@@ -60,6 +61,7 @@ pub(crate) async fn settle<'a>(
     for _ in 0..TRIES {
         let survey = survey(context, wish, options).await?;
         let ensemble = &survey.ensemble;
+        still_exists(context, &survey, options).await?;
         if options.discard_data
             && discard::discard(context, &ensemble.name, &survey.ground, options.dry_run).await?
         {

@@ -4,15 +4,12 @@ use std::time::Duration;
 
 use crate::cluster::change::making::Making;
 use crate::cluster::observe::preflight::Survey;
-use crate::cluster::server::asking::Asking;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
 use crate::engine::quorum;
 use crate::engine::refused::Doing;
 use crate::engine::turn::Taken;
-use crate::engine::turn::overtaken;
 use crate::ensemble::Ensemble;
-use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::change::Aim;
 use crate::ensemble::change::Verb;
@@ -62,20 +59,6 @@ pub(crate) async fn complete(
     }
     let driven = drive.run(taken).await?;
     quorum::seal(context, &driven.seen).await
-}
-
-/// Whether a `create` that is no longer announced may begin again: the ensemble is founded, and nothing else is under way.
-///
-/// # Errors
-/// Another change is announced, or the ensemble is gone; a fault.
-pub(super) async fn finished_by_another(
-    context: &Context<'_>,
-    name: &EnsembleName,
-) -> Result<(), Error> {
-    match context.cluster.observe(name, Asking::nobody()).await? {
-        Some(seen) if seen.change.is_none() && seen.sealed.is(&true) => Ok(()),
-        _ => Err(overtaken(context, name, "create").await),
-    }
 }
 
 /// Does not wait: running it again continues.

@@ -29,7 +29,9 @@ pub(super) async fn make(
     let secret = wanted_identity(&survey.ensemble, begin)?;
     let rest = make_rest(context.cluster, survey, secret, begin.seal_first, making).await;
     let (rest, since) = match rest {
-        Err(fault) if fault.is_stale() && making.held.is_some() => return Ok(None),
+        Err(fault) if fault.is_stale() && has_ended(context.cluster, making).await => {
+            return Ok(None);
+        }
         rest => rest.map_err(|fault| half_made(context, survey, fault, making))?,
     };
     context.pass_on_warnings();
@@ -41,6 +43,12 @@ pub(super) async fn make(
         context.ui.data(&text)?;
     }
     Ok(Some(since))
+}
+
+/// Whether its change is no longer announced: a conflict may have other causes.
+async fn has_ended(cluster: &Cluster, making: Making<'_>) -> bool {
+    let held = cluster.hold_if(making.held).await;
+    held.is_err_and(|fault| fault.is_stale())
 }
 
 /// All but the intent, in the order of their dependencies; and when the servers' turn came.
@@ -65,5 +73,8 @@ async fn make_rest(
     }
     let since = cluster.now();
     made.extend(cluster.apply_servers(objects, versions, making).await?);
+    // A StatefulSet that arrived late may have replaced the template of an update.
+    let next = made.last().map_or(making, |last| making.after(last));
+    cluster.hold_before(next).await?;
     Ok((made, since))
 }

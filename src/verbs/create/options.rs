@@ -11,6 +11,8 @@ pub(crate) struct Options {
     pub(crate) says_nothing: bool,
     /// With --from, the UUID that the disk with the backup has.
     pub(crate) restored: Option<String>,
+    /// It finishes what was begun: an ensemble that someone has deleted meanwhile stays deleted.
+    pub(crate) must_exist: bool,
     pub(crate) discard_data: bool,
     pub(crate) dry_run: DryRun,
     pub(crate) with_identity: bool,
@@ -26,6 +28,7 @@ impl Options {
         Self {
             says_nothing: true,
             restored,
+            must_exist: true,
             discard_data: false,
             dry_run: DryRun::None,
             with_identity: false,

@@ -8,6 +8,9 @@ use crate::fake::World;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
 
+/// Longer than the other command takes, and shorter than a request may.
+const LATE: Duration = Duration::from_secs(20);
+
 /// Both find the name free, one of them takes it, and both go on to the same ensemble.
 #[tokio::test(start_paused = true)]
 async fn the_same_wish_makes_one_ensemble() {
@@ -24,27 +27,57 @@ async fn the_same_wish_makes_one_ensemble() {
     assert_eq!(intents, 2, "they did not meet");
 }
 
-/// The slower one finds its change ended, and takes back what it has just made: the other has counted on that.
+/// The slower one finds its change ended, and the other has counted on what it made.
 #[tokio::test(start_paused = true)]
-async fn what_was_missing_is_there_when_both_have_ended() {
-    let world = World::with_zk().await;
-    let all = world.api.names();
+async fn what_the_slower_of_two_alike_has_made_stays() {
+    for (line, slow) in [
+        ("create zk", "patch poddisruptionbudgets/zk"),
+        ("scale zk --replicas 5", "patch services/zk-peer-4"),
+        (
+            "update zk --config snapCount=777",
+            "patch configmaps/zk-config-",
+        ),
+    ] {
+        let (world, alone) = (without_budget(line).await, without_budget(line).await);
+        alone.zk(line).await.succeeded();
+        world.api.fault(When::Once(slow), How::Slow(LATE));
+        let (one, other) = tokio::join!(world.zk(line), world.zk(line));
+        assert!(
+            [&one, &other].iter().any(|it| it.exit == Exit::Success),
+            "{one}{other}"
+        );
+        assert_eq!(world.api.names(), alone.api.names(), "{line}: {one}{other}");
+    }
+}
+
+/// An ensemble of three, in which `create` has something to do.
+async fn without_budget(line: &str) -> World {
+    let world = crate::scale::ensemble(3, 0).await;
+    if line.starts_with("create") {
+        world
+            .api
+            .store(|store| store.remove("poddisruptionbudgets", "zk"));
+    }
     world
-        .api
-        .store(|store| store.remove("poddisruptionbudgets", "zk"));
-    let slow = How::Slow(Duration::from_secs(20));
-    world
-        .api
-        .fault(When::Once("patch poddisruptionbudgets/zk"), slow);
-    let (one, other) = tokio::join!(world.zk("create zk"), world.zk("create zk"));
-    one.succeeded();
-    other.succeeded();
-    let changes = world.api.changes();
-    assert!(
-        changes.contains("delete poddisruptionbudgets"),
-        "they did not meet: {changes}"
-    );
-    assert_eq!(world.api.names(), all);
+}
+
+/// Another `create` has ended its change; it is about to begin again when the ensemble is deleted.
+#[tokio::test(start_paused = true)]
+async fn one_that_begins_again_does_not_bring_back_what_was_deleted() {
+    let world = without_budget("create").await;
+    let slow = |request| world.api.fault(When::Once(request), How::Slow(LATE));
+    slow("patch poddisruptionbudgets/zk");
+    let others = async {
+        tokio::time::sleep(LATE / 4).await;
+        world.zk("create zk").await.succeeded();
+        // The last request of the look that finds the ensemble finished.
+        slow("list poddisruptionbudgets");
+        tokio::time::sleep(LATE).await;
+        world.zk("delete zk --delete-data --yes").await.succeeded();
+    };
+    let (late, ()) = tokio::join!(world.zk("create zk"), others);
+    late.failed();
+    assert_eq!(world.api.names(), [""; 0]);
 }
 
 /// The one that comes second is refused before it has touched anything.

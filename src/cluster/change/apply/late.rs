@@ -1,0 +1,72 @@
+//! What becomes of an object that was created after its change had ended. Must not know how it was created.
+
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use kube::ResourceExt as _;
+use kube::api::DeleteParams;
+use kube::api::Preconditions;
+
+use crate::cluster::Cluster;
+use crate::cluster::Object;
+use crate::cluster::change::announce::Held;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::assemble;
+use crate::cluster::observe::facts::described;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::change::Verb;
+use crate::ensemble::observed::Intent;
+use crate::manifest;
+
+impl Cluster {
+    /// What was created while another change was announced, that change has not seen: it is removed again, as far as that is
+    /// allowed, unless the ensemble needs it.
+    pub(super) async fn unmake_if_overtaken<K: Object>(
+        &self,
+        object: &K,
+        made: &ObjectMeta,
+        held: Held<'_>,
+    ) -> Result<(), Fault> {
+        let Err(fault) = self.hold(held).await else {
+            return Ok(());
+        };
+        if fault.is_stale() && !self.needs(held.name, &described(object)).await {
+            let preconditions = Preconditions {
+                uid: made.uid.clone(),
+                resource_version: made.resource_version.clone(),
+            };
+            let params = DeleteParams::background().preconditions(preconditions);
+            drop(self.api::<K>().delete(&object.name_any(), &params).await);
+        }
+        Err(fault)
+    }
+
+    /// The same command, run beside this one, may have found the object there, and ended. In doubt it stays.
+    async fn needs(&self, name: &EnsembleName, object: &str) -> bool {
+        let Ok(map) = self.get::<ConfigMap>(&name.intent()).await else {
+            return true;
+        };
+        let change = map.as_ref().and_then(assemble::change);
+        match assemble::intent(map.as_ref()) {
+            _ if change.is_some_and(|it| it.aim.verb == Verb::Delete) => false,
+            Intent::Known(ensemble) => relied_on(&ensemble).iter().any(|it| it == object),
+            Intent::Unreadable(_) => true,
+            Intent::Absent => false,
+        }
+    }
+}
+
+/// What its servers rest on. A StatefulSet is not among these: a late one must not start a server, and one that has started a
+/// server has another version, so that it stays.
+fn relied_on(ensemble: &Ensemble) -> Vec<String> {
+    let objects = manifest::build(ensemble);
+    let addresses = format!("configmap/{}", ensemble.name.addresses());
+    let mut all = vec![
+        described(&objects.budget),
+        described(&objects.config),
+        addresses,
+    ];
+    all.extend(objects.network_policy.iter().map(described));
+    all.extend(objects.services.iter().map(described));
+    all
+}
