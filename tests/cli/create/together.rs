@@ -42,10 +42,15 @@ async fn what_the_slower_of_two_alike_has_made_stays() {
         alone.zk(line).await.succeeded();
         world.api.fault(When::Once(slow), How::Slow(LATE));
         let (one, other) = tokio::join!(world.zk(line), world.zk(line));
+        let well = [&one, &other].map(|it| it.exit == Exit::Success);
+        assert!(well.contains(&true), "{one}{other}");
         assert!(
-            [&one, &other].iter().any(|it| it.exit == Exit::Success),
+            well == [true; 2] || !line.starts_with("create"),
             "{one}{other}"
         );
+        let (changes, taken_back) = (world.api.changes(), slow.replace("patch", "delete"));
+        let count = |changes: &str| changes.matches(&taken_back).count();
+        assert!(count(&changes) <= count(&alone.api.changes()), "{changes}");
         assert_eq!(world.api.names(), alone.api.names(), "{line}: {one}{other}");
     }
 }
@@ -59,6 +64,26 @@ async fn without_budget(line: &str) -> World {
             .store(|store| store.remove("poddisruptionbudgets", "zk"));
     }
     world
+}
+
+/// Its last request is slow, and an update has ended meanwhile: what it was asked for is no longer so.
+#[tokio::test(start_paused = true)]
+async fn one_that_an_update_has_followed_does_not_report_success() {
+    let (world, line) = (crate::scale::ensemble(3, 0).await, "create zk --memory 1Gi");
+    world.api.fault(
+        When::Once("patch statefulsets/zk-server-3"),
+        How::Slow(LATE),
+    );
+    let others = async {
+        tokio::time::sleep(LATE / 4).await;
+        world.zk(line).await.succeeded();
+        world.zk("update zk --memory 2Gi --yes").await.succeeded();
+    };
+    let (late, ()) = tokio::join!(world.zk(line), others);
+    assert!(
+        late.failed().stderr.contains("different settings"),
+        "{late}"
+    );
 }
 
 /// Another `create` has ended its change; it is about to begin again when the ensemble is deleted.

@@ -1,5 +1,7 @@
 //! What becomes of an object that was created after its change had ended. Must not know how it was created.
 
+use k8s_openapi::Resource as _;
+use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use kube::ResourceExt as _;
@@ -30,7 +32,9 @@ impl Cluster {
         let Err(fault) = self.hold(held).await else {
             return Ok(());
         };
-        if fault.is_stale() && !self.needs(held.name, &described(object)).await {
+        // A late server must not start. One that has started has another version, so that it stays.
+        let is_server = K::kind(&()) == StatefulSet::KIND;
+        if fault.is_stale() && (is_server || !self.needs(held.name, &described(object)).await) {
             let preconditions = Preconditions {
                 uid: made.uid.clone(),
                 resource_version: made.resource_version.clone(),
@@ -56,8 +60,7 @@ impl Cluster {
     }
 }
 
-/// What its servers rest on. A StatefulSet is not among these: a late one must not start a server, and one that has started a
-/// server has another version, so that it stays.
+/// What its servers rest on.
 fn relied_on(ensemble: &Ensemble) -> Vec<String> {
     let objects = manifest::build(ensemble);
     let addresses = format!("configmap/{}", ensemble.name.addresses());
