@@ -41,7 +41,7 @@ seconds() { echo "$(scaled "$1" 1000000 2) s"; }
 
 # bench_copy FILE: 100,000 nodes of 50 bytes.
 bench_copy() {
-    local i forward said ports=() ours=() raws=() walk ratio calm during what="\`backup\` of 100,000 nodes"
+    local i forward said ports=() ours=() raws=() calms=() walk ratio calm during what="\`backup\` of 100,000 nodes"
     exec {said}< <(exec timeout 900 kubectl port-forward "bench-server-$(leader_of)-0" --namespace "$space" --address 127.0.0.1 :2181 :2888 2>/dev/null)
     forward=$!
     while ((${#ports[@]} < 2)) && IFS=': ' read -r -u "$said" _ _ _ i _; do ports+=("$i"); done
@@ -50,7 +50,6 @@ bench_copy() {
         ours+=("$(took backup "$1")")
         raws+=("$(took hack/bench-data.py raw 127.0.0.1 "${ports[1]}")")
     done
-    kill "$forward"
     ours=("$(median "${ours[@]}")") raws=("$(median "${raws[@]}")")
     ratio=$(scaled "${ours[0]}" "${raws[0]}" 2)
     row "$what" "$(seconds "${ours[0]}")" "the same bytes, raw, by \`kubectl port-forward\`: $(seconds "${raws[0]}")" "$ratio times it" "≤ 2" "$ratio" "<=" 2
@@ -59,13 +58,17 @@ bench_copy() {
     inside write 10 >/dev/null
     ours=() raws=()
     for ((i = 0; i < rounds; i++)); do
-        raws+=("$(inside write 10)")
+        calms+=("$(inside write 10)")
         ours+=("$(inside write 10 & sleep 3 && backup "$1" && wait)")
+        raws+=("$(inside write 10 & sleep 3 && hack/bench-data.py raw 127.0.0.1 "${ports[1]}" && wait)")
     done
-    say "99th percentiles without a backup: ${raws[*]}; with one: ${ours[*]}"
-    calm=$(median "${raws[@]}") during=$(median "${ours[@]}")
+    kill "$forward"
+    say "99th percentiles without a backup: ${calms[*]}; with one: ${ours[*]}; with a raw read: ${raws[*]}"
+    calm=$(median "${calms[@]}") during=$(median "${ours[@]}")
     ratio=$(scaled "$during" "$calm" 2)
     row "a writer's 99th percentile over 10 s, with a backup in them" "$during ms" "without: $calm ms" "$ratio times it" "≤ 1.1" "$ratio" "<=" 1.1
+    during=$(median "${raws[@]}")
+    echo "| the same with the raw read in them | $during ms | without: $calm ms | $(scaled "$during" "$calm" 2) times it | | |"
     inside write 10 >"$1.p99" &
     while kill -0 $! 2>/dev/null; do backup "$1"; done
     during=$(<"$1.p99")
@@ -91,12 +94,13 @@ bench_backup() {
     inside fill /large 43000 2000
     backup "$work/zk.tgz"
     gunzip --keep "$work/zk.tgz"
-    for ((i = 0; i < 3; i++)); do
+    for ((i = 0; i < creations; i++)); do
         took remove >/dev/null
         plains+=($(($(took create) + $(took upload "$work/zk.tar"))))
         took remove >/dev/null
         froms+=("$(took create --from "$work/zk.tgz")")
     done
+    say "microseconds of create and the upload: ${plains[*]}; of create --from: ${froms[*]}"
     plain=$(median "${plains[@]}") from=$(median "${froms[@]}")
     ratio=$(scaled "$from" "$plain" 2)
     row "\`create --from\` of $(scaled "$(stat --format %s "$work/zk.tar")" 1000000 0) MB" "$(seconds "$from")" \
