@@ -77,7 +77,7 @@ fn cell(mine: &Aim, theirs: &Aim, stand: Stand) -> Turn {
         (Verb::Undo, Verb::Update) => Overtakes,
 
         (Verb::Restore, Verb::Restore) if driven => {
-            Refused("that is another backup than this one; one change at a time")
+            Refused("that restore uses a different backup; one change at a time")
         }
         _ if driven => Refused("one change at a time"),
 

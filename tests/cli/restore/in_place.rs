@@ -143,7 +143,7 @@ async fn just_after_it_was_killed_only_the_same_backup_goes_on() {
     world.api.forget();
     let refused = world.zk(&other).await;
     let (error, hints) = refused.failed().stderr.split_once('\n').unwrap();
-    assert!(error.contains("another backup than this one"), "{error}");
+    assert!(error.contains("uses a different backup"), "{error}");
     insta::assert_snapshot!(hints, @r"
     hint: wait until it is done; a command that was killed counts as gone after 60 seconds
     hint: to finish that: kubectl zk restore zk --from FILE -n default
