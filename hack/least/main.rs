@@ -1,13 +1,16 @@
 //! The least that telling who leads can cost: TLS, one list of pods, and `srvr` of each server over a port-forward. `make
 //! bench` holds `status` against it.
 //!
-//! `least NAMESPACE SELECTOR` prints what each server is. Shares nothing with the plugin but kube.
+//! `least NAMESPACE SELECTOR` prints what each server is. With the leader's pod as a third word, it sends all that `status`
+//! needs instead (`all`). Shares nothing with the plugin but kube.
 
 #![expect(
     clippy::unwrap_used,
     clippy::print_stdout,
     reason = "a measurement fails by it"
 )]
+
+mod all;
 
 use futures::future::join_all;
 use hyper_util::client::legacy::Client as Pool;
@@ -29,12 +32,21 @@ use tower::ServiceBuilder;
 async fn main() {
     let words: Vec<String> = std::env::args().skip(1).collect();
     let client = client().await;
-    let pods: Api<Pod> = Api::namespaced(client, &words[0]);
-    let list = ListParams::default().labels(&words[1]);
-    let found = pods.list(&list).await.unwrap();
-    let modes = join_all(found.iter().map(|pod| mode(&pods, pod.name_any()))).await;
+    let pods: Api<Pod> = Api::namespaced(client.clone(), &words[0]);
+    let names = names(&pods, &words[1]);
+    if let Some(leader) = words.get(2) {
+        let servers = async { all::servers(&client, &words[0], &names.await, leader).await };
+        futures::join!(servers, all::objects(&client, &words[0]));
+        return;
+    }
+    let modes = join_all(names.await.into_iter().map(|pod| mode(&pods, pod))).await;
     assert!(!modes.is_empty(), "no pods");
     println!("{}", modes.join("\n"));
+}
+
+async fn names(pods: &Api<Pod>, selector: &str) -> Vec<String> {
+    let found = pods.list(&ListParams::default().labels(selector)).await;
+    found.unwrap().iter().map(Pod::name_any).collect()
 }
 
 /// By the kubeconfig's certificate, over TCP without delay, which kube's own client does not ask for.
