@@ -111,10 +111,7 @@ impl Asker<'_> {
         let begun = begin(&mut conf, Word::Conf, self.part()).await;
         let (srvr, spare) = self.srvr(srvr, spare).await?;
         let conf = match begun {
-            Ok(begun) => {
-                let whole = all_of(&mut conf, Word::Conf, begun).await;
-                whole.ok_or(Silence::TimedOut)
-            }
+            Ok(begun) => all_of(&mut conf, Word::Conf, begun).ok_or(Silence::TimedOut),
             Err(silence) => Err(silence),
         };
         Ok(First {

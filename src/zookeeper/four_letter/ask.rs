@@ -3,10 +3,12 @@
 use std::io;
 use std::time::Duration;
 
+use futures::FutureExt as _;
 use tokio::io::AsyncRead;
 use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWrite;
 use tokio::io::AsyncWriteExt as _;
+use tokio::task::unconstrained;
 use tokio::time::timeout;
 
 use crate::zookeeper::four_letter::complete::is_complete;
@@ -18,6 +20,9 @@ use crate::zookeeper::four_letter::word::Word;
 /// The longest answer that is read. `mntr` grows with the number of top-level nodes (2,043 lines are 69 KB),
 /// `dump` and `wchc` with that of sessions and watches; beyond this they are of no use to anybody.
 pub(crate) const LONGEST_ANSWER: usize = 8 << 20;
+
+/// The room for one read, in bytes. After each read, the whole answer is checked for its end.
+const READ: usize = 16 << 10;
 
 /// How long an answer that may grow is given to do so. Its bytes are written at once and travel together;
 /// a second's wait for the stream's end is what this saves.
@@ -79,12 +84,13 @@ where
 }
 
 /// The answer that was begun, with what has come since; none if it still has no end.
-pub(crate) async fn all_of(
+pub(crate) fn all_of(
     stream: &mut (impl AsyncRead + Unpin),
     word: Word,
     mut answer: Vec<u8>,
 ) -> Option<Vec<u8>> {
-    while let Ok(Ok(1..)) = timeout(Duration::ZERO, read_some(stream, &mut answer)).await {}
+    // A timeout of zero would wait for the next tick of the timer.
+    while let Some(Ok(1..)) = unconstrained(read_some(stream, &mut answer)).now_or_never() {}
     is_complete(word, &answer).then_some(answer)
 }
 
@@ -142,6 +148,7 @@ async fn read_some(
         let why = format!("an answer of more than {LONGEST_ANSWER} bytes");
         return Err(io::Error::other(why));
     }
+    answer.reserve(READ);
     stream.read_buf(answer).await
 }
 

@@ -193,7 +193,7 @@ async fn one_that_is_begun_does_not_wait_and_is_whole_after_the_next_answer() {
         let mut stream = server(&[&answer[..cut], &answer[cut..]], late);
         let begun = begin(&mut stream, Word::Conf, DEADLINE).await.unwrap();
         tokio::time::sleep(Duration::from_millis(10)).await;
-        let whole = all_of(&mut stream, Word::Conf, begun).await;
+        let whole = all_of(&mut stream, Word::Conf, begun);
         assert_eq!(whole.as_deref(), Some(answer), "{cut}");
         assert!(start.elapsed() < late / 10, "{cut}");
     }
@@ -204,7 +204,7 @@ async fn one_that_is_begun_and_has_no_end_is_none() {
     let late = Duration::from_secs(60);
     let mut stream = server(&[b"clientPort=2181\n"], late);
     let begun = begin(&mut stream, Word::Conf, DEADLINE).await.unwrap();
-    assert_eq!(all_of(&mut stream, Word::Conf, begun).await, None);
+    assert_eq!(all_of(&mut stream, Word::Conf, begun), None);
     let mut mute = server(&[], late);
     let begun = begin(&mut mute, Word::Conf, DEADLINE).await;
     assert_eq!(begun, Err(Silence::TimedOut));

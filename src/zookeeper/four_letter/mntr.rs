@@ -1,5 +1,6 @@
 //! `mntr`: every metric, one a line.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use schemars::JsonSchema;
@@ -38,25 +39,34 @@ const OF_ALL_SINCE_3_6: &[&str] = &["uptime", "digest_mismatches_count", "quorum
 /// Keys are not all the server's own: some hold the names of the users' nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, JsonSchema)]
 #[schemars(transparent)]
-pub(crate) struct Mntr {
+pub(crate) struct Mntr<'a> {
     /// Every line, split at its first tab.
     #[schemars(with = "BTreeMap<String, Plain>")]
-    pub values: BTreeMap<String, String>,
+    lines: Vec<(&'a str, &'a str)>,
 }
 
-impl Mntr {
+impl<'a> Mntr<'a> {
     /// Reads what is there.
-    pub(crate) fn parse(text: &str) -> Self {
+    pub(crate) fn parse(text: &'a str) -> Self {
         let lines = text.lines().filter_map(|line| line.split_once('\t'));
-        let values = lines.map(|(key, value)| (key.to_owned(), value.trim_end().to_owned()));
         Self {
-            values: values.collect(),
+            lines: lines.collect(),
         }
+    }
+
+    /// Every value by its key.
+    pub(crate) fn values(&self) -> BTreeMap<String, String> {
+        let lines = self.lines.iter().copied();
+        lines
+            .map(|(key, value)| (key.to_owned(), value.trim_end().to_owned()))
+            .collect()
     }
 
     /// The value of `key`, which is written without its `zk_`.
     pub(crate) fn text(&self, key: &str) -> Option<&str> {
-        self.values.get(&format!("zk_{key}")).map(String::as_str)
+        let key = format!("zk_{key}");
+        let (_, value) = self.lines.iter().rfind(|(name, _)| *name == key)?;
+        Some(value.trim_end())
     }
 
     /// The value of `key` as an integer. Prometheus' provider prints all as fractions: `7.0`, `1.6809112E7`.
@@ -82,7 +92,7 @@ impl Mntr {
 
     /// All values, numbers as such.
     pub(crate) fn to_json(&self) -> Value {
-        object(&self.values)
+        object(&self.values())
     }
 
     fn holds_enough(&self) -> bool {
@@ -115,18 +125,20 @@ fn whole(number: f64) -> Option<i64> {
 /// For [`ask_until`](crate::zookeeper::four_letter::ask::ask_until): the whole answer has hundreds of lines and
 /// no end mark. A line without its newline does not count.
 pub(crate) fn is_enough(bytes: &[u8]) -> bool {
-    so_far(bytes).holds_enough()
+    Mntr::parse(&whole_lines(bytes)).holds_enough()
 }
 
 /// Whether it holds all that is ever shown of a server, too: where it does not, as before 3.6, the end is waited for.
 pub(crate) fn is_all(bytes: &[u8]) -> bool {
-    let mntr = so_far(bytes);
+    let text = whole_lines(bytes);
+    let mntr = Mntr::parse(&text);
     mntr.holds_enough() && mntr.has(OF_ALL_SINCE_3_6)
 }
 
 /// Whether it holds what `check` looks at, too: of either provider of metrics, whose lines come in different orders.
 pub fn is_whole(bytes: &[u8]) -> bool {
-    let mntr = so_far(bytes);
+    let text = whole_lines(bytes);
+    let mntr = Mntr::parse(&text);
     let counts = [
         "open_file_descriptor_count",
         "max_file_descriptor_count",
@@ -137,7 +149,7 @@ pub fn is_whole(bytes: &[u8]) -> bool {
     mntr.holds_enough() && mntr.has(OF_ALL_SINCE_3_6) && mntr.has(&counts) && writes
 }
 
-fn so_far(bytes: &[u8]) -> Mntr {
+fn whole_lines(bytes: &[u8]) -> Cow<'_, str> {
     let end = bytes.iter().rposition(|&byte| byte == b'\n').unwrap_or(0);
-    Mntr::parse(&String::from_utf8_lossy(&bytes[..end]))
+    String::from_utf8_lossy(&bytes[..end])
 }

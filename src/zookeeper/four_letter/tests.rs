@@ -281,6 +281,6 @@ proptest! {
     #[test]
     fn mntr_lines_are_read_back(values in proptest::collection::btree_map("zk_[a-z .é]{1,9}", "[a-z0-9.,]{0,9}", 0..9)) {
         let lines: Vec<String> = values.iter().map(|(key, value)| format!("{key}\t{value}\n")).collect();
-        prop_assert_eq!(Mntr::parse(&lines.concat()).values, values);
+        prop_assert_eq!(Mntr::parse(&lines.concat()).values(), values);
     }
 }

@@ -45,7 +45,7 @@ pub(super) fn from_srvr(srvr: &Srvr, ours: u64) -> Result<Answer, Probe> {
 }
 
 /// What `mntr` tells.
-pub(super) fn from_mntr(mntr: &Mntr) -> Monitor {
+pub(super) fn from_mntr(mntr: &Mntr<'_>) -> Monitor {
     let number = |key: &str| mntr.i64(key).and_then(|number| u64::try_from(number).ok());
     Monitor {
         most_connections: None,
@@ -89,7 +89,7 @@ pub(super) fn from_dirs(dirs: &Dirs) -> Option<u64> {
 const ENOUGH: i64 = 100;
 
 /// 0 where there were too few writes. `ZooKeeper`'s other provider of metrics does not tell it: its numbers are of all writes ever.
-fn recent(mntr: &Mntr, quantile: &str, count: &str) -> Option<u64> {
+fn recent(mntr: &Mntr<'_>, quantile: &str, count: &str) -> Option<u64> {
     mntr.text(quantile)?;
     let writes = mntr.i64(count).unwrap_or(0);
     // Without a recent write it is not a number.
