@@ -142,12 +142,14 @@ impl<'a> Again<'a> {
         let staying = pods.iter().filter(|pod| !facts(pod).deleting).cloned();
         let (due, others): (Vec<_>, Vec<_>) = staying.partition(|it| before.is_due(facts(it), now));
         self.asked(&due, answers).await;
+        let is_news = answers.differ(&before);
+        let others = others.into_iter().filter(|_| is_news);
+        let (serving, waiting): (Vec<_>, Vec<_>) = others.partition(|it| before.serves(facts(it)));
+        self.asked(&waiting, answers).await;
         if answers.all_serve() && !before.all_serve() {
             return false;
         }
-        if answers.differ(&before) {
-            self.asked(&others, answers).await;
-        }
+        self.asked(&serving, answers).await;
         true
     }
 

@@ -78,6 +78,11 @@ impl Answers {
             .any(|uid| part(self, uid) != part(before, uid))
     }
 
+    /// Whether the server in this pod served when it was asked last.
+    pub(super) fn serves(&self, pod: &Pod) -> bool {
+        self.0.get(&pod.uid).is_some_and(Said::serves)
+    }
+
     /// Whether all that were asked serve, and they are as many as any list has.
     pub(super) fn all_serve(&self) -> bool {
         let listed = |it: &Answer| it.config.as_ref().map_or(0, |list| list.servers.len());
