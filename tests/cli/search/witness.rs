@@ -21,6 +21,7 @@ pub(crate) fn faults(world: &World, verbs: [&str; 2], ended: &[Option<Ended>; 2]
         faults.extend(without_quorum(world));
     }
     faults.extend(torso(world));
+    faults.extend(stranded(world));
     faults
 }
 
@@ -65,6 +66,21 @@ fn torso(world: &World) -> Option<String> {
     let has_intent = one(&world.store, "configmaps", "zk").is_some();
     let is_torso = is_there(world) && !has_intent;
     is_torso.then(|| "torso: servers are there, and no intent".to_owned())
+}
+
+/// A voter that could not start again: it lacks its Service, or the configuration that its StatefulSet names.
+fn stranded(world: &World) -> Option<String> {
+    let lacking = |id: u8| {
+        let set = one(&world.store, "statefulsets", &format!("zk-server-{id}"))?;
+        let volumes = set["spec"]["template"]["spec"]["volumes"].as_array()?;
+        let maps = volumes.iter().map(|it| &it["configMap"]);
+        let maps = maps.filter(|it| it["optional"] != true);
+        let maps = maps.filter_map(|it| Some(("configmaps", it["name"].as_str()?.to_owned())));
+        let mut needed = maps.chain([("services", format!("zk-peer-{id}"))]);
+        let (_, name) = needed.find(|(kind, name)| one(&world.store, kind, name).is_none())?;
+        Some(format!("torso: server {id} lacks {name}"))
+    };
+    world.disks.list.voters().into_iter().find_map(lacking)
 }
 
 /// The disks of the voters.
