@@ -34,6 +34,17 @@ pub struct Site {
     pub identity: Option<String>,
 }
 
+impl Site {
+    /// The UUID of its data, where the Secret and a disk agree on it.
+    pub(crate) fn uuid(&self) -> Option<String> {
+        let is_marked = self
+            .disks
+            .values()
+            .any(|disk| disk.founded == self.identity);
+        self.identity.clone().filter(|_| is_marked)
+    }
+}
+
 /// A claim.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Disk {

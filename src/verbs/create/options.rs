@@ -9,7 +9,7 @@ use crate::ui::Format;
 pub(crate) struct Options {
     /// Only the name was given.
     pub(crate) says_nothing: bool,
-    /// With --from, the UUID that the disk with the backup has.
+    /// The UUID of the data to start with: of a restored backup, or of the old data after `restore --undo`.
     pub(crate) restored: Option<String>,
     /// It finishes what was begun: an ensemble that someone has deleted meanwhile stays deleted.
     pub(crate) must_exist: bool,

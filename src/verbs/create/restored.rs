@@ -32,7 +32,7 @@ pub(super) async fn still_has_the_backup(
 }
 
 fn replaced() -> Error {
-    let text = "someone deleted or replaced the disk that the backup was restored to";
+    let text = "someone deleted or replaced the data that the servers were to start with";
     Error::new(Kind::Refused, text)
 }
 

@@ -257,9 +257,11 @@ impl InPlace<'_> {
             );
             return Err(refused("its data is already being replaced", &finish));
         }
+        // Another restore may end before the servers are started: its data has another UUID.
+        let old = context.cluster.found(name).await?.site().uuid();
         self.fill(&seen)?.end().await?;
         hand_over(&Taken::new(context, name, change, true)).await?;
-        self.start(None).await
+        self.start(old).await
     }
 
     fn fill<'a>(&'a self, seen: &'a Observed) -> Result<Fill<'a>, Error> {

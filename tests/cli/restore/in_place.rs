@@ -1,5 +1,7 @@
 //! `restore` of an ensemble that exists: what it asks, and every request as the last before it is cut off.
 
+use std::time::Duration;
+
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -199,4 +201,27 @@ async fn after_servers_ran_with_their_old_data_it_asks_and_backs_up_again() {
     let (again, saved) = line("--confirm zk");
     world.zk(&again).await.succeeded();
     assert_eq!(saved.path().read_dir().unwrap().count(), 1);
+}
+
+/// It has given the restore up, and stalls before it starts the servers. Another restore ends meanwhile.
+#[tokio::test(start_paused = true)]
+async fn an_undo_that_a_restore_has_followed_does_not_report_success() {
+    let ((line, _folder), undo) = (line("--confirm zk"), "restore zk --undo");
+    let [world, alone] = [World::with_zk().await, World::with_zk().await];
+    for world in [&world, &alone] {
+        let stop = When::Once("delete statefulsets/zk-server-3");
+        world.api.fault(stop, How::Forbidden);
+        world.zk(&line).await.failed();
+        world.api.forget();
+    }
+    alone.zk(undo).await.succeeded();
+    let (next, stall) = (changes(&alone)[0] + 2, Duration::from_secs(28));
+    world.api.fault(When::At(next), How::Slow(stall));
+    let others = async {
+        tokio::time::sleep(Duration::from_secs(1)).await;
+        world.zk("create zk").await.succeeded();
+        world.zk(&line).await.succeeded();
+    };
+    let (late, ()) = tokio::join!(world.zk(undo), others);
+    assert!(late.failed().stderr.contains("or replaced"), "{late}");
 }
