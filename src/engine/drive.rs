@@ -33,6 +33,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::change::Aim;
+use crate::ensemble::change::Verb;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::members::scale::GUARD;
@@ -197,17 +198,19 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
         error
     }
 
-    /// Once another change is announced nothing is done any more; what is done is done.
+    /// Once another change is announced nothing is done any more; what is done is done, unless it only seems so because
+    /// the servers are being deleted.
     async fn still_ours(&self, taken: &Taken<'_>, seen: &Observed, next: Next) -> Next {
+        let other = seen.change.as_ref();
+        let is_deleted = other.is_some_and(|it| it.aim.verb == Verb::Delete);
         match next {
             _ if taken.is_in(seen) => {
                 taken.is_alive(seen).await;
                 next
             }
-            Next::Do(_) | Next::Wait(_) => {
-                Next::Refuse(turn::taken_over(seen.change.as_ref(), seen.now))
-            }
-            next => next,
+            Next::Done if !is_deleted => next,
+            Next::Refuse(_) => next,
+            _ => Next::Refuse(turn::taken_over(other, seen.now)),
         }
     }
 

@@ -155,6 +155,7 @@ pub(crate) async fn change_for(
         return Ok(Change {
             seen: now,
             left: false,
+            continued: true,
             ..change.clone()
         });
     }
@@ -170,6 +171,7 @@ pub(crate) async fn change_for(
         mark: (aim.verb == Verb::Restart).then(|| Timestamp::now().to_string()),
         by: context.cluster.who().await,
         left: false,
+        continued: false,
     })
 }
 
@@ -207,6 +209,6 @@ pub(crate) fn taken_over(announced: Option<&Change>, now: i64) -> Refusal {
             observers: other.aim.observers.unwrap_or(0).into(),
         },
         Some(other) => Refusal::TakenOver(other.told(now)),
-        None => Refusal::TakenOver("another command has ended this change".to_owned()),
+        None => Refusal::Ended,
     }
 }

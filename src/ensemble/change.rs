@@ -42,6 +42,9 @@ pub struct Change {
     /// Whether the command ended before the change did.
     #[serde(default, skip_serializing_if = "is_false")]
     pub left: bool,
+    /// Whether a second command has continued it: the first cannot tell then whether a step was done.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub continued: bool,
 }
 
 /// New data is complete on the first disk, beside the old.
@@ -133,6 +136,7 @@ impl Change {
             seeded: None,
             by: "unknown".to_owned(),
             left: false,
+            continued: false,
         }
     }
 

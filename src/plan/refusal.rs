@@ -96,9 +96,12 @@ pub enum Refusal {
         /// The command that reverts it.
         back: Option<String>,
     },
-    /// Another change was announced in place of ours, or ours was reverted.
+    /// Another change was announced in place of ours.
     #[error("someone else is changing it: {0}")]
     TakenOver(String),
+    /// No change is announced any more.
+    #[error("another command has finished or reverted this change")]
+    Ended,
     /// Disks are being deleted, and too few would be left.
     #[error("{}: {}", being_deleted(.going), on_disks_that_stay(*.voters, *.lasting))]
     DisksGo {

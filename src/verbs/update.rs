@@ -29,6 +29,7 @@ use crate::engine::rolling::warn_of_others;
 use crate::engine::rolling::warn_of_outage;
 use crate::engine::target::ours;
 use crate::engine::turn::Taken;
+use crate::engine::turn::overtaken;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
@@ -259,12 +260,7 @@ async fn finish(
     mut driven: Driven,
 ) -> Result<Exit, Error> {
     driven.seen = quorum::seal(context, &driven.seen).await?;
-    let id = taken.id();
-    for gone in context
-        .cluster
-        .remove_old_configs(wish, taken.held(&id))
-        .await?
-    {
+    for gone in remove_old_configs(context, wish, taken).await? {
         context
             .ui
             .status(&format!("{gone} deleted: no server runs it any more"));
@@ -272,4 +268,22 @@ async fn finish(
     taken.end(&mut driven.seen).await?;
     done(context, &args.how.output, &driven, done_as(args))?;
     Ok(Exit::Success)
+}
+
+/// None where the same update, run beside this one, has ended the change: that one has removed them.
+async fn remove_old_configs(
+    context: &Context<'_>,
+    wish: &Ensemble,
+    taken: &Taken<'_>,
+) -> Result<Vec<String>, Error> {
+    let (cluster, id) = (context.cluster, taken.id());
+    let held = taken.held(&id);
+    match cluster.remove_old_configs(wish, held).await {
+        Err(fault) if fault.is_stale() && cluster.has_ended(Some(held)).await => {}
+        removed => return Ok(removed?),
+    }
+    match cluster.announced(&wish.name).await {
+        Ok(None) => Ok(Vec::new()),
+        _ => Err(overtaken(context, &wish.name, "update").await),
+    }
 }

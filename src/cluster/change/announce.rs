@@ -85,20 +85,19 @@ impl Cluster {
         }
     }
 
-    /// Announces something else in place of a change of ours, or clears it; none where another one is announced.
+    /// Announces what `by` makes of a change of ours, or clears it; none where another one is announced.
     ///
     /// # Errors
     /// Any fault; [`Fault::NotFound`] where there is no intent.
     pub(crate) async fn replace_announced(
         &self,
         ours: Held<'_>,
-        by: Option<&Change>,
+        by: impl FnOnce(Change) -> Option<Change>,
     ) -> Result<Option<Set>, Fault> {
         let now = self.api::<ConfigMap>().get(&ours.name.intent()).await?;
-        if assemble::change(&now).is_some_and(|change| change.id == ours.id) {
-            self.announce_in(&now, by).await.map(Some)
-        } else {
-            Ok(None)
+        match assemble::change(&now).filter(|change| change.id == ours.id) {
+            Some(there) => self.announce_in(&now, by(there).as_ref()).await.map(Some),
+            None => Ok(None),
         }
     }
 
@@ -136,6 +135,13 @@ impl Cluster {
             Some(held) => self.hold(held).await,
             None => Ok(()),
         }
+    }
+
+    /// Whether a change is known to be no longer announced. A conflict alone does not tell: it may have other causes.
+    pub(crate) async fn has_ended(&self, held: Option<Held<'_>>) -> bool {
+        self.hold_if(held)
+            .await
+            .is_err_and(|fault| fault.is_stale())
     }
 
     /// Writes to everything that a change relies on, so that whatever was decided before by what was seen then, and arrives

@@ -80,7 +80,7 @@ impl<'a> Taken<'a> {
             ..next
         };
         while cluster
-            .replace_announced(self.held(&id), Some(&next))
+            .replace_announced(self.held(&id), |_| Some(next.clone()))
             .await?
             != Some(Set::Done)
         {
@@ -128,8 +128,7 @@ impl<'a> Taken<'a> {
             return self.is_in(seen);
         }
         let id = self.id();
-        let held = self.context.cluster.hold(self.held(&id)).await;
-        !held.is_err_and(|fault| fault.is_stale())
+        !self.context.cluster.has_ended(Some(self.held(&id))).await
     }
 
     /// Whether it is known to be announced still, now.
@@ -177,7 +176,7 @@ impl<'a> Taken<'a> {
     /// # Errors
     /// A fault that does not pass.
     pub(crate) async fn ends(&self) -> Result<(), Error> {
-        patiently(|| self.replace(None)).await
+        patiently(|| self.replace(|_| None)).await
     }
 
     /// Runs the change; if it fails, records that no command drives it any more.
@@ -195,22 +194,27 @@ impl<'a> Taken<'a> {
         result
     }
 
-    /// Says that this command ends before its change does; one that has done nothing takes it back.
+    /// Says that this command ends before its change does; if no command can have done anything, takes it back.
     pub(crate) async fn leave(&self) {
-        let left = Change {
-            left: true,
-            ..self.change.borrow().clone()
+        let left = |there: Change| {
+            let stays = self.begun.get() || there.continued;
+            stays.then_some(Change {
+                left: self.begun.get() || there.left,
+                ..there
+            })
         };
-        let left = self.begun.get().then_some(left);
         // Later readers see no sign of life in any case.
         let farewell = poll::within(FAREWELL, || async {
-            Ok::<_, Error>(self.replace(left.as_ref()).await.unwrap_or(Some(())))
+            Ok::<_, Error>(self.replace(left).await.unwrap_or(Some(())))
         });
         drop(farewell.await);
     }
 
     /// Replaces the announcement, if it is this change's still. Nothing where someone else was quicker.
-    async fn replace(&self, by: Option<&Change>) -> Result<Option<()>, Fault> {
+    async fn replace(
+        &self,
+        by: impl FnOnce(Change) -> Option<Change>,
+    ) -> Result<Option<()>, Fault> {
         let id = self.id();
         let cluster = self.context.cluster;
         match cluster.replace_announced(self.held(&id), by).await {

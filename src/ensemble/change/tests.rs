@@ -66,6 +66,7 @@ fn a_change_is_written_and_read_again() {
         by: "me".to_owned(),
         seeded: None,
         left: false,
+        continued: false,
         disk: None,
         mark: None,
     };

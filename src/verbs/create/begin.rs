@@ -248,7 +248,7 @@ async fn survey(
         };
         let survey = context.cluster.survey(&wish.name, meant).await?;
         if survey.going.is_empty() {
-            has_the_backup(&survey, options)?;
+            has_the_backup(context, &survey, options)?;
             keeps_its_settings(context, &survey, options, &remembered.into_inner())?;
             return Ok(Some(survey));
         }

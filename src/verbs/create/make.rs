@@ -29,7 +29,7 @@ pub(super) async fn make(
     let secret = wanted_identity(&survey.ensemble, begin)?;
     let rest = make_rest(context.cluster, survey, secret, begin.seal_first, making).await;
     let (rest, since) = match rest {
-        Err(fault) if fault.is_stale() && has_ended(context.cluster, making).await => {
+        Err(fault) if fault.is_stale() && context.cluster.has_ended(making.held).await => {
             return Ok(None);
         }
         rest => rest.map_err(|fault| half_made(context, survey, fault, making))?,
@@ -43,12 +43,6 @@ pub(super) async fn make(
         context.ui.data(&text)?;
     }
     Ok(Some(since))
-}
-
-/// Whether its change is no longer announced: a conflict may have other causes.
-async fn has_ended(cluster: &Cluster, making: Making<'_>) -> bool {
-    let held = cluster.hold_if(making.held).await;
-    held.is_err_and(|fault| fault.is_stale())
 }
 
 /// All but the intent, in the order of their dependencies; and when the servers' turn came.

@@ -9,10 +9,17 @@ use crate::error::Kind;
 use crate::verbs::create::options::Options;
 
 /// Without the disk that was filled, an empty ensemble would be founded, and pass for the backup.
-pub(super) fn has_the_backup(survey: &Survey, options: &Options) -> Result<(), Error> {
+pub(super) fn has_the_backup(
+    context: &Context<'_>,
+    survey: &Survey,
+    options: &Options,
+) -> Result<(), Error> {
     let mut disks = survey.ground.claims.values();
     if options.restored.is_none() || disks.any(|disk| disk.founded == options.restored) {
         return Ok(());
+    }
+    if options.must_exist {
+        return Err(replaced_in(context, &survey.ensemble.name));
     }
     Err(replaced().hint("run the same command again"))
 }
@@ -24,11 +31,13 @@ pub(super) async fn still_has_the_backup(
     options: &Options,
 ) -> Result<(), Error> {
     match &options.restored {
-        Some(uuid) if *uuid != context.cluster.uuid(name).await? => {
-            Err(replaced().hint(context.in_namespace(&format!("kubectl zk status {name}"))))
-        }
+        Some(uuid) if *uuid != context.cluster.uuid(name).await? => Err(replaced_in(context, name)),
         _ => Ok(()),
     }
+}
+
+fn replaced_in(context: &Context<'_>, name: &EnsembleName) -> Error {
+    replaced().hint(context.in_namespace(&format!("kubectl zk status {name}")))
 }
 
 fn replaced() -> Error {

@@ -224,4 +224,5 @@ async fn an_undo_that_a_restore_has_followed_does_not_report_success() {
     };
     let (late, ()) = tokio::join!(world.zk(undo), others);
     assert!(late.failed().stderr.contains("or replaced"), "{late}");
+    assert!(late.stderr.contains("hint: kubectl zk status zk"), "{late}");
 }

@@ -13,6 +13,7 @@ mod restart;
 #[cfg(unix)]
 mod signals;
 mod still;
+mod twice;
 mod undo;
 mod unfinished;
 mod update;

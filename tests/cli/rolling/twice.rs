@@ -1,0 +1,87 @@
+//! Two commands at once: the same one twice, which drive one change, and one beside `delete`.
+
+use std::time::Duration;
+
+use tokio::time::sleep;
+
+use crate::fake::faults::How;
+use crate::fake::faults::When;
+use crate::rolling::ensemble;
+
+/// Longer than the other command takes, and shorter than a request may.
+const LATE: Duration = Duration::from_secs(20);
+
+#[tokio::test(start_paused = true)]
+async fn one_that_ends_before_its_first_step_leaves_the_change_to_the_other() {
+    let world = ensemble(3, 0).await;
+    let once = |request, how| world.api.fault(When::Once(request), how);
+    once("patch persistentvolumeclaims", How::Slow(LATE / 2));
+    once("patch statefulsets", How::Slow(LATE));
+    let second = async {
+        sleep(LATE / 8).await;
+        world.zk("restart zk").await
+    };
+    let fault = async {
+        sleep(LATE / 4).await;
+        once("patch persistentvolumeclaims", How::Forbidden);
+    };
+    let (first, second, ()) = tokio::join!(world.zk("restart zk"), second, fault);
+    first.failed();
+    second.succeeded();
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_slower_update_succeeds_or_names_the_other() {
+    let (line, alone) = ("update zk --config snapCount=777", ensemble(1, 0).await);
+    alone.zk(line).await.succeeded();
+    for (at, request) in (1..).zip(alone.api.log().lines()).step_by(3) {
+        let world = ensemble(1, 0).await;
+        world.api.fault(When::At(at), How::Slow(LATE));
+        let second = async {
+            sleep(LATE / 4).await;
+            world.zk(line).await
+        };
+        let (slow, fast) = tokio::join!(world.zk(line), second);
+        fast.succeeded();
+        let names_it = slow.stderr.contains("another command has finished");
+        assert!(
+            slow.exit == fast.exit || names_it,
+            "{at}, {request}: {slow}"
+        );
+        assert_eq!(world.api.names(), alone.api.names(), "{at}, {request}");
+    }
+}
+
+/// Without StatefulSets no server is left to restart, while their pods may still serve.
+#[tokio::test(start_paused = true)]
+async fn one_that_a_delete_has_overtaken_does_not_report_success() {
+    for line in ["restart zk", "update zk --config snapCount=777"] {
+        let (world, alone) = (ensemble(3, 0).await, ensemble(3, 0).await);
+        alone.zk(line).await.succeeded();
+        let log = alone.api.log();
+        let before: Vec<_> = log
+            .lines()
+            .take_while(|it| !it.contains("/eviction"))
+            .collect();
+        let look = before
+            .iter()
+            .rposition(|it| it.starts_with("list pods"))
+            .unwrap();
+        world.api.fault(When::At(look + 1), How::Slow(LATE / 2));
+        world
+            .api
+            .fault(When::Once("delete statefulsets"), How::Hangs);
+        let sets = async {
+            sleep(LATE / 4).await;
+            world
+                .api
+                .store(|store| store.objects.retain(|key, _| key.0 != "statefulsets"));
+        };
+        let delete = async {
+            sleep(LATE / 8).await;
+            world.zk("delete zk --yes").await
+        };
+        let (first, _, ()) = tokio::join!(world.zk(line), delete, sets);
+        assert!(first.failed().stderr.contains("being deleted"), "{first}");
+    }
+}
