@@ -14,14 +14,17 @@ use std::time::Instant;
 use crate::failures;
 
 /// How many ensembles run at once at most, where all of them mostly wait.
-const AT_ONCE: usize = 6;
+const AT_ONCE: usize = 7;
 
 /// How many of them begin however busy the machine is.
 const ALWAYS: usize = 2;
 
+/// The same for the short tests, which mostly have one server or none.
+const ALWAYS_SHORT: usize = 4;
+
 /// The share of the processors that must be idle for one more to begin. Each ensemble costs them all the while, for probes,
 /// writers and what waits for it: on a machine that is busy already, one more makes all end later.
-const IDLE: f64 = 0.1;
+const IDLE: f64 = 0.04;
 
 /// How often that is measured, and how much the last measure counts: a test that pauses for a moment makes no room.
 const OFTEN: Duration = Duration::from_secs(2);
@@ -72,6 +75,15 @@ const LONGEST: &[&str] = &[
     "addresses::the_leaders_service_made_again_and_nobody_restarted",
     "mended::an_identity_that_was_removed",
     "by_hand_shapes::several_shapes_beside_one_of_ours",
+    "others::of_the_chart_of_cloudpirates",
+    "interrupted::two_at_once_make_one_ensemble",
+    "schemas::what_is_printed_is_as_the_schemas_say",
+    "releases::of_b31775b_deleted_and_created_again",
+    "scale_observers::observers_become_most_of_the_voters",
+    "again::applied_by_kubectl_then_finished_then_unchanged_and_never_another",
+    "mended::a_policy_on_pods",
+    "causes::a_wish_that_cannot_be_fulfilled",
+    "foreign_disk::the_disk_of_another_ensemble_is_refused",
 ];
 
 static STATE: Mutex<State> = Mutex::new(State {
@@ -110,7 +122,7 @@ pub(crate) fn one() -> Turn {
         thread::sleep(OFTEN / 2);
     });
     let mut state = lock();
-    while state.is_full() || state.waiting.iter().any(|other| *other < rank) {
+    while state.is_full(rank) || state.waiting.iter().any(|other| *other < rank) {
         state = CHANGED.wait(state).unwrap();
     }
     let place = state.waiting.iter().position(|other| *other == rank);
@@ -166,9 +178,14 @@ fn lock() -> MutexGuard<'static, State> {
 }
 
 impl State {
-    /// Whether one more has to wait.
-    fn is_full(&self) -> bool {
-        AT_ONCE <= self.running || ALWAYS <= self.running && self.idle < IDLE
+    /// Whether one more, of this rank, has to wait.
+    fn is_full(&self, rank: usize) -> bool {
+        let always = if rank < LONGEST.len() {
+            ALWAYS
+        } else {
+            ALWAYS_SHORT
+        };
+        AT_ONCE <= self.running || always <= self.running && self.idle < IDLE
     }
 
     fn begin(&mut self, size: usize, came: Instant) -> Turn {
