@@ -12,7 +12,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use crate::cluster::change::announce::Relied;
-use crate::cluster::change::making::Making;
+use crate::cluster::change::making::ApplyOptions;
 use crate::cluster::observe::again::Decided;
 use crate::engine::Context;
 use crate::engine::ask::may_ask;
@@ -23,7 +23,7 @@ use crate::engine::perform::How;
 use crate::engine::perform::Outcome;
 use crate::engine::perform::perform;
 use crate::engine::quorum::stages;
-use crate::engine::refused::Doing;
+use crate::engine::refused::Attempt;
 use crate::engine::refused::RUN_AGAIN;
 use crate::engine::refused::refused;
 use crate::engine::target::unseen;
@@ -66,13 +66,13 @@ pub(crate) struct Drive<'a, N> {
     pub(crate) context: &'a Context<'a>,
     pub(crate) name: &'a EnsembleName,
     /// What is done, as in "cannot WHAT ensemble zk", and what to type if a server cannot come up.
-    pub(crate) doing: Doing<'a>,
+    pub(crate) attempt: Attempt<'a>,
     /// The planner.
     pub(crate) next: N,
     /// The desired ensemble, derived from the current one.
-    pub(crate) wish: &'a dyn Fn(&Ensemble) -> Ensemble,
+    pub(crate) desired: &'a dyn Fn(&Ensemble) -> Ensemble,
     /// How objects are applied.
-    pub(crate) making: Making<'a>,
+    pub(crate) making: ApplyOptions<'a>,
     pub(crate) timeout: Duration,
     /// In this, a program is shown the steps that were done before a failure.
     pub(crate) output: &'a Format,
@@ -101,14 +101,14 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
                 first => first,
             };
             let Some(seen) = seen else { return Ok(None) };
-            turn::check(self.context, &seen, aim, &self.doing).await?;
+            turn::check(self.context, &seen, aim, &self.attempt).await?;
             match simulate::plan(seen.clone(), Run::default(), &self.next) {
                 Ok(plan) => Ok(Some((seen, plan))),
                 Err(refusal) if refusal.may_pass() && began.elapsed() < GRACE => {
                     note(&memory, &progress, &seen, refusal.to_string());
                     Ok(None)
                 }
-                Err(refusal) => Err(refused(self.context, &seen, &refusal, &self.doing).await),
+                Err(refusal) => Err(refused(self.context, &seen, &refusal, &self.attempt).await),
             }
         };
         // Not by `until`: who listens to signals cannot be asked a question any more.
@@ -118,7 +118,7 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
 
     /// Announces what is done (see `turn`), once nothing else is in the way.
     pub(crate) async fn take(&self, aim: &Aim, relied: Relied) -> Result<Taken<'a>, Error> {
-        turn::take(self.context, self.name, aim, relied, &self.doing).await
+        turn::take(self.context, self.name, aim, relied, &self.attempt).await
     }
 
     /// Continues until it is done, or another change is announced in its place.
@@ -159,7 +159,7 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
                     if refusal.may_pass() && since.elapsed() < GRACE {
                         Ok(None)
                     } else {
-                        Err(refused(self.context, &seen, &refusal, &self.doing).await)
+                        Err(refused(self.context, &seen, &refusal, &self.attempt).await)
                     }
                 }
                 Next::Do(step) => {
@@ -231,9 +231,9 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
             let place = memory.borrow_mut().place(seen, &self.next);
             self.context.ui.status(&format!("{place}{step}"));
         }
-        let wish = (self.wish)(have);
+        let desired = (self.desired)(have);
         let id = taken.id();
-        let making = Making {
+        let making = ApplyOptions {
             held: Some(taken.held(&id)),
             ..self.making
         };
@@ -241,7 +241,7 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
             making,
             by: looked + FRESH,
         };
-        match perform(self.context, seen, &wish, &step, how).await? {
+        match perform(self.context, seen, &desired, &step, how).await? {
             Outcome::Done => memory.borrow_mut().did(step),
             Outcome::Look(why) => {
                 if memory.borrow().last != why {
@@ -256,7 +256,7 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
 
     /// That the time was too short, and for what.
     fn late(&self, last: &str) -> String {
-        let (what, name) = (self.doing.what, self.name);
+        let (what, name) = (self.attempt.what, self.name);
         let colon = if last.is_empty() { "" } else { ": " };
         format!("could not {what} ensemble {name} in time{colon}{last}")
     }
@@ -269,7 +269,7 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
             last, missing, run, ..
         } = memory;
         let again = if run.acted {
-            &self.doing.again
+            &self.attempt.again
         } else {
             RUN_AGAIN
         };

@@ -12,8 +12,8 @@ use tokio::time::Instant;
 
 use crate::cluster::Cluster;
 use crate::cluster::Fault;
-use crate::cluster::change::intent::Set;
-use crate::cluster::change::making::Making;
+use crate::cluster::change::intent::Written;
+use crate::cluster::change::making::ApplyOptions;
 use crate::cluster::change::objects::Applied;
 use crate::engine::Context;
 use crate::engine::quorum;
@@ -47,16 +47,16 @@ pub(crate) enum Outcome {
 #[derive(Clone, Copy)]
 pub(crate) struct How<'a> {
     /// How objects are applied, and for which change.
-    pub(crate) making: Making<'a>,
+    pub(crate) making: ApplyOptions<'a>,
     /// When the list is not to be changed any more by what was seen.
     pub(crate) by: Instant,
 }
 
-/// Does it. `wish` is the desired ensemble.
+/// Does it. `desired` is the desired ensemble.
 pub(crate) async fn perform(
     context: &Context<'_>,
     seen: &Observed,
-    wish: &Ensemble,
+    desired: &Ensemble,
     step: &Step,
     How { making, by }: How<'_>,
 ) -> Result<Outcome, Error> {
@@ -67,9 +67,9 @@ pub(crate) async fn perform(
     }
     match step {
         Step::Seal => quorum::seal(context, seen).await.map(|_| Outcome::Done),
-        Step::Intend { .. } => of_set(cluster.set_intent(seen, wish, &seen.leaving).await),
-        Step::Budget { servers } => of(cluster.set_budget(wish, *servers, making).await),
-        Step::Start { servers } => of(cluster.start_servers(wish, servers, making).await),
+        Step::Intend { .. } => of_set(cluster.set_intent(seen, desired, &seen.leaving).await),
+        Step::Budget { servers } => of(cluster.set_budget(desired, *servers, making).await),
+        Step::Start { servers } => of(cluster.start_servers(desired, servers, making).await),
         Step::Reconfigure {
             join,
             leave,
@@ -100,14 +100,16 @@ pub(crate) async fn perform(
             marked => of(marked),
         },
         Step::Restart { server, serves, .. } => of(restart(cluster, seen, *server, *serves).await),
-        Step::Wish { wish, .. } => of_set(cluster.set_wish(seen, wish).await),
-        Step::Apply { objects, .. } => match cluster.apply_changed(wish, objects, making).await {
-            Ok(Applied::Going(sets)) => {
-                let why = format!("{} is deleted first, and then recreated", sets.join(", "));
-                Ok(Outcome::Look(why))
+        Step::WriteIntent { desired, .. } => of_set(cluster.write_desired(seen, desired).await),
+        Step::Apply { objects, .. } => {
+            match cluster.apply_changed(desired, objects, making).await {
+                Ok(Applied::Deleting(sets)) => {
+                    let why = format!("{} is deleted first, and then recreated", sets.join(", "));
+                    Ok(Outcome::Look(why))
+                }
+                applied => of(applied.map(drop)),
             }
-            applied => of(applied.map(drop)),
-        },
+        }
         Step::Grow { servers, size } => of(cluster.grow_disks(name, servers, size).await),
         Step::Empty { server, force } => of(empty(cluster, seen, *server, *force).await),
         Step::Stop { servers } => {
@@ -115,7 +117,7 @@ pub(crate) async fn perform(
                 Ok(sets) => sets,
                 Err(fault) => return of(Err(fault)),
             };
-            let set = cluster.set_intent(seen, wish, servers).await;
+            let set = cluster.set_intent(seen, desired, servers).await;
             match of_set(set)? {
                 Outcome::Done => of(cluster.remove_all(&sets).await),
                 stale @ Outcome::Look(_) => Ok(stale),
@@ -127,7 +129,7 @@ pub(crate) async fn perform(
                 Ok(remains) => remains,
                 Err(fault) => return of(Err(fault)),
             };
-            let same = of_set(cluster.set_intent(seen, wish, &seen.leaving).await)?;
+            let same = of_set(cluster.set_intent(seen, desired, &seen.leaving).await)?;
             let Outcome::Done = same else {
                 return Ok(same);
             };
@@ -135,11 +137,11 @@ pub(crate) async fn perform(
             let Outcome::Done = gone else {
                 return Ok(gone);
             };
-            let written = of(cluster.write_addresses(wish, making).await.map(drop))?;
+            let written = of(cluster.write_addresses(desired, making).await.map(drop))?;
             let Outcome::Done = written else {
                 return Ok(written);
             };
-            let set = cluster.set_intent(seen, wish, &[].into()).await;
+            let set = cluster.set_intent(seen, desired, &[].into()).await;
             released(cluster, seen, disks).await;
             of_set(set)
         }
@@ -159,7 +161,7 @@ async fn released(cluster: &Cluster, seen: &Observed, disks: &BTreeSet<ServerId>
 async fn rewrite_addresses(
     cluster: &Cluster,
     seen: &Observed,
-    making: Making<'_>,
+    making: ApplyOptions<'_>,
 ) -> Result<(), Fault> {
     match (&seen.addresses, seen.ensemble()) {
         (Fact::Known(Some(_)), Some(ensemble)) => {
@@ -220,9 +222,9 @@ fn of(result: Result<(), Fault>) -> Result<Outcome, Error> {
     }
 }
 
-fn of_set(result: Result<Set, Fault>) -> Result<Outcome, Error> {
+fn of_set(result: Result<Written, Fault>) -> Result<Outcome, Error> {
     match result {
-        Ok(Set::Stale) => {
+        Ok(Written::Stale) => {
             let why = "someone else has changed the ensemble's intent: looking again";
             Ok(Outcome::Look(why.to_owned()))
         }

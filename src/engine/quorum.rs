@@ -7,8 +7,8 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use crate::cluster::Fault;
-use crate::cluster::change::disks::Marking;
-use crate::cluster::change::making::Making;
+use crate::cluster::change::disks::DiskMark;
+use crate::cluster::change::making::ApplyOptions;
 use crate::cluster::observe::again::Again;
 use crate::cluster::observe::again::Decided;
 use crate::cluster::server::asking::Asking;
@@ -182,7 +182,10 @@ pub(crate) async fn sealed(context: &Context<'_>, seen: &Observed) -> Result<Obs
     if !seen.sealed.is(&true) {
         let unknown = Ensemble::new(seen.name.clone());
         let ensemble = seen.ensemble().unwrap_or(&unknown);
-        context.cluster.seal(ensemble, Making::default()).await?;
+        context
+            .cluster
+            .seal(ensemble, ApplyOptions::default())
+            .await?;
     }
     mark(context, seen).await?;
     Ok(seen.clone().with_marks())
@@ -199,13 +202,13 @@ async fn mark(context: &Context<'_>, seen: &Observed) -> Result<(), Fault> {
     let intent = seen
         .ensemble()
         .and_then(|ensemble| serde_json::to_string(ensemble).ok());
-    let marking = Marking {
+    let disk_mark = DiskMark {
         uuid: &uuid,
         intent: intent.as_deref().unwrap_or_default(),
         committed: committed.is_some(),
         voters: committed.unwrap_or_else(|| seen.members.keys().copied().collect()),
     };
-    context.cluster.mark_disks(&seen.name, &marking).await
+    context.cluster.mark_disks(&seen.name, &disk_mark).await
 }
 
 /// Without the identity the disks cannot be marked; `create` makes it again, if it may.

@@ -18,7 +18,7 @@ use crate::plan::members::addresses;
 use crate::plan::refusal::Refusal;
 
 /// What is being done.
-pub(crate) struct Doing<'a> {
+pub(crate) struct Attempt<'a> {
     /// As in "cannot WHAT ensemble zk".
     pub(crate) what: &'a str,
     /// What to do when a server cannot come up.
@@ -30,7 +30,7 @@ pub(crate) struct Doing<'a> {
 /// How to continue after most interruptions.
 pub(crate) const RUN_AGAIN: &str = "run the same command again to continue";
 
-impl Doing<'_> {
+impl Attempt<'_> {
     /// What deletes an ensemble and keeps its data.
     pub(crate) fn deletion() -> Self {
         Self {
@@ -55,13 +55,13 @@ pub(crate) async fn refused(
     context: &Context<'_>,
     seen: &Observed,
     refusal: &Refusal,
-    doing: &Doing<'_>,
+    attempt: &Attempt<'_>,
 ) -> Error {
     // A missing right is best reported by what needs it.
     if let Err(error) = may_ask(context, seen).await {
         return error;
     }
-    let text = format!("cannot {} ensemble {}: {refusal}", doing.what, seen.name);
+    let text = format!("cannot {} ensemble {}: {refusal}", attempt.what, seen.name);
     let error = Error::new(Kind::Refused, text);
     let in_namespace = |command: &str| context.in_namespace(command);
     let status = in_namespace(&format!("kubectl zk status {}", seen.name));
@@ -103,7 +103,7 @@ pub(crate) async fn refused(
                 Some(fix) => error.hint(in_namespace(&fix)),
                 None => error,
             };
-            error.hint(status).hint(doing.stuck.clone())
+            error.hint(status).hint(attempt.stuck.clone())
         }
         Refusal::Scaling => error.hint(status).hint("finish that first, as status says"),
         Refusal::NoMajority { voters: 1 | 2, .. } => error.hint(in_namespace(&format!(

@@ -8,11 +8,11 @@ use jiff::Timestamp;
 
 use crate::cluster::Fault;
 use crate::cluster::change::announce::Relied;
-use crate::cluster::change::intent::Set;
+use crate::cluster::change::intent::Written;
 use crate::cluster::server::asking::Asking;
 use crate::engine::Context;
 use crate::engine::identity;
-use crate::engine::refused::Doing;
+use crate::engine::refused::Attempt;
 use crate::engine::refused::refused;
 use crate::engine::target::gone;
 use crate::engine::turn::passing::Passing;
@@ -40,12 +40,12 @@ pub(crate) async fn take<'a>(
     name: &'a EnsembleName,
     aim: &Aim,
     relied: Relied,
-    doing: &Doing<'_>,
+    attempt: &Attempt<'_>,
 ) -> Result<Taken<'a>, Error> {
     let passing = Passing::default();
     // Not by `until`: nothing has begun yet, and a signal ends it at once.
     let taken = poll::within(PATIENCE, || async {
-        passing.tried(announce(context, name, aim, doing).await?)
+        passing.tried(announce(context, name, aim, attempt).await?)
     });
     let taken = taken.await.map_err(|error| passing.instead_of(error))?;
     let Announced { change, before } = taken;
@@ -74,7 +74,7 @@ async fn announce(
     context: &Context<'_>,
     name: &EnsembleName,
     aim: &Aim,
-    doing: &Doing<'_>,
+    attempt: &Attempt<'_>,
 ) -> Result<Result<Option<Announced>, Fault>, Error> {
     let seen = match Box::pin(look(context, name)).await {
         Ok(Some(seen)) => seen,
@@ -84,7 +84,7 @@ async fn announce(
     let turn = turn::turn(aim, &seen);
     if let Turn::Refused(why) = turn {
         let refusal = busy(context, &seen, why);
-        return Err(refused(context, &seen, &refusal, doing).await);
+        return Err(refused(context, &seen, &refusal, attempt).await);
     }
     let change = change_for(context, aim, &turn, seen.change.as_ref()).await?;
     let change = match turn {
@@ -99,8 +99,8 @@ async fn announce(
         .cluster
         .announce(name, before.as_ref(), Some(&change));
     Ok(match set.await {
-        Ok(Set::Done) => Ok(Some(Announced { change, before })),
-        Ok(Set::Stale) => Ok(None),
+        Ok(Written::Done) => Ok(Some(Announced { change, before })),
+        Ok(Written::Stale) => Ok(None),
         Err(fault) => Err(fault),
     })
 }
@@ -129,12 +129,12 @@ pub(crate) async fn check(
     context: &Context<'_>,
     seen: &Observed,
     aim: &Aim,
-    doing: &Doing<'_>,
+    attempt: &Attempt<'_>,
 ) -> Result<(), Error> {
     match turn::turn(aim, seen) {
         Turn::Refused(why) => {
             let refusal = busy(context, seen, why);
-            Err(refused(context, seen, &refusal, doing).await)
+            Err(refused(context, seen, &refusal, attempt).await)
         }
         _ => Ok(()),
     }

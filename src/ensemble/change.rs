@@ -76,9 +76,9 @@ pub struct Aim {
     /// Whether disks are deleted that are not wanted any more.
     #[serde(skip_serializing_if = "is_false")]
     pub delete_data: bool,
-    /// Distinguishes one wished intent, or one backup, from another.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub wish: Option<String>,
+    /// Distinguishes one desired intent, or one backup, from another.
+    #[serde(rename = "wish", skip_serializing_if = "Option::is_none")]
+    pub desired: Option<String>,
 }
 
 /// A verb that changes an ensemble.
@@ -177,7 +177,7 @@ impl Aim {
     /// Whether both have the same result.
     pub fn is_same(&self, other: &Self) -> bool {
         let changes = |aim: &Self| matches!(aim.verb, Verb::Update | Verb::Undo);
-        let both_change = changes(self) && changes(other) && self.wish.is_some();
+        let both_change = changes(self) && changes(other) && self.desired.is_some();
         let alike = Self {
             verb: self.verb,
             ..other.clone()

@@ -9,11 +9,11 @@ use crate::ensemble::Ensemble;
 
 impl Ensemble {
     /// How this intent differs from another, a line per field: `image: zookeeper:3.9.4 -> zookeeper:3.9.5`.
-    pub fn differences(&self, wish: &Self) -> Vec<Difference> {
+    pub fn differences(&self, desired: &Self) -> Vec<Difference> {
         let value = |intent: &Self| serde_json::to_value(intent).unwrap_or_default();
         compare(
             &leaves(&value(self), Lists::Whole),
-            &leaves(&value(wish), Lists::Whole),
+            &leaves(&value(desired), Lists::Whole),
         )
     }
 }
@@ -169,7 +169,7 @@ mod tests {
 
     #[test]
     fn differences_name_the_field() {
-        let wish = Ensemble {
+        let desired = Ensemble {
             image: "zookeeper:3.8.6".to_owned(),
             config: [
                 ("tickTime".to_owned(), "500".to_owned()),
@@ -179,7 +179,7 @@ mod tests {
             ..intent()
         };
         let lines: Vec<String> = intent()
-            .differences(&wish)
+            .differences(&desired)
             .iter()
             .map(ToString::to_string)
             .collect();

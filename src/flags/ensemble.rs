@@ -19,7 +19,7 @@ pub(crate) use crate::flags::unset::Unset;
 
 /// The desired ensemble. The defaults are [`Ensemble::new`]'s.
 #[derive(Args, Debug, Default, PartialEq)]
-pub struct Wish {
+pub struct EnsembleFlags {
     /// How many servers vote, 1 to 9, preferably an odd number; 3 if not given
     #[arg(long, value_name = "N")]
     pub replicas: Option<Size>,
@@ -40,7 +40,7 @@ pub struct Wish {
     pub change: Change,
 }
 
-impl Wish {
+impl EnsembleFlags {
     /// The intent, validated.
     ///
     /// # Errors

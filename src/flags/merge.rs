@@ -23,38 +23,41 @@ impl Change {
     /// # Errors
     /// The first flag that makes no sense, or two that do not go together.
     pub fn over(self, have: Ensemble) -> Result<Ensemble, Error> {
-        let mut wish = have;
+        let mut desired = have;
         let heap = self.jvm_flags.is_some() || self.memory.is_some() || self.heap.is_some();
         let sets = self.config_file.is_some() || !self.config.is_empty();
-        set_some(&mut wish.pod_template, self.template()?);
-        self.settings(&mut wish.config)?;
+        set_some(&mut desired.pod_template, self.template()?);
+        self.settings(&mut desired.config)?;
         if let Some(name) = &self.service_account {
-            wish.pod_template = Some(PodTemplate::with_account(wish.pod_template.as_ref(), name));
+            desired.pod_template = Some(PodTemplate::with_account(
+                desired.pod_template.as_ref(),
+                name,
+            ));
         }
         if let Some(size) = self.storage {
-            grow(&mut wish.storage, size)?;
+            grow(&mut desired.storage, size)?;
         }
         if let Some(flags) = self.jvm_flags {
             setting::check_jvm_flags(&flags).map_err(usage)?;
-            wish.jvm_flags = flags;
+            desired.jvm_flags = flags;
         }
-        set(&mut wish.image, self.image);
-        set(&mut wish.memory, self.memory);
+        set(&mut desired.image, self.image);
+        set(&mut desired.memory, self.memory);
         set_some(
-            &mut wish.image_pull_policy,
+            &mut desired.image_pull_policy,
             self.image_pull_policy.map(Into::into),
         );
-        set_some(&mut wish.cpu, self.cpu);
-        set_some(&mut wish.cpu_limit, self.cpu_limit);
-        set_some(&mut wish.heap, self.heap);
-        set_list(&mut wish.image_pull_secrets, self.image_pull_secrets);
-        set(&mut wish.service.kind, self.service_type.map(Into::into));
-        edit(&mut wish.service.annotations, self.service_annotations);
+        set_some(&mut desired.cpu, self.cpu);
+        set_some(&mut desired.cpu_limit, self.cpu_limit);
+        set_some(&mut desired.heap, self.heap);
+        set_list(&mut desired.image_pull_secrets, self.image_pull_secrets);
+        set(&mut desired.service.kind, self.service_type.map(Into::into));
+        edit(&mut desired.service.annotations, self.service_annotations);
         set_list(
-            &mut wish.service.source_ranges,
+            &mut desired.service.source_ranges,
             self.load_balancer_source_ranges,
         );
-        let placement = &mut wish.placement;
+        let placement = &mut desired.placement;
         set(
             &mut placement.anti_affinity,
             self.anti_affinity.map(Into::into),
@@ -64,21 +67,21 @@ impl Change {
         edit(&mut placement.node_selector, self.node_selector);
         set_list(&mut placement.tolerations, self.tolerations);
         set_some(&mut placement.priority_class, self.priority_class);
-        edit(&mut wish.labels, self.labels);
-        edit(&mut wish.annotations, self.annotations);
-        edit(&mut wish.pod_labels, self.pod_labels);
-        edit(&mut wish.pod_annotations, self.pod_annotations);
-        set(&mut wish.network_policy, self.network_policy);
-        check_image(&wish.image)?;
-        wish.validate().map_err(usage)?;
+        edit(&mut desired.labels, self.labels);
+        edit(&mut desired.annotations, self.annotations);
+        edit(&mut desired.pod_labels, self.pod_labels);
+        edit(&mut desired.pod_annotations, self.pod_annotations);
+        set(&mut desired.network_policy, self.network_policy);
+        check_image(&desired.image)?;
+        desired.validate().map_err(usage)?;
         // What an earlier version took is not refused for a change of something else.
         if sets {
-            setting::check_together(&wish.config, &wish.jvm_flags).map_err(usage)?;
+            setting::check_together(&desired.config, &desired.jvm_flags).map_err(usage)?;
         }
         if heap {
-            wish.check_jvm_heap().map_err(usage)?;
+            desired.check_jvm_heap().map_err(usage)?;
         }
-        Ok(wish)
+        Ok(desired)
     }
 
     /// A key that is to be removed, if there is one.
@@ -189,13 +192,13 @@ pub(crate) fn over(mut have: Ensemble, change: Change, unset: &[Unset]) -> Resul
     for flag in unset {
         flag.from(&mut have);
     }
-    let wish = change.over(have)?;
-    match (size, disk(&wish)) {
+    let desired = change.over(have)?;
+    match (size, disk(&desired)) {
         (Some(before), Some(after)) if *after < before => Err(Error::new(
             Kind::Usage,
             format!("a disk of {before} cannot shrink to {after}"),
         )),
-        _ => Ok(wish),
+        _ => Ok(desired),
     }
 }
 

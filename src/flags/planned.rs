@@ -5,16 +5,16 @@ use clap::Args;
 use clap::Command;
 use clap::FromArgMatches;
 
-use crate::flags::ensemble::Wish;
+use crate::flags::ensemble::EnsembleFlags;
 
 /// The flags, each of which needs `--pre`. The help of `create` lists them.
 #[derive(Debug)]
-pub(crate) struct Planned(pub(crate) Wish);
+pub(crate) struct Planned(pub(crate) EnsembleFlags);
 
 impl Args for Planned {
     fn augment_args(command: Command) -> Command {
-        let wish = Wish::augment_args(Command::new("create"));
-        let flags = wish.get_arguments().cloned();
+        let desired = EnsembleFlags::augment_args(Command::new("create"));
+        let flags = desired.get_arguments().cloned();
         command.args(flags.map(|flag| flag.hide(true).requires("pre")))
     }
 
@@ -25,7 +25,7 @@ impl Args for Planned {
 
 impl FromArgMatches for Planned {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
-        Wish::from_arg_matches(matches).map(Self)
+        EnsembleFlags::from_arg_matches(matches).map(Self)
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {

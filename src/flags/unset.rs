@@ -57,33 +57,33 @@ pub(crate) enum Unset {
 
 impl Unset {
     /// The intent without it.
-    pub(crate) fn from(self, wish: &mut Ensemble) {
-        let usual = Ensemble::new(wish.name.clone());
-        let (placement, usually) = (&mut wish.placement, usual.placement);
+    pub(crate) fn from(self, desired: &mut Ensemble) {
+        let usual = Ensemble::new(desired.name.clone());
+        let (placement, usually) = (&mut desired.placement, usual.placement);
         match self {
-            Self::Image => wish.image = usual.image,
-            Self::ImagePullPolicy => wish.image_pull_policy = None,
-            Self::ImagePullSecret => wish.image_pull_secrets.clear(),
-            Self::Cpu => wish.cpu = None,
-            Self::CpuLimit => wish.cpu_limit = None,
-            Self::Memory => wish.memory = usual.memory,
-            Self::Heap => wish.heap = None,
-            Self::JvmFlags => wish.jvm_flags.clear(),
-            Self::Config => wish.config.clear(),
-            Self::ServiceType => wish.service.kind = usual.service.kind,
-            Self::ServiceAnnotation => wish.service.annotations.clear(),
-            Self::LoadBalancerSourceRange => wish.service.source_ranges.clear(),
+            Self::Image => desired.image = usual.image,
+            Self::ImagePullPolicy => desired.image_pull_policy = None,
+            Self::ImagePullSecret => desired.image_pull_secrets.clear(),
+            Self::Cpu => desired.cpu = None,
+            Self::CpuLimit => desired.cpu_limit = None,
+            Self::Memory => desired.memory = usual.memory,
+            Self::Heap => desired.heap = None,
+            Self::JvmFlags => desired.jvm_flags.clear(),
+            Self::Config => desired.config.clear(),
+            Self::ServiceType => desired.service.kind = usual.service.kind,
+            Self::ServiceAnnotation => desired.service.annotations.clear(),
+            Self::LoadBalancerSourceRange => desired.service.source_ranges.clear(),
             Self::AntiAffinity => placement.anti_affinity = usually.anti_affinity,
             Self::TopologyKey => placement.topology_keys = usually.topology_keys,
             Self::TopologySpread => placement.topology_spread = None,
             Self::NodeSelector => placement.node_selector.clear(),
             Self::Toleration => placement.tolerations.clear(),
             Self::PriorityClass => placement.priority_class = None,
-            Self::Label => wish.labels.clear(),
-            Self::Annotation => wish.annotations.clear(),
-            Self::PodLabel => wish.pod_labels.clear(),
-            Self::PodAnnotation => wish.pod_annotations.clear(),
-            Self::PodTemplate => wish.pod_template = None,
+            Self::Label => desired.labels.clear(),
+            Self::Annotation => desired.annotations.clear(),
+            Self::PodLabel => desired.pod_labels.clear(),
+            Self::PodAnnotation => desired.pod_annotations.clear(),
+            Self::PodTemplate => desired.pod_template = None,
         }
     }
 }

@@ -63,18 +63,18 @@ pub fn spread(ensemble: &Ensemble) -> Option<Vec<TopologySpreadConstraint>> {
 
 /// The taints that are tolerated.
 pub(crate) fn tolerations(placement: &Placement) -> Option<Vec<Toleration>> {
-    let toleration = |wish: &placement::Toleration| Toleration {
-        key: wish.key.clone(),
+    let toleration = |desired: &placement::Toleration| Toleration {
+        key: desired.key.clone(),
         operator: Some(
-            if wish.value.is_some() {
+            if desired.value.is_some() {
                 "Equal"
             } else {
                 "Exists"
             }
             .to_owned(),
         ),
-        value: wish.value.clone(),
-        effect: wish.effect.clone(),
+        value: desired.value.clone(),
+        effect: desired.effect.clone(),
         toleration_seconds: None,
     };
     Some(placement.tolerations.iter().map(toleration).collect())

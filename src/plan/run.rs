@@ -69,7 +69,7 @@ impl Run {
             Step::Reconfigure { .. } | Step::Restate { .. } => self.changed = true,
             Step::Barrier { .. } => self.barrier = self.version,
             Step::Mark { .. } | Step::Restart { .. } => self.marked = true,
-            Step::Wish { .. } => self.intended = true,
+            Step::WriteIntent { .. } => self.intended = true,
             Step::Apply { .. } => self.applied = true,
             Step::Grow { .. } => self.grown = true,
             Step::Empty { server, .. } => self.emptied = Some(*server),

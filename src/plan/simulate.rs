@@ -106,7 +106,7 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
             }
         }),
         Step::Barrier { .. } | Step::Grow { .. } => {}
-        Step::Wish { wish, .. } => seen.intent = Intent::Known(wish.clone()),
+        Step::WriteIntent { desired, .. } => seen.intent = Intent::Known(desired.clone()),
         Step::Mark { servers } => renew(seen, servers),
         Step::Apply { servers, same, .. } => {
             renew(seen, servers);

@@ -106,12 +106,13 @@ pub enum Step {
         leads: bool,
     },
     /// Write the intent, and keep the one before.
-    Wish {
+    #[serde(rename = "wish")]
+    WriteIntent {
         /// What changes, a line per field: `image: zookeeper:3.9.4 -> zookeeper:3.9.5`.
         changes: Vec<String>,
         /// What shall be.
         #[serde(skip)]
-        wish: Box<Ensemble>,
+        desired: Box<Ensemble>,
     },
     /// Change objects to what is wished. Pods stay.
     Apply {
@@ -212,7 +213,7 @@ impl Step {
             | Self::Intend { .. }
             | Self::Budget { .. }
             | Self::Barrier { .. }
-            | Self::Wish { .. } => true,
+            | Self::WriteIntent { .. } => true,
             _ => false,
         }
     }

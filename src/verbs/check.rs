@@ -12,7 +12,7 @@ use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::ensemble::Wish;
+use crate::flags::ensemble::EnsembleFlags;
 use crate::flags::fail_on::Fails;
 use crate::flags::parse;
 use crate::flags::planned::Planned;
@@ -84,7 +84,7 @@ pub struct CheckArgs {
 pub async fn run(
     context: &Context<'_>,
     args: CheckArgs,
-    before: impl AsyncFnOnce(&Context<'_>, &EnsembleName, Wish) -> Result<PreflightView, Error>,
+    before: impl AsyncFnOnce(&Context<'_>, &EnsembleName, EnsembleFlags) -> Result<PreflightView, Error>,
 ) -> Result<Exit, Error> {
     let name = match args.name {
         Some(name) => name,

@@ -13,7 +13,7 @@ use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::ensemble::Wish;
+use crate::flags::ensemble::EnsembleFlags;
 use crate::flags::parse;
 use crate::flags::parse::duration;
 use crate::rights::need::ASKS;
@@ -101,7 +101,7 @@ pub(crate) struct CloneArgs {
     #[arg(long, value_name = "NAME")]
     to_context: Option<String>,
     #[command(flatten)]
-    wish: Wish,
+    desired: EnsembleFlags,
     /// Accept a copy that is not exact, from a server that takes no observer
     #[arg(long)]
     allow_inexact: bool,
@@ -144,7 +144,7 @@ pub(crate) async fn run(
     from: &Context<'_>,
     to: &Context<'_>,
     args: CloneArgs,
-    create: impl AsyncFnOnce(&EnsembleName, Original, Wish, Duration) -> Result<Exit, Error>,
+    create: impl AsyncFnOnce(&EnsembleName, Original, EnsembleFlags, Duration) -> Result<Exit, Error>,
 ) -> Result<Exit, Error> {
     let place = |it: &Context<'_>| format!("{}/{}", it.cluster.context, it.cluster.namespace);
     if place(from) == place(to) && args.name == args.new {
@@ -160,7 +160,7 @@ pub(crate) async fn run(
         backup: copy(from, &args).await?,
         allow_inexact: args.allow_inexact,
     };
-    let created = create(&args.new, original, args.wish, args.timeout).await;
+    let created = create(&args.new, original, args.desired, args.timeout).await;
     created.map_err(|error| in_context(error, args.to_context.as_deref()))
 }
 

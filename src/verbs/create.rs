@@ -19,8 +19,8 @@ use std::time::Duration;
 
 use clap::Args;
 
-use crate::cluster::change::making::Making;
-use crate::cluster::observe::preflight::Survey;
+use crate::cluster::change::making::ApplyOptions;
+use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::engine::address::client_address;
 use crate::engine::manifests;
@@ -34,7 +34,7 @@ use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::Reading;
 use crate::flags::common::DryRun;
-use crate::flags::ensemble::Wish;
+use crate::flags::ensemble::EnsembleFlags;
 use crate::flags::parse::duration;
 use crate::health;
 use crate::ui::Format;
@@ -61,7 +61,7 @@ pub struct CreateArgs {
     /// The name of the ensemble
     pub name: EnsembleName,
     #[command(flatten)]
-    wish: Wish,
+    desired: EnsembleFlags,
     /// Start with the data of this backup, and with its settings unless flags say otherwise; also s3://BUCKET/KEY, or - for
     /// standard input. Needs the rights of `restore`, too, and refuses an ensemble that is complete
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with_all = ["discard_data", "dry_run", "ephemeral", "no_wait", "with_identity"])]
@@ -105,7 +105,7 @@ impl CreateArgs {
     fn into_intent(self, ui: &Ui) -> Result<(Ensemble, Options), Error> {
         let Self {
             name,
-            wish,
+            desired,
             from: _,
             reading: _,
             discard_data,
@@ -124,8 +124,8 @@ impl CreateArgs {
                 "--with-identity needs --dry-run=client",
             ));
         }
-        let says_nothing = wish.says_nothing();
-        let ensemble = wish.intent(name)?;
+        let says_nothing = desired.says_nothing();
+        let ensemble = desired.intent(name)?;
         for advice in ensemble.advice() {
             ui.warning(&advice);
         }
@@ -159,23 +159,23 @@ pub(crate) async fn run(
         &EnsembleName,
         &Path,
         &Reading,
-        Wish,
+        EnsembleFlags,
         Duration,
     ) -> Result<(Ensemble, String), Error>,
 ) -> Result<Exit, Error> {
     let from = args
         .from
         .take()
-        .map(|file| (file, std::mem::take(&mut args.wish)));
+        .map(|file| (file, std::mem::take(&mut args.desired)));
     let reading = std::mem::take(&mut args.reading);
     let (mut ensemble, mut options) = args.into_intent(context.ui)?;
-    if let Some((file, wish)) = from {
+    if let Some((file, desired)) = from {
         let (meant, uuid) = Box::pin(restore(
             context,
             &ensemble.name,
             &file,
             &reading,
-            wish,
+            desired,
             options.timeout,
         ))
         .await?;
@@ -184,7 +184,7 @@ pub(crate) async fn run(
     towards(context, ensemble, options).await
 }
 
-/// The same, once it is known what is wished.
+/// The same, once it is known what is desired.
 pub(crate) async fn towards(
     context: &Context<'_>,
     ensemble: Ensemble,
@@ -206,10 +206,10 @@ async fn attempt(
     ensemble: &Ensemble,
     options: &Options,
 ) -> Result<Option<Exit>, Error> {
-    let making = Making {
+    let making = ApplyOptions {
         force: options.force_conflicts,
         dry_run: options.dry_run == DryRun::Server,
-        ..Making::default()
+        ..ApplyOptions::default()
     };
     let settled = Box::pin(settle(context, ensemble, options, making)).await?;
     let Some(taken) = &settled.taken else {
@@ -217,7 +217,7 @@ async fn attempt(
         return Ok(Some(Exit::Success));
     };
     let id = taken.id();
-    let making = Making {
+    let making = ApplyOptions {
         held: Some(taken.held(&id)),
         ..making
     };
@@ -226,9 +226,9 @@ async fn attempt(
             return Ok(None);
         };
         if !options.wait {
-            return stop(context, &settled.survey, taken).await.map(Some);
+            return stop(context, &settled.found, taken).await.map(Some);
         }
-        let finished = Box::pin(finish(context, &settled.survey, since, options, taken));
+        let finished = Box::pin(finish(context, &settled.found, since, options, taken));
         finished.await.map(Some)
     };
     taken.leaving_on_error(Box::pin(work)).await
@@ -237,18 +237,18 @@ async fn attempt(
 /// Waits for the quorum and shows it. An existing one is verified at the first look.
 async fn finish(
     context: &Context<'_>,
-    survey: &Survey,
+    found: &Preflight,
     since: i64,
     options: &Options,
     taken: &Taken<'_>,
 ) -> Result<Exit, Error> {
-    let ensemble = &survey.ensemble;
+    let ensemble = &found.ensemble;
     let seen = quorum::wait(context, taken, &ensemble.name, since, options.timeout).await?;
     if !taken.is_in(&seen) {
         still_has_the_backup(context, &ensemble.name, options).await?;
     }
     let mut seen = Box::pin(complete(context, taken, seen, options.timeout)).await?;
-    if survey.ground.claims.values().any(|disk| disk.restored) {
+    if found.existing.claims.values().any(|disk| disk.restored) {
         context.cluster.forget_backup(&ensemble.name).await?;
     }
     taken.end(&mut seen).await?;

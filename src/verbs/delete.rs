@@ -14,7 +14,7 @@ use crate::cluster::server::asking::Asking;
 use crate::engine::Context;
 use crate::engine::by_hand;
 use crate::engine::quorum;
-use crate::engine::refused::Doing;
+use crate::engine::refused::Attempt;
 use crate::engine::refused::refused;
 use crate::engine::relabelled;
 use crate::engine::target::not_found;
@@ -86,16 +86,16 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
         delete_data: args.delete_data,
         ..Aim::of(Verb::Delete)
     };
-    let doing = Doing::deletion();
+    let attempt = Attempt::deletion();
     if let Some(seen) = &seen {
-        turn::check(context, seen, &aim, &doing).await?;
-        keeps(context, seen, args.delete_data, &doing).await?;
+        turn::check(context, seen, &aim, &attempt).await?;
+        keeps(context, seen, args.delete_data, &attempt).await?;
     }
     let has_schedule = seen.as_ref().is_some_and(Observed::has_schedule);
     let (going, staying): (Vec<_>, Vec<_>) = things.into_iter().partition(goes);
     if args.dry_run == DryRun::None {
         ask(context, name, seen.as_ref(), &going, &staying)?;
-        delete(context, &args, seen, &aim, &doing).await?;
+        delete(context, &args, seen, &aim, &attempt).await?;
     } else if args.dry_run == DryRun::Server {
         for thing in &going {
             context.cluster.remove(thing, true).await?;
@@ -125,12 +125,12 @@ async fn delete(
     args: &DeleteArgs,
     seen: Option<Observed>,
     aim: &Aim,
-    doing: &Doing<'_>,
+    attempt: &Attempt<'_>,
 ) -> Result<(), Error> {
     let Some(seen) = seen.filter(Observed::is_ours) else {
         return removal::run(context, args, None, &BTreeSet::new()).await;
     };
-    let taken = turn::take(context, &seen.name, aim, Relied::Disks, doing).await?;
+    let taken = turn::take(context, &seen.name, aim, Relied::Disks, attempt).await?;
     taken.begins();
     let work = async {
         let now = context
@@ -138,7 +138,7 @@ async fn delete(
             .observe(&args.name, Asking::default())
             .await?;
         if let Some(now) = &now {
-            keeps(context, now, args.delete_data, doing).await?;
+            keeps(context, now, args.delete_data, attempt).await?;
         }
         keep_safe(context, now.as_ref(), args.delete_data).await?;
         let going = now.map(|now| now.losing_disks()).unwrap_or_default();
@@ -152,10 +152,10 @@ async fn keeps(
     context: &Context<'_>,
     seen: &Observed,
     delete_data: bool,
-    doing: &Doing<'_>,
+    attempt: &Attempt<'_>,
 ) -> Result<(), Error> {
     match disks::not_kept(seen) {
-        Some(refusal) if !delete_data => Err(refused(context, seen, &refusal, doing).await),
+        Some(refusal) if !delete_data => Err(refused(context, seen, &refusal, attempt).await),
         _ => Ok(()),
     }
 }

@@ -91,11 +91,11 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
         let text = format!("the intent of ensemble {} cannot be read", args.name);
         return Err(Error::new(Kind::Refused, text));
     };
-    let wish = over(have.clone(), args.change, &args.unset)?;
-    let compared = compare(context, &wish).await?;
+    let desired = over(have.clone(), args.change, &args.unset)?;
+    let compared = compare(context, &desired).await?;
     let shows = |it: &Compared| it.state != State::Differs || !it.fields.is_empty();
     let compared = compared.into_iter().filter(shows).collect();
-    let view = DiffView::new(&seen, have.differences(&wish), compared);
+    let view = DiffView::new(&seen, have.differences(&desired), compared);
     let differs = view.differs();
     context
         .ui
@@ -108,22 +108,22 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
 }
 
 /// Who may not change the objects may not ask the API server what it would make of them either: then what is there tells.
-async fn compare(context: &Context<'_>, wish: &Ensemble) -> Result<Vec<Compared>, Fault> {
-    let asked = context.cluster.compare(wish, By::DryRun { force: true });
+async fn compare(context: &Context<'_>, desired: &Ensemble) -> Result<Vec<Compared>, Fault> {
+    let asked = context.cluster.compare(desired, By::DryRun { force: true });
     match Box::pin(asked).await {
         Err(fault) if fault.is_forbidden() => {
             let policies = ("networking.k8s.io", "networkpolicies");
-            if wish.network_policy
+            if desired.network_policy
                 && !context
                     .cluster
-                    .may("get", policies, Some(wish.name.to_string()))
+                    .may("get", policies, Some(desired.name.to_string()))
                     .await?
             {
                 context
                     .ui
                     .warning(&unseen(vec![Right::new("get", POLICIES)]));
             }
-            Box::pin(context.cluster.compare(wish, By::Reading)).await
+            Box::pin(context.cluster.compare(desired, By::Reading)).await
         }
         asked => asked,
     }

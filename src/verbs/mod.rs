@@ -32,7 +32,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::flags::ensemble::Wish;
+use crate::flags::ensemble::EnsembleFlags;
 use crate::rights::verb::Group;
 use crate::rights::verb::Verb;
 use crate::verbs::clone::Original;
@@ -127,12 +127,12 @@ async fn create_copy(
     context: &Context<'_>,
     name: &EnsembleName,
     of: Original,
-    wish: Wish,
+    desired: EnsembleFlags,
     timeout: Duration,
 ) -> Result<Exit, Error> {
     let data = Unpacked::of(context.ui, of.backup, of.allow_inexact)?;
     let (ensemble, uuid) = Box::pin(restore::for_create::first_disk(
-        context, name, data, wish, timeout,
+        context, name, data, desired, timeout,
     ))
     .await?;
     let options = Options {
@@ -214,8 +214,8 @@ impl Command {
             Self::Repair(args) => Box::pin(repair::run(context, *args)).await,
             Self::Restore(args) => Box::pin(restore::run(context, *args, &FOR_RESTORE)).await,
             Self::Clone(args) => {
-                let create = async |name: &_, original, wish, timeout| {
-                    create_copy(elsewhere, name, original, wish, timeout).await
+                let create = async |name: &_, original, desired, timeout| {
+                    create_copy(elsewhere, name, original, desired, timeout).await
                 };
                 Box::pin(clone::run(context, elsewhere, *args, create)).await
             }

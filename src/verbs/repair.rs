@@ -6,7 +6,7 @@ use std::time::Duration;
 use clap::Args;
 
 use crate::cluster::change::announce::Relied;
-use crate::cluster::change::making::Making;
+use crate::cluster::change::making::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
 use crate::engine::drive::Driven;
@@ -14,7 +14,7 @@ use crate::engine::drive::is_idle;
 use crate::engine::outcome::done;
 use crate::engine::outcome::planned;
 use crate::engine::outcome::whole;
-use crate::engine::refused::Doing;
+use crate::engine::refused::Attempt;
 use crate::engine::target::ours;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -149,10 +149,10 @@ pub async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error>
     let drive = Drive {
         context,
         name: &args.name,
-        doing: Doing::members(),
+        attempt: Attempt::members(),
         next,
-        wish: &Ensemble::clone,
-        making: Making::default(),
+        desired: &Ensemble::clone,
+        making: ApplyOptions::default(),
         timeout: args.timeout,
         output: &args.output,
     };

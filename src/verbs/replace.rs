@@ -5,13 +5,13 @@ use std::cell::Cell;
 use clap::Args;
 
 use crate::cluster::change::announce::Relied;
-use crate::cluster::change::making::Making;
+use crate::cluster::change::making::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
 use crate::engine::drive::Driven;
 use crate::engine::outcome::done;
 use crate::engine::quorum;
-use crate::engine::refused::Doing;
+use crate::engine::refused::Attempt;
 use crate::engine::refused::RUN_AGAIN;
 use crate::engine::rolling::Rolling;
 use crate::engine::target::ours;
@@ -114,14 +114,14 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
     let drive = Drive {
         context,
         name: &args.name,
-        doing: Doing {
+        attempt: Attempt {
             what: &what,
             stuck: "once the cause is fixed, run the same command again".to_owned(),
             again: RUN_AGAIN.to_owned(),
         },
         next: |seen: &Observed, run: &Run| replace::next(goal(seen), seen, run),
-        wish: &Ensemble::clone,
-        making: Making::default(),
+        desired: &Ensemble::clone,
+        making: ApplyOptions::default(),
         timeout: args.how.timeout,
         output: &args.how.output,
     };

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use clap::Args;
 
 use crate::cluster::change::announce::Relied;
-use crate::cluster::change::making::Making;
+use crate::cluster::change::making::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
 use crate::engine::outcome::done;
-use crate::engine::refused::Doing;
+use crate::engine::refused::Attempt;
 use crate::engine::refused::RUN_AGAIN;
 use crate::engine::rolling::Rolling;
 use crate::engine::rolling::warn_of_others;
@@ -116,14 +116,14 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
     let drive = Drive {
         context,
         name: &args.name,
-        doing: Doing {
+        attempt: Attempt {
             what: "restart",
             stuck: "once the cause is fixed, run the same command again".to_owned(),
             again: RUN_AGAIN.to_owned(),
         },
         next: |seen: &Observed, run: &Run| restart::next(&whom, seen, run),
-        wish: &Ensemble::clone,
-        making: Making::default(),
+        desired: &Ensemble::clone,
+        making: ApplyOptions::default(),
         timeout: args.how.timeout,
         output: &args.how.output,
     };

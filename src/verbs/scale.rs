@@ -9,7 +9,7 @@ use clap::Args;
 
 use crate::cluster::Fault;
 use crate::cluster::change::announce::Relied;
-use crate::cluster::change::making::Making;
+use crate::cluster::change::making::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
 use crate::engine::drive::Driven;
@@ -18,7 +18,7 @@ use crate::engine::outcome::done;
 use crate::engine::outcome::planned;
 use crate::engine::outcome::whole;
 use crate::engine::quorum;
-use crate::engine::refused::Doing;
+use crate::engine::refused::Attempt;
 use crate::engine::refused::create;
 use crate::engine::target::ours;
 use crate::engine::turn::Taken;
@@ -97,17 +97,17 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     if let Some(advice) = goal.voters.advice() {
         context.ui.warning(&advice);
     }
-    let wish = move |have: &Ensemble| have.scaled(goal.voters, goal.observers);
-    nothing_in_the_way(context, &first, &wish).await?;
+    let desired = move |have: &Ensemble| have.scaled(goal.voters, goal.observers);
+    nothing_in_the_way(context, &first, &desired).await?;
     let drive = Drive {
         context,
         name: &args.name,
-        doing: Doing::members(),
+        attempt: Attempt::members(),
         next: move |seen: &Observed, run: &Run| scale::next(&goal, seen, run),
-        wish: &wish,
-        making: Making {
+        desired: &desired,
+        making: ApplyOptions {
             force: args.force_conflicts,
-            ..Making::default()
+            ..ApplyOptions::default()
         },
         timeout: args.timeout,
         output: &args.output,
@@ -116,7 +116,7 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     let (seen, plan) = drive.preview(&aim, &first).await?;
     check_current(&args, &seen)?;
     if args.dry_run != DryRun::None {
-        return dry_run(context, &args, &seen, &wish, plan).await;
+        return dry_run(context, &args, &seen, &desired, plan).await;
     }
     if plan.steps.iter().any(|step| step.takes_away(&seen)) {
         ask(context, &args, &plan.steps)?;
@@ -128,7 +128,7 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     // The goal is written first: what somebody else manages, and would be refused later, is found before.
     let is_budget = |step: &Step| matches!(step, Step::Budget { .. });
     let budget = plan.steps.into_iter().find(is_budget);
-    let tried = try_out(context, &args, &seen, &wish, budget.as_slice()).await;
+    let tried = try_out(context, &args, &seen, &desired, budget.as_slice()).await;
     tried.or_else(|fault| fault.may_pass().then_some(()).ok_or(fault))?;
     let taken = drive.take(&aim, Relied::All).await?;
     let work = async {
@@ -163,17 +163,17 @@ fn goal(args: &ScaleArgs, seen: &Observed) -> Goal {
 async fn nothing_in_the_way(
     context: &Context<'_>,
     seen: &Observed,
-    wish: &impl Fn(&Ensemble) -> Ensemble,
+    desired: &impl Fn(&Ensemble) -> Ensemble,
 ) -> Result<(), Error> {
     let Some(have) = seen.ensemble() else {
         return Ok(());
     };
-    let wished = wish(have);
-    let survey = context
+    let wished = desired(have);
+    let preflight = context
         .cluster
-        .survey(&seen.name, |_| wished.clone())
+        .preflight(&seen.name, |_| wished.clone())
         .await?;
-    match begin::in_the_way(&wished, &survey.ground) {
+    match begin::in_the_way(&wished, &preflight.existing) {
         Some(found) => Err(create::in_the_way(context, "scale", &wished, found)),
         None => Ok(()),
     }
@@ -200,12 +200,12 @@ async fn dry_run(
     context: &Context<'_>,
     args: &ScaleArgs,
     seen: &Observed,
-    wish: &impl Fn(&Ensemble) -> Ensemble,
+    desired: &impl Fn(&Ensemble) -> Ensemble,
     plan: Plan,
 ) -> Result<Exit, Error> {
     let steps = whole(context, seen, plan)?;
     if args.dry_run == DryRun::Server {
-        try_out(context, args, seen, wish, &steps).await?;
+        try_out(context, args, seen, desired, &steps).await?;
     }
     let what = ("scaled", args.dry_run);
     planned(context, &args.output, seen, steps, what)?;
@@ -217,18 +217,18 @@ async fn try_out(
     context: &Context<'_>,
     args: &ScaleArgs,
     seen: &Observed,
-    wish: &impl Fn(&Ensemble) -> Ensemble,
+    desired: &impl Fn(&Ensemble) -> Ensemble,
     steps: &[Step],
 ) -> Result<(), Fault> {
-    let Some(wished) = seen.ensemble().map(wish) else {
+    let Some(wished) = seen.ensemble().map(desired) else {
         return Ok(());
     };
     let (cluster, making) = (
         context.cluster,
-        Making {
+        ApplyOptions {
             dry_run: true,
             force: args.force_conflicts,
-            ..Making::default()
+            ..ApplyOptions::default()
         },
     );
     for step in steps {

@@ -16,14 +16,14 @@ use crate::cluster::Fault;
 use crate::cluster::change::announce::Relied;
 use crate::cluster::change::compare::By;
 use crate::cluster::change::compare::Compared;
-use crate::cluster::change::making::Making;
+use crate::cluster::change::making::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
 use crate::engine::drive::Driven;
 use crate::engine::drive::is_idle;
 use crate::engine::outcome::done;
 use crate::engine::quorum;
-use crate::engine::refused::Doing;
+use crate::engine::refused::Attempt;
 use crate::engine::refused::RUN_AGAIN;
 use crate::engine::rolling::warn_of_others;
 use crate::engine::rolling::warn_of_outage;
@@ -55,23 +55,23 @@ pub(crate) use crate::verbs::update::wished::wished;
 /// A refusal, before anything is touched; a fault; a server that does not come back; the deadline.
 pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error> {
     let first = ours(context, &args.name, "update").await?;
-    let wish = wished(context, &args, &first).await?;
-    release::check(context, &first, &wish)?;
-    advise(context, &first, &wish);
+    let desired = wished(context, &args, &first).await?;
+    release::check(context, &first, &desired)?;
+    advise(context, &first, &desired);
     if !args.force_conflicts {
         // What was removed, it puts back.
         warn_of_others(context, &first, |it| it.id != REMOVED_FIELD.id);
     }
-    let found = Box::pin(changes(context, &args, &first, &wish)).await?;
+    let found = Box::pin(changes(context, &args, &first, &desired)).await?;
     // Where no setting changes, --undo would undo the update before.
     let has_way_back = first.updating || !found.intent.is_empty();
     let changes = RefCell::new(found);
-    let aim = aim(&args, &wish);
+    let aim = aim(&args, &desired);
     let undo = context.in_namespace(&format!("kubectl zk update {} --undo", args.name));
     let drive = Drive {
         context,
         name: &args.name,
-        doing: Doing {
+        attempt: Attempt {
             what: "update",
             stuck: if args.undo || !has_way_back {
                 format!("once the cause is fixed: {}", by_name(context, &args))
@@ -81,10 +81,10 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
             again: again(context, &args),
         },
         next: |seen: &Observed, run: &Run| update::next(&changes.borrow(), seen, run),
-        wish: &Ensemble::clone,
-        making: Making {
+        desired: &Ensemble::clone,
+        making: ApplyOptions {
             force: args.force_conflicts,
-            ..Making::default()
+            ..ApplyOptions::default()
         },
         timeout: args.how.timeout,
         output: &args.how.output,
@@ -105,22 +105,22 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
     }
     let taken = drive.take(&aim, Relied::All).await?;
     let work = async {
-        let fresh = look_again(context, &args, &changes, &wish).await?;
+        let fresh = look_again(context, &args, &changes, &desired).await?;
         changes.replace(fresh);
         let mut driven = drive.run(&taken).await?;
-        ending::end(context, &args, &wish, &mut driven.seen).await?;
-        finish(context, &args, &wish, &taken, driven).await
+        ending::end(context, &args, &desired, &mut driven.seen).await?;
+        finish(context, &args, &desired, &taken, driven).await
     };
     taken.leaving_on_error(Box::pin(work)).await
 }
 
-/// The same wish makes the same aim, no matter which command has it.
-fn aim(args: &UpdateArgs, wish: &Ensemble) -> Aim {
+/// The same desired ensemble makes the same aim, no matter which command has it.
+fn aim(args: &UpdateArgs, desired: &Ensemble) -> Aim {
     let verb = if args.undo { Verb::Undo } else { Verb::Update };
-    let text = serde_json::to_string(wish).unwrap_or_default();
+    let text = serde_json::to_string(desired).unwrap_or_default();
     let hash = digest(&SHA256, text.as_bytes());
     Aim {
-        wish: Some(hex(&hash.as_ref()[..5])),
+        desired: Some(hex(&hash.as_ref()[..5])),
         ..Aim::of(verb)
     }
 }
@@ -131,10 +131,10 @@ async fn look_again(
     context: &Context<'_>,
     args: &UpdateArgs,
     found: &RefCell<Changes>,
-    wish: &Ensemble,
+    desired: &Ensemble,
 ) -> Result<Changes, Error> {
     let seen = ours(context, &args.name, "update").await?;
-    let fresh = Box::pin(changes(context, args, &seen, wish)).await?;
+    let fresh = Box::pin(changes(context, args, &seen, desired)).await?;
     Ok(Changes {
         have: found.borrow().have.clone(),
         ..fresh
@@ -165,9 +165,9 @@ fn done_as(args: &UpdateArgs) -> &'static str {
 }
 
 /// Warnings about what is new and allowed, but unwise.
-fn advise(context: &Context<'_>, seen: &Observed, wish: &Ensemble) {
+fn advise(context: &Context<'_>, seen: &Observed, desired: &Ensemble) {
     let before = seen.ensemble().map(Ensemble::advice).unwrap_or_default();
-    for advice in wish.advice().iter().filter(|it| !before.contains(it)) {
+    for advice in desired.advice().iter().filter(|it| !before.contains(it)) {
         context.ui.warning(advice);
     }
 }
@@ -177,12 +177,12 @@ async fn changes(
     context: &Context<'_>,
     args: &UpdateArgs,
     seen: &Observed,
-    wish: &Ensemble,
+    desired: &Ensemble,
 ) -> Result<Changes, Error> {
-    let have = seen.ensemble().map(|have| have.differences(wish));
+    let have = seen.ensemble().map(|have| have.differences(desired));
     let intent = have.unwrap_or_default();
     let force = args.force_conflicts;
-    let compared = context.cluster.compare(wish, By::DryRun { force });
+    let compared = context.cluster.compare(desired, By::DryRun { force });
     let compared = Box::pin(compared).await?;
     if let Some(set) = compared.iter().find(|it| it.loses_fields && !force) {
         let text = format!(
@@ -215,25 +215,25 @@ async fn changes(
         .collect();
     Ok(Changes {
         have: seen.ensemble().cloned().map(Box::new),
-        wish: Some(Box::new(wish.clone())),
+        desired: Some(Box::new(desired.clone())),
         intent: intent.iter().map(ToString::to_string).collect(),
         objects,
         left,
         templates,
         same,
-        disks: disks(context, wish).await?,
+        disks: disks(context, desired).await?,
     })
 }
 
 /// The servers whose disks must grow.
 async fn disks(
     context: &Context<'_>,
-    wish: &Ensemble,
+    desired: &Ensemble,
 ) -> Result<Option<(BTreeSet<ServerId>, String)>, Error> {
-    let Some(size) = disk(wish) else {
+    let Some(size) = disk(desired) else {
         return Ok(None);
     };
-    let small = context.cluster.small_disks(wish, size).await;
+    let small = context.cluster.small_disks(desired, size).await;
     let small = small.map_err(|fault| no_growth(fault, size))?;
     Ok((!small.is_empty()).then(|| (small, size.to_string())))
 }
@@ -255,12 +255,12 @@ fn no_growth(fault: Fault, size: &Quantity) -> Error {
 async fn finish(
     context: &Context<'_>,
     args: &UpdateArgs,
-    wish: &Ensemble,
+    desired: &Ensemble,
     taken: &Taken<'_>,
     mut driven: Driven,
 ) -> Result<Exit, Error> {
     driven.seen = quorum::seal(context, &driven.seen).await?;
-    for gone in remove_old_configs(context, wish, taken).await? {
+    for gone in remove_old_configs(context, desired, taken).await? {
         context
             .ui
             .status(&format!("{gone} deleted: no server runs it any more"));
@@ -273,17 +273,17 @@ async fn finish(
 /// None where the same update, run beside this one, has ended the change: that one has removed them.
 async fn remove_old_configs(
     context: &Context<'_>,
-    wish: &Ensemble,
+    desired: &Ensemble,
     taken: &Taken<'_>,
 ) -> Result<Vec<String>, Error> {
     let (cluster, id) = (context.cluster, taken.id());
     let held = taken.held(&id);
-    match cluster.remove_old_configs(wish, held).await {
+    match cluster.remove_old_configs(desired, held).await {
         Err(fault) if fault.is_stale() && cluster.has_ended(Some(held)).await => {}
         removed => return Ok(removed?),
     }
-    match cluster.announced(&wish.name).await {
+    match cluster.announced(&desired.name).await {
         Ok(None) => Ok(Vec::new()),
-        _ => Err(overtaken(context, &wish.name, "update").await),
+        _ => Err(overtaken(context, &desired.name, "update").await),
     }
 }

@@ -6,9 +6,9 @@ use k8s_openapi::api::core::v1::Service;
 use kube::ResourceExt;
 
 use crate::cluster::Cluster;
+use crate::cluster::change::making::ApplyOptions;
 use crate::cluster::change::making::Change;
 use crate::cluster::change::making::Made;
-use crate::cluster::change::making::Making;
 use crate::cluster::change::remove::ours;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
@@ -21,14 +21,14 @@ use crate::manifest::addresses;
 use crate::manifest::addresses::Addresses;
 
 /// What is written down, and what should be.
-pub(crate) struct Written {
+pub(crate) struct AddressFile {
     /// The ConfigMap that is there.
     pub there: Option<ConfigMap>,
     /// The one that the Services make; none where none has an address.
     pub wanted: Option<ConfigMap>,
 }
 
-impl Written {
+impl AddressFile {
     /// What is to be done to it: nothing, if no Service has an address.
     fn change(&self) -> Option<Change> {
         let wanted = self.wanted.as_ref()?;
@@ -53,7 +53,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault; that the ConfigMap is another ensemble's.
-    pub(crate) async fn written(&self, ensemble: &Ensemble) -> Result<Written, Fault> {
+    pub(crate) async fn written(&self, ensemble: &Ensemble) -> Result<AddressFile, Fault> {
         // First: what is written after it must not rest on older Services.
         let there = self.get(&ensemble.name.addresses()).await?;
         self.written_in(ensemble, there).await
@@ -64,7 +64,7 @@ impl Cluster {
         &self,
         ensemble: &Ensemble,
         there: Option<ConfigMap>,
-    ) -> Result<Written, Fault> {
+    ) -> Result<AddressFile, Fault> {
         let name = &ensemble.name;
         if there.as_ref().is_some_and(|there| is_anothers(there, name)) {
             let map = name.addresses();
@@ -82,7 +82,7 @@ impl Cluster {
         let have: Addresses = services.iter().filter_map(address).collect();
         let wanted =
             (!have.is_empty()).then(|| addresses::config_map(ensemble, &self.namespace, &have));
-        Ok(Written { there, wanted })
+        Ok(AddressFile { there, wanted })
     }
 
     /// Writes down the addresses of an ensemble's Services, if they are not. The file is ours alone: what somebody wrote into
@@ -93,7 +93,7 @@ impl Cluster {
     pub(crate) async fn write_addresses(
         &self,
         ensemble: &Ensemble,
-        making: Making<'_>,
+        making: ApplyOptions<'_>,
     ) -> Result<Option<Made>, Fault> {
         let written = self.written(ensemble).await?;
         let Some((mut change, mut wanted)) = written.change().zip(written.wanted) else {
@@ -103,7 +103,7 @@ impl Cluster {
             let there = written.there.as_ref();
             wanted.metadata.uid = there.and_then(ResourceExt::uid);
             wanted.metadata.resource_version = there.and_then(ResourceExt::resource_version);
-            let making = Making {
+            let making = ApplyOptions {
                 force: true,
                 ..making
             };

@@ -21,7 +21,7 @@ use crate::cluster::Cluster;
 use crate::cluster::Env;
 use crate::cluster::Object;
 use crate::cluster::access::env;
-use crate::cluster::change::intent::Set;
+use crate::cluster::change::intent::Written;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::assemble;
 use crate::cluster::observe::lists;
@@ -59,17 +59,21 @@ impl Cluster {
         name: &EnsembleName,
         before: Option<&Change>,
         change: Option<&Change>,
-    ) -> Result<Set, Fault> {
+    ) -> Result<Written, Fault> {
         let now = self.api::<ConfigMap>().get(&name.intent()).await?;
         if assemble::change(&now).as_ref() == before {
             self.announce_in(&now, change).await
         } else {
-            Ok(Set::Stale)
+            Ok(Written::Stale)
         }
     }
 
     /// The same in an intent that was just read.
-    async fn announce_in(&self, now: &ConfigMap, change: Option<&Change>) -> Result<Set, Fault> {
+    async fn announce_in(
+        &self,
+        now: &ConfigMap,
+        change: Option<&Change>,
+    ) -> Result<Written, Fault> {
         let text = change.map_or(Value::Null, |change| annotation(change).into());
         let patch = json!({"metadata": {
             "uid": now.uid(),
@@ -80,8 +84,8 @@ impl Cluster {
         let api = self.api::<ConfigMap>();
         let set = api.patch(&now.name_any(), &params, &patch).await;
         match set.map_err(Fault::from) {
-            Err(fault) if fault.is_conflict() => Ok(Set::Stale),
-            result => result.map(|_| Set::Done),
+            Err(fault) if fault.is_conflict() => Ok(Written::Stale),
+            result => result.map(|_| Written::Done),
         }
     }
 
@@ -93,7 +97,7 @@ impl Cluster {
         &self,
         ours: Held<'_>,
         by: impl FnOnce(Change) -> Option<Change>,
-    ) -> Result<Option<Set>, Fault> {
+    ) -> Result<Option<Written>, Fault> {
         let now = self.api::<ConfigMap>().get(&ours.name.intent()).await?;
         match assemble::change(&now).filter(|change| change.id == ours.id) {
             Some(there) => self.announce_in(&now, by(there).as_ref()).await.map(Some),

@@ -14,9 +14,9 @@ use kube::api::PostParams;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::change::addresses::at_former_address;
+use crate::cluster::change::making::ApplyOptions;
 use crate::cluster::change::making::Change;
 use crate::cluster::change::making::Made;
-use crate::cluster::change::making::Making;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
 use crate::cluster::observe::facts::Versions;
@@ -35,7 +35,7 @@ impl Cluster {
     pub(crate) async fn take_name(
         &self,
         intent: &ConfigMap,
-        making: Making<'_>,
+        making: ApplyOptions<'_>,
     ) -> Result<Made, Fault> {
         self.post(intent, making).await
     }
@@ -47,7 +47,7 @@ impl Cluster {
     pub(crate) async fn make_identity(
         &self,
         secret: &Secret,
-        making: Making<'_>,
+        making: ApplyOptions<'_>,
     ) -> Result<Made, Fault> {
         match self.post(secret, making).await {
             Err(fault) if fault.is_already_exists() => Ok(Made {
@@ -62,7 +62,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault but that it is there.
-    pub async fn seal(&self, ensemble: &Ensemble, making: Making<'_>) -> Result<Made, Fault> {
+    pub async fn seal(&self, ensemble: &Ensemble, making: ApplyOptions<'_>) -> Result<Made, Fault> {
         let seal = config_map::seal(ensemble);
         match self.post(&seal, making).await {
             Err(fault) if fault.is_already_exists() => Ok(Made {
@@ -83,7 +83,7 @@ impl Cluster {
         ensemble: &Ensemble,
         objects: &Objects,
         before: &Versions,
-        making: Making<'_>,
+        making: ApplyOptions<'_>,
     ) -> Result<Vec<Made>, Fault> {
         // Destructured without `..`: a new kind of object must find its place here.
         let Objects {
@@ -129,7 +129,7 @@ impl Cluster {
         &self,
         objects: &Objects,
         before: &Versions,
-        making: Making<'_>,
+        making: ApplyOptions<'_>,
     ) -> Result<Vec<Made>, Fault> {
         let mut made: Vec<Made> = Vec::new();
         for set in &objects.stateful_sets {
@@ -143,7 +143,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault; [`Fault::Conflict`] where it is not.
-    pub(crate) async fn hold_before(&self, making: Making<'_>) -> Result<(), Fault> {
+    pub(crate) async fn hold_before(&self, making: ApplyOptions<'_>) -> Result<(), Fault> {
         if making.seen {
             Ok(())
         } else {
@@ -151,7 +151,7 @@ impl Cluster {
         }
     }
 
-    async fn post<K: Object>(&self, object: &K, making: Making<'_>) -> Result<Made, Fault> {
+    async fn post<K: Object>(&self, object: &K, making: ApplyOptions<'_>) -> Result<Made, Fault> {
         let api = self.api::<K>();
         let params = PostParams {
             dry_run: making.dry_run,
@@ -169,7 +169,7 @@ impl Cluster {
     pub(crate) async fn apply_to<K: Object>(
         &self,
         object: &K,
-        making: Making<'_>,
+        making: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
         let taken_back = self.take_back_if(object, making).await?;
         let there: Option<K> = self.get(&object.name_any()).await?;
@@ -187,7 +187,11 @@ impl Cluster {
     }
 
     /// With force, what others set goes first.
-    async fn take_back_if<K: Object>(&self, object: &K, making: Making<'_>) -> Result<bool, Fault> {
+    async fn take_back_if<K: Object>(
+        &self,
+        object: &K,
+        making: ApplyOptions<'_>,
+    ) -> Result<bool, Fault> {
         if making.force && !making.dry_run {
             Box::pin(self.take_back(object, making.held)).await
         } else {
@@ -200,7 +204,7 @@ impl Cluster {
         &self,
         object: &K,
         before: &Versions,
-        making: Making<'_>,
+        making: ApplyOptions<'_>,
     ) -> Result<Made, Fault> {
         let name = described(object);
         let taken_back = self.take_back_if(object, making).await?;
@@ -226,7 +230,7 @@ impl Cluster {
     pub(crate) async fn apply_one<K: Object>(
         &self,
         object: &K,
-        making: Making<'_>,
+        making: ApplyOptions<'_>,
     ) -> Result<(ObjectMeta, bool), Fault> {
         let params = PatchParams {
             dry_run: making.dry_run,

@@ -15,7 +15,7 @@ use serde_json::Value;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
-use crate::cluster::change::addresses::Written;
+use crate::cluster::change::addresses::AddressFile;
 use crate::cluster::change::addresses::is_same;
 use crate::cluster::change::take_back::is_refusal;
 use crate::cluster::change::unapplied::Unapplied;
@@ -80,7 +80,7 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault; what the API server would not accept.
-    pub async fn compare(&self, wish: &Ensemble, by: By) -> Result<Vec<Compared>, Fault> {
+    pub async fn compare(&self, desired: &Ensemble, by: By) -> Result<Vec<Compared>, Fault> {
         let Objects {
             intent: _,
             budget,
@@ -88,11 +88,11 @@ impl Cluster {
             services,
             config,
             stateful_sets,
-        } = manifest::build(wish);
+        } = manifest::build(desired);
         let mut compared = vec![self.compare_one(&budget, by).await?];
         let policy = match &network_policy {
             Some(policy) => self.compare_one(policy, by).await,
-            None => self.unwanted_policy(&wish.name).await,
+            None => self.unwanted_policy(&desired.name).await,
         };
         match (policy, by) {
             (Err(fault), By::Reading) if fault.is_forbidden() => {}
@@ -102,10 +102,10 @@ impl Cluster {
             compared.push(self.compare_one(service, by).await?);
         }
         compared.push(self.compare_one(&config, by).await?);
-        compared.push(self.compare_addresses(wish, by).await?);
+        compared.push(self.compare_addresses(desired, by).await?);
         let with_secret = matches!(by, By::DryRun { .. });
-        let unapplied = Box::pin(self.unapplied(wish, with_secret)).await?;
-        compared.extend(unapplied.into_iter().map(|it| relabelled(it, wish)));
+        let unapplied = Box::pin(self.unapplied(desired, with_secret)).await?;
+        compared.extend(unapplied.into_iter().map(|it| relabelled(it, desired)));
         for set in stateful_sets {
             compared.push(self.compare_set(set, by).await?);
         }
@@ -133,15 +133,19 @@ impl Cluster {
         Ok(differs(object, &live, &wished, taken))
     }
 
-    async fn compare_addresses(&self, wish: &Ensemble, by: By) -> Result<Option<Compared>, Fault> {
-        let there = self.read(&wish.name.addresses(), by).await?;
-        let Written { there, wanted } = self.written_in(wish, there).await?;
+    async fn compare_addresses(
+        &self,
+        desired: &Ensemble,
+        by: By,
+    ) -> Result<Option<Compared>, Fault> {
+        let there = self.read(&desired.name.addresses(), by).await?;
+        let AddressFile { there, wanted } = self.written_in(desired, there).await?;
         Ok(wanted.and_then(|wanted| match there {
             None => Some(missing(&wanted)),
             Some(there) if is_same(&there, &wanted) => None,
             Some(there) => {
                 let mut wished = there.clone();
-                wished.metadata = labels::with_added(wish, wished.metadata);
+                wished.metadata = labels::with_added(desired, wished.metadata);
                 wished
                     .metadata
                     .labels
@@ -294,8 +298,8 @@ fn compared<K: Object>(object: &K) -> Value {
     value
 }
 
-fn relabelled(unapplied: Unapplied, wish: &Ensemble) -> Option<Compared> {
-    let fields = unapplied.differences(wish);
+fn relabelled(unapplied: Unapplied, desired: &Ensemble) -> Option<Compared> {
+    let fields = unapplied.differences(desired);
     (!fields.is_empty()).then_some(Compared {
         object: unapplied.object,
         state: State::Differs,

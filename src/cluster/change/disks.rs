@@ -24,7 +24,7 @@ const MARKING_TRIES: usize = 5;
 
 /// What is written on the disks of a founded ensemble.
 #[derive(Clone, Debug)]
-pub(crate) struct Marking<'a> {
+pub(crate) struct DiskMark<'a> {
     /// The ensemble's UUID.
     pub uuid: &'a str,
     /// The voters.
@@ -36,7 +36,7 @@ pub(crate) struct Marking<'a> {
     pub committed: bool,
 }
 
-impl Marking<'_> {
+impl DiskMark<'_> {
     fn annotations(&self) -> BTreeMap<String, String> {
         let voters = identity::id_list(self.voters.iter().copied());
         BTreeMap::from([
@@ -55,32 +55,32 @@ impl Cluster {
     pub(crate) async fn mark_disks(
         &self,
         name: &EnsembleName,
-        marking: &Marking<'_>,
+        disk_mark: &DiskMark<'_>,
     ) -> Result<(), Fault> {
         for _ in 1..MARKING_TRIES {
-            match self.mark_disks_once(name, marking).await {
+            match self.mark_disks_once(name, disk_mark).await {
                 Err(fault) if fault.is_stale() => {}
                 result => return result,
             }
         }
-        self.mark_disks_once(name, marking).await
+        self.mark_disks_once(name, disk_mark).await
     }
 
     /// The same, of the disks as they are now: one that was written to meanwhile is a conflict.
     async fn mark_disks_once(
         &self,
         name: &EnsembleName,
-        marking: &Marking<'_>,
+        disk_mark: &DiskMark<'_>,
     ) -> Result<(), Fault> {
         let claims = self.disks(name).await?;
         let uuids = claims
             .iter()
             .filter_map(|it| it.annotations().get(labels::FOUNDED));
         let uuids: BTreeSet<&String> = uuids.collect();
-        if !uuids.is_empty() && !marking.committed {
+        if !uuids.is_empty() && !disk_mark.committed {
             return Ok(());
         }
-        let mut marks = marking.annotations();
+        let mut marks = disk_mark.annotations();
         // Where all disks agree, a Secret that differs is what is wrong: their marks are the only way to mend it.
         if let Some(agreed) = uuids
             .first()

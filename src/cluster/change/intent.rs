@@ -23,7 +23,7 @@ use crate::manifest::identity;
 
 /// Whether a compare-and-set was done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Set {
+pub enum Written {
     /// It was.
     Done,
     /// Someone else has changed it since it was looked at.
@@ -38,15 +38,15 @@ impl Cluster {
     pub(crate) async fn set_intent(
         &self,
         seen: &Observed,
-        wish: &Ensemble,
+        desired: &Ensemble,
         leaving: &BTreeSet<ServerId>,
-    ) -> Result<Set, Fault> {
+    ) -> Result<Written, Fault> {
         let list = if leaving.is_empty() {
             Value::Null
         } else {
             identity::id_list(leaving.iter().copied()).into()
         };
-        self.write_intent(seen, wish, None, json!({labels::LEAVING: list}))
+        self.write_intent(seen, desired, None, json!({labels::LEAVING: list}))
             .await
     }
 
@@ -55,9 +55,13 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault except that someone else was quicker.
-    pub(crate) async fn set_wish(&self, seen: &Observed, wish: &Ensemble) -> Result<Set, Fault> {
+    pub(crate) async fn write_desired(
+        &self,
+        seen: &Observed,
+        desired: &Ensemble,
+    ) -> Result<Written, Fault> {
         let before = seen.ensemble().filter(|_| !seen.updating);
-        self.write_intent(seen, wish, before, json!({labels::UPDATING: "true"}))
+        self.write_intent(seen, desired, before, json!({labels::UPDATING: "true"}))
             .await
     }
 
@@ -65,18 +69,22 @@ impl Cluster {
     ///
     /// # Errors
     /// Any fault except that someone else was quicker.
-    pub(crate) async fn end_update(&self, seen: &Observed, wish: &Ensemble) -> Result<Set, Fault> {
+    pub(crate) async fn end_update(
+        &self,
+        seen: &Observed,
+        desired: &Ensemble,
+    ) -> Result<Written, Fault> {
         let none = json!({labels::UPDATING: Value::Null});
-        self.write_intent(seen, wish, None, none).await
+        self.write_intent(seen, desired, None, none).await
     }
 
     async fn write_intent(
         &self,
         seen: &Observed,
-        wish: &Ensemble,
+        desired: &Ensemble,
         before: Option<&Ensemble>,
         annotations: Value,
-    ) -> Result<Set, Fault> {
+    ) -> Result<Written, Fault> {
         let api = self.api::<ConfigMap>();
         let now = api.get(&seen.name.intent()).await?;
         let same = assemble::intent(Some(&now)) == seen.intent
@@ -84,14 +92,14 @@ impl Cluster {
             && assemble::is_updating(&now) == seen.updating
             && is_same(assemble::change(&now).as_ref(), seen.change.as_ref());
         if !same {
-            return Ok(Set::Stale);
+            return Ok(Written::Stale);
         }
-        let wanted = config_map::intent(wish, before);
+        let wanted = config_map::intent(desired, before);
         let patch = json!({
             "metadata": {
                 "resourceVersion": now.resource_version(),
                 "annotations": annotations,
-                "labels": labels::versioned(wish),
+                "labels": labels::versioned(desired),
             },
             "data": wanted.data,
         });
@@ -101,8 +109,8 @@ impl Cluster {
         };
         let (name, patch) = (seen.name.intent(), Patch::Merge(patch));
         match api.patch(&name, &params, &patch).await.map_err(Fault::from) {
-            Err(fault) if fault.is_conflict() => Ok(Set::Stale),
-            result => result.map(|_| Set::Done),
+            Err(fault) if fault.is_conflict() => Ok(Written::Stale),
+            result => result.map(|_| Written::Done),
         }
     }
 }

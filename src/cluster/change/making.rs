@@ -4,7 +4,7 @@ use crate::cluster::change::announce::Held;
 
 /// How to make objects.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Making<'a> {
+pub struct ApplyOptions<'a> {
     /// Take over fields that others manage.
     pub force: bool,
     /// Let the server check everything and keep nothing.
@@ -15,7 +15,7 @@ pub struct Making<'a> {
     pub(crate) seen: bool,
 }
 
-impl Making<'_> {
+impl ApplyOptions<'_> {
     /// How to make what comes right after this one: after something was created, the announcement is looked at.
     pub(crate) fn after(self, made: &Made) -> Self {
         Self {

@@ -18,7 +18,7 @@ use serde_json::json;
 use crate::cluster::Cluster;
 use crate::cluster::change::addresses::at_former_address;
 use crate::cluster::change::announce::Held;
-use crate::cluster::change::making::Making;
+use crate::cluster::change::making::ApplyOptions;
 use crate::cluster::change::remove::Kind;
 use crate::cluster::change::unapplied::claim_differences;
 use crate::cluster::change::unapplied::requested;
@@ -33,13 +33,13 @@ use crate::manifest;
 use crate::manifest::config_map;
 
 /// Whether a StatefulSet can be applied.
-enum Room {
+enum SetState {
     /// It is there.
-    Taken,
+    Present,
     /// Another one exists, and is being deleted.
-    Going,
+    Deleting,
     /// None is there.
-    Free,
+    Absent,
 }
 
 /// What became of objects that were to be changed.
@@ -48,7 +48,7 @@ pub(crate) enum Applied {
     /// All are as desired.
     All,
     /// These are still being deleted, to be recreated.
-    Going(Vec<String>),
+    Deleting(Vec<String>),
 }
 
 impl Cluster {
@@ -58,21 +58,21 @@ impl Cluster {
     /// The first fault; earlier changes stay.
     pub(crate) async fn apply_changed(
         &self,
-        wish: &Ensemble,
+        desired: &Ensemble,
         objects: &[String],
-        making: Making<'_>,
+        making: ApplyOptions<'_>,
     ) -> Result<Applied, Fault> {
         let wanted = |described: String| objects.contains(&described);
-        let mut changed = manifest::build(wish);
+        let mut changed = manifest::build(desired);
         if wanted(described(&changed.budget)) {
             self.apply_to(&changed.budget, making).await?;
         }
         match &changed.network_policy {
             Some(policy) if wanted(described(policy)) => self.apply_to(policy, making).await?,
             Some(_) => {}
-            None => self.remove_policy(&wish.name, objects, making).await?,
+            None => self.remove_policy(&desired.name, objects, making).await?,
         }
-        let former = self.written(wish).await?.former();
+        let former = self.written(desired).await?.former();
         for service in changed.services.iter().filter(|it| wanted(described(*it))) {
             let make = async |service: &Service| self.apply_to(service, making).await;
             at_former_address(service, &former, make).await?;
@@ -80,24 +80,24 @@ impl Cluster {
         if wanted(described(&changed.config)) {
             self.apply_to(&changed.config, making).await?;
         }
-        self.write_addresses(wish, making).await?;
-        Box::pin(self.relabel(wish, objects, making.held)).await?;
+        self.write_addresses(desired, making).await?;
+        Box::pin(self.relabel(desired, objects, making.held)).await?;
         changed.stateful_sets.retain(|set| wanted(described(set)));
         let (mut going, mut gone) = (Vec::new(), BTreeSet::new());
         for set in &changed.stateful_sets {
-            match self.room(set, making).await? {
-                Room::Taken => {}
-                Room::Going => going.push(described(set)),
-                Room::Free => gone.extend(facts::server_id(&set.metadata)),
+            match self.set_state(set, making).await? {
+                SetState::Present => {}
+                SetState::Deleting => going.push(described(set)),
+                SetState::Absent => gone.extend(facts::server_id(&set.metadata)),
             }
         }
         if !going.is_empty() {
-            return Ok(Applied::Going(going));
+            return Ok(Applied::Deleting(going));
         }
         for set in &changed.stateful_sets {
             self.apply_to(set, making).await?;
             let id = facts::server_id(&set.metadata).filter(|id| gone.contains(id));
-            self.keep_marks(&wish.name, &id.into_iter().collect())
+            self.keep_marks(&desired.name, &id.into_iter().collect())
                 .await?;
         }
         Ok(Applied::All)
@@ -109,11 +109,11 @@ impl Cluster {
     /// Any fault; that their class does not let them grow.
     pub(crate) async fn small_disks(
         &self,
-        wish: &Ensemble,
+        desired: &Ensemble,
         size: &Quantity,
     ) -> Result<BTreeSet<ServerId>, Fault> {
         let mut small = BTreeSet::new();
-        for (id, claim) in self.claims(wish).await? {
+        for (id, claim) in self.claims(desired).await? {
             if asked(&claim).is_some_and(|have| have < *size) {
                 self.grow(&claim, &size.to_string(), true).await?;
                 small.insert(id);
@@ -194,13 +194,13 @@ impl Cluster {
     /// The first fault.
     pub(crate) async fn remove_old_configs(
         &self,
-        wish: &Ensemble,
+        desired: &Ensemble,
         held: Held<'_>,
     ) -> Result<Vec<String>, Fault> {
-        let used = config_map::config(wish).metadata.name;
-        let prefix = wish.name.config_prefix();
+        let used = config_map::config(desired).metadata.name;
+        let prefix = desired.name.config_prefix();
         let maps = self
-            .of_kind::<ConfigMap>(&wish.name, Kind::ConfigMap)
+            .of_kind::<ConfigMap>(&desired.name, Kind::ConfigMap)
             .await?;
         let old = |name: &String| name.starts_with(&prefix) && Some(name) != used.as_ref();
         self.hold(held).await?;
@@ -216,7 +216,7 @@ impl Cluster {
         &self,
         name: &EnsembleName,
         objects: &[String],
-        making: Making<'_>,
+        making: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
         if !objects
             .iter()
@@ -235,7 +235,11 @@ impl Cluster {
     }
 
     /// A StatefulSet whose claims must be larger, or have other labels, is recreated; its pod stays, and the new StatefulSet adopts it.
-    async fn room(&self, set: &StatefulSet, making: Making<'_>) -> Result<Room, Fault> {
+    async fn set_state(
+        &self,
+        set: &StatefulSet,
+        making: ApplyOptions<'_>,
+    ) -> Result<SetState, Fault> {
         let name = set.name_any();
         let live: Option<StatefulSet> = self.get(&name).await?;
         let goes = |live: &StatefulSet| {
@@ -243,9 +247,9 @@ impl Cluster {
             ends || !claim_differences(live, set).is_empty()
         };
         let live = match live {
-            None => return Ok(Room::Free),
+            None => return Ok(SetState::Absent),
             Some(live) if goes(&live) => live,
-            Some(_) => return Ok(Room::Taken),
+            Some(_) => return Ok(SetState::Present),
         };
         self.hold_if(making.held).await?;
         let params = DeleteParams {
@@ -258,7 +262,7 @@ impl Cluster {
         let deleted = self.api::<StatefulSet>().delete(&name, &params).await;
         match deleted.map_err(Fault::from) {
             Err(fault) if !fault.is_not_found() => Err(fault),
-            _ => Ok(Room::Going),
+            _ => Ok(SetState::Deleting),
         }
     }
 

@@ -166,22 +166,22 @@ impl Cluster {
         }
     }
 
-    /// The UUID on the first disk, if that is as wished, was filled with the data of this mark, and `create` has not begun
+    /// The UUID on the first disk, if that is as desired, was filled with the data of this mark, and `create` has not begun
     /// with it, or not finished.
     ///
     /// # Errors
     /// Any fault.
     pub(crate) async fn awaits_create(
         &self,
-        wish: &Ensemble,
+        desired: &Ensemble,
         mark: &str,
     ) -> Result<Option<String>, Fault> {
-        let name = &wish.name;
+        let name = &desired.name;
         let is_it = |it: &PersistentVolumeClaim| {
             it.annotations()
                 .get(labels::RESTORED)
                 .is_some_and(|its| its == mark)
-                && claim(wish, "").is_some_and(|wanted| fits(it, &wanted))
+                && claim(desired, "").is_some_and(|wanted| fits(it, &wanted))
         };
         let Some(disk) = self.get(&name.claim(ServerId::any(1))).await?.filter(is_it) else {
             return Ok(None);
@@ -274,7 +274,7 @@ fn prepared(there: &PersistentVolumeClaim, wanted: &PersistentVolumeClaim) -> Pr
     }
 }
 
-/// Without a wish the cluster's default class was put in.
+/// Where no class was asked for, the cluster put in its default.
 fn fits(there: &PersistentVolumeClaim, wanted: &PersistentVolumeClaim) -> bool {
     let (Some(there), Some(wanted)) = (&there.spec, &wanted.spec) else {
         return false;

@@ -9,7 +9,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
-use crate::cluster::change::making::Making;
+use crate::cluster::change::making::ApplyOptions;
 use crate::cluster::change::remove::Kind;
 use crate::cluster::change::remove::Thing;
 use crate::cluster::fault::Fault;
@@ -30,7 +30,7 @@ impl Cluster {
         &self,
         ensemble: &Ensemble,
         servers: usize,
-        making: Making<'_>,
+        making: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
         let budget = guard::budget(ensemble, servers);
         self.apply_one(&budget, making).await?;
@@ -45,7 +45,7 @@ impl Cluster {
         &self,
         ensemble: &Ensemble,
         ids: &BTreeSet<ServerId>,
-        making: Making<'_>,
+        making: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
         let objects = only(manifest::build(ensemble), ids);
         self.apply_one(&objects.config, making).await?;

@@ -38,8 +38,8 @@ pub(super) struct Unapplied {
 }
 
 impl Unapplied {
-    /// Its labels and annotations that are not as wished.
-    pub(super) fn differences(&self, wish: &Ensemble) -> Vec<Difference> {
+    /// Its labels and annotations that are not as desired.
+    pub(super) fn differences(&self, desired: &Ensemble) -> Vec<Difference> {
         let both = |it: ObjectMeta| {
             let (labels, notes) = (
                 it.labels.unwrap_or_default(),
@@ -47,15 +47,15 @@ impl Unapplied {
             );
             json!({"metadata": {"labels": labels, "annotations": notes}})
         };
-        let wished = labels::with_added(wish, self.metadata.clone());
+        let wished = labels::with_added(desired, self.metadata.clone());
         differences(&both(self.metadata.clone()), &both(wished))
     }
 
     /// The merge patch (RFC 7386) for exactly this version.
-    fn patch(&self, wish: &Ensemble) -> Value {
+    fn patch(&self, desired: &Ensemble) -> Value {
         let (have, want) = (
             &self.metadata,
-            labels::with_added(wish, self.metadata.clone()),
+            labels::with_added(desired, self.metadata.clone()),
         );
         json!({"metadata": {
             "uid": have.uid,
@@ -83,10 +83,10 @@ impl Cluster {
     /// Those that exist.
     pub(super) async fn unapplied(
         &self,
-        wish: &Ensemble,
+        desired: &Ensemble,
         with_secret: bool,
     ) -> Result<Vec<Unapplied>, Fault> {
-        let name = &wish.name;
+        let name = &desired.name;
         let mut maps: Vec<ConfigMap> = lists::list(&self.api(), &ours(name)).await?;
         maps.retain(|map| [name.intent(), name.seal()].contains(&map.name_any()));
         let disks: Vec<PersistentVolumeClaim> = lists::list(&self.api(), &ours(name)).await?;
@@ -118,10 +118,10 @@ impl Cluster {
         }
     }
 
-    /// Gives those among `objects` the wished labels and annotations.
+    /// Gives those among `objects` the desired labels and annotations.
     pub(super) async fn relabel(
         &self,
-        wish: &Ensemble,
+        desired: &Ensemble,
         objects: &[String],
         held: Option<Held<'_>>,
     ) -> Result<(), Fault> {
@@ -130,12 +130,17 @@ impl Cluster {
             ..PatchParams::default()
         };
         let is_due =
-            |it: &Unapplied| objects.contains(&it.object) && !it.differences(wish).is_empty();
-        for it in self.unapplied(wish, true).await?.into_iter().filter(is_due) {
+            |it: &Unapplied| objects.contains(&it.object) && !it.differences(desired).is_empty();
+        for it in self
+            .unapplied(desired, true)
+            .await?
+            .into_iter()
+            .filter(is_due)
+        {
             self.hold_if(held).await?;
             let (name, patch) = (
                 it.metadata.name.as_deref().unwrap_or_default(),
-                Patch::Merge(it.patch(wish)),
+                Patch::Merge(it.patch(desired)),
             );
             let request = Request::new(&it.path).patch_metadata(name, &params, &patch);
             let request = request.map_err(|error| Fault::Answer(error.to_string()))?;

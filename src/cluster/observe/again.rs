@@ -14,7 +14,7 @@ use crate::cluster::fault::Fault;
 use crate::cluster::observe::again::answers::Answers;
 use crate::cluster::observe::kept::Kept;
 use crate::cluster::observe::kept::Pod;
-use crate::cluster::observe::lists::World;
+use crate::cluster::observe::lists::Lists;
 use crate::cluster::server::asking::Asking;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -47,7 +47,7 @@ pub struct Decided<T> {
 
 /// What was seen last.
 struct Last {
-    world: World,
+    lists: Lists,
     listed: Instant,
     pods_listed: Instant,
     answers: Answers,
@@ -99,16 +99,16 @@ impl<'a> Again<'a> {
     async fn whole(&self) -> Result<Option<Observed>, Fault> {
         let listed = Instant::now();
         let scope = self.cluster.of(self.name);
-        let (world, probes) = self.cluster.listed(&scope, self.asking).await?;
+        let (lists, probes) = self.cluster.listed(&scope, self.asking).await?;
         let mut answers = Answers::default();
-        note(&mut answers, &world.pods, &probes, listed);
+        note(&mut answers, &lists.pods, &probes, listed);
         self.last.replace(Some(Last {
-            world: world.clone(),
+            lists: lists.clone(),
             listed,
             pods_listed: listed,
             answers,
         }));
-        match self.joined(world, &probes).await {
+        match self.joined(lists, &probes).await {
             Some(seen) if !seen.lacks_objects() => Ok(Some(seen)),
             _ => {
                 self.last.replace(None);
@@ -124,14 +124,14 @@ impl<'a> Again<'a> {
         };
         if !is_quiet || PODS <= last.pods_listed.elapsed() {
             last.pods_listed = Instant::now();
-            last.world.pods = self.cluster.pods(&self.cluster.of(self.name)).await?;
+            last.lists.pods = self.cluster.pods(&self.cluster.of(self.name)).await?;
         }
-        if !self.ask(&last.world.pods, &mut last.answers).await {
+        if !self.ask(&last.lists.pods, &mut last.answers).await {
             return Ok(None);
         }
-        let (world, probes) = (last.world.clone(), last.answers.probes());
+        let (lists, probes) = (last.lists.clone(), last.answers.probes());
         self.last.replace(Some(last));
-        Ok(self.joined(world, &probes).await)
+        Ok(self.joined(lists, &probes).await)
     }
 
     /// Asks those that are due, and the others only if one of these plays another part than before. A server that is being stopped
@@ -159,10 +159,10 @@ impl<'a> Again<'a> {
         note(answers, pods, &probes, began);
     }
 
-    async fn joined(&self, world: World, probes: &BTreeMap<String, Probe>) -> Option<Observed> {
+    async fn joined(&self, lists: Lists, probes: &BTreeMap<String, Probe>) -> Option<Observed> {
         let wanted = |_: &str, found: &str| found == self.name.as_str();
         let asking = self.asking;
-        let found = self.cluster.told_of(world, probes, asking, wanted).await;
+        let found = self.cluster.told_of(lists, probes, asking, wanted).await;
         found.into_iter().next_back()
     }
 }

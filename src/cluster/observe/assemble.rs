@@ -12,7 +12,7 @@ use crate::cluster::observe::foreign;
 use crate::cluster::observe::foreign::strays;
 use crate::cluster::observe::kept::About;
 use crate::cluster::observe::kept::Kept;
-use crate::cluster::observe::lists::World;
+use crate::cluster::observe::lists::Lists;
 use crate::cluster::observe::relabelled;
 use crate::cluster::observe::routes;
 use crate::ensemble::Ensemble;
@@ -31,21 +31,21 @@ use crate::manifest::backup_job;
 use crate::manifest::config_map;
 
 /// The ensembles that the lists speak of: by the instance label, or made by hand, by the prefix of their peer Services.
-pub(crate) fn names(world: &World) -> BTreeSet<(String, String)> {
-    let sets = world.stateful_sets.iter().map(|set| &set.about);
-    let pods = world.pods.iter().map(|pod| &pod.about);
-    let intents = world.config_maps.iter().flatten().filter(|map| {
+pub(crate) fn names(listed: &Lists) -> BTreeSet<(String, String)> {
+    let sets = listed.stateful_sets.iter().map(|set| &set.about);
+    let pods = listed.pods.iter().map(|pod| &pod.about);
+    let intents = listed.config_maps.iter().flatten().filter(|map| {
         let data = map.fact.data.as_ref();
         data.is_some_and(|data| data.contains_key(config_map::INTENT))
     });
     let ours = sets.chain(pods).chain(intents.map(|map| &map.about));
     let known = ours.filter_map(|about| Some((about.namespace.clone(), about.instance.clone()?)));
-    known.chain(by_hand::names(world)).collect()
+    known.chain(by_hand::names(listed)).collect()
 }
 
 /// One ensemble's part of the lists.
 pub(crate) fn join_one(
-    world: &World,
+    listed: &Lists,
     namespace: &str,
     name: EnsembleName,
     probes: &BTreeMap<String, Probe>,
@@ -54,7 +54,7 @@ pub(crate) fn join_one(
     let of_it = |about: &About| {
         about.namespace == namespace && about.instance.as_deref() == Some(wanted.as_str())
     };
-    let maps: Option<Vec<&Kept<ConfigMap>>> = world
+    let maps: Option<Vec<&Kept<ConfigMap>>> = listed
         .config_maps
         .as_ref()
         .map(|maps| maps.iter().filter(|map| of_it(&map.about)).collect());
@@ -63,7 +63,7 @@ pub(crate) fn join_one(
         let maps = maps.as_ref()?;
         Some(maps.iter().find(|it| found(it)).map(|map| &map.fact))
     };
-    let budget = (world.budgets.iter().flatten()).find(|it| of_it(&it.about));
+    let budget = (listed.budgets.iter().flatten()).find(|it| of_it(&it.about));
     let mut seen = Observed {
         namespace: namespace.to_owned(),
         now: now(),
@@ -71,10 +71,10 @@ pub(crate) fn join_one(
         maker: None,
         intent: intent(named(name.intent()).flatten()),
         sealed: named(name.seal()).map_or(Fact::Unknown, |seal| Fact::Known(seal.is_some())),
-        budget: (world.budgets.as_ref()).map_or(Fact::Unknown, |_| {
+        budget: (listed.budgets.as_ref()).map_or(Fact::Unknown, |_| {
             Fact::Known(budget.map(|it| it.fact.keeps))
         }),
-        budget_strays: budget.is_some_and(|it| strays(&it.fact, world, &name, &of_it)),
+        budget_strays: budget.is_some_and(|it| strays(&it.fact, listed, &name, &of_it)),
         change: named(name.intent()).flatten().and_then(change),
         leaving: named(name.intent())
             .flatten()
@@ -82,8 +82,8 @@ pub(crate) fn join_one(
                 facts::ids(&map.metadata, labels::LEAVING)
             }),
         updating: named(name.intent()).flatten().is_some_and(is_updating),
-        services: ids_of(&world.services, &of_it),
-        routes: routes::of(world, &of_it),
+        services: ids_of(&listed.services, &of_it),
+        routes: routes::of(listed, &of_it),
         config_maps: maps.as_ref().map_or(Fact::Unknown, |maps| {
             Fact::Known(maps.iter().map(|map| map.about.name.clone()).collect())
         }),
@@ -102,26 +102,26 @@ pub(crate) fn join_one(
         volumes: None,
         zones: Fact::Unknown,
         barriers: Fact::Unknown,
-        foreign: foreign::of(world, &of_it),
-        strangers: foreign::strangers(world, &name, &of_it),
-        relabelled: relabelled::of(world, &of_it),
-        disks: ids_of(&world.claims, &of_it),
-        remembered: world
+        foreign: foreign::of(listed, &of_it),
+        strangers: foreign::strangers(listed, &name, &of_it),
+        relabelled: relabelled::of(listed, &of_it),
+        disks: ids_of(&listed.claims, &of_it),
+        remembered: listed
             .claims
             .iter()
             .any(|claim| of_it(&claim.about) && claim.fact.remembers),
         members: BTreeMap::new(),
-        missing_rights: world.missing_rights.clone(),
+        missing_rights: listed.missing_rights.clone(),
         name,
     };
-    if world.config_maps.is_none() && world.stateful_sets.iter().any(|set| of_it(&set.about)) {
+    if listed.config_maps.is_none() && listed.stateful_sets.iter().any(|set| of_it(&set.about)) {
         seen.intent = Intent::Unreadable("it cannot be seen".to_owned());
     }
-    add_objects(&mut seen, world, &of_it);
+    add_objects(&mut seen, listed, &of_it);
     if !seen.is_ours() {
-        add_by_hand(&mut seen, world);
+        add_by_hand(&mut seen, listed);
     }
-    add_pods(&mut seen, world, &of_it, probes);
+    add_pods(&mut seen, listed, &of_it, probes);
     add_listed(&mut seen);
     seen
 }
@@ -145,21 +145,21 @@ fn ids_of<T>(objects: &[Kept<T>], of_it: &dyn Fn(&About) -> bool) -> BTreeSet<Se
     ours.filter_map(|object| object.about.server).collect()
 }
 
-fn add_objects(seen: &mut Observed, world: &World, of_it: &dyn Fn(&About) -> bool) {
-    for set in world.stateful_sets.iter().filter(|set| of_it(&set.about)) {
+fn add_objects(seen: &mut Observed, listed: &Lists, of_it: &dyn Fn(&About) -> bool) {
+    for set in listed.stateful_sets.iter().filter(|set| of_it(&set.about)) {
         note_age(seen, &set.about);
         if let Some(id) = set.about.server {
             member(seen, id).workload = Some(set.fact.clone());
         }
     }
-    for claim in world.claims.iter().filter(|claim| of_it(&claim.about)) {
+    for claim in listed.claims.iter().filter(|claim| of_it(&claim.about)) {
         // A disk alone makes no server: it may be kept from a deleted ensemble.
         let member = claim.about.server.and_then(|id| seen.members.get_mut(&id));
         if let Some(member) = member {
             member.claim = Some(claim.fact.facts.clone());
         }
     }
-    for service in world.services.iter().filter(|it| of_it(&it.about)) {
+    for service in listed.services.iter().filter(|it| of_it(&it.about)) {
         let peer = service.fact.peer.as_ref();
         let peer = peer.filter(|(prefix, _)| prefix == seen.name.as_str());
         if let Some(member) = peer.and_then(|(_, id)| seen.members.get_mut(id)) {
@@ -169,24 +169,24 @@ fn add_objects(seen: &mut Observed, world: &World, of_it: &dyn Fn(&About) -> boo
 }
 
 /// Members by the Services of an ensemble made by hand.
-fn add_by_hand(seen: &mut Observed, world: &World) {
-    let found: Vec<_> = by_hand::services(seen, world).collect();
+fn add_by_hand(seen: &mut Observed, listed: &Lists) {
+    let found: Vec<_> = by_hand::services(seen, listed).collect();
     for (id, service) in found {
         note_age(seen, &service.about);
         let member = member(seen, id);
         member.address.clone_from(&service.fact.address);
-        member.peer_service = Some(by_hand::peer(service, world));
+        member.peer_service = Some(by_hand::peer(service, listed));
     }
 }
 
 fn add_pods(
     seen: &mut Observed,
-    world: &World,
+    listed: &Lists,
     of_it: &dyn Fn(&About) -> bool,
     probes: &BTreeMap<String, Probe>,
 ) {
     let prefix = format!("{}-", seen.name);
-    for pod in &world.pods {
+    for pod in &listed.pods {
         let id = if of_it(&pod.about) {
             pod.about.server
         } else {

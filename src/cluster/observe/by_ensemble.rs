@@ -5,36 +5,36 @@ use std::collections::BTreeSet;
 
 use crate::cluster::observe::by_hand;
 use crate::cluster::observe::kept::About;
-use crate::cluster::observe::lists::World;
+use crate::cluster::observe::lists::Lists;
 
 /// The objects of every ensemble.
 pub(crate) struct Parts {
     /// By namespace and instance label; without that label, under an empty one.
-    labelled: BTreeMap<(String, String), World>,
+    labelled: BTreeMap<(String, String), Lists>,
     /// All objects of namespaces with an ensemble made by hand: no label distinguishes its objects from others.
-    whole: BTreeMap<String, World>,
+    whole: BTreeMap<String, Lists>,
     /// Those ensembles.
     by_hand: BTreeSet<(String, String)>,
     /// What is known of an ensemble without objects.
-    nothing: World,
+    nothing: Lists,
 }
 
 impl Parts {
     /// Deals them out.
-    pub(crate) fn of(world: World) -> Self {
+    pub(crate) fn of(listed: Lists) -> Self {
         let mut parts = Self {
             labelled: BTreeMap::new(),
             whole: BTreeMap::new(),
-            by_hand: by_hand::names(&world).collect(),
-            nothing: world.nothing(),
+            by_hand: by_hand::names(&listed).collect(),
+            nothing: listed.nothing(),
         };
-        parts.deal(world);
+        parts.deal(listed);
         parts.gather();
         parts
     }
 
     /// All that says something of this ensemble, once.
-    pub(crate) fn take(&mut self, namespace: &str, name: &str) -> World {
+    pub(crate) fn take(&mut self, namespace: &str, name: &str) -> Lists {
         let key = (namespace.to_owned(), name.to_owned());
         let part = if self.by_hand.contains(&key) {
             self.whole.get(namespace).cloned()
@@ -44,8 +44,8 @@ impl Parts {
         part.unwrap_or_else(|| self.nothing.clone())
     }
 
-    fn deal(&mut self, world: World) {
-        let World {
+    fn deal(&mut self, listed: Lists) {
+        let Lists {
             pods,
             config_maps,
             stateful_sets,
@@ -53,7 +53,7 @@ impl Parts {
             services,
             budgets,
             missing_rights: _,
-        } = world;
+        } = listed;
         for pod in pods {
             self.at(&pod.about).pods.push(pod);
         }
@@ -80,7 +80,7 @@ impl Parts {
         }
     }
 
-    fn at(&mut self, about: &About) -> &mut World {
+    fn at(&mut self, about: &About) -> &mut Lists {
         let instance = about.instance.clone().unwrap_or_default();
         let part = self.labelled.entry((about.namespace.clone(), instance));
         part.or_insert_with(|| self.nothing.clone())
@@ -103,7 +103,7 @@ impl Parts {
     }
 }
 
-impl World {
+impl Lists {
     /// The same without any object: what could be seen, and what not.
     fn nothing(&self) -> Self {
         Self {
@@ -145,9 +145,9 @@ mod tests {
         serde_json::from_value(json!({"metadata": metadata})).unwrap()
     }
 
-    fn names(world: &World) -> Vec<&str> {
-        let pods = world.pods.iter().map(|pod| &pod.about);
-        let services = world.services.iter().map(|service| &service.about);
+    fn names(listed: &Lists) -> Vec<&str> {
+        let pods = listed.pods.iter().map(|pod| &pod.about);
+        let services = listed.services.iter().map(|service| &service.about);
         let names = pods.chain(services);
         names.map(|it| it.name.as_str()).collect()
     }
@@ -164,11 +164,11 @@ mod tests {
             object("a", "old-peer-1", None),
             object("a", "zk-client", Some("zk")),
         ];
-        let mut parts = Parts::of(World {
+        let mut parts = Parts::of(Lists {
             pods,
             services,
             budgets: Some(Vec::new()),
-            ..World::default()
+            ..Lists::default()
         });
         assert_eq!(names(&parts.take("a", "zk")), ["zk-1", "zk-client"]);
         assert_eq!(names(&parts.take("b", "zk")), ["zk-2"]);

@@ -5,15 +5,15 @@ use crate::cluster::observe::kept::About;
 use crate::cluster::observe::kept::Kept;
 use crate::cluster::observe::kept::Pod;
 use crate::cluster::observe::kept::Service;
-use crate::cluster::observe::lists::World;
+use crate::cluster::observe::lists::Lists;
 use crate::ensemble::Observed;
 use crate::ensemble::PeerService;
 use crate::ensemble::ServerId;
 use crate::manifest::services;
 
 /// The namespaces and names of those that the Services speak of.
-pub(crate) fn names(world: &World) -> impl Iterator<Item = (String, String)> {
-    let services = world.services.iter();
+pub(crate) fn names(listed: &Lists) -> impl Iterator<Item = (String, String)> {
+    let services = listed.services.iter();
     let services = services.filter(|service| service.about.instance.is_none());
     services.filter_map(|service| {
         let (name, _) = service.fact.peer.clone()?;
@@ -24,10 +24,10 @@ pub(crate) fn names(world: &World) -> impl Iterator<Item = (String, String)> {
 /// The peer Services of an ensemble, by server.
 pub(crate) fn services<'a>(
     seen: &Observed,
-    world: &'a World,
+    listed: &'a Lists,
 ) -> impl Iterator<Item = (ServerId, &'a Kept<Service>)> {
     let (namespace, name) = (seen.namespace.clone(), seen.name.clone());
-    world.services.iter().filter_map(move |service| {
+    listed.services.iter().filter_map(move |service| {
         let (prefix, id) = service.fact.peer.as_ref()?;
         let is_it = is_by_hand_in(&service.about, &namespace) && prefix == name.as_str();
         is_it.then_some((*id, service))
@@ -35,24 +35,24 @@ pub(crate) fn services<'a>(
 }
 
 /// A peer Service, and the pods that it selects.
-pub(crate) fn peer(service: &Kept<Service>, world: &World) -> PeerService {
+pub(crate) fn peer(service: &Kept<Service>, listed: &Lists) -> PeerService {
     let Kept { about, fact } = service;
-    let found = world.pods.iter().filter(|pod| {
+    let found = listed.pods.iter().filter(|pod| {
         let is_here = pod.about.namespace == about.namespace;
         is_here && services::selects(&fact.selector, &pod.fact.labels) && lives(&pod.fact)
     });
     PeerService {
         name: about.name.clone(),
         pods: found.map(|pod| pod.about.name.clone()).collect(),
-        lacks: lacks(service, world),
+        lacks: lacks(service, listed),
         selector: fact.selector.clone(),
     }
 }
 
 /// The election Service's port, if the peer Service of the same server has it not.
-fn lacks(peer: &Kept<Service>, world: &World) -> Option<i32> {
+fn lacks(peer: &Kept<Service>, listed: &Lists) -> Option<i32> {
     let name = peer.about.name.replace("-peer-", "-election-");
-    let mut services = world.services.iter();
+    let mut services = listed.services.iter();
     let election =
         services.find(|it| it.about.name == name && it.about.namespace == peer.about.namespace)?;
     let wanted = *election.fact.ports.first()?;
@@ -95,37 +95,37 @@ mod tests {
     use super::*;
     use serde_json::json;
 
-    fn world(pods: &[serde_json::Value], selector: &serde_json::Value) -> (World, Kept<Service>) {
+    fn listed(pods: &[serde_json::Value], selector: &serde_json::Value) -> (Lists, Kept<Service>) {
         let pods = pods.iter().enumerate();
         let pod = |(n, labels): (usize, &serde_json::Value)| json!({"metadata": {"name": format!("p{n}"), "namespace": "d", "labels": labels}});
         let pods = pods.map(|pod_of| serde_json::from_value(pod(pod_of)).unwrap());
         let service = json!({"metadata": {"name": "zk-peer-1", "namespace": "d"}, "spec": {"selector": selector}});
         let service: Kept<Service> = serde_json::from_value(service).unwrap();
-        let world = World {
+        let listed = Lists {
             pods: pods.collect(),
             services: vec![service.clone()],
-            ..World::default()
+            ..Lists::default()
         };
-        (world, service)
+        (listed, service)
     }
 
     #[test]
     fn whom_a_service_finds() {
         let labels = json!({"name": "zookeeper-pod", "server": "1"});
         let other = json!({"name": "zookeeper-pod", "server": "2"});
-        let (world, service) = world(&[labels.clone(), other, labels.clone()], &labels);
-        let peer = peer(&service, &world);
+        let (listed, service) = listed(&[labels.clone(), other, labels.clone()], &labels);
+        let peer = peer(&service, &listed);
         assert_eq!(peer.pods, ["p0", "p2"]);
         assert_eq!(peer.query(), "name=zookeeper-pod,server=1");
         assert_eq!(
-            names(&world).collect::<Vec<_>>(),
+            names(&listed).collect::<Vec<_>>(),
             [("d".to_owned(), "zk".to_owned())]
         );
     }
 
     #[test]
     fn without_a_selector_it_finds_nobody() {
-        let (world, service) = world(&[json!({"server": "1"})], &json!(null));
-        assert_eq!(peer(&service, &world).pods, [""; 0]);
+        let (listed, service) = listed(&[json!({"server": "1"})], &json!(null));
+        assert_eq!(peer(&service, &listed).pods, [""; 0]);
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::cluster::observe::kept::About;
 use crate::cluster::observe::kept::Budget;
-use crate::cluster::observe::lists::World;
+use crate::cluster::observe::lists::Lists;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
@@ -12,11 +12,11 @@ use crate::ensemble::observed::Stranger;
 use crate::manifest::services::selects;
 
 /// The fields that others set.
-pub(crate) fn of(world: &World, of_it: &dyn Fn(&About) -> bool) -> Vec<Foreign> {
-    let sets = world.stateful_sets.iter().map(|set| &set.about);
-    let services = world.services.iter().map(|service| &service.about);
-    let budgets = world.budgets.iter().flatten().map(|budget| &budget.about);
-    let maps = world.config_maps.iter().flatten().map(|map| &map.about);
+pub(crate) fn of(listed: &Lists, of_it: &dyn Fn(&About) -> bool) -> Vec<Foreign> {
+    let sets = listed.stateful_sets.iter().map(|set| &set.about);
+    let services = listed.services.iter().map(|service| &service.about);
+    let budgets = listed.budgets.iter().flatten().map(|budget| &budget.about);
+    let maps = listed.config_maps.iter().flatten().map(|map| &map.about);
     let all = sets.chain(services).chain(budgets).chain(maps);
     let ours = all.filter(|about| of_it(about));
     ours.flat_map(|about| about.foreign.clone()).collect()
@@ -24,12 +24,12 @@ pub(crate) fn of(world: &World, of_it: &dyn Fn(&About) -> bool) -> Vec<Foreign> 
 
 /// The pods with the labels of an ensemble of ours that no StatefulSet of its servers would make, with what makes them.
 pub(crate) fn strangers(
-    world: &World,
+    listed: &Lists,
     name: &EnsembleName,
     of_it: &dyn Fn(&About) -> bool,
 ) -> Vec<Stranger> {
     let prefix = format!("{name}-server-");
-    let pods = world.pods.iter().filter(|pod| of_it(&pod.about));
+    let pods = listed.pods.iter().filter(|pod| of_it(&pod.about));
     let pods = pods.map(|pod| &pod.fact.facts);
     let strange = pods.filter(|pod| !pod.name.starts_with(&prefix) && !pod.has_ended());
     let stranger = |pod: &observed::Pod| Stranger {
@@ -42,7 +42,7 @@ pub(crate) fn strangers(
 /// Whether somebody gave a disruption budget other labels to select by, which a server's pod does not have.
 pub(crate) fn strays(
     budget: &Budget,
-    world: &World,
+    listed: &Lists,
     name: &EnsembleName,
     of_it: &dyn Fn(&About) -> bool,
 ) -> bool {
@@ -50,7 +50,7 @@ pub(crate) fn strays(
         .selector
         .as_ref()
         .filter(|it| **it != labels::selector(name));
-    let mut pods = world
+    let mut pods = listed
         .pods
         .iter()
         .filter(|pod| of_it(&pod.about) && pod.about.server.is_some());

@@ -54,7 +54,7 @@ impl Default for Scope {
 
 /// The lists. What may not be seen is empty, and its right is in `missing_rights`.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct World {
+pub(crate) struct Lists {
     /// By the convention's label.
     pub pods: Vec<Kept<kept::Pod>>,
     /// The plugin's.
@@ -85,18 +85,18 @@ impl Scope {
     ///
     /// # Errors
     /// Any fault but a missing right.
-    pub(crate) async fn rest(&self, client: &Client) -> Result<World, Fault> {
+    pub(crate) async fn rest(&self, client: &Client) -> Result<Lists, Fault> {
         let ours = self.labelled(&format!("{}={}", labels::MANAGED_BY, labels::MANAGER));
-        let mut world = World::default();
-        let missing = &mut world.missing_rights;
-        world.config_maps = allowed(missing, "configmaps", facts(&self.api(client), &ours).await)?;
-        world.stateful_sets = allowed(
+        let mut listed = Lists::default();
+        let missing = &mut listed.missing_rights;
+        listed.config_maps = allowed(missing, "configmaps", facts(&self.api(client), &ours).await)?;
+        listed.stateful_sets = allowed(
             missing,
             "statefulsets.apps",
             facts(&self.api(client), &ours).await,
         )?
         .unwrap_or_default();
-        world.claims = allowed(
+        listed.claims = allowed(
             missing,
             "persistentvolumeclaims",
             facts(&self.api(client), &ours).await,
@@ -107,18 +107,18 @@ impl Scope {
             (None, Some(selector)) => self.params().labels(selector),
             (None, None) => self.params(),
         };
-        world.services = allowed(
+        listed.services = allowed(
             missing,
             "services",
             facts(&self.api(client), &services).await,
         )?
         .unwrap_or_default();
-        world.budgets = allowed(
+        listed.budgets = allowed(
             missing,
             "poddisruptionbudgets.policy",
             facts(&self.api(client), &ours).await,
         )?;
-        Ok(world)
+        Ok(listed)
     }
 
     /// The objects of a kind with these labels; none where they may not be seen.

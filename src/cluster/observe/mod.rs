@@ -38,9 +38,9 @@ use crate::cluster::observe::by_ensemble::Parts;
 use crate::cluster::observe::kept::Kept;
 use crate::cluster::observe::kept::Pod;
 use crate::cluster::observe::lists::CHUNK;
+use crate::cluster::observe::lists::Lists;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::observe::lists::World;
-use crate::cluster::observe::probe_all::survey;
+use crate::cluster::observe::probe_all::probe_all;
 use crate::cluster::observe::relabelled::restored;
 use crate::cluster::server::asking::Asking;
 use crate::cluster::server::probe;
@@ -98,9 +98,9 @@ impl Cluster {
         asking: Asking,
     ) -> Result<Option<Observed>, Fault> {
         let ours = self.of(name);
-        let (world, probes) = self.listed_with(&ours, pods, asking).await?;
+        let (listed, probes) = self.listed_with(&ours, pods, asking).await?;
         let found = self
-            .told_of(world, &probes, asking, |_, found| found == name.as_str())
+            .told_of(listed, &probes, asking, |_, found| found == name.as_str())
             .await
             .pop();
         if found.as_ref().is_some_and(|seen| !seen.lacks_objects()) {
@@ -160,7 +160,7 @@ impl Cluster {
         }
         let pods = scope.pods(&self.client).await?;
         let rest = scope.rest(&self.client).await?;
-        Ok(Some(names(&restored(World { pods, ..rest }))))
+        Ok(Some(names(&restored(Lists { pods, ..rest }))))
     }
 
     async fn look(
@@ -169,8 +169,8 @@ impl Cluster {
         asking: Asking,
         wanted: impl Fn(&str, &str) -> bool,
     ) -> Result<Vec<Observed>, Fault> {
-        let (world, probes) = self.listed(scope, asking).await?;
-        Ok(self.told_of(world, &probes, asking, wanted).await)
+        let (listed, probes) = self.listed(scope, asking).await?;
+        Ok(self.told_of(listed, &probes, asking, wanted).await)
     }
 
     /// All lists, and what the servers in the pods say meanwhile.
@@ -178,7 +178,7 @@ impl Cluster {
         &self,
         scope: &Scope,
         asking: Asking,
-    ) -> Result<(World, BTreeMap<String, Probe>), Fault> {
+    ) -> Result<(Lists, BTreeMap<String, Probe>), Fault> {
         self.listed_with(scope, self.pods(scope).await?, asking)
             .await
     }
@@ -188,24 +188,24 @@ impl Cluster {
         scope: &Scope,
         pods: Vec<Kept<Pod>>,
         asking: Asking,
-    ) -> Result<(World, BTreeMap<String, Probe>), Fault> {
+    ) -> Result<(Lists, BTreeMap<String, Probe>), Fault> {
         let (rest, probes) =
             futures::join!(scope.rest(&self.client), self.probe_all(&pods, asking));
-        let world = restored(World { pods, ..rest? });
-        Ok((world, probes))
+        let listed = restored(Lists { pods, ..rest? });
+        Ok((listed, probes))
     }
 
     /// What the lists and the servers' answers say together, and what is asked for where something is missing.
     async fn told_of(
         &self,
-        mut world: World,
+        mut listed: Lists,
         probes: &BTreeMap<String, Probe>,
         asking: Asking,
         wanted: impl Fn(&str, &str) -> bool,
     ) -> Vec<Observed> {
-        world.missing_rights.extend(forbidden(probes));
-        let known = names(&world);
-        let mut parts = Parts::of(world);
+        listed.missing_rights.extend(forbidden(probes));
+        let known = names(&listed);
+        let mut parts = Parts::of(listed);
         let join = |(namespace, name): (String, String)| {
             let valid = name.parse::<EnsembleName>().ok()?;
             wanted(&namespace, &name).then(|| {
@@ -238,7 +238,7 @@ impl Cluster {
     async fn probe_all(&self, pods: &[Kept<Pod>], asking: Asking) -> BTreeMap<String, Probe> {
         let asking = self.patient(asking);
         let dial = |namespace: &str| self.dial(namespace);
-        survey(pods, dial, asking).await
+        probe_all(pods, dial, asking).await
     }
 
     fn patient(&self, asking: Asking) -> Asking {

@@ -17,8 +17,8 @@ use crate::cluster::fault::Fault;
 use crate::cluster::observe::assemble::join_one;
 use crate::cluster::observe::assemble::names;
 use crate::cluster::observe::lists::CHUNK;
+use crate::cluster::observe::lists::Lists;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::observe::lists::World;
 use crate::cluster::observe::lists::list;
 use crate::ensemble::Observed;
 use crate::plan::create::room::Node;
@@ -45,14 +45,14 @@ impl Cluster {
         } else {
             Vec::new()
         };
-        let world = World {
+        let listed = Lists {
             pods,
             services,
-            ..World::default()
+            ..Lists::default()
         };
-        let named = names(&world).into_iter().filter_map(|(namespace, name)| {
+        let named = names(&listed).into_iter().filter_map(|(namespace, name)| {
             let name = name.parse().ok()?;
-            Some(join_one(&world, &namespace, name, &BTreeMap::new()))
+            Some(join_one(&listed, &namespace, name, &BTreeMap::new()))
         });
         Ok(named.collect())
     }

@@ -15,8 +15,8 @@ use crate::cluster::observe::kept::Kept;
 use crate::cluster::observe::kept::Pod;
 use crate::cluster::observe::kept::Service;
 use crate::cluster::observe::lists;
+use crate::cluster::observe::lists::Lists;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::observe::lists::World;
 use crate::cluster::server::asking::Asking;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -71,15 +71,15 @@ impl Cluster {
         pods: Vec<Kept<Pod>>,
         services: Vec<Kept<Service>>,
     ) -> Option<Observed> {
-        let world = World {
+        let listed = Lists {
             pods,
             services,
-            ..World::default()
+            ..Lists::default()
         };
         let key = (self.namespace.clone(), name.to_string());
-        let seen = join_one(&world, &self.namespace, name.clone(), &BTreeMap::new());
+        let seen = join_one(&listed, &self.namespace, name.clone(), &BTreeMap::new());
         let is_there = seen.members.values().any(|member| member.pod.is_some());
-        (names(&world).contains(&key) && is_there).then_some(seen)
+        (names(&listed).contains(&key) && is_there).then_some(seen)
     }
 
     /// All of the namespace; none where they may not be seen.

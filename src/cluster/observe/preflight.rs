@@ -27,10 +27,10 @@ use crate::cluster::observe::lists;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
-use crate::ensemble::ground::Ground;
-use crate::ensemble::ground::Identity;
-use crate::ensemble::ground::KeptDisk;
-use crate::ensemble::ground::Stranger;
+use crate::ensemble::existing::Existing;
+use crate::ensemble::existing::Identity;
+use crate::ensemble::existing::KeptDisk;
+use crate::ensemble::existing::Stranger;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
 use crate::manifest;
@@ -40,13 +40,13 @@ use crate::manifest::identity;
 use crate::manifest::services;
 
 /// The desired and the existing objects, and their versions.
-pub(crate) struct Survey {
+pub(crate) struct Preflight {
     /// The desired ensemble.
     pub ensemble: Ensemble,
     /// Its objects.
     pub objects: Objects,
     /// What is there.
-    pub ground: Ground,
+    pub existing: Existing,
     /// The versions of what is this ensemble's.
     pub versions: Versions,
     /// What is being deleted: until it is gone, nothing can take its place.
@@ -54,16 +54,16 @@ pub(crate) struct Survey {
 }
 
 impl Cluster {
-    /// Looks at every name that the ensemble would take, at the kept disks and at the Services of others. `wish` says which
+    /// Looks at every name that the ensemble would take, at the kept disks and at the Services of others. `desired` says which
     /// ensemble that is, once the intent is known of the one that has this name.
     ///
     /// # Errors
     /// Any fault, a missing right too: without having looked nothing may be made.
-    pub(crate) async fn survey(
+    pub(crate) async fn preflight(
         &self,
         name: &EnsembleName,
-        wish: impl Fn(&Intent) -> Ensemble,
-    ) -> Result<Survey, Fault> {
+        desired: impl Fn(&Intent) -> Ensemble,
+    ) -> Result<Preflight, Fault> {
         let intent: Option<ConfigMap> = self.get(&name.intent()).await?;
         let ours = intent
             .as_ref()
@@ -75,8 +75,8 @@ impl Cluster {
             .filter(|claim| is_disk_of(claim, name))
             .collect();
         let ensemble = match kept_intent(&claims).filter(|_| ours.is_none()) {
-            Some(kept) => wish(&Intent::Known(Box::new(kept))),
-            None => wish(&known),
+            Some(kept) => desired(&Intent::Known(Box::new(kept))),
+            None => desired(&known),
         };
         let objects = manifest::build(&ensemble);
         let seal: Option<ConfigMap> = self.get(&name.seal()).await?;
@@ -113,7 +113,7 @@ impl Cluster {
 
         // Who has an ensemble beside a release of its name must still be able to change it.
         let others = if ours.is_some() { &[] } else { &sets[..] };
-        let ground = Ground {
+        let existing = Existing {
             intent: known,
             change: ours.and_then(assemble::change),
             sealed: seal.is_some(),
@@ -125,10 +125,10 @@ impl Cluster {
             rivals: rivals(&all_services, others, &objects, &finder),
             strangers: finder.strangers,
         };
-        Ok(Survey {
+        Ok(Preflight {
             ensemble,
             objects,
-            ground,
+            existing,
             versions: finder.versions,
             going: finder.going,
         })

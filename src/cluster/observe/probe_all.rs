@@ -38,7 +38,7 @@ struct Node {
 }
 
 /// What the servers in these pods say, by the pods' uids. Those that do not run are not asked.
-pub(crate) async fn survey(
+pub(crate) async fn probe_all(
     pods: &[Kept<Pod>],
     dial: impl Fn(&str) -> Arc<dyn Dial>,
     asking: Asking,
@@ -177,7 +177,7 @@ mod tests {
 
     async fn seen(pods: &[Kept<Pod>]) -> (BTreeMap<String, Probe>, usize) {
         let ways = Arc::new(Ways::default());
-        let probes = survey(pods, |_| ways.clone(), Asking::default()).await;
+        let probes = probe_all(pods, |_| ways.clone(), Asking::default()).await;
         let most = ways.open.lock().unwrap().1;
         (probes, most)
     }

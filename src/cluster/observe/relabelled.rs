@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use crate::cluster::observe::kept::About;
 use crate::cluster::observe::kept::Kept;
-use crate::cluster::observe::lists::World;
+use crate::cluster::observe::lists::Lists;
 use crate::ensemble::observed::Relabelled;
 
 /// What follows an ensemble's name in the names of its objects.
@@ -25,32 +25,36 @@ const PARTS: [&str; 8] = [
 type Moved = BTreeMap<(String, Option<String>), BTreeSet<String>>;
 
 /// The lists, in which every object is its own ensemble's again.
-pub(crate) fn restored(mut world: World) -> World {
-    let moved = moved(&world);
+pub(crate) fn restored(mut listed: Lists) -> Lists {
+    let moved = moved(&listed);
     if !moved.is_empty() {
-        restore(&mut world.stateful_sets, &moved);
-        restore(&mut world.services, &moved);
-        restore(&mut world.claims, &moved);
-        restore(world.config_maps.iter_mut().flatten(), &moved);
-        restore(world.budgets.iter_mut().flatten(), &moved);
+        restore(&mut listed.stateful_sets, &moved);
+        restore(&mut listed.services, &moved);
+        restore(&mut listed.claims, &moved);
+        restore(listed.config_maps.iter_mut().flatten(), &moved);
+        restore(listed.budgets.iter_mut().flatten(), &moved);
     }
-    world
+    listed
 }
 
 /// The objects of one ensemble that have another's label.
-pub(crate) fn of(world: &World, of_it: &dyn Fn(&About) -> bool) -> Vec<Relabelled> {
-    let sets = told("statefulset", &world.stateful_sets, of_it);
-    let services = told("service", &world.services, of_it);
-    let claims = told("persistentvolumeclaim", &world.claims, of_it);
-    let maps = told("configmap", world.config_maps.iter().flatten(), of_it);
-    let budgets = told("poddisruptionbudget", world.budgets.iter().flatten(), of_it);
+pub(crate) fn of(listed: &Lists, of_it: &dyn Fn(&About) -> bool) -> Vec<Relabelled> {
+    let sets = told("statefulset", &listed.stateful_sets, of_it);
+    let services = told("service", &listed.services, of_it);
+    let claims = told("persistentvolumeclaim", &listed.claims, of_it);
+    let maps = told("configmap", listed.config_maps.iter().flatten(), of_it);
+    let budgets = told(
+        "poddisruptionbudget",
+        listed.budgets.iter().flatten(),
+        of_it,
+    );
     let all = sets.chain(services).chain(claims).chain(maps);
     all.chain(budgets).collect()
 }
 
-fn moved(world: &World) -> Moved {
+fn moved(listed: &Lists) -> Moved {
     let mut moved = Moved::new();
-    for set in &world.stateful_sets {
+    for set in &listed.stateful_sets {
         let (about, own) = (&set.about, &set.fact.ensemble);
         if let Some(own) = own.as_ref().filter(|_| *own != about.instance) {
             let key = (about.namespace.clone(), about.instance.clone());
@@ -123,16 +127,16 @@ mod tests {
         )
     }
 
-    fn whose(world: &World) -> Vec<(String, Option<String>)> {
-        let sets = world.stateful_sets.iter().map(|it| &it.about);
-        let services = world.services.iter().map(|it| &it.about);
+    fn whose(listed: &Lists) -> Vec<(String, Option<String>)> {
+        let sets = listed.stateful_sets.iter().map(|it| &it.about);
+        let services = listed.services.iter().map(|it| &it.about);
         let whose = |about: &'_ About| (about.name.clone(), about.instance.clone());
         sets.chain(services).map(whose).collect()
     }
 
     #[test]
     fn each_is_its_own_ensembles_again() {
-        let world = restored(World {
+        let listed = restored(Lists {
             stateful_sets: vec![
                 set("zk-server-1", "app", "zk"),
                 set("zk-b-server-1", "app", "zk-b"),
@@ -145,7 +149,7 @@ mod tests {
                 object("zk-exporter", "app", &json!({})),
                 object("well-client", "well", &json!({})),
             ],
-            ..World::default()
+            ..Lists::default()
         });
         let expected = [
             ("zk-server-1", "zk"),
@@ -158,14 +162,14 @@ mod tests {
             ("well-client", "well"),
         ];
         let expected = expected.map(|(name, of)| (name.to_owned(), Some(of.to_owned())));
-        assert_eq!(whose(&world), expected);
+        assert_eq!(whose(&listed), expected);
         let of_zk = |about: &About| about.instance.as_deref() == Some("zk");
         let told = |object: &str| Relabelled {
             object: object.to_owned(),
             label: "app".to_owned(),
         };
         let expected = [told("statefulset/zk-server-1"), told("service/zk-client")];
-        assert_eq!(of(&world, &of_zk), expected);
-        assert!(of(&world, &|about| about.instance.as_deref() == Some("well")).is_empty());
+        assert_eq!(of(&listed, &of_zk), expected);
+        assert!(of(&listed, &|about| about.instance.as_deref() == Some("well")).is_empty());
     }
 }

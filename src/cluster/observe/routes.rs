@@ -6,7 +6,7 @@ use crate::cluster::observe::kept::About;
 use crate::cluster::observe::kept::Kept;
 use crate::cluster::observe::kept::Pod;
 use crate::cluster::observe::kept::Service;
-use crate::cluster::observe::lists::World;
+use crate::cluster::observe::lists::Lists;
 use crate::ensemble::Right;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
@@ -15,17 +15,17 @@ use crate::ensemble::observed::Route;
 use crate::manifest::services;
 
 /// Those of the ensemble whose objects these are, by name.
-pub(crate) fn of(world: &World, of_it: &dyn Fn(&About) -> bool) -> Fact<BTreeMap<String, Route>> {
-    if world
+pub(crate) fn of(listed: &Lists, of_it: &dyn Fn(&About) -> bool) -> Fact<BTreeMap<String, Route>> {
+    if listed
         .missing_rights
         .contains(&Right::new("list", "services"))
     {
         return Fact::Unknown;
     }
-    let pods = world.pods.iter().filter(|pod| of_it(&pod.about));
+    let pods = listed.pods.iter().filter(|pod| of_it(&pod.about));
     let pods = pods.filter_map(|pod| Some((pod.about.server?, &pod.fact)));
     let servers: Vec<(ServerId, &Pod)> = pods.collect();
-    let ours = world.services.iter().filter(|it| of_it(&it.about));
+    let ours = listed.services.iter().filter(|it| of_it(&it.about));
     let routes = ours.map(|it| (it.about.name.clone(), route(it, &servers)));
     Fact::Known(routes.collect())
 }
@@ -55,7 +55,7 @@ mod tests {
         true
     }
 
-    fn world() -> World {
+    fn listed() -> Lists {
         let pod = |id: u8| json!({"metadata": {"name": format!("zk-server-{id}-0"), "labels": {"name": "zookeeper-pod", "server": id.to_string()}}});
         let pods = [1, 2].map(|id| serde_json::from_value(pod(id)).unwrap());
         let service = |name: &str, selector: serde_json::Value| {
@@ -67,16 +67,16 @@ mod tests {
             service("second", json!({"name": "zookeeper-pod", "server": "2"})),
             service("nobody", json!(null)),
         ];
-        World {
+        Lists {
             pods: pods.into(),
             services: services.into(),
-            ..World::default()
+            ..Lists::default()
         }
     }
 
     #[test]
     fn whom_each_leads_to() {
-        let Fact::Known(routes) = of(&world(), &of_any) else {
+        let Fact::Known(routes) = of(&listed(), &of_any) else {
             panic!("they may be listed");
         };
         let [first, second] = [1, 2].map(|id| ServerId::try_from(id).unwrap());
@@ -96,8 +96,8 @@ mod tests {
 
     #[test]
     fn what_may_not_be_listed_is_not_missing() {
-        let mut world = world();
-        world.missing_rights.push(Right::new("list", "services"));
-        assert_eq!(of(&world, &of_any), Fact::Unknown);
+        let mut listed = listed();
+        listed.missing_rights.push(Right::new("list", "services"));
+        assert_eq!(of(&listed, &of_any), Fact::Unknown);
     }
 }

@@ -1,8 +1,8 @@
 //! What a refusal to create, ours or the API server's, means for the user.
 
 use crate::cluster::Fault;
-use crate::cluster::change::making::Making;
-use crate::cluster::observe::preflight::Survey;
+use crate::cluster::change::making::ApplyOptions;
+use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -134,9 +134,9 @@ fn typed(things: &[String]) -> String {
 /// What exists when the API server did not create everything: a quota or a policy is in the way, or it could not be reached.
 pub(crate) fn half_made(
     context: &Context<'_>,
-    survey: &Survey,
+    preflight: &Preflight,
     fault: Fault,
-    making: Making<'_>,
+    making: ApplyOptions<'_>,
 ) -> Error {
     let said = fault.to_string();
     let refused = matches!(&fault, Fault::Forbidden(denied) if !denied.right.is_named())
@@ -153,8 +153,8 @@ pub(crate) fn half_made(
         let describe = format!("kubectl describe resourcequota {quota}");
         error = error.hint(context.in_namespace(&describe));
     }
-    let founded = survey.ground.is_founded();
-    what_stays(context, &survey.ensemble.name, founded, error)
+    let founded = preflight.existing.is_founded();
+    what_stays(context, &preflight.ensemble.name, founded, error)
 }
 
 /// What to do with the objects of an ensemble that did not come up. One that has data is never to be removed.

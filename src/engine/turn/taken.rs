@@ -8,7 +8,7 @@ use std::time::Duration;
 use crate::cluster::Fault;
 use crate::cluster::change::announce::Held;
 use crate::cluster::change::announce::Relied;
-use crate::cluster::change::intent::Set;
+use crate::cluster::change::intent::Written;
 use crate::engine::Context;
 use crate::engine::identity::change_id;
 use crate::engine::turn::passing::Passing;
@@ -82,7 +82,7 @@ impl<'a> Taken<'a> {
         while cluster
             .replace_announced(self.held(&id), |_| Some(next.clone()))
             .await?
-            != Some(Set::Done)
+            != Some(Written::Done)
         {
             cluster.hold(self.held(&id)).await?;
         }
@@ -218,8 +218,8 @@ impl<'a> Taken<'a> {
         let id = self.id();
         let cluster = self.context.cluster;
         match cluster.replace_announced(self.held(&id), by).await {
-            Ok(None | Some(Set::Done)) => Ok(Some(())),
-            Ok(Some(Set::Stale)) => Ok(None),
+            Ok(None | Some(Written::Done)) => Ok(Some(())),
+            Ok(Some(Written::Stale)) => Ok(None),
             Err(fault) if fault.is_not_found() => Ok(Some(())),
             Err(fault) => Err(fault),
         }

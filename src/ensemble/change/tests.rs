@@ -79,6 +79,12 @@ fn a_change_is_written_and_read_again() {
 }
 
 #[test]
+fn an_update_keeps_the_key_that_earlier_releases_wrote() {
+    let text = r#"{"verb":"update","wish":"0a1b"}"#;
+    assert_eq!(serde_json::to_string(&aim(text)).unwrap(), text);
+}
+
+#[test]
 fn since_when_and_by_whom() {
     let change = Change {
         since: 14 * 3600 + 3 * 60 + 9,

@@ -26,18 +26,21 @@ fn what_is_written_is_read_back() {
 #[test]
 fn heap_against_memory() {
     assert_eq!(intent().heap_mebibytes(), 614);
-    let wish = |heap: &str, memory: &str| Ensemble {
+    let desired = |heap: &str, memory: &str| Ensemble {
         heap: Some(heap.parse().unwrap()),
         memory: memory.parse().unwrap(),
         ..intent()
     };
-    assert!(wish("900Mi", "1000Mi").validate().is_ok());
+    assert!(desired("900Mi", "1000Mi").validate().is_ok());
     assert_eq!(
-        wish("901Mi", "1000Mi").validate().unwrap_err().to_string(),
+        desired("901Mi", "1000Mi")
+            .validate()
+            .unwrap_err()
+            .to_string(),
         "a heap of 901Mi leaves too little of 1000Mi of memory for the JVM itself: at most 900Mi"
     );
-    assert!(wish("64Mi", "127Mi").validate().is_err());
-    assert!(wish("1", "1Gi").validate().is_err());
+    assert!(desired("64Mi", "127Mi").validate().is_err());
+    assert!(desired("1", "1Gi").validate().is_err());
 }
 
 #[test]

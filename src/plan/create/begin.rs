@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::difference::Difference;
-use crate::ensemble::ground::Ground;
-use crate::ensemble::ground::KeptDisk;
-use crate::ensemble::ground::Stranger;
+use crate::ensemble::existing::Existing;
+use crate::ensemble::existing::KeptDisk;
+use crate::ensemble::existing::Stranger;
 use crate::ensemble::intent::size::quorum;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::text::servers;
@@ -60,12 +60,12 @@ pub enum Refusal {
     #[error("the ensemble already exists with different settings")]
     Different(Vec<Difference>),
     /// Kept disks belong to a different number of servers, as the highest voter's id shows.
-    #[error("the kept disks belong to an ensemble of {}, not of {wish}", servers(.voters.iter().copied()))]
+    #[error("the kept disks belong to an ensemble of {}, not of {desired}", servers(.voters.iter().copied()))]
     OtherSize {
         /// The voters of the kept disks.
         voters: BTreeSet<ServerId>,
-        /// The wished size.
-        wish: u8,
+        /// The desired size.
+        desired: u8,
     },
     /// Too few disks are left to carry the data.
     #[error("of the disks of {}, {} left: fewer than a majority, so the last writes are unknown", servers(.voters.iter().copied()), remaining(.left))]
@@ -126,72 +126,72 @@ fn remaining(ids: &BTreeSet<ServerId>) -> String {
 }
 
 /// The intended ensemble: with only a name, the existing one, as it was begun.
-pub fn meant(wish: &Ensemble, says_nothing: bool, there: &Intent) -> Ensemble {
+pub fn meant(desired: &Ensemble, says_nothing: bool, there: &Intent) -> Ensemble {
     match there {
         Intent::Known(have) if says_nothing => (**have).clone(),
         // The user cannot choose the founders.
         Intent::Known(have) => Ensemble {
             founders: have.founders,
-            ..wish.clone()
+            ..desired.clone()
         },
-        _ => wish.clone(),
+        _ => desired.clone(),
     }
 }
 
 /// Foreign objects that have our names, or would select our pods.
-pub(crate) fn in_the_way(wish: &Ensemble, ground: &Ground) -> Option<Refusal> {
-    let strangers = || ground.strangers.iter().map(Stranger::to_string).collect();
-    let is_peer = |stranger: &Stranger| stranger.is_peer_service(&wish.name);
-    let by_hand = ground.intent == Intent::Absent && ground.strangers.iter().any(is_peer);
-    match ground {
+pub(crate) fn in_the_way(desired: &Ensemble, found: &Existing) -> Option<Refusal> {
+    let strangers = || found.strangers.iter().map(Stranger::to_string).collect();
+    let is_peer = |stranger: &Stranger| stranger.is_peer_service(&desired.name);
+    let by_hand = found.intent == Intent::Absent && found.strangers.iter().any(is_peer);
+    match found {
         _ if by_hand => Some(Refusal::ByHand(strangers())),
-        _ if !ground.strangers.is_empty() => Some(Refusal::Strangers(strangers())),
-        _ if !ground.rivals.is_empty() => Some(Refusal::Rivals(ground.rivals.clone())),
+        _ if !found.strangers.is_empty() => Some(Refusal::Strangers(strangers())),
+        _ if !found.rivals.is_empty() => Some(Refusal::Rivals(found.rivals.clone())),
         _ => None,
     }
 }
 
-/// Decides how to make `wish` over what is there.
+/// Decides how to make `desired` over what is there.
 ///
 /// # Errors
 /// A refusal: nothing has been touched.
-pub fn begin(wish: &Ensemble, ground: &Ground) -> Result<Begin, Refusal> {
-    if let Some(refusal) = in_the_way(wish, ground) {
+pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
+    if let Some(refusal) = in_the_way(desired, found) {
         return Err(refusal);
     }
-    if ground.claims.values().any(|disk| disk.restoring) {
+    if found.claims.values().any(|disk| disk.restoring) {
         return Err(Refusal::Restoring);
     }
-    let goes_on = match &ground.intent {
+    let goes_on = match &found.intent {
         Intent::Unreadable(why) => return Err(Refusal::Unreadable(why.clone())),
-        Intent::Known(have) if **have != *wish => {
-            return Err(Refusal::Different(have.differences(wish)));
+        Intent::Known(have) if **have != *desired => {
+            return Err(Refusal::Different(have.differences(desired)));
         }
         Intent::Known(_) => true,
         Intent::Absent => false,
     };
-    let founded = ground.is_founded();
-    let identity = identity(ground, goes_on && !founded)?;
-    let voters = voters(wish, ground);
+    let founded = found.is_founded();
+    let identity = identity(found, goes_on && !founded)?;
+    let voters = voters(desired, found);
     if goes_on {
         // Marks may be half written: the next quorum completes them.
-        let there = ground.claims.keys().copied().collect();
-        check_majority(wish, &there, founded, &voters)?;
+        let there = found.claims.keys().copied().collect();
+        check_majority(desired, &there, founded, &voters)?;
     } else {
-        check_disks(wish, ground, founded, &voters)?;
+        check_disks(desired, found, founded, &voters)?;
     }
-    let kept = left(ground);
+    let kept = left(found);
     let over_disks = !goes_on && !kept.is_empty();
     Ok(Begin {
         identity,
-        seal_first: founded && !ground.sealed,
+        seal_first: founded && !found.sealed,
         lost: if over_disks && founded {
             voters.difference(&kept).copied().collect()
         } else {
             BTreeSet::new()
         },
         taken_back: if over_disks {
-            let wished = wish.roles();
+            let wished = desired.roles();
             kept.into_iter()
                 .filter(|id| wished.contains_key(id))
                 .collect()
@@ -202,28 +202,28 @@ pub fn begin(wish: &Ensemble, ground: &Ground) -> Result<Begin, Refusal> {
 }
 
 /// The voters: from a marked disk, else from the identity, else as desired.
-fn voters(wish: &Ensemble, ground: &Ground) -> BTreeSet<ServerId> {
-    let marked = ground
+fn voters(desired: &Ensemble, found: &Existing) -> BTreeSet<ServerId> {
+    let marked = found
         .claims
         .values()
         .find(|disk| disk.founded.is_some() && !disk.voters.is_empty());
-    let founders = ground.identity.as_ref().map(|identity| &identity.founders);
+    let founders = found.identity.as_ref().map(|identity| &identity.founders);
     let known = marked
         .map(|disk| &disk.voters)
         .or(founders.filter(|ids| !ids.is_empty()));
     known
         .cloned()
-        .unwrap_or_else(|| wish.replicas.ids().collect())
+        .unwrap_or_else(|| desired.replicas.ids().collect())
 }
 
 /// Servers wait for the identity before they touch their disks: those of an ensemble that only `kubectl apply` has made so
 /// far are empty. Were they not, each server would refuse the new identity.
-fn identity(ground: &Ground, half_made: bool) -> Result<Identity, Refusal> {
-    let marks = ground
+fn identity(found: &Existing, half_made: bool) -> Result<Identity, Refusal> {
+    let marks = found
         .claims
         .values()
         .filter_map(|disk| disk.founded.clone());
-    let known = ground
+    let known = found
         .identity
         .as_ref()
         .map(|identity| identity.uuid.clone());
@@ -231,31 +231,31 @@ fn identity(ground: &Ground, half_made: bool) -> Result<Identity, Refusal> {
     if 1 < uuids.len() {
         return Err(Refusal::Mixed(uuids));
     }
-    match (&ground.identity, uuids.into_iter().next()) {
+    match (&found.identity, uuids.into_iter().next()) {
         (Some(_), _) => Ok(Identity::Keep),
         (None, Some(uuid)) => Ok(Identity::Restore(uuid)),
-        (None, None) if ground.claims.is_empty() || half_made => Ok(Identity::New),
+        (None, None) if found.claims.is_empty() || half_made => Ok(Identity::New),
         (None, None) => Err(Refusal::IdentityGone),
     }
 }
 
 /// The servers with disks. Once any disk carries a mark, only marked ones count: others were created empty since.
-fn left(ground: &Ground) -> BTreeSet<ServerId> {
-    let marked = ground.claims.values().any(|disk| disk.founded.is_some());
+fn left(found: &Existing) -> BTreeSet<ServerId> {
+    let marked = found.claims.values().any(|disk| disk.founded.is_some());
     let counts = |disk: &KeptDisk| !marked || disk.founded.is_some();
-    let disks = ground.claims.iter().filter(|(_, disk)| counts(disk));
+    let disks = found.claims.iter().filter(|(_, disk)| counts(disk));
     disks.map(|(id, _)| *id).collect()
 }
 
 /// A founded ensemble that has lost a majority of its disks has no one to join: a server that starts would wait forever.
 fn check_majority(
-    wish: &Ensemble,
+    desired: &Ensemble,
     disks: &BTreeSet<ServerId>,
     founded: bool,
     voters: &BTreeSet<ServerId>,
 ) -> Result<(), Refusal> {
     let left: BTreeSet<ServerId> = disks.intersection(voters).copied().collect();
-    if founded && !wish.is_ephemeral() && left.len() < quorum(voters.len()) {
+    if founded && !desired.is_ephemeral() && left.len() < quorum(voters.len()) {
         let voters = voters.clone();
         return Err(Refusal::DisksGone { left, voters });
     }
@@ -263,27 +263,30 @@ fn check_majority(
 }
 
 fn check_disks(
-    wish: &Ensemble,
-    ground: &Ground,
+    desired: &Ensemble,
+    found: &Existing,
     founded: bool,
     voters: &BTreeSet<ServerId>,
 ) -> Result<(), Refusal> {
-    let left: BTreeSet<ServerId> = left(ground).intersection(voters).copied().collect();
+    let left: BTreeSet<ServerId> = left(found).intersection(voters).copied().collect();
     if left.is_empty() && !founded {
         return Ok(());
     }
-    if wish.is_ephemeral() && !left.is_empty() {
+    if desired.is_ephemeral() && !left.is_empty() {
         return Err(Refusal::Ephemeral(left));
     }
-    let (voters, wished) = (voters.clone(), wish.replicas.ids().collect::<BTreeSet<_>>());
-    check_majority(wish, &left, founded, &voters)?;
+    let (voters, wished) = (
+        voters.clone(),
+        desired.replicas.ids().collect::<BTreeSet<_>>(),
+    );
+    check_majority(desired, &left, founded, &voters)?;
     // One that was restored begins with a single disk.
-    let grows = voters.iter().copied().eq(wish.founding());
+    let grows = voters.iter().copied().eq(desired.founding());
     // There may be gaps: a scale that was cut off had removed some already, and one with a higher id not.
     if !grows && (!voters.is_subset(&wished) || voters.last() != wished.last()) {
         return Err(Refusal::OtherSize {
             voters,
-            wish: wish.replicas.get(),
+            desired: desired.replicas.get(),
         });
     }
     if founded || left.len() == voters.len() {

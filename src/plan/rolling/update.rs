@@ -20,7 +20,7 @@ pub struct Changes {
     /// What it was.
     pub have: Option<Box<Ensemble>>,
     /// The desired state.
-    pub wish: Option<Box<Ensemble>>,
+    pub desired: Option<Box<Ensemble>>,
     /// Of the intent, a line per field.
     pub intent: Vec<String>,
     /// Objects that are not as desired, in the format of `-o name`.
@@ -56,7 +56,7 @@ pub fn next(changes: &Changes, seen: &Observed, run: &Run) -> Next {
         })
         .or_else(|| overtaken(changes, seen, run))
         .or_else(|| roll.seal())
-        .or_else(|| wish(changes, seen))
+        .or_else(|| desired(changes, seen))
         .or_else(|| grow(changes, run))
         .or_else(|| apply(changes, run))
         .or_else(|| roll.next())
@@ -83,14 +83,14 @@ fn whom(changes: &Changes, seen: &Observed) -> BTreeSet<ServerId> {
 /// else's.
 fn overtaken(changes: &Changes, seen: &Observed, run: &Run) -> Option<Next> {
     let is_found = !run.intended && changes.have.as_deref() == seen.ensemble();
-    let is_written = changes.wish.as_deref() == seen.ensemble();
+    let is_written = changes.desired.as_deref() == seen.ensemble();
     (!is_found && !is_written).then_some(Next::Refuse(Refusal::Overtaken))
 }
 
 /// What is written is not written again: what was before it would be lost.
-fn wish(changes: &Changes, seen: &Observed) -> Option<Next> {
-    let (wish, changes) = (changes.wish.clone()?, changes.intent.clone());
-    (seen.ensemble() != Some(&*wish)).then_some(Next::Do(Step::Wish { changes, wish }))
+fn desired(changes: &Changes, seen: &Observed) -> Option<Next> {
+    let (desired, changes) = (changes.desired.clone()?, changes.intent.clone());
+    (seen.ensemble() != Some(&*desired)).then_some(Next::Do(Step::WriteIntent { changes, desired }))
 }
 
 /// Disks first: a StatefulSet is recreated for them only once they may grow.

@@ -146,7 +146,7 @@ fn what_another_backup_left_is_not_taken_for_this_one() {
     while world.change.seeded.is_none() {
         world.step("new".to_owned());
     }
-    world.change.aim.wish = Some("another".to_owned());
+    world.change.aim.desired = Some("another".to_owned());
     assert_eq!(
         next(&world.change, &world.site, &Data::Read),
         Next::Send("1".to_owned())

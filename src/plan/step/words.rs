@@ -42,7 +42,9 @@ impl fmt::Display for Step {
                 serves,
                 leads,
             } => f.write_str(&restarted(*server, *serves, *leads)),
-            Self::Wish { changes, .. } => write!(f, "write the intent: {}", changes.join(", ")),
+            Self::WriteIntent { changes, .. } => {
+                write!(f, "write the intent: {}", changes.join(", "))
+            }
             Self::Apply { objects, .. } => write!(f, "apply {}", applied(objects)),
             Self::Grow { servers: ids, size } => {
                 let noun = if ids.len() == 1 { "disk" } else { "disks" };

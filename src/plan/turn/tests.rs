@@ -27,7 +27,7 @@ fn change(aim: Aim) -> Change {
 fn theirs(verb: Verb) -> Aim {
     Aim {
         voters: Some(9),
-        wish: Some("another".to_owned()),
+        desired: Some("another".to_owned()),
         ..Aim::of(verb)
     }
 }

@@ -1,4 +1,4 @@
-//! Whether there is colour. Knows the user's wish and the environment; must not know what is coloured.
+//! Whether there is colour. Knows the user's choice and the environment; must not know what is coloured.
 
 use std::env;
 use std::str::FromStr;

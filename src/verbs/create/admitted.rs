@@ -1,7 +1,7 @@
 //! `--dry-run=server`: says no where Kubernetes would take the objects and never make a pod of them.
 
 use crate::cluster::Fault;
-use crate::cluster::observe::preflight::Survey;
+use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::Storage;
@@ -14,19 +14,19 @@ use crate::plan::create::room;
 /// # Errors
 /// It would refuse one: a quota, a limit, the namespace's security standard, an admission webhook. There is no node or no volume
 /// for a server.
-pub(crate) async fn admitted(context: &Context<'_>, survey: &Survey) -> Result<(), Error> {
-    let Some(set) = survey.objects.stateful_sets.first() else {
+pub(crate) async fn admitted(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
+    let Some(set) = found.objects.stateful_sets.first() else {
         return Ok(());
     };
     told(context, "pods", context.cluster.admit_pod(set).await)?;
-    if survey.ground.claims.is_empty() {
+    if found.existing.claims.is_empty() {
         told(context, "disks", context.cluster.admit_disk(set).await)?;
     }
-    within_quotas(context, survey).await?;
-    if survey.ground.claims.is_empty() {
-        has_volumes(context, &survey.ensemble).await?;
+    within_quotas(context, found).await?;
+    if found.existing.claims.is_empty() {
+        has_volumes(context, &found.ensemble).await?;
     }
-    has_nodes(context, &survey.ensemble).await
+    has_nodes(context, &found.ensemble).await
 }
 
 /// Volumes that somebody made by hand need no StorageClass, only its name.
@@ -66,10 +66,10 @@ async fn has_nodes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Err
 ///
 /// # Errors
 /// One of them is too small.
-pub(super) async fn within_quotas(context: &Context<'_>, survey: &Survey) -> Result<(), Error> {
+pub(super) async fn within_quotas(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
     let (sets, new_disks) = (
-        &survey.objects.stateful_sets,
-        survey.ground.claims.is_empty(),
+        &found.objects.stateful_sets,
+        found.existing.claims.is_empty(),
     );
     let hint = context.in_namespace("kubectl describe resourcequota");
     match context.cluster.lack_of_quota(sets, new_disks).await {

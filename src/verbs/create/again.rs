@@ -1,6 +1,6 @@
 //! Whether `create` may go on with what was begun, after other commands had their turn. Must not know what is made then.
 
-use crate::cluster::observe::preflight::Survey;
+use crate::cluster::observe::preflight::Preflight;
 use crate::cluster::server::asking::Asking;
 use crate::engine::Context;
 use crate::engine::turn::overtaken;
@@ -30,13 +30,13 @@ pub(super) async fn finished_by_another(
 /// The ensemble is gone, or is being deleted.
 pub(super) async fn still_exists(
     context: &Context<'_>,
-    survey: &Survey,
+    found: &Preflight,
     options: &Options,
 ) -> Result<(), Error> {
-    let announced = survey.ground.change.as_ref().map(|it| it.aim.verb);
-    let goes = survey.ground.intent == Intent::Absent || announced == Some(Verb::Delete);
+    let announced = found.existing.change.as_ref().map(|it| it.aim.verb);
+    let goes = found.existing.intent == Intent::Absent || announced == Some(Verb::Delete);
     if options.must_exist && goes {
-        return Err(overtaken(context, &survey.ensemble.name, "create").await);
+        return Err(overtaken(context, &found.ensemble.name, "create").await);
     }
     Ok(())
 }

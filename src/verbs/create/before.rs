@@ -7,7 +7,7 @@ use futures::join;
 use futures::stream;
 
 use crate::cluster::Fault;
-use crate::cluster::observe::preflight::Survey;
+use crate::cluster::observe::preflight::Preflight;
 use crate::cluster::observe::preflight::policies::Barriers;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -16,7 +16,7 @@ use crate::ensemble::intent::Storage;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::ensemble::Wish;
+use crate::flags::ensemble::EnsembleFlags;
 use crate::manifest;
 use crate::plan::create::begin::meant;
 use crate::plan::create::room;
@@ -40,7 +40,7 @@ const AT_ONCE: usize = 8;
 struct Before<'a> {
     context: &'a Context<'a>,
     ensemble: &'a Ensemble,
-    survey: Option<&'a Survey>,
+    found: Option<&'a Preflight>,
 }
 
 /// Looks at everything that `create` needs.
@@ -50,22 +50,22 @@ struct Before<'a> {
 pub(crate) async fn look(
     context: &Context<'_>,
     name: &EnsembleName,
-    wish: Wish,
+    desired: EnsembleFlags,
 ) -> Result<PreflightView, Error> {
     let name = name.as_str().parse();
     let name = name.map_err(|why| Error::new(Kind::Usage, format!("{why}")))?;
-    let says_nothing = wish.says_nothing();
-    let wish = wish.intent(name)?;
-    let meant = |there: &Intent| meant(&wish, says_nothing, there);
-    let (survey, hidden) = match context.cluster.survey(&wish.name, meant).await {
-        Ok(survey) => (Some(survey), None),
+    let says_nothing = desired.says_nothing();
+    let desired = desired.intent(name)?;
+    let meant = |there: &Intent| meant(&desired, says_nothing, there);
+    let (found, hidden) = match context.cluster.preflight(&desired.name, meant).await {
+        Ok(found) => (Some(found), None),
         Err(fault) if fault.is_forbidden() => (None, Some(fault)),
         Err(fault) => return Err(fault.into()),
     };
     let before = Before {
         context,
-        ensemble: survey.as_ref().map_or(&wish, |survey| &survey.ensemble),
-        survey: survey.as_ref(),
+        ensemble: found.as_ref().map_or(&desired, |found| &found.ensemble),
+        found: found.as_ref(),
     };
     let (rights, class, nodes, network) = join!(
         before.rights(),
@@ -114,16 +114,16 @@ impl Before<'_> {
     /// What `create` decides itself before it creates anything.
     async fn name(&self, hidden: Option<Fault>) -> CheckedView {
         let (id, fine) = ("name", "the name is free, or the ensemble's own");
-        let Some(survey) = self.survey else {
+        let Some(found) = self.found else {
             return judged(id, fine, hidden.map_or(Ok(()), Err));
         };
-        if !survey.going.is_empty() {
-            let going = survey.going.join(", ");
+        if !found.going.is_empty() {
+            let going = found.going.join(", ");
             let why = format!("{fine}: `create` waits until these are deleted: {going}");
             return CheckedView::before(id, CheckResult::Unknown, why, None);
         }
-        let begun = decided(self.context, survey).await;
-        match begun.and_then(|_| turn(self.context, self.ensemble, survey)) {
+        let begun = decided(self.context, found).await;
+        match begun.and_then(|_| turn(self.context, self.ensemble, found)) {
             Ok(_) => judged(id, fine, Ok(())),
             Err(error) => stops(id, error),
         }
@@ -139,7 +139,7 @@ impl Before<'_> {
         let Some(set) = objects.stateful_sets.first() else {
             return Vec::new();
         };
-        if self.survey.is_some_and(exists) {
+        if self.found.is_some_and(exists) {
             let why = "the ensemble exists";
             return vec![skipped("pod", pod, why), skipped("disk", disk, why)];
         }
@@ -149,8 +149,8 @@ impl Before<'_> {
             Some(why) => skipped("disk", disk, why),
             None => judged("disk", disk, cluster.admit_disk(set).await),
         };
-        if let Some(survey) = self.survey
-            && let Err(error) = within_quotas(self.context, survey).await
+        if let Some(found) = self.found
+            && let Err(error) = within_quotas(self.context, found).await
         {
             return vec![pod, disk, stops("quota", error)];
         }
@@ -158,7 +158,7 @@ impl Before<'_> {
     }
 
     fn has_no_new_disks(&self) -> Option<&'static str> {
-        let kept = self.survey.is_some_and(|it| !it.ground.claims.is_empty());
+        let kept = self.found.is_some_and(|it| !it.existing.claims.is_empty());
         if self.ensemble.is_ephemeral() {
             Some("with --ephemeral, there are none")
         } else {
@@ -225,7 +225,7 @@ impl Before<'_> {
         };
         let fix = match (outwards.is_empty(), inwards.is_empty()) {
             (true, true) => return judged(id, fine, Ok(())),
-            (true, false) if self.survey.is_some_and(exists) => {
+            (true, false) if self.found.is_some_and(exists) => {
                 let update = format!("kubectl zk update {} --network-policy", self.ensemble.name);
                 self.context.in_namespace(&update)
             }

@@ -4,10 +4,10 @@ use std::cell::RefCell;
 
 use crate::cluster::change::announce::Relied;
 use crate::cluster::change::announce::annotation;
-use crate::cluster::change::intent::Set;
+use crate::cluster::change::intent::Written;
+use crate::cluster::change::making::ApplyOptions;
 use crate::cluster::change::making::Made;
-use crate::cluster::change::making::Making;
-use crate::cluster::observe::preflight::Survey;
+use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::engine::refused::create::refused;
 use crate::engine::relabelled;
@@ -44,7 +44,7 @@ pub(crate) struct Settled<'a> {
     /// What was decided.
     pub(crate) begin: Begin,
     /// What exists, and what is desired.
-    pub(crate) survey: Survey,
+    pub(crate) found: Preflight,
     /// What was created already: the intent.
     pub(crate) made: Vec<Made>,
     /// The announced change; none if nothing needs to change.
@@ -54,54 +54,54 @@ pub(crate) struct Settled<'a> {
 /// Looks, decides, and takes the name; looks again if someone else was quicker.
 pub(crate) async fn settle<'a>(
     context: &'a Context<'a>,
-    wish: &'a Ensemble,
+    desired: &'a Ensemble,
     options: &Options,
-    making: Making<'_>,
+    making: ApplyOptions<'_>,
 ) -> Result<Settled<'a>, Error> {
     for _ in 0..TRIES {
-        let survey = survey(context, wish, options).await?;
-        let ensemble = &survey.ensemble;
-        still_exists(context, &survey, options).await?;
+        let found = preflight(context, desired, options).await?;
+        let ensemble = &found.ensemble;
+        still_exists(context, &found, options).await?;
         if options.discard_data
-            && discard::discard(context, &ensemble.name, &survey.ground, options.dry_run).await?
+            && discard::discard(context, &ensemble.name, &found.existing, options.dry_run).await?
         {
             continue;
         }
-        let begin = decided(context, &survey).await?;
-        let turn = turn(context, wish, &survey)?;
+        let begin = decided(context, &found).await?;
+        let turn = turn(context, desired, &found)?;
         say_begin(context, &begin);
-        let name = &wish.name;
-        let announced = survey.ground.change.as_ref();
-        let exists = exists(&survey);
+        let name = &desired.name;
+        let announced = found.existing.change.as_ref();
+        let exists = exists(&found);
         if options.dry_run != DryRun::None {
             let made = if exists {
                 Vec::new()
             } else {
-                let intent = &survey.objects.intent;
+                let intent = &found.objects.intent;
                 let made = context.cluster.take_name(intent, making).await?;
-                admitted(context, &survey).await?;
+                admitted(context, &found).await?;
                 vec![made]
             };
             return Ok(Settled {
                 begin,
-                survey,
+                found,
                 made,
                 taken: None,
             });
         }
         let change = change_for(context, &Aim::of(Verb::Create), &turn, announced).await?;
-        let Some(made) = take(context, &survey, &change, making).await? else {
+        let Some(made) = take(context, &found, &change, making).await? else {
             continue;
         };
         let taken = Taken::new(context, name, change, true);
-        let again = Box::pin(relied_on(context, &taken, &survey, wish, options));
-        let (begin, survey) = taken
+        let again = Box::pin(relied_on(context, &taken, &found, desired, options));
+        let (begin, found) = taken
             .leaving_on_error(again)
             .await?
-            .unwrap_or((begin, survey));
+            .unwrap_or((begin, found));
         return Ok(Settled {
             begin,
-            survey,
+            found,
             made,
             taken: Some(taken),
         });
@@ -110,28 +110,32 @@ pub(crate) async fn settle<'a>(
         Kind::Cluster,
         format!(
             "ConfigMap {} keeps appearing and disappearing: is someone else creating or deleting this ensemble?",
-            wish.name
+            desired.name
         ),
     ))
 }
 
-pub(super) fn exists(survey: &Survey) -> bool {
-    !matches!(survey.ground.intent, Intent::Absent)
+pub(super) fn exists(found: &Preflight) -> bool {
+    !matches!(found.existing.intent, Intent::Absent)
 }
 
-pub(super) async fn decided(context: &Context<'_>, survey: &Survey) -> Result<Begin, Error> {
-    let refusal = match begin::begin(&survey.ensemble, &survey.ground) {
+pub(super) async fn decided(context: &Context<'_>, found: &Preflight) -> Result<Begin, Error> {
+    let refusal = match begin::begin(&found.ensemble, &found.existing) {
         Ok(begin) => return Ok(begin),
         Err(refusal) => refusal,
     };
-    if !survey.ground.strangers.is_empty() {
-        relabelled::refuse(context, &survey.ensemble.name, "create").await?;
+    if !found.existing.strangers.is_empty() {
+        relabelled::refuse(context, &found.ensemble.name, "create").await?;
     }
-    Err(refused(context, &survey.ensemble, exists(survey), refusal))
+    Err(refused(context, &found.ensemble, exists(found), refusal))
 }
 
 /// Whether another change is in the way.
-pub(super) fn turn(context: &Context<'_>, wish: &Ensemble, survey: &Survey) -> Result<Turn, Error> {
+pub(super) fn turn(
+    context: &Context<'_>,
+    desired: &Ensemble,
+    found: &Preflight,
+) -> Result<Turn, Error> {
     let now = context.cluster.now();
     let stand = |change: &Change| {
         if change.is_driven(now) {
@@ -140,11 +144,11 @@ pub(super) fn turn(context: &Context<'_>, wish: &Ensemble, survey: &Survey) -> R
             Stand::Left
         }
     };
-    let announced = survey.ground.change.as_ref();
+    let announced = found.existing.change.as_ref();
     let turn = beside(&Aim::of(Verb::Create), announced, stand);
     match (&turn, announced) {
         (Turn::Refused(why), Some(change)) => {
-            let name = &wish.name;
+            let name = &desired.name;
             let told = change.told(now);
             let error = Error::new(
                 Kind::Refused,
@@ -163,22 +167,22 @@ pub(super) fn turn(context: &Context<'_>, wish: &Ensemble, survey: &Survey) -> R
 /// Announces it with the intent, or on the existing one. Nothing if someone else was quicker.
 async fn take(
     context: &Context<'_>,
-    survey: &Survey,
+    found: &Preflight,
     change: &Change,
-    making: Making<'_>,
+    making: ApplyOptions<'_>,
 ) -> Result<Option<Vec<Made>>, Error> {
-    let (cluster, name) = (context.cluster, &survey.ensemble.name);
-    if exists(survey) {
-        let announced = survey.ground.change.as_ref();
+    let (cluster, name) = (context.cluster, &found.ensemble.name);
+    if exists(found) {
+        let announced = found.existing.change.as_ref();
         return match cluster.announce(name, announced, Some(change)).await {
-            Ok(Set::Done) => Ok(Some(Vec::new())),
-            Ok(Set::Stale) => Ok(None),
+            Ok(Written::Done) => Ok(Some(Vec::new())),
+            Ok(Written::Stale) => Ok(None),
             Err(fault) if fault.is_not_found() => Ok(None),
             Err(fault) => Err(fault.into()),
         };
     }
-    try_out(context, survey, making).await?;
-    let intent = config_map::announcing(survey.objects.intent.clone(), &annotation(change));
+    try_out(context, found, making).await?;
+    let intent = config_map::announcing(found.objects.intent.clone(), &annotation(change));
     match cluster.take_name(&intent, making).await {
         Ok(made) => Ok(Some(vec![made])),
         Err(fault) if fault.is_already_exists() => Ok(None),
@@ -187,15 +191,19 @@ async fn take(
 }
 
 /// Only the API server can judge what the owner adds to the pods: it does so before anything is made.
-async fn try_out(context: &Context<'_>, survey: &Survey, making: Making<'_>) -> Result<(), Error> {
-    if survey.ensemble.pod_template.is_none() {
+async fn try_out(
+    context: &Context<'_>,
+    found: &Preflight,
+    making: ApplyOptions<'_>,
+) -> Result<(), Error> {
+    if found.ensemble.pod_template.is_none() {
         return Ok(());
     }
-    let dry = Making {
+    let dry = ApplyOptions {
         dry_run: true,
         ..making
     };
-    let (objects, versions) = (&survey.objects, &survey.versions);
+    let (objects, versions) = (&found.objects, &found.versions);
     match context.cluster.apply_servers(objects, versions, dry).await {
         Err(fault) if !fault.may_pass() => Err(fault.into()),
         _ => Ok(()),
@@ -207,53 +215,53 @@ async fn try_out(context: &Context<'_>, survey: &Survey, making: Making<'_>) -> 
 async fn relied_on(
     context: &Context<'_>,
     taken: &Taken<'_>,
-    survey: &Survey,
-    wish: &Ensemble,
+    found: &Preflight,
+    desired: &Ensemble,
     options: &Options,
-) -> Result<Option<(Begin, Survey)>, Error> {
-    let (existed, disks) = (exists(survey), &survey.ground.claims);
-    if existed && survey.ground.change.is_some() || !disks.is_empty() && !existed {
+) -> Result<Option<(Begin, Preflight)>, Error> {
+    let (existed, disks) = (exists(found), &found.existing.claims);
+    if existed && found.existing.change.is_some() || !disks.is_empty() && !existed {
         taken.fence(Relied::All).await?;
     }
     if !existed && disks.is_empty() {
         return Ok(None);
     }
-    let again = self::survey(context, wish, options).await?;
+    let again = preflight(context, desired, options).await?;
     if existed {
         return Ok(Some((decided(context, &again).await?, again)));
     }
-    if again.ground.claims == *disks {
+    if again.existing.claims == *disks {
         Ok(None)
     } else {
         Err(Error::new(
             Kind::Refused,
-            format!("the disks of ensemble {} keep changing", wish.name),
+            format!("the disks of ensemble {} keep changing", desired.name),
         )
         .hint("run the same command again"))
     }
 }
 
 /// Looks at the existing objects, once none of them is being deleted any more.
-async fn survey(
+async fn preflight(
     context: &Context<'_>,
-    wish: &Ensemble,
+    desired: &Ensemble,
     options: &Options,
-) -> Result<Survey, Error> {
+) -> Result<Preflight, Error> {
     let going = RefCell::new(Vec::new());
     let look = || async {
         let remembered = RefCell::new(Intent::Absent);
         let meant = |there: &Intent| {
             remembered.replace(there.clone());
-            begin::meant(wish, options.says_nothing, there)
+            begin::meant(desired, options.says_nothing, there)
         };
-        let survey = context.cluster.survey(&wish.name, meant).await?;
-        if survey.going.is_empty() {
-            has_the_backup(context, &survey, options)?;
-            keeps_its_settings(context, &survey, options, &remembered.into_inner())?;
-            return Ok(Some(survey));
+        let found = context.cluster.preflight(&desired.name, meant).await?;
+        if found.going.is_empty() {
+            has_the_backup(context, &found, options)?;
+            keeps_its_settings(context, &found, options, &remembered.into_inner())?;
+            return Ok(Some(found));
         }
-        if going.replace(survey.going.clone()) != survey.going {
-            let text = format!("waiting for deletion: {}", survey.going.join(", "));
+        if going.replace(found.going.clone()) != found.going {
+            let text = format!("waiting for deletion: {}", found.going.join(", "));
             context.ui.status(&text);
         }
         Ok(None)

@@ -6,7 +6,7 @@ use crate::cluster::change::remove;
 use crate::cluster::change::remove::Thing;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::ground::Ground;
+use crate::ensemble::existing::Existing;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
@@ -24,16 +24,16 @@ const PATIENCE: Duration = Duration::from_secs(60);
 pub async fn discard(
     context: &Context<'_>,
     name: &EnsembleName,
-    ground: &Ground,
+    existing: &Existing,
     dry_run: DryRun,
 ) -> Result<bool, Error> {
-    if ground.claims.is_empty() && ground.identity.is_none() && !ground.sealed
+    if existing.claims.is_empty() && existing.identity.is_none() && !existing.sealed
         || dry_run != DryRun::None
-        || !ground.strangers.is_empty()
+        || !existing.strangers.is_empty()
     {
         return Ok(false);
     }
-    if !matches!(ground.intent, Intent::Absent) {
+    if !matches!(existing.intent, Intent::Absent) {
         let create = context.in_namespace(&format!("kubectl zk create {name}"));
         let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
         return Err(Error::new(

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use crate::cluster::change::making::Making;
-use crate::cluster::observe::preflight::Survey;
+use crate::cluster::change::making::ApplyOptions;
+use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
 use crate::engine::quorum;
-use crate::engine::refused::Doing;
+use crate::engine::refused::Attempt;
 use crate::engine::turn::Taken;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -45,10 +45,10 @@ pub(crate) async fn complete(
     let drive = Drive {
         context,
         name: &seen.name,
-        doing: Doing::members(),
+        attempt: Attempt::members(),
         next: move |seen: &Observed, run: &Run| -> Next { scale::next(&goal, seen, run) },
-        wish: &Ensemble::clone,
-        making: Making::default(),
+        desired: &Ensemble::clone,
+        making: ApplyOptions::default(),
         timeout,
         output: &Format::Table,
     };
@@ -64,15 +64,15 @@ pub(crate) async fn complete(
 /// Does not wait: running it again continues.
 pub(super) async fn stop(
     context: &Context<'_>,
-    survey: &Survey,
+    found: &Preflight,
     taken: &Taken<'_>,
 ) -> Result<Exit, Error> {
-    if survey.ground.sealed {
+    if found.existing.sealed {
         taken.ends().await?;
         return Ok(Exit::Success);
     }
     taken.leave().await;
-    let name = &survey.ensemble.name;
+    let name = &found.ensemble.name;
     let again = context.in_namespace(&format!("kubectl zk create {name}"));
     context.ui.hint(&format!(
         "it will be sealed when its quorum is verified: {again}"

@@ -4,9 +4,9 @@ use k8s_openapi::api::core::v1::Secret;
 
 use crate::cluster::Cluster;
 use crate::cluster::Fault;
+use crate::cluster::change::making::ApplyOptions;
 use crate::cluster::change::making::Made;
-use crate::cluster::change::making::Making;
-use crate::cluster::observe::preflight::Survey;
+use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::engine::identity::wanted_identity;
 use crate::engine::manifests;
@@ -22,24 +22,24 @@ pub(super) async fn make(
     context: &Context<'_>,
     settled: &Settled<'_>,
     options: &Options,
-    making: Making<'_>,
+    making: ApplyOptions<'_>,
 ) -> Result<Option<i64>, Error> {
-    let (begin, survey) = (&settled.begin, &settled.survey);
-    let name = &survey.ensemble.name;
-    let secret = wanted_identity(&survey.ensemble, begin)?;
-    let rest = make_rest(context.cluster, survey, secret, begin.seal_first, making).await;
+    let (begin, found) = (&settled.begin, &settled.found);
+    let name = &found.ensemble.name;
+    let secret = wanted_identity(&found.ensemble, begin)?;
+    let rest = make_rest(context.cluster, found, secret, begin.seal_first, making).await;
     let (rest, since) = match rest {
         Err(fault) if fault.is_stale() && context.cluster.has_ended(making.held).await => {
             return Ok(None);
         }
-        rest => rest.map_err(|fault| half_made(context, survey, fault, making))?,
+        rest => rest.map_err(|fault| half_made(context, found, fault, making))?,
     };
     context.pass_on_warnings();
     let made: Vec<Made> = settled.made.iter().cloned().chain(rest).collect();
     say_made(context, name, &made, options.dry_run);
     if !options.output.is_for_people() {
         let namespace = Some(context.cluster.namespace.as_str());
-        let text = manifests::text(&survey.objects, None, namespace, &options.output)?;
+        let text = manifests::text(&found.objects, None, namespace, &options.output)?;
         context.ui.data(&text)?;
     }
     Ok(Some(since))
@@ -48,14 +48,14 @@ pub(super) async fn make(
 /// All but the intent, in the order of their dependencies; and when the servers' turn came.
 async fn make_rest(
     cluster: &Cluster,
-    survey: &Survey,
+    found: &Preflight,
     secret: Option<Secret>,
     seal_first: bool,
-    making: Making<'_>,
+    making: ApplyOptions<'_>,
 ) -> Result<(Vec<Made>, i64), Fault> {
-    let (objects, versions) = (&survey.objects, &survey.versions);
+    let (objects, versions) = (&found.objects, &found.versions);
     let mut made = cluster
-        .apply(&survey.ensemble, objects, versions, making)
+        .apply(&found.ensemble, objects, versions, making)
         .await?;
     let next = made.last().map_or(making, |last| making.after(last));
     cluster.hold_before(next).await?;
@@ -63,7 +63,7 @@ async fn make_rest(
         made.push(cluster.make_identity(&secret, making).await?);
     }
     if seal_first {
-        made.push(cluster.seal(&survey.ensemble, making).await?);
+        made.push(cluster.seal(&found.ensemble, making).await?);
     }
     let since = cluster.now();
     made.extend(cluster.apply_servers(objects, versions, making).await?);

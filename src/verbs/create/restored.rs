@@ -1,6 +1,6 @@
 //! What `create` makes sure of where a backup was restored to the first disk. Must not know what is in the backup.
 
-use crate::cluster::observe::preflight::Survey;
+use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::Intent;
@@ -11,15 +11,15 @@ use crate::verbs::create::options::Options;
 /// Without the disk that was filled, an empty ensemble would be founded, and pass for the backup.
 pub(super) fn has_the_backup(
     context: &Context<'_>,
-    survey: &Survey,
+    found: &Preflight,
     options: &Options,
 ) -> Result<(), Error> {
-    let mut disks = survey.ground.claims.values();
+    let mut disks = found.existing.claims.values();
     if options.restored.is_none() || disks.any(|disk| disk.founded == options.restored) {
         return Ok(());
     }
     if options.must_exist {
-        return Err(replaced_in(context, &survey.ensemble.name));
+        return Err(replaced_in(context, &found.ensemble.name));
     }
     Err(replaced().hint("run the same command again"))
 }
@@ -48,16 +48,16 @@ fn replaced() -> Error {
 /// Flags describe a whole ensemble: they would drop the settings that came with the backup, which the disk remembers.
 pub(super) fn keeps_its_settings(
     context: &Context<'_>,
-    survey: &Survey,
+    found: &Preflight,
     options: &Options,
     remembered: &Intent,
 ) -> Result<(), Error> {
-    let (ground, name) = (&survey.ground, &survey.ensemble.name);
-    let is_waiting = ground.intent == Intent::Absent
-        && ground.identity.is_none()
-        && ground.claims.values().any(|disk| disk.restored);
+    let (existing, name) = (&found.existing, &found.ensemble.name);
+    let is_waiting = existing.intent == Intent::Absent
+        && existing.identity.is_none()
+        && existing.claims.values().any(|disk| disk.restored);
     let differences = match remembered {
-        Intent::Known(kept) if is_waiting => kept.differences(&survey.ensemble),
+        Intent::Known(kept) if is_waiting => kept.differences(&found.ensemble),
         _ => Vec::new(),
     };
     if differences.is_empty() || options.restored.is_some() || options.discard_data {

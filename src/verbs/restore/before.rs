@@ -4,7 +4,7 @@ use std::path::Path;
 
 use futures::future::join_all;
 
-use crate::cluster::change::making::Making;
+use crate::cluster::change::making::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::log::last_in;
 use crate::engine::refused::create::refused;
@@ -119,20 +119,20 @@ pub(super) async fn can_finish(
 
 /// What would stop `create`, or the pods that work on the disks.
 async fn can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
-    let survey = context
+    let preflight = context
         .cluster
-        .survey(&ensemble.name, |_| ensemble.clone())
+        .preflight(&ensemble.name, |_| ensemble.clone())
         .await?;
-    if let Some(refusal) = in_the_way(ensemble, &survey.ground) {
+    if let Some(refusal) = in_the_way(ensemble, &preflight.existing) {
         return Err(refused(context, ensemble, true, refusal));
     }
-    let dry = Making {
+    let dry = ApplyOptions {
         dry_run: true,
-        ..Making::default()
+        ..ApplyOptions::default()
     };
     match context
         .cluster
-        .apply(ensemble, &survey.objects, &survey.versions, dry)
+        .apply(ensemble, &preflight.objects, &preflight.versions, dry)
         .await
     {
         Err(fault) if fault.is_conflict() => {

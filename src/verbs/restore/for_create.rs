@@ -11,7 +11,7 @@ use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::backup::Reading;
-use crate::flags::ensemble::Wish;
+use crate::flags::ensemble::EnsembleFlags;
 use crate::flags::file::is_standard_input;
 use crate::plan::create::begin::in_the_way;
 use crate::verbs::restore::VERB;
@@ -26,11 +26,11 @@ pub(crate) async fn from_file(
     name: &EnsembleName,
     file: &Path,
     reading: &Reading,
-    wish: Wish,
+    desired: EnsembleFlags,
     timeout: Duration,
 ) -> Result<(Ensemble, String), Error> {
     let ui = context.ui;
-    let texts = [&wish.change.config_file, &wish.change.pod_template];
+    let texts = [&desired.change.config_file, &desired.change.pod_template];
     if is_standard_input(file) && texts.into_iter().flatten().any(|it| is_standard_input(it)) {
         return Err(Error::new(
             Kind::Usage,
@@ -39,7 +39,7 @@ pub(crate) async fn from_file(
     }
     let given = Given::new(ui, file, &reading.endpoint).await?;
     let unpacked = Unpacked::new(ui, &given, reading.allow_inexact)?;
-    let restored = first_disk(context, name, unpacked, wish, timeout).await;
+    let restored = first_disk(context, name, unpacked, desired, timeout).await;
     // The Role of `create` would not help.
     restored.map_err(|error| Error {
         lacks: None,
@@ -55,15 +55,18 @@ pub(crate) async fn first_disk(
     context: &Context<'_>,
     name: &EnsembleName,
     unpacked: Unpacked,
-    wish: Wish,
+    desired: EnsembleFlags,
     timeout: Duration,
 ) -> Result<(Ensemble, String), Error> {
     let ui = context.ui;
-    let ensemble = wish.over(unpacked.former(ui, name)?)?.founded_by_one();
+    let ensemble = desired.over(unpacked.former(ui, name)?)?.founded_by_one();
     let ensemble = unpacked.kept_by(ui, ensemble);
     ensemble.advice().iter().for_each(|it| ui.warning(it));
-    let survey = context.cluster.survey(name, |_| ensemble.clone()).await?;
-    if let Some(refusal) = in_the_way(&ensemble, &survey.ground) {
+    let preflight = context
+        .cluster
+        .preflight(name, |_| ensemble.clone())
+        .await?;
+    if let Some(refusal) = in_the_way(&ensemble, &preflight.existing) {
         return Err(refused(context, &ensemble, false, refusal));
     }
     if let Some(uuid) = context

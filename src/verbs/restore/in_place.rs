@@ -9,7 +9,7 @@ use tokio::time::Instant;
 
 use crate::cluster::change::announce::Relied;
 use crate::engine::Context;
-use crate::engine::refused::Doing;
+use crate::engine::refused::Attempt;
 use crate::engine::refused::RUN_AGAIN;
 use crate::engine::target::ours;
 use crate::engine::turn;
@@ -72,18 +72,18 @@ impl InPlace<'_> {
     /// With the data of a backup.
     pub(super) async fn restore(&self, backup: Unpacked) -> Result<Exit, Error> {
         let aim = Aim {
-            wish: Some(backup.file.sha256.clone()),
+            desired: Some(backup.file.sha256.clone()),
             ..Aim::of(Verb::Restore)
         };
         Box::pin(self.run(aim, Some(backup), "restore")).await
     }
 
     async fn run(&self, aim: Aim, backup: Option<Unpacked>, what: &str) -> Result<Exit, Error> {
-        let (context, doing) = (
+        let (context, attempt) = (
             self.context,
-            Doing {
+            Attempt {
                 what,
-                ..Doing::deletion()
+                ..Attempt::deletion()
             },
         );
         let seen = ours(context, self.name, what).await?;
@@ -94,7 +94,7 @@ impl InPlace<'_> {
             );
             return self.start(Some(uuid)).await;
         }
-        turn::check(context, &seen, &aim, &doing).await?;
+        turn::check(context, &seen, &aim, &attempt).await?;
         // It asks each time: the servers may have served since.
         let seeded = seen
             .change
@@ -109,7 +109,7 @@ impl InPlace<'_> {
             let cost = before::of_going_on(self.backs_up(&seen));
             self.ask_and_back_up(&aim, &seen, &cost).await?;
         }
-        let taken = turn::take(context, self.name, &aim, Relied::All, &doing).await?;
+        let taken = turn::take(context, self.name, &aim, Relied::All, &attempt).await?;
         let work = async {
             let now = ours(context, self.name, what).await?;
             if seeded.is_none() {

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use crate::cluster::Fault;
-use crate::cluster::change::making::Making;
+use crate::cluster::change::making::ApplyOptions;
 use crate::cluster::change::restore::site::Found;
 use crate::cluster::server::asking::Asking;
 use crate::engine::identity::new_uuid;
@@ -62,7 +62,10 @@ impl Seeding<'_> {
         // Of two runs of the same command, the later one goes on.
         self.taken.becomes(self.taken.change()).await?;
         // Servers with empty disks must join, and found nothing.
-        context.cluster.seal(ensemble, Making::default()).await?;
+        context
+            .cluster
+            .seal(ensemble, ApplyOptions::default())
+            .await?;
         self.fill.end().await?;
         let mut last = None;
         loop {

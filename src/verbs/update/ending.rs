@@ -4,7 +4,7 @@
 use std::cell::RefCell;
 
 use crate::cluster::change::compare::By;
-use crate::cluster::change::intent::Set;
+use crate::cluster::change::intent::Written;
 use crate::cluster::server::asking::Asking;
 use crate::engine::Context;
 use crate::engine::target::gone;
@@ -18,21 +18,21 @@ use crate::poll;
 use crate::verbs::update::args::UpdateArgs;
 use crate::verbs::update::go_on;
 
-/// Records that all servers run the wished intent, which must not have changed in the meantime.
+/// Records that all servers run the desired intent, which must not have changed in the meantime.
 ///
 /// # Errors
 /// Someone else has changed the intent or the StatefulSets; a fault; the deadline.
 pub(super) async fn end(
     context: &Context<'_>,
     args: &UpdateArgs,
-    wish: &Ensemble,
+    desired: &Ensemble,
     seen: &mut Observed,
 ) -> Result<(), Error> {
     if !seen.updating {
         return Ok(());
     }
     let force = args.force_conflicts;
-    let compared = context.cluster.compare(wish, By::DryRun { force });
+    let compared = context.cluster.compare(desired, By::DryRun { force });
     let compared = Box::pin(compared).await?;
     if compared.iter().any(|it| it.template.is_some()) {
         return Err(changed(context, args));
@@ -40,11 +40,11 @@ pub(super) async fn end(
     let (looked, passing) = (RefCell::new(seen.clone()), Passing::default());
     let ended = poll::until(args.how.timeout, || async {
         let last = looked.borrow().clone();
-        let set = passing.tried(context.cluster.end_update(&last, wish).await.map(Some))?;
-        if set == Some(Set::Stale) {
-            looked.replace(look(context, args, wish).await?);
+        let set = passing.tried(context.cluster.end_update(&last, desired).await.map(Some))?;
+        if set == Some(Written::Stale) {
+            looked.replace(look(context, args, desired).await?);
         }
-        Ok::<_, Error>((set == Some(Set::Done)).then_some(()))
+        Ok::<_, Error>((set == Some(Written::Done)).then_some(()))
     });
     let ended = ended.await.map_err(|error| passing.behind(error));
     ended.map_err(|error| match error.kind {
@@ -55,16 +55,16 @@ pub(super) async fn end(
     Ok(())
 }
 
-/// The current state, which must still be as wished.
+/// The current state, which must still be as desired.
 async fn look(
     context: &Context<'_>,
     args: &UpdateArgs,
-    wish: &Ensemble,
+    desired: &Ensemble,
 ) -> Result<Observed, Error> {
     let now = context.cluster.observe(&args.name, Asking::default());
     let now = Box::pin(now).await?;
     let now = now.ok_or_else(|| gone(context, &args.name))?;
-    if now.ensemble() == Some(wish) {
+    if now.ensemble() == Some(desired) {
         Ok(now)
     } else {
         Err(refused(context, args, &Refusal::Overtaken.to_string()))

@@ -11,12 +11,18 @@ use crate::flags::parse::check_release;
 ///
 /// # Errors
 /// The release is too old.
-pub(crate) fn check(context: &Context<'_>, seen: &Observed, wish: &Ensemble) -> Result<(), Error> {
-    let changes = seen.ensemble().is_some_and(|have| have.image != wish.image);
-    let Some(to) = Version::of_image(&wish.image).filter(|_| changes) else {
+pub(crate) fn check(
+    context: &Context<'_>,
+    seen: &Observed,
+    desired: &Ensemble,
+) -> Result<(), Error> {
+    let changes = seen
+        .ensemble()
+        .is_some_and(|have| have.image != desired.image);
+    let Some(to) = Version::of_image(&desired.image).filter(|_| changes) else {
         return Ok(());
     };
-    check_release(&wish.image)?;
+    check_release(&desired.image)?;
     if let Some(from) = newest(seen).filter(|from| to < *from) {
         context.ui.warning(&format!(
             "{from} -> {to} is a downgrade: between 3.8 and 3.9 it loses no data, but settings that {to} does not know must be removed first"

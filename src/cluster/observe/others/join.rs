@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use crate::cluster::observe::assemble::join_one;
-use crate::cluster::observe::lists::World;
+use crate::cluster::observe::lists::Lists;
 use crate::cluster::observe::others::kept::Sets;
 use crate::cluster::observe::others::lists::count;
 use crate::cluster::observe::others::lists::is_same;
@@ -157,9 +157,9 @@ pub(super) fn numbered(pod: &str) -> (&str, usize) {
 
 fn observed(group: Group) -> Observed {
     let name = group.pods.first().map_or("", |pods| pods.name.as_str());
-    let (world, probes) = (World::default(), BTreeMap::new());
+    let (listed, probes) = (Lists::default(), BTreeMap::new());
     let name = EnsembleName::of_another(name);
-    let mut seen = join_one(&world, &group.namespace, name, &probes);
+    let mut seen = join_one(&listed, &group.namespace, name, &probes);
     seen.created = group.created;
     let lists = group.asked().filter_map(Asked::list).cloned();
     let lists: Vec<Membership> = lists.collect();

@@ -2,11 +2,11 @@
 
 use super::*;
 use crate::ensemble::Size;
-use crate::ensemble::ground;
-use crate::ensemble::ground::KeptDisk;
-use crate::ensemble::ground::Stranger;
+use crate::ensemble::existing;
+use crate::ensemble::existing::KeptDisk;
+use crate::ensemble::existing::Stranger;
 
-fn wish(replicas: u8) -> Ensemble {
+fn of(replicas: u8) -> Ensemble {
     Ensemble {
         replicas: Size::try_from(replicas).unwrap(),
         ..Ensemble::new("zk".parse().unwrap())
@@ -19,8 +19,8 @@ fn ids(ids: impl IntoIterator<Item = u8>) -> BTreeSet<ServerId> {
         .collect()
 }
 
-fn empty() -> Ground {
-    Ground {
+fn empty() -> Existing {
+    Existing {
         change: None,
         intent: Intent::Absent,
         sealed: false,
@@ -32,14 +32,14 @@ fn empty() -> Ground {
 }
 
 /// What `delete` leaves of an ensemble of `voters`, with the disks of `left`.
-fn remains(voters: u8, left: &[u8], founded: bool) -> Ground {
+fn remains(voters: u8, left: &[u8], founded: bool) -> Existing {
     let disk = KeptDisk {
         founded: founded.then(|| "u".to_owned()),
         voters: if founded { ids(1..=voters) } else { ids([]) },
         ..KeptDisk::default()
     };
-    Ground {
-        identity: Some(ground::Identity {
+    Existing {
+        identity: Some(existing::Identity {
             uuid: "u".to_owned(),
             founders: ids(1..=voters),
         }),
@@ -53,7 +53,7 @@ fn remains(voters: u8, left: &[u8], founded: bool) -> Ground {
 
 #[test]
 fn on_free_ground_a_new_identity() {
-    let begin = begin(&wish(3), &empty()).unwrap();
+    let begin = begin(&of(3), &empty()).unwrap();
     let expected = Begin {
         identity: Identity::New,
         seal_first: false,
@@ -66,17 +66,17 @@ fn on_free_ground_a_new_identity() {
 /// Its disk looks like one of a founded ensemble's before it has all data.
 #[test]
 fn a_disk_that_is_being_restored_is_waited_for() {
-    let mut ground = remains(1, &[1], true);
-    ground
+    let mut found = remains(1, &[1], true);
+    found
         .claims
         .values_mut()
         .for_each(|disk| disk.restoring = true);
-    assert_eq!(begin(&wish(1), &ground), Err(Refusal::Restoring));
+    assert_eq!(begin(&of(1), &found), Err(Refusal::Restoring));
 }
 
 #[test]
 fn things_of_others_are_in_the_way() {
-    let strangers = Ground {
+    let strangers = Existing {
         strangers: vec![Stranger {
             kind: "Service".to_owned(),
             name: "zk-client".to_owned(),
@@ -84,33 +84,33 @@ fn things_of_others_are_in_the_way() {
         ..empty()
     };
     assert_eq!(
-        begin(&wish(3), &strangers).unwrap_err().to_string(),
+        begin(&of(3), &strangers).unwrap_err().to_string(),
         "Service zk-client already exists, but is not part of this ensemble"
     );
-    let rivals = Ground {
+    let rivals = Existing {
         rivals: vec!["Service a".to_owned()],
         ..empty()
     };
-    assert!(matches!(begin(&wish(3), &rivals), Err(Refusal::Rivals(_))));
+    assert!(matches!(begin(&of(3), &rivals), Err(Refusal::Rivals(_))));
 }
 
 #[test]
 fn the_same_wish_goes_on_and_another_is_refused_with_the_difference() {
-    let half_made = Ground {
-        intent: Intent::Known(Box::new(wish(3))),
+    let half_made = Existing {
+        intent: Intent::Known(Box::new(of(3))),
         ..empty()
     };
-    assert_eq!(begin(&wish(3), &half_made).unwrap().identity, Identity::New);
-    let refusal = begin(&wish(5), &half_made).unwrap_err();
+    assert_eq!(begin(&of(3), &half_made).unwrap().identity, Identity::New);
+    let refusal = begin(&of(5), &half_made).unwrap_err();
     assert!(
         matches!(refusal, Refusal::Different(differences) if differences[0].field == "replicas")
     );
-    let unreadable = Ground {
+    let unreadable = Existing {
         intent: Intent::Unreadable("x".to_owned()),
         ..empty()
     };
     assert!(matches!(
-        begin(&wish(3), &unreadable),
+        begin(&of(3), &unreadable),
         Err(Refusal::Unreadable(_))
     ));
 }
@@ -123,7 +123,7 @@ fn founded_disks_are_taken_back_by_a_majority_and_sealed_first() {
             let left: Vec<u8> = (1..=voters)
                 .filter(|id| mask & (1 << (id - 1)) != 0)
                 .collect();
-            let outcome = begin(&wish(voters), &remains(voters, &left, true));
+            let outcome = begin(&of(voters), &remains(voters, &left, true));
             match outcome {
                 Ok(begin) => {
                     assert!(left.len() * 2 > usize::from(voters), "{left:?} of {voters}");
@@ -147,10 +147,10 @@ fn founded_disks_are_taken_back_by_a_majority_and_sealed_first() {
 
 #[test]
 fn a_mark_on_a_single_disk_seals_even_if_the_intent_is_there() {
-    let mut ground = remains(3, &[1, 2, 3], false);
-    ground.intent = Intent::Known(Box::new(wish(3)));
-    assert!(!begin(&wish(3), &ground).unwrap().seal_first);
-    ground.claims.insert(
+    let mut found = remains(3, &[1, 2, 3], false);
+    found.intent = Intent::Known(Box::new(of(3)));
+    assert!(!begin(&of(3), &found).unwrap().seal_first);
+    found.claims.insert(
         ServerId::try_from(2).unwrap(),
         KeptDisk {
             founded: Some("u".to_owned()),
@@ -158,21 +158,21 @@ fn a_mark_on_a_single_disk_seals_even_if_the_intent_is_there() {
             ..KeptDisk::default()
         },
     );
-    assert!(begin(&wish(3), &ground).unwrap().seal_first);
-    ground.sealed = true;
-    assert!(!begin(&wish(3), &ground).unwrap().seal_first);
+    assert!(begin(&of(3), &found).unwrap().seal_first);
+    found.sealed = true;
+    assert!(!begin(&of(3), &found).unwrap().seal_first);
 }
 
 #[test]
 fn unfinished_disks_go_on_all_together_or_not_at_all() {
-    assert!(begin(&wish(3), &remains(3, &[1, 2, 3], false)).is_ok());
-    assert!(begin(&wish(3), &remains(3, &[], false)).is_ok());
+    assert!(begin(&of(3), &remains(3, &[1, 2, 3], false)).is_ok());
+    assert!(begin(&of(3), &remains(3, &[], false)).is_ok());
     assert!(matches!(
-        begin(&wish(3), &remains(3, &[1, 3], false)),
+        begin(&of(3), &remains(3, &[1, 3], false)),
         Err(Refusal::Unfinished { .. })
     ));
     assert!(matches!(
-        begin(&wish(5), &remains(3, &[1, 2, 3], false)),
+        begin(&of(5), &remains(3, &[1, 2, 3], false)),
         Err(Refusal::OtherSize { .. })
     ));
 }
@@ -180,14 +180,14 @@ fn unfinished_disks_go_on_all_together_or_not_at_all() {
 /// A scale from 5 to 3 had removed server 4, and not yet the leader, when all was deleted.
 #[test]
 fn kept_disks_of_a_scale_that_was_cut_off() {
-    let mut ground = remains(5, &[1, 2, 3, 5], true);
-    for disk in ground.claims.values_mut() {
+    let mut found = remains(5, &[1, 2, 3, 5], true);
+    for disk in found.claims.values_mut() {
         disk.voters = ids([1, 2, 3, 5]);
     }
-    let begun = begin(&wish(5), &ground).unwrap();
+    let begun = begin(&of(5), &found).unwrap();
     assert!(begun.seal_first && begun.lost.is_empty());
     for size in [3, 4, 6] {
-        let refused = begin(&wish(size), &ground);
+        let refused = begin(&of(size), &found);
         assert!(matches!(refused, Err(Refusal::OtherSize { .. })), "{size}");
     }
 }
@@ -195,83 +195,83 @@ fn kept_disks_of_a_scale_that_was_cut_off() {
 #[test]
 fn kept_disks_want_their_own_size_and_no_ephemeral_ensemble() {
     assert!(matches!(
-        begin(&wish(5), &remains(3, &[1, 2, 3], true)),
+        begin(&of(5), &remains(3, &[1, 2, 3], true)),
         Err(Refusal::OtherSize { .. })
     ));
     let ephemeral = Ensemble {
         storage: crate::ensemble::intent::Storage::Ephemeral,
-        ..wish(3)
+        ..of(3)
     };
     assert!(matches!(
         begin(&ephemeral, &remains(3, &[1, 2, 3], true)),
         Err(Refusal::Ephemeral(_))
     ));
-    let sealed = Ground {
+    let sealed = Existing {
         sealed: true,
         ..empty()
     };
     assert!(matches!(
-        begin(&wish(3), &sealed),
+        begin(&of(3), &sealed),
         Err(Refusal::DisksGone { .. })
     ));
 }
 
 #[test]
 fn a_lost_secret_is_made_again_from_the_disks_or_not_at_all() {
-    let mut ground = remains(3, &[1, 2, 3], true);
-    ground.identity = None;
+    let mut found = remains(3, &[1, 2, 3], true);
+    found.identity = None;
     assert_eq!(
-        begin(&wish(3), &ground).unwrap().identity,
+        begin(&of(3), &found).unwrap().identity,
         Identity::Restore("u".to_owned())
     );
-    ground
+    found
         .claims
         .get_mut(&ServerId::try_from(1).unwrap())
         .unwrap()
         .founded = Some("v".to_owned());
-    assert!(matches!(begin(&wish(3), &ground), Err(Refusal::Mixed(_))));
-    let unmarked = Ground {
+    assert!(matches!(begin(&of(3), &found), Err(Refusal::Mixed(_))));
+    let unmarked = Existing {
         identity: None,
         ..remains(3, &[1, 2, 3], false)
     };
-    assert_eq!(begin(&wish(3), &unmarked), Err(Refusal::IdentityGone));
+    assert_eq!(begin(&of(3), &unmarked), Err(Refusal::IdentityGone));
 }
 
 /// As `kubectl apply` of the printed manifests leaves it; and the same once it had a quorum.
 #[test]
 fn applied_without_its_secret_it_is_finished_with_a_new_identity() {
-    let applied = Ground {
-        intent: Intent::Known(Box::new(wish(3))),
+    let applied = Existing {
+        intent: Intent::Known(Box::new(of(3))),
         identity: None,
         ..remains(3, &[1, 2, 3], false)
     };
-    assert_eq!(begin(&wish(3), &applied).unwrap().identity, Identity::New);
-    let sealed = Ground {
+    assert_eq!(begin(&of(3), &applied).unwrap().identity, Identity::New);
+    let sealed = Existing {
         sealed: true,
         ..applied
     };
-    assert_eq!(begin(&wish(3), &sealed), Err(Refusal::IdentityGone));
+    assert_eq!(begin(&of(3), &sealed), Err(Refusal::IdentityGone));
 }
 
 #[test]
 fn a_name_alone_means_the_ensemble_that_is_there() {
-    let there = Intent::Known(Box::new(wish(5)));
-    assert_eq!(meant(&wish(3), true, &there), wish(5));
-    assert_eq!(meant(&wish(3), false, &there), wish(3));
-    assert_eq!(meant(&wish(3), true, &Intent::Absent), wish(3));
+    let there = Intent::Known(Box::new(of(5)));
+    assert_eq!(meant(&of(3), true, &there), of(5));
+    assert_eq!(meant(&of(3), false, &there), of(3));
+    assert_eq!(meant(&of(3), true, &Intent::Absent), of(3));
 }
 
 /// What an interrupted `delete --delete-data` leaves; and disks that were recreated, empty, after the others were marked.
 #[test]
 fn a_founded_ensemble_without_a_majority_of_its_disks_is_refused_even_if_its_intent_is_there() {
-    let there = Intent::Known(Box::new(wish(3)));
-    let cut_off = Ground {
+    let there = Intent::Known(Box::new(of(3)));
+    let cut_off = Existing {
         intent: there.clone(),
         sealed: true,
         ..empty()
     };
     assert!(matches!(
-        begin(&wish(3), &cut_off),
+        begin(&of(3), &cut_off),
         Err(Refusal::DisksGone { .. })
     ));
     let mut made_again = remains(3, &[1, 2, 3], true);
@@ -279,19 +279,19 @@ fn a_founded_ensemble_without_a_majority_of_its_disks_is_refused_even_if_its_int
         made_again.claims.insert(id, KeptDisk::default());
     }
     assert!(matches!(
-        begin(&wish(3), &made_again),
+        begin(&of(3), &made_again),
         Err(Refusal::DisksGone { .. })
     ));
     made_again.intent = there;
     assert!(
-        begin(&wish(3), &made_again).is_ok(),
+        begin(&of(3), &made_again).is_ok(),
         "marks may be half written"
     );
     let ephemeral = Ensemble {
         storage: crate::ensemble::intent::Storage::Ephemeral,
-        ..wish(3)
+        ..of(3)
     };
-    let there = Ground {
+    let there = Existing {
         intent: Intent::Known(Box::new(ephemeral.clone())),
         sealed: true,
         ..empty()

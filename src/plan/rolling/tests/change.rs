@@ -21,7 +21,7 @@ impl Change {
 
     pub(crate) fn did(&mut self, step: &Step) {
         match step {
-            Step::Wish { .. } => self.changes.intent.clear(),
+            Step::WriteIntent { .. } => self.changes.intent.clear(),
             Step::Grow { .. } => self.changes.disks = None,
             Step::Apply { .. } => {
                 self.changes.objects = Vec::new();
@@ -33,10 +33,10 @@ impl Change {
 
     pub(crate) fn check(&self, seen: &Observed, step: &Step) -> Verdict {
         match step {
-            Step::Wish { changes, wish } => {
+            Step::WriteIntent { changes, desired } => {
                 let rest = !self.changes.intent.is_empty() && *changes == self.changes.intent;
                 holds(rest, "the intent is written once")?;
-                let wished = self.changes.wish.as_ref() == Some(wish);
+                let wished = self.changes.desired.as_ref() == Some(desired);
                 holds(wished, "what is written is what is wished")
             }
             Step::Grow { servers, size } => {
@@ -61,7 +61,7 @@ impl Change {
     }
 
     fn is_intended(&self, seen: &Observed) -> Verdict {
-        let same = seen.ensemble() == self.changes.wish.as_deref();
+        let same = seen.ensemble() == self.changes.desired.as_deref();
         holds(same, "what is done is intended")
     }
 

@@ -16,7 +16,7 @@ impl World {
         let late = self.pace.late;
         match step {
             Step::Seal => self.seal(),
-            Step::Wish { wish, .. } => self.seen.intent = Intent::Known(wish.clone()),
+            Step::WriteIntent { desired, .. } => self.seen.intent = Intent::Known(desired.clone()),
             Step::Grow { servers, .. } => self.small.retain(|id| !servers.contains(id)),
             Step::Apply { servers, same, .. } => self.apply(servers.union(same)),
             Step::Mark { servers } => {

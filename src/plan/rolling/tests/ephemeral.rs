@@ -61,11 +61,11 @@ fn of_one_or_two_nobody_is_restarted() {
 #[test]
 fn of_one_the_intent_may_change() {
     let mut world = ephemeral(World::new(goal(1, 0), id(1)));
-    let wish = Ensemble {
+    let desired = Ensemble {
         network_policy: true,
         ..world.intent().clone()
     };
-    arrive(&Order::Update(Box::new(wish)), &mut world);
+    arrive(&Order::Update(Box::new(desired)), &mut world);
 }
 
 /// One that was down when it began, and serves now.

@@ -82,10 +82,10 @@ fn the_way_back_is_foretold() {
     beginnings(4, 61, |start| {
         let mut world = start.world();
         let back = update_to(&world.intent().image.clone(), &world);
-        let Order::Update(wish) = update_to(NEWER, &world) else {
+        let Order::Update(desired) = update_to(NEWER, &world) else {
             unreachable!()
         };
-        world.seen.intent = Intent::Known(wish);
+        world.seen.intent = Intent::Known(desired);
         for server in world.servers.values_mut() {
             NEWER.clone_into(&mut server.template.image);
         }

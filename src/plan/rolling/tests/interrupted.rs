@@ -114,12 +114,14 @@ fn cut_off_in_the_middle_of_a_step() {
 fn cut_off_between_two_objects() {
     let mut world = World::new(goal(5, 1), id(3));
     let order = update_to(NEWER, &world);
-    let Order::Update(wish) = &order else { return };
-    world.seen.intent = Intent::Known(wish.clone());
+    let Order::Update(desired) = &order else {
+        return;
+    };
+    world.seen.intent = Intent::Known(desired.clone());
     let before = world.clone();
     for server in [2, 5] {
         let server = world.servers.get_mut(&id(server)).unwrap();
-        server.renew(1, |template| template.image.clone_from(&wish.image));
+        server.renew(1, |template| template.image.clone_from(&desired.image));
     }
     world.show();
     arrive(&order, &mut world);

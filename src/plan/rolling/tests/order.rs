@@ -85,9 +85,9 @@ impl Order {
         assert!(missing(&world.seen).is_empty(), "{world:#?}");
         match self {
             Self::Restart(_) => {}
-            Self::Update(wish) => {
-                assert_eq!(world.intent(), &**wish);
-                assert_eq!(world.changes(wish), settled(wish), "{world:#?}");
+            Self::Update(desired) => {
+                assert_eq!(world.intent(), &**desired);
+                assert_eq!(world.changes(desired), settled(desired), "{world:#?}");
                 assert_eq!(self.again(world), Next::Done, "{world:#?}");
             }
             Self::Replace(_) => assert_eq!(self.again(world), Next::Done, "{world:#?}"),
@@ -104,10 +104,10 @@ impl Order {
     }
 }
 
-fn settled(wish: &Ensemble) -> Changes {
+fn settled(desired: &Ensemble) -> Changes {
     Changes {
-        have: Some(Box::new(wish.clone())),
-        wish: Some(Box::new(wish.clone())),
+        have: Some(Box::new(desired.clone())),
+        desired: Some(Box::new(desired.clone())),
         ..Changes::default()
     }
 }
@@ -134,13 +134,13 @@ pub(crate) fn once(before: &Servers, after: &World) {
 }
 
 impl World {
-    /// What differs from a wish, as a command would find it before its first step.
-    pub(crate) fn changes(&self, wish: &Ensemble) -> Changes {
-        let differs = |template: &Template| template.image != wish.image;
+    /// What differs from what is desired, as a command would find it before its first step.
+    pub(crate) fn changes(&self, desired: &Ensemble) -> Changes {
+        let differs = |template: &Template| template.image != desired.image;
         let renewed = self.servers.iter();
         let renewed = renewed.filter(|(_, server)| differs(&server.template));
         let comes_back = |server: &Server| {
-            let image = wish.image.clone();
+            let image = desired.image.clone();
             server.made_from
                 == Template {
                     image,
@@ -153,19 +153,19 @@ impl World {
             servers.into_iter().map(|(id, _)| *id).collect()
         };
         let (same, templates) = (ids(same), ids(templates));
-        let policy = self.policy != wish.network_policy;
+        let policy = self.policy != desired.network_policy;
         let mut objects: Vec<String> = policy
             .then(|| "networkpolicy/zk".to_owned())
             .into_iter()
             .collect();
         let sets = same.union(&templates);
         objects.extend(sets.map(|id| format!("statefulset/{id}")));
-        let intent = self.intent().differences(wish);
+        let intent = self.intent().differences(desired);
         let small = &self.small;
         Changes {
             left: BTreeSet::new(),
             have: self.seen.ensemble().cloned().map(Box::new),
-            wish: Some(Box::new(wish.clone())),
+            desired: Some(Box::new(desired.clone())),
             intent: intent.iter().map(ToString::to_string).collect(),
             objects,
             templates,
@@ -176,7 +176,7 @@ impl World {
 
     pub(crate) fn changes_of(&self, order: &Order) -> Changes {
         match order {
-            Order::Update(wish) => self.changes(wish),
+            Order::Update(desired) => self.changes(desired),
             _ => Changes::default(),
         }
     }

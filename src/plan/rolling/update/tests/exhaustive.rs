@@ -51,7 +51,7 @@ impl Case<'_> {
             }
         }
         if !self.intent {
-            world.seen.intent = Intent::Known(wish(&world));
+            world.seen.intent = Intent::Known(desired(&world));
         }
         let number = self.start.number;
         world.policy = number.is_multiple_of(2);
@@ -89,7 +89,7 @@ impl Case<'_> {
     fn check(&self) {
         let mut world = self.world();
         let before = world.servers.clone();
-        let mut plan = Plan::new(Order::Update(wish(&world)), &world);
+        let mut plan = Plan::new(Order::Update(desired(&world)), &world);
         match (plan.drive(&mut world), self.late(&plan.steps)) {
             (End::Stuck(Reason::Unsynced(id, _)), Some(late)) => assert_eq!(id, late),
             (End::Done, None) => {}
@@ -110,7 +110,7 @@ impl Case<'_> {
     }
 }
 
-fn wish(world: &World) -> Box<Ensemble> {
+fn desired(world: &World) -> Box<Ensemble> {
     Box::new(Ensemble {
         image: NEWER.to_owned(),
         network_policy: true,

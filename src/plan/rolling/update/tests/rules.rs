@@ -173,7 +173,7 @@ fn who_is_overtaken_is_told() {
     let mut world = world();
     let mut plan = Plan::new(update_to(NEWER, &world), &world);
     assert_eq!(plan.turn(&mut world), None);
-    assert!(matches!(plan.steps[..], [Step::Wish { .. }]));
+    assert!(matches!(plan.steps[..], [Step::WriteIntent { .. }]));
     let mut theirs = world.intent().clone();
     "zookeeper:3.9.6".clone_into(&mut theirs.image);
     world.seen.intent = Intent::Known(Box::new(theirs));
@@ -227,7 +227,7 @@ fn done_is_what_the_servers_say() {
     // Another run continues it, and waits for the same.
     let settled = Changes {
         have: world.seen.ensemble().cloned().map(Box::new),
-        wish: world.seen.ensemble().cloned().map(Box::new),
+        desired: world.seen.ensemble().cloned().map(Box::new),
         ..Changes::default()
     };
     world.seen.updating = true;

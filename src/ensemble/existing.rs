@@ -11,7 +11,7 @@ use crate::ensemble::observed::Intent;
 
 /// Everything that `create` looks at before it touches anything.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Ground {
+pub struct Existing {
     /// The intent of the ensemble that has this name.
     pub intent: Intent,
     /// The change that is announced of it.
@@ -28,7 +28,7 @@ pub struct Ground {
     pub rivals: Vec<String>,
 }
 
-impl Ground {
+impl Existing {
     /// Whether an ensemble of this name has had a quorum that was seen: it may hold what was written.
     pub(crate) fn is_founded(&self) -> bool {
         self.sealed || self.claims.values().any(|disk| disk.founded.is_some())
