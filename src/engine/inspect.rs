@@ -25,6 +25,7 @@ use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Maker;
 use crate::ensemble::observed::inspection::AdminReport;
+use crate::ensemble::observed::inspection::Unseen;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
 use crate::manifest;
@@ -38,7 +39,7 @@ const MOST: usize = 200;
 const LONGEST: Duration = Duration::from_secs(3);
 
 /// How many children a znode may have for them to be looked at, too: a server refuses the list of very many.
-const LISTED: i32 = 1_000;
+const LISTED: usize = 1_000;
 
 /// How deep: the root's children are 1.
 const DEEPEST: usize = 2;
@@ -148,22 +149,22 @@ async fn near_the_root(session: &mut Opened) -> Result<Znodes, SessionError> {
     let mut next = VecDeque::from([("/".to_owned(), 0)]);
     while let Some((path, depth)) = next.pop_front() {
         if znodes.seen.len() == MOST || until < Instant::now() {
-            znodes.unseen += 1 + next.len();
+            znodes.unseen.push(Unseen::Rest);
             break;
         }
         let stat = match allowed(session.exists(&path).await)? {
             Some(Some(stat)) => stat,
             Some(None) => continue,
             None => {
-                znodes.unseen += 1;
+                znodes.unseen.push(Unseen::Forbidden(path));
                 continue;
             }
         };
         let children = usize::try_from(stat.num_children).unwrap_or(0);
         if depth < DEEPEST && 0 < children {
-            match below(session, &path, &stat).await? {
-                Some(paths) => next.extend(paths.into_iter().map(|path| (path, depth + 1))),
-                None => znodes.unseen += children,
+            match below(session, &path, children).await? {
+                Ok(paths) => next.extend(paths.into_iter().map(|path| (path, depth + 1))),
+                Err(why) => znodes.unseen.push(why),
             }
         }
         let is_open = depth == 1 && is_open(session, &path).await?;
@@ -177,21 +178,24 @@ async fn near_the_root(session: &mut Opened) -> Result<Znodes, SessionError> {
     Ok(znodes)
 }
 
-/// The children's paths; none if they are too many, or may not be listed.
+/// The children's paths, or why they are not listed.
 async fn below(
     session: &mut Opened,
     path: &str,
-    stat: &Stat,
-) -> Result<Option<Vec<String>>, SessionError> {
-    if LISTED < stat.num_children {
-        return Ok(None);
+    children: usize,
+) -> Result<Result<Vec<String>, Unseen>, SessionError> {
+    if LISTED < children {
+        return Ok(Err(Unseen::Children(path.to_owned(), children)));
     }
     let above = path.trim_end_matches('/');
     let paths = |(names, _): (Vec<String>, Stat)| {
         let paths = names.iter().map(|name| format!("{above}/{name}"));
         paths.filter(|path| path != SYSTEM).collect()
     };
-    Ok(allowed(session.get_children2(path).await)?.map(paths))
+    match session.get_children2(path).await {
+        Err(SessionError::Server(Code::NoAuth)) => Ok(Err(Unseen::Forbidden(path.to_owned()))),
+        answer => Ok(Ok(allowed(answer)?.map(paths).unwrap_or_default())),
+    }
 }
 
 /// Whether anyone may do more than read.

@@ -21,8 +21,12 @@ use crate::view::log::LastWords;
 /// The words before the message, among which the level is: date, time, `[myid:1]`, a dash (the image's `logback.xml`).
 const WORDS_BEFORE: usize = 6;
 
-/// What the AdminServer's Jetty warns of whenever a server starts.
-const AT_EVERY_START: [&str; 2] = ["contextPath", "has uncovered http methods"];
+/// What a server and its AdminServer's Jetty warn of whenever they start.
+const AT_EVERY_START: [&str; 3] = [
+    "maxCnxns is not configured",
+    "contextPath",
+    "has uncovered http methods",
+];
 
 /// How much of a log is read to find the last warnings and errors.
 const READ: i64 = 100;

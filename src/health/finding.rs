@@ -3,9 +3,7 @@
 use schemars::JsonSchema;
 
 use crate::ensemble::Observed;
-use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
-use crate::ensemble::intent::heap;
 
 /// How grave a finding is, the gravest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, JsonSchema)]
@@ -60,19 +58,4 @@ pub(crate) fn create_again(seen: &Observed) -> String {
 /// A command for the ensemble's namespace: `kubectl scale statefulset zk-server-1 --replicas 1 -n default`.
 pub(crate) fn in_namespace(seen: &Observed, command: &str) -> String {
     format!("{command} -n {}", seen.namespace)
-}
-
-/// The command that doubles the servers' memory and heap. None while an update is unfinished, or if the JVM's flags set the heap.
-pub(crate) fn more_memory(seen: &Observed) -> Option<String> {
-    let ensemble = seen
-        .ensemble()
-        .filter(|it| !seen.updating && heap::given(&it.jvm_flags).is_none())?;
-    let twice = |size: &Quantity| Quantity::of_mebibytes(2 * size.mebibytes());
-    let heap = ensemble
-        .heap
-        .as_ref()
-        .map(|it| format!(" --heap {}", twice(it)));
-    let (memory, heap) = (twice(&ensemble.memory), heap.unwrap_or_default());
-    let update = format!("kubectl zk update {} --memory {memory}{heap}", seen.name);
-    Some(in_namespace(seen, &update))
 }

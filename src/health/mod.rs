@@ -5,6 +5,7 @@
 
 pub mod checks;
 pub mod finding;
+mod limits;
 pub mod review;
 pub mod rule;
 pub mod verdict;

@@ -11,11 +11,11 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::right::each_once;
 use crate::ensemble::right::listed;
-use crate::ensemble::text::count;
 use crate::ensemble::text::servers;
 use crate::health::checks::GROUPS;
 use crate::health::checks::admins::shared_transaction;
 use crate::health::checks::objects::is_settled;
+use crate::health::checks::znodes::left_out;
 use crate::health::finding::Finding;
 use crate::health::rule::Group;
 use crate::health::rule::Rule;
@@ -116,11 +116,7 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
         Source::Latencies => silent(&has_no_latencies, "did not report it"),
         Source::Znodes => match &seen.znodes {
             Fact::Unknown => Some("the znodes could not be looked at".to_owned()),
-            Fact::Known(znodes) if 0 < znodes.unseen => {
-                let looked = count(znodes.seen.len(), "znode");
-                Some(format!("only {looked} could be looked at"))
-            }
-            Fact::Known(_) => None,
+            Fact::Known(znodes) => left_out(znodes),
         },
         Source::Admins => silent(
             &|it| it.answer().is_some() && report(it).is_none(),

@@ -250,20 +250,20 @@ async fn znodes_that_anyone_may_change() {
     });
     let said = world.zk("check zk").await;
     assert!(said.stdout.contains(wanted), "{said}");
-    let unknown = "too large for its clients: only 3 znodes could be looked at";
+    let unknown = "too large for its clients: the ACL of /a forbids reading it\n";
     assert!(said.stdout.contains(unknown), "{said}");
     // There are more than are looked at.
     let many = (0..300).map(|number| format!("/app/{number}"));
     world.zoo.tree(|tree| tree.nodes.extend(many));
     let said = world.zk("check zk").await;
-    let unknown =
-        "no znode near the root is too large for its clients: only 200 znodes could be looked at";
+    let unknown = "forbids reading it; only 200 znodes could be looked at";
     assert!(said.stdout.contains(unknown), "{said}");
     let many = (0..1100).map(|number| format!("/{number}"));
     world.zoo.tree(|tree| tree.nodes.extend(many));
     let said = world.zk("check zk").await;
     assert!(
-        said.stdout.contains("only 1 znode could be looked at"),
+        said.stdout
+            .contains(": / has 1102 children, which were not listed"),
         "{said}"
     );
 }

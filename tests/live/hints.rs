@@ -236,6 +236,7 @@ fn each_is_healed_by_what_is_printed() {
     what_others_added_goes(&zk);
     a_finalizer_is_told(&zk);
     a_second_replica_goes(&zk);
+    memory_that_was_cut_is_given_back(&zk);
     zk.verify(&written);
     everything_is_gone(&zk);
     zk.verify(&written);
@@ -308,6 +309,20 @@ fn a_second_replica_goes(zk: &Ensemble<'_>) {
     zk.namespace.kubectl(&scale).ok();
     let told = gravest(zk);
     assert_eq!(told["id"], "scaled");
+    typed(told["fix"].as_str().unwrap());
+    zk.await_healthy();
+}
+
+/// The first command that is printed must not fail on the field that someone else owns now.
+fn memory_that_was_cut_is_given_back(zk: &Ensemble<'_>) {
+    typed(&format!(
+        "kubectl set resources statefulset zk-server-1 --limits=memory=24Mi --requests=memory=24Mi -n {}",
+        zk.namespace.name
+    ));
+    zk.namespace.kubectl(&["delete", "pod", &zk.pod(1)]).ok();
+    let told = await_some("the limit is named", || {
+        Some(gravest(zk)).filter(|it| it["message"].to_string().contains("its pod has 24Mi"))
+    });
     typed(told["fix"].as_str().unwrap());
     zk.await_healthy();
 }

@@ -120,6 +120,8 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
             .map(|it| containers::mounts(spec, it))
             .unwrap_or_default(),
         has_no_probe: container.is_some_and(|it| it.readiness_probe.is_none()),
+        cpu_limit: container.and_then(|it| containers::limit(it, "cpu")),
+        memory_limit: container.and_then(|it| containers::limit(it, "memory")),
         client_port: None,
         tls: None,
         node: spec.node_name.clone(),

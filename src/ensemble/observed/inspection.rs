@@ -10,8 +10,19 @@ use crate::ensemble::Zxid;
 pub struct Znodes {
     /// Those that were looked at.
     pub seen: Vec<Znode>,
-    /// How many are known that were not: there are too many, or they may not be listed.
-    pub unseen: usize,
+    /// Why others were not, in the order in which they were met.
+    pub unseen: Vec<Unseen>,
+}
+
+/// Why znodes were not looked at.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Unseen {
+    /// The ACL of this path forbids it.
+    Forbidden(String),
+    /// This path has so many children that they were not listed.
+    Children(String, usize),
+    /// The look reached its limit of znodes or of time.
+    Rest,
 }
 
 /// A node of ZooKeeper's data.

@@ -1,5 +1,6 @@
 //! What Kubernetes says of a server's pod. Knows nothing of what the server says.
 
+use crate::ensemble::Quantity;
 use crate::ensemble::observed::tls;
 
 /// A server's pod.
@@ -17,6 +18,10 @@ pub struct Pod {
     pub mounts: Vec<String>,
     /// Whether its server has no readiness probe.
     pub has_no_probe: bool,
+    /// The CPU limit of its server, which a `LimitRange` or a webhook may have set.
+    pub cpu_limit: Option<Quantity>,
+    /// The memory limit of its server.
+    pub memory_limit: Option<Quantity>,
     /// Its container with the server.
     pub container: String,
     /// Where that serves clients, if another tool made it: not all do so at 2181.

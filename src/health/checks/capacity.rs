@@ -5,6 +5,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Monitor;
+use crate::ensemble::text::count;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -155,8 +156,8 @@ fn recent_election(seen: &Observed) -> Vec<Case> {
     };
     let case = |(id, serves): (ServerId, i64)| {
         let what = format!(
-            "server {id} has served for {} minutes only, but has run for longer: it had no leader before{}",
-            serves / 60,
+            "server {id} has served for only {}, but has run for longer: it had no leader before{}",
+            count(serves / 60, "minute"),
             started_then(seen, seen.now - serves).unwrap_or_default()
         );
         let logs = format!("kubectl zk logs {} --since 1h --grep ELECTION", seen.name);

@@ -22,7 +22,7 @@ mod surroundings;
 #[cfg(test)]
 mod tests;
 mod volumes;
-mod znodes;
+pub(super) mod znodes;
 
 use crate::health::rule::Group;
 use crate::health::rule::Rule;

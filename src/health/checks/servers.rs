@@ -7,7 +7,6 @@ use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Version;
-use crate::ensemble::observed::End;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::quorum::Unverified;
@@ -15,7 +14,7 @@ use crate::ensemble::observed::stage::Stage;
 use crate::ensemble::text::servers;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
-use crate::health::finding::more_memory;
+use crate::health::limits;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -41,14 +40,10 @@ fn not_serving(seen: &Observed) -> Vec<Case> {
         } else {
             Severity::Warning
         };
-        let what = format!("server {}: {}", member.id, trouble.what);
-        let ended = member
-            .pod
-            .as_ref()
-            .filter(|pod| !pod.running && trouble.fix == Some(pod.logs()));
-        let end = ended.and_then(|pod| pod.last_end.as_ref());
-        let memory = more_memory(seen).filter(|_| end.is_some_and(End::lacked_memory));
-        let fix = memory.or_else(|| Some(in_namespace(seen, &trouble.fix?)));
+        let limit = limits::too_low(member, seen).unwrap_or_default();
+        let what = format!("server {}: {}{limit}", member.id, trouble.what);
+        let raise = limits::raise(member, &trouble, seen);
+        let fix = raise.or_else(|| Some(in_namespace(seen, &trouble.fix?)));
         // It is the leader that keeps it out.
         let fix = fix.filter(|_| !(seen.stalled && member.stage() == Stage::Looking));
         let case = Case::new(what).about([member.id]).mended_by(fix);
@@ -260,7 +255,7 @@ fn restarted(seen: &Observed) -> Vec<Case> {
             end.code,
             end.why()
         );
-        let fix = more_memory(seen).filter(|_| end.lacked_memory());
+        let fix = limits::memory_for(pod, seen).filter(|_| end.lacked_memory());
         let fix = fix.unwrap_or_else(|| in_namespace(seen, &pod.logs()));
         Some(Case::new(what).about([member.id]).mended_by(fix))
     });
@@ -295,3 +290,6 @@ fn times(count: i32) -> String {
         count => format!("{count} times"),
     }
 }
+
+#[cfg(test)]
+mod tests;

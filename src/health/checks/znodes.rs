@@ -2,8 +2,11 @@
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::inspection::Unseen;
 use crate::ensemble::observed::inspection::Znode;
+use crate::ensemble::observed::inspection::Znodes;
 use crate::ensemble::observed::trouble::max_buffer;
+use crate::ensemble::text::count;
 use crate::health::checks::capacity::part;
 use crate::health::finding::Severity;
 use crate::health::rule::Case;
@@ -77,6 +80,23 @@ fn open_znodes(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what)]
 }
 
+/// Why not all znodes near the root were looked at.
+pub(crate) fn left_out(znodes: &Znodes) -> Option<String> {
+    let why = |unseen: &Unseen| match unseen {
+        Unseen::Forbidden(path) => format!("the ACL of {path} forbids reading it"),
+        Unseen::Children(path, many) => {
+            format!("{path} has {many} children, which were not listed")
+        }
+        Unseen::Rest => format!(
+            "only {} could be looked at",
+            count(znodes.seen.len(), "znode")
+        ),
+    };
+    let mut all: Vec<String> = znodes.unseen.iter().take(NAMED).map(why).collect();
+    all.extend((NAMED < znodes.unseen.len()).then(|| "and more".to_owned()));
+    (!all.is_empty()).then(|| all.join("; "))
+}
+
 fn znodes(seen: &Observed) -> &[Znode] {
     match &seen.znodes {
         Fact::Known(znodes) => &znodes.seen,
@@ -88,7 +108,6 @@ fn znodes(seen: &Observed) -> &[Znode] {
 mod tests {
     use super::*;
     use crate::ensemble::observed::fixture;
-    use crate::ensemble::observed::inspection::Znodes;
     use crate::health::checks::tests::told;
 
     fn found(rule: &Rule, znodes: &[(&str, u64, u64, bool)]) -> Vec<String> {
@@ -101,7 +120,7 @@ mod tests {
         let mut seen = fixture::ensemble(3, 3);
         seen.znodes = Fact::Known(Znodes {
             seen: znodes.iter().map(znode).collect(),
-            unseen: 0,
+            unseen: Vec::new(),
         });
         told(rule, &seen)
     }

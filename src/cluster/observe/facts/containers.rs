@@ -7,10 +7,17 @@ use k8s_openapi::api::core::v1::PodSpec;
 use k8s_openapi::api::core::v1::PodStatus;
 use k8s_openapi::api::core::v1::Volume;
 
+use crate::ensemble::Quantity;
 use crate::ensemble::observed::Other;
 
 /// What the convention's container is called, before the id.
 pub(crate) const CONTAINER: &str = "zookeeper-server-";
+
+/// A container's limit of `cpu` or `memory`.
+pub(super) fn limit(container: &Container, resource: &str) -> Option<Quantity> {
+    let limits = container.resources.as_ref()?.limits.as_ref()?;
+    limits.get(resource)?.0.parse().ok()
+}
 
 /// What a container waits for while its turn has not come.
 const NOT_YET: [&str; 2] = ["PodInitializing", "ContainerCreating"];

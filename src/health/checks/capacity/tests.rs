@@ -111,7 +111,7 @@ fn elections() {
     assert_eq!(
         found(&RECENT_ELECTION, with(600)),
         [
-            "recent-election: server 1 has served for 10 minutes only, but has run for longer: it had no leader before [kubectl zk logs zk --since 1h --grep ELECTION -n default]"
+            "recent-election: server 1 has served for only 10 minutes, but has run for longer: it had no leader before [kubectl zk logs zk --since 1h --grep ELECTION -n default]"
         ]
     );
 }

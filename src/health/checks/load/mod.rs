@@ -11,7 +11,7 @@ use crate::health::checks::admins::reports;
 use crate::health::checks::capacity::monitored;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
-use crate::health::finding::more_memory;
+use crate::health::limits::more_memory;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;

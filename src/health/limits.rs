@@ -1,0 +1,93 @@
+//! Limits of memory and CPU that are too low for a server, and the commands that raise them. Must not know which rule asks.
+
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
+use crate::ensemble::intent::heap;
+use crate::ensemble::observed::End;
+use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::trouble::Trouble;
+use crate::health::finding::in_namespace;
+
+/// Below this many thousandths of a core, a server is too slow. It needs over a second of one core to start.
+const LEAST_CPU: i128 = 100;
+
+/// The limit that may be why a server is down, as the end of a sentence.
+pub(super) fn too_low(member: &Member, seen: &Observed) -> Option<String> {
+    if let Some(limit) = low_cpu(member) {
+        return Some(format!("; its CPU limit is only {limit}"));
+    }
+    let limit = out_of_memory(member)?.memory_limit.as_ref()?;
+    let desired = &seen.ensemble()?.memory;
+    (limit < desired).then(|| format!("; its pod has {limit}, not the ensemble's {desired}"))
+}
+
+/// The command that raises the limit for which a server is down. None if its trouble has a better command, or if its pod is
+/// ready: then the way to it may be what is slow.
+pub(super) fn raise(member: &Member, trouble: &Trouble, seen: &Observed) -> Option<String> {
+    if low_cpu(member).is_some() {
+        let is_down = !member.pod.as_ref()?.ready && !trouble.lasting;
+        return more_cpu(seen).filter(|_| is_down);
+    }
+    let pod = out_of_memory(member).filter(|pod| trouble.fix == Some(pod.logs()))?;
+    memory_for(pod, seen)
+}
+
+/// Reverts what someone else set, or gives the ensemble a limit that replaces a default. Never lowers the ensemble's own.
+fn more_cpu(seen: &Observed) -> Option<String> {
+    if others_set_resources(seen) {
+        return update(seen, "");
+    }
+    let ensemble = seen.ensemble()?;
+    let mut own = ensemble.cpu.iter().chain(&ensemble.cpu_limit);
+    update(seen, " --cpu-limit 500m").filter(|_| own.all(|it| it.millis() < LEAST_CPU))
+}
+
+/// The command for a pod that ran out of memory. If it has less than the ensemble asks for, asking for more does not help.
+pub(super) fn memory_for(pod: &Pod, seen: &Observed) -> Option<String> {
+    let desired = &seen.ensemble()?.memory;
+    if pod.memory_limit.as_ref().is_some_and(|it| it < desired) {
+        return update(seen, "").filter(|_| others_set_resources(seen));
+    }
+    more_memory(seen)
+}
+
+/// The command that doubles the heap, and the most memory that a server has. None while an update is unfinished, or if the JVM's
+/// flags set the heap.
+pub(super) fn more_memory(seen: &Observed) -> Option<String> {
+    let ensemble = seen.ensemble()?;
+    let pods = seen.members.values().filter_map(|it| it.pod.as_ref());
+    let limits = pods.filter_map(|pod| pod.memory_limit.as_ref());
+    let most = limits.fold(&ensemble.memory, Ord::max);
+    let twice = |size: &Quantity| Quantity::of_mebibytes(2 * size.mebibytes());
+    let heap = ensemble.heap.as_ref();
+    let heap = heap.map_or_else(String::new, |it| format!(" --heap {}", twice(it)));
+    update(seen, &format!(" --memory {}{heap}", twice(most)))
+        .filter(|_| heap::given(&ensemble.jvm_flags).is_none())
+}
+
+fn update(seen: &Observed, flags: &str) -> Option<String> {
+    let force = others_set_resources(seen).then_some(" --force-conflicts");
+    let (name, force) = (&seen.name, force.unwrap_or_default());
+    (!seen.updating).then(|| in_namespace(seen, &format!("kubectl zk update {name}{flags}{force}")))
+}
+
+fn others_set_resources(seen: &Observed) -> bool {
+    let mut parts = seen.foreign.iter().flat_map(|it| it.field.split('.'));
+    parts.any(|part| part == "resources")
+}
+
+/// The limit of a server that runs on a sound node and does not answer, if it is too low.
+fn low_cpu(member: &Member) -> Option<&Quantity> {
+    let pod = member.pod.as_ref()?;
+    let runs = pod.running && !pod.deleting && pod.node_trouble.is_none();
+    let is_silent = matches!(member.probe, Probe::Refused | Probe::Unreachable(_));
+    let limit = pod.cpu_limit.as_ref()?;
+    (runs && is_silent && limit.millis() < LEAST_CPU).then_some(limit)
+}
+
+fn out_of_memory(member: &Member) -> Option<&Pod> {
+    let pod = member.pod.as_ref()?;
+    (!pod.running && pod.last_end.as_ref().is_some_and(End::lacked_memory)).then_some(pod)
+}
