@@ -17,7 +17,7 @@ use crate::failures;
 const AT_ONCE: usize = 7;
 
 /// How many of them begin however busy the machine is.
-const ALWAYS: usize = 2;
+const ALWAYS: usize = 3;
 
 /// The same for the short tests, which mostly have one server or none.
 const ALWAYS_SHORT: usize = 4;
