@@ -17,6 +17,16 @@ use crate::turns::Turn;
 
 const NAMESPACES: &str = "/api/v1/namespaces";
 
+/// What is deleted before its namespace, in this order. The namespace's controller begins after five seconds, with the pods,
+/// and the other controllers then react to each server that stops: that costs about twice the processor time.
+const FIRST_TO_GO: [(&str, &str); 5] = [
+    ("api/v1", "services"),
+    ("apis/policy/v1", "poddisruptionbudgets"),
+    ("apis/apps/v1", "statefulsets"),
+    ("api/v1", "pods?gracePeriodSeconds=0"),
+    ("api/v1", "persistentvolumeclaims"),
+];
+
 /// On a busy machine a server may take seconds to answer, and is not down.
 pub(crate) const PATIENT: &str = "--probe-timeout=10s";
 
@@ -166,6 +176,10 @@ impl Drop for Namespace {
     fn drop(&mut self) {
         if std::thread::panicking() {
             self.tell();
+        }
+        for (group, all) in FIRST_TO_GO {
+            let path = format!("/{group}/namespaces/{}/{all}", self.name);
+            read::send(Method::DELETE, &path, &Value::Null);
         }
         let path = format!("{NAMESPACES}/{}", self.name);
         read::send(Method::DELETE, &path, &Value::Null);

@@ -24,7 +24,7 @@ const ALWAYS_SHORT: usize = 4;
 
 /// The share of the processors that must be idle for one more to begin. Each ensemble costs them all the while, for probes,
 /// writers and what waits for it: on a machine that is busy already, one more makes all end later.
-const IDLE: f64 = 0.04;
+const IDLE: f64 = 0.03;
 
 /// How often that is measured, and how much the last measure counts: a test that pauses for a moment makes no room.
 const OFTEN: Duration = Duration::from_secs(2);
@@ -71,17 +71,22 @@ const LONGEST: &[&str] = &[
     "others::of_the_chart_of_bitnami",
     "pipelines::what_kubectl_applied_is_changed_without_force",
     "going_disks::two_of_three",
+    "going_disks::the_only_disk",
+    "others::of_the_operator_of_stackable",
     "krew::installed_used_upgraded_and_gone",
     "addresses::the_leaders_service_made_again_and_nobody_restarted",
     "mended::an_identity_that_was_removed",
     "by_hand_shapes::several_shapes_beside_one_of_ours",
     "others::of_the_chart_of_cloudpirates",
     "interrupted::two_at_once_make_one_ensemble",
+    "secrets::no_verb_tells_the_password",
+    "completion::kubectl_offers_what_there_is",
+    "two_hands::deleted_beside_what_is_changed",
+    "disks::a_disk_that_fills_up",
     "schemas::what_is_printed_is_as_the_schemas_say",
     "releases::of_b31775b_deleted_and_created_again",
     "scale_observers::observers_become_most_of_the_voters",
     "again::applied_by_kubectl_then_finished_then_unchanged_and_never_another",
-    "mended::a_policy_on_pods",
     "causes::a_wish_that_cannot_be_fulfilled",
     "foreign_disk::the_disk_of_another_ensemble_is_refused",
 ];
