@@ -179,7 +179,9 @@ impl Drop for Namespace {
         }
         for (group, all) in FIRST_TO_GO {
             let path = format!("/{group}/namespaces/{}/{all}", self.name);
-            read::send(Method::DELETE, &path, &Value::Null);
+            if read::send(Method::DELETE, &path, &Value::Null).is_none() {
+                break;
+            }
         }
         let path = format!("{NAMESPACES}/{}", self.name);
         read::send(Method::DELETE, &path, &Value::Null);
