@@ -4,6 +4,8 @@
 //! in them. Everything that a [`kube::Client`] asks passes through [`Sender::send`].
 
 use std::error::Error as _;
+use std::future::poll_fn;
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -15,6 +17,7 @@ use http::StatusCode;
 use http::header::AUTHORIZATION;
 use http::header::RETRY_AFTER;
 use http::header::UPGRADE;
+use hyper_util::client::legacy::connect::capture_connection;
 use kube::client::Body;
 use tokio::time::Instant;
 use tower::BoxError;
@@ -105,7 +108,11 @@ impl Sender {
             format!("{} {}", request.method(), request.uri()),
             Instant::now(),
         );
-        let sent = self.transport.send(request).await;
+        let sent = if request.headers().contains_key(UPGRADE) {
+            self.upgrade(request).await
+        } else {
+            self.transport.send(request).await
+        };
         let response = sent.map_err(|error| self.lost(&error))?;
         let (status, took) = (response.status(), start.elapsed().as_millis());
         tracing::debug!("{line} {status} in {took} milliseconds");
@@ -115,6 +122,22 @@ impl Sender {
         } else {
             self.whole(response).await
         }
+    }
+
+    /// Sends an upgrade as the last request of its connection. When a kubelet refuses one, the API server passes the answer on
+    /// and hangs up without `Connection: close` (apimachinery, `UpgradeAwareHandler.tryUpgrade`): a next request would be lost.
+    async fn upgrade(&self, mut request: Request<Body>) -> kube::Result<Response<Body>> {
+        let captured = capture_connection(&mut request);
+        let mut sending = pin!(self.transport.send(request));
+        // At every step: before the pool has the connection back, and also if hyper changes to another one.
+        poll_fn(|context| {
+            let sent = sending.as_mut().poll(context);
+            if let Some(connection) = &*captured.connection_metadata() {
+                connection.poison();
+            }
+            sent
+        })
+        .await
     }
 
     /// Reads an answer to its end, so that the deadline holds for all of it.

@@ -7,25 +7,57 @@ use kube::Api;
 use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;
 use tokio::net::TcpListener;
+use tokio::net::TcpStream;
 
 const PODS: &str = r#"{"kind":"PodList","apiVersion":"v1","metadata":{},"items":[]}"#;
 
 /// Answers one request with an empty list and two warnings, and gives back its head.
 async fn serve_once(listener: TcpListener) -> String {
     let (mut socket, _) = listener.accept().await.unwrap();
-    let (mut head, mut buffer) = (Vec::new(), [0; 4096]);
-    while !head.ends_with(b"\r\n\r\n") {
-        let read = socket.read(&mut buffer).await.unwrap();
-        assert_ne!(read, 0, "the client hung up");
-        head.extend_from_slice(&buffer[..read]);
-    }
+    let head = read_head(&mut socket).await;
     let warning = "warning: 299 - \"mind the gap\"\r\n".repeat(2);
     let answer = format!(
         "HTTP/1.1 200 OK\r\ncontent-type: application/json\r\n{warning}content-length: {}\r\n\r\n{PODS}",
         PODS.len()
     );
     socket.write_all(answer.as_bytes()).await.unwrap();
+    head
+}
+
+async fn read_head(socket: &mut TcpStream) -> String {
+    let (mut head, mut buffer) = (Vec::new(), [0; 4096]);
+    while !head.ends_with(b"\r\n\r\n") {
+        let read = socket.read(&mut buffer).await.unwrap();
+        assert_ne!(read, 0, "the client hung up");
+        head.extend_from_slice(&buffer[..read]);
+    }
     String::from_utf8(head).unwrap().to_lowercase()
+}
+
+/// Refuses an upgrade as the API server does for a pod that has just stopped; gives how many bytes still come after it.
+async fn refuse_upgrade(listener: TcpListener) -> usize {
+    let (mut socket, _) = listener.accept().await.unwrap();
+    read_head(&mut socket).await;
+    tokio::spawn(serve_once(listener));
+    let answer = b"HTTP/1.1 500 Internal Server Error\r\ncontent-length: 13\r\n\r\npod not found";
+    socket.write_all(answer).await.unwrap();
+    socket.read(&mut [0; 4096]).await.unwrap()
+}
+
+#[tokio::test]
+async fn nothing_follows_a_refused_upgrade_on_its_connection() {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let connection = Connection {
+        server: Some(format!("http://{}", listener.local_addr().unwrap())),
+        ..Connection::default()
+    };
+    let followed = tokio::spawn(refuse_upgrade(listener));
+    let connected = connect(&connection, &Env::of([])).await.unwrap();
+    let pods: Api<Pod> = Api::default_namespaced(connected.client);
+    assert!(pods.portforward("a", &[2181]).await.is_err());
+    pods.list(&kube::api::ListParams::default()).await.unwrap();
+    drop(pods);
+    assert_eq!(followed.await.unwrap(), 0);
 }
 
 async fn head_of(mut connection: Connection, env: &Env) -> (String, Connected) {
