@@ -268,6 +268,18 @@ async fn faults() {
     world.zk("delete zk --yes").await.succeeded();
 }
 
+#[tokio::test(start_paused = true)]
+async fn a_deletion_whose_connection_breaks_is_sent_again() {
+    let whole = World::with_zk().await;
+    whole.zk("delete zk --yes").await.succeeded();
+    for how in [How::Drop, How::DropAnswer] {
+        let world = World::with_zk().await;
+        world.api.fault(When::Once("delete services"), how);
+        world.zk("delete zk --yes").await.succeeded();
+        assert_eq!(world.api.names(), whole.api.names());
+    }
+}
+
 /// Cut off after any request and run again, it is deleted, and the data is there.
 #[tokio::test(start_paused = true)]
 async fn cut_off_anywhere_and_run_again() {

@@ -30,7 +30,7 @@ pub(crate) fn fault(server: &str, error: &(dyn Error + 'static)) -> Fault {
         return Fault::Tls(tls_words(tls));
     }
     if CUT.iter().any(|word| says(word)) {
-        return Fault::Unconnected("EOF".to_owned());
+        return Fault::Cut("EOF".to_owned());
     }
     if says("invalid HTTP version parsed") {
         return Fault::Unconnected("malformed HTTP response".to_owned());
@@ -39,6 +39,9 @@ pub(crate) fn fault(server: &str, error: &(dyn Error + 'static)) -> Fault {
         Some(io::ErrorKind::ConnectionRefused) => Fault::Refused {
             server: server.to_owned(),
         },
+        Some(io::ErrorKind::ConnectionReset | io::ErrorKind::BrokenPipe) => {
+            Fault::Cut(chain(error))
+        }
         _ => Fault::Unconnected(chain(error)),
     }
 }

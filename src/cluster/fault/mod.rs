@@ -56,6 +56,9 @@ pub enum Fault {
     /// The connection failed in another way.
     #[error("Unable to connect to the server: {0}")]
     Unconnected(String),
+    /// The other side closed or reset the connection before it had answered.
+    #[error("Unable to connect to the server: {0}")]
+    Cut(String),
     /// No answer in time.
     #[error("Unable to connect to the server: no answer from {server} within {after:?}")]
     TimedOut {
@@ -170,11 +173,17 @@ impl Fault {
         matches!(self, Self::AlreadyExists(_))
     }
 
+    /// Whether the other side closed or reset the connection: another connection may work at once.
+    pub(crate) fn is_cut(&self) -> bool {
+        matches!(self, Self::Cut(_))
+    }
+
     /// Whether it says nothing about the outcome: the request may have been carried out.
     pub(crate) fn is_uncertain(&self) -> bool {
         match self {
             Self::TimedOut { .. }
             | Self::Deadline { .. }
+            | Self::Cut(_)
             | Self::Unconnected(_)
             | Self::Closed(_)
             | Self::Answer(_) => true,
@@ -215,7 +224,7 @@ impl Fault {
             }
             Self::Dns { .. } => "check the server's name: kubectl config view --minify",
             Self::Tls(detail) => return hints::tls(detail),
-            Self::Unconnected(detail) => return hints::connection(detail),
+            Self::Unconnected(detail) | Self::Cut(detail) => return hints::connection(detail),
             Self::Proxy(_) => "check HTTPS_PROXY and NO_PROXY, or proxy-url in the kubeconfig",
             Self::Unauthorized => "the credentials are wrong or expired: kubectl auth whoami",
             Self::Conflict { .. } => "the object changed in the meantime: run the command again",

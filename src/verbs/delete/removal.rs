@@ -70,13 +70,21 @@ async fn sweep(
         still_ours(context, args, taken).await?;
     }
     for thing in things.iter().filter(|thing| !thing.going) {
-        match context.cluster.remove(thing, false).await {
+        match remove(context, thing).await {
             // Looked at again in the next round.
             Err(fault) if fault.is_stale() => {}
             removed => removed?,
         }
     }
     Ok(left(context, args, stage).await)
+}
+
+/// Tries once more if the connection breaks: a deletion names a uid and a version, so it cannot be carried out twice.
+async fn remove(context: &Context<'_>, thing: &Thing) -> Result<(), Fault> {
+    match context.cluster.remove(thing, false).await {
+        Err(fault) if fault.is_cut() => context.cluster.remove(thing, false).await,
+        removed => removed,
+    }
 }
 
 /// Nothing more is removed once another change is announced; nor, for remains without an intent, once there is one.
