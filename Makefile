@@ -4,10 +4,11 @@ SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 
 # Every test target is fast but `live`, which needs the test bed, and `parity`, which needs its kubectl.
+# `start` is fast, too, but mostly waits, and so has a target of its own.
 fast := $(patsubst tests/%.rs,%,$(wildcard tests/*.rs)) $(patsubst tests/%/main.rs,%,$(wildcard tests/*/main.rs))
-fast := $(filter-out live parity,$(fast))
+fast := $(filter-out live parity start,$(fast))
 
-.PHONY: help demo demo-down build krew test test-build test-fast test-parity lint docs screens bench chaos soak
+.PHONY: help demo demo-down build krew test test-build test-fast test-code test-scripts test-parity lint docs screens bench chaos soak
 
 help: ## print this
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -28,17 +29,22 @@ krew: ## the release's archive for this machine, and krew's manifest of it: dist
 test-build:
 	cargo test --locked --no-run --all-targets
 
-# What waits most, for kubectl's deadlines, runs beside what computes most.
+# What waits most, for kubectl's deadlines and for scripts, runs beside what computes most.
 test: test-build ## all tests, those on the test bed too: its real cluster, its kubectl
 	testbed/testbed up
-	$(MAKE) --no-print-directory --jobs 2 --output-sync --keep-going test-fast test-parity
+	$(MAKE) --no-print-directory --jobs 3 --output-sync --keep-going test-fast test-parity
 	hack/live
 
 test-parity:
 	cargo test --locked --test parity
 
-test-fast: ## the tests that need no cluster
+test-fast: test-code test-scripts ## the tests that need no cluster
+
+test-scripts:
 	testbed/unittest
+	cargo test --locked --test start
+
+test-code:
 	cargo test --locked --no-fail-fast --lib --bins --examples $(fast:%=--test %)
 
 lint: ## formatting, clippy, documentation, shell scripts, licences, duplicate crates

@@ -51,7 +51,7 @@ jobs:
           go-version: stable # hack/lint-workflows builds its linter
           cache: false
       - run: make lint
-      - run: make test-fast
+      - run: make --keep-going test-fast
 
   workflows:
     name: lint the workflows
