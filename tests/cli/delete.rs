@@ -1,4 +1,4 @@
-//! `delete`.
+//! `delete`. Longer than 300 lines, as it is one list of cases for one verb, with what is printed.
 
 use serde_json::json;
 
