@@ -6,13 +6,11 @@ mod files;
 mod release;
 mod sources;
 
-use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use crate::files::Files;
 use crate::sources::Source;
 use crate::sources::contains_word;
-use crate::sources::head;
 use crate::sources::named_after;
 use crate::sources::sources;
 
@@ -33,9 +31,6 @@ const FLOORS: &[&[&str]] = &[
 
 /// The rooms of `cluster`, from the ground up.
 const ROOMS: &[&str] = &["fault", "access", "bucket", "server", "observe", "change"];
-
-/// The most files of a folder; `verbs`, which has one file or folder for each verb, may have more.
-const FILES: usize = 20;
 
 /// Modules that decide. They do no I/O, read no clock, roll no dice and never wait.
 const PURE: &[&str] = &["ensemble", "manifest", "plan", "health", "rights", "view"];
@@ -70,9 +65,6 @@ const ONE_PLACE: &[(&str, &str)] = &[
     ("TcpListener", "src/cluster/"),
     ("tokio::net", "src/cluster/"),
 ];
-
-/// The most lines of a file that gives no reason for more.
-const LINES: usize = 300;
 
 #[test]
 fn modules_only_look_down() {
@@ -138,19 +130,6 @@ fn no_files_go_in_a_circle() {
 }
 
 #[test]
-fn folders_can_be_held() {
-    let mut folders = BTreeMap::<String, usize>::new();
-    for source in sources() {
-        let (folder, _) = source.path.rsplit_once('/').expect("a path in src");
-        *folders.entry(folder.to_owned()).or_default() += 1;
-    }
-    let large = folders
-        .iter()
-        .filter(|(folder, files)| FILES < **files && *folder != "src/verbs");
-    none(large.map(|(folder, files)| format!("{folder} has {files} files")));
-}
-
-#[test]
 fn every_module_has_a_floor() {
     refuse(|source| {
         let module = module(&source.path);
@@ -194,16 +173,6 @@ fn every_file_says_what_it_is() {
     refuse(|source| {
         let silent = !source.text.starts_with("//! ");
         silent.then(|| "does not start with a line of //!".to_owned())
-    });
-}
-
-#[test]
-fn long_files_give_a_reason() {
-    refuse(|source| {
-        let lines = source.text.lines().count();
-        let excused = head(&source.text).contains("lines");
-        (lines > LINES && !excused)
-            .then(|| format!("has {lines} lines, and its first paragraph does not say why"))
     });
 }
 

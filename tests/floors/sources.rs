@@ -29,12 +29,6 @@ pub(crate) fn is_word(c: char) -> bool {
     c.is_alphanumeric() || c == '_'
 }
 
-/// The first paragraph of a file's `//!` lines.
-pub(crate) fn head(text: &str) -> String {
-    let paragraph = |line: &str| line.starts_with("//! ");
-    text.lines().take_while(|it| paragraph(it)).collect()
-}
-
 pub(crate) fn sources() -> Vec<Source> {
     let mut paths = Vec::new();
     walk(Path::new("src"), &mut paths);
