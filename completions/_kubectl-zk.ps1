@@ -369,8 +369,8 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             break
         }
         'kubectl-zk;report' {
-            [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'The file, a gzipped tar archive; NAME-report-TIME.tgz if not given, - for standard output')
-            [CompletionResult]::new('--file', '--file', [CompletionResultType]::ParameterName, 'The file, a gzipped tar archive; NAME-report-TIME.tgz if not given, - for standard output')
+            [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'The file, a gzipped tar archive, or a folder for it; NAME-report-TIME.tgz if not given, - for standard output')
+            [CompletionResult]::new('--file', '--file', [CompletionResultType]::ParameterName, 'The file, a gzipped tar archive, or a folder for it; NAME-report-TIME.tgz if not given, - for standard output')
             [CompletionResult]::new('--kubeconfig', '--kubeconfig', [CompletionResultType]::ParameterName, 'Path to the kubeconfig file')
             [CompletionResult]::new('--context', '--context', [CompletionResultType]::ParameterName, 'The kubeconfig context to use')
             [CompletionResult]::new('--cluster', '--cluster', [CompletionResultType]::ParameterName, 'The kubeconfig cluster to use')
@@ -918,7 +918,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             break
         }
         'kubectl-zk;restore' {
-            [CompletionResult]::new('--from', '--from', [CompletionResultType]::ParameterName, 'The file that `backup` wrote, also as s3://BUCKET/KEY, or what a server has on its disk: its folder version-2, or a tar archive of it; - for standard input')
+            [CompletionResult]::new('--from', '--from', [CompletionResultType]::ParameterName, 'A backup, also as s3://BUCKET/KEY; a server''s data directory; an archive of either; or a snapshot; - for standard input')
             [CompletionResult]::new('--s3-endpoint', '--s3-endpoint', [CompletionResultType]::ParameterName, 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given')
             [CompletionResult]::new('--confirm', '--confirm', [CompletionResultType]::ParameterName, 'Replace the ensemble''s data without a question: its name once more')
             [CompletionResult]::new('--save-to', '--save-to', [CompletionResultType]::ParameterName, 'Where its data is copied before it is replaced')

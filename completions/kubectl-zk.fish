@@ -331,7 +331,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l insecure-
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s o -l file -d 'The file, a gzipped tar archive; NAME-report-TIME.tgz if not given, - for standard output' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s o -l file -d 'The file, a gzipped tar archive, or a folder for it; NAME-report-TIME.tgz if not given, - for standard output' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -833,7 +833,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l insecur
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l from -d 'The file that `backup` wrote, also as s3://BUCKET/KEY, or what a server has on its disk: its folder version-2, or a tar archive of it; - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l from -d 'A backup, also as s3://BUCKET/KEY; a server\'s data directory; an archive of either; or a snapshot; - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l confirm -d 'Replace the ensemble\'s data without a question: its name once more' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l save-to -d 'Where its data is copied before it is replaced' -r -f -a "(__fish_complete_directories)"

@@ -6,8 +6,9 @@
 //!
 //! | floor | module | what it is |
 //! |---|---|---|
-//! | 10 | [`cli`] | argv: reads the command line, dispatches, completes |
-//! | 9 | [`verbs`] | one verb per file or folder: look, decide, show or ask, do; no verb names another |
+//! | 11 | [`cli`] | argv: reads the command line, dispatches, completes |
+//! | 10 | [`verbs`] | one verb per file or folder: look, decide, show or ask, do; no verb names another |
+//! | 9 | [`backup`] | captures an ensemble's data, writes the archive, and reads data in any form |
 //! | 8 | [`engine`] | what verbs share: find the ensemble, take the turn, drive a plan, wait for a quorum |
 //! | 7 | [`flags`] | parts of the command line that several verbs have |
 //! | 6 | [`error`] | what a command fails with: kind, causes, hints, exit code |
@@ -28,6 +29,7 @@
 //! `plan::simulate`, `engine::drive`, `engine::perform`; for concurrent commands `plan::turn`, `engine::turn`. To add a
 //! verb: CONTRIBUTING.md.
 
+pub mod backup;
 pub mod cli;
 pub mod cluster;
 pub mod engine;

@@ -2,16 +2,15 @@
 //! which verbs there are.
 
 pub(crate) mod address;
-pub(crate) mod archive;
 pub(crate) mod ask;
 pub(crate) mod by_hand;
-pub(crate) mod copy;
 pub(crate) mod drive;
 pub(crate) mod identity;
 pub(crate) mod inspect;
 pub(crate) mod log;
 pub mod manifests;
 pub(crate) mod outcome;
+pub(crate) mod output_file;
 pub(crate) mod perform;
 pub mod quorum;
 pub(crate) mod refused;

@@ -6,6 +6,7 @@ pub mod addresses;
 pub mod change;
 pub mod chroot;
 pub mod connect_string;
+pub(crate) mod data_profile;
 pub mod difference;
 pub mod existing;
 mod fact;

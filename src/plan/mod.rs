@@ -5,6 +5,7 @@
 
 pub mod create;
 pub mod disks;
+pub(crate) mod fit;
 pub(crate) mod look;
 pub mod members;
 pub mod refusal;
@@ -13,4 +14,5 @@ pub mod run;
 pub mod seed;
 pub mod simulate;
 pub mod step;
+pub(crate) mod survivor;
 pub mod turn;

@@ -11,6 +11,7 @@ pub(crate) mod quotes;
 pub(crate) mod reason;
 pub mod render;
 pub(crate) mod sort_by;
+pub(crate) mod stream;
 pub mod table;
 pub mod value;
 pub mod wrap;

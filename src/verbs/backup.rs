@@ -1,4 +1,4 @@
-//! `backup`: an exact copy of an ensemble's data, in one file. How the data comes is for `engine::copy`.
+//! `backup`: an exact copy of an ensemble's data, in one file. How the data comes is for `backup::capture`.
 
 mod args;
 mod diff;
@@ -13,9 +13,10 @@ mod verb;
 
 use jiff::Timestamp;
 
+use crate::backup::capture::Copying;
+use crate::backup::capture::require_leaders_digest;
+use crate::backup::source::BackupSource;
 use crate::engine::Context;
-use crate::engine::archive::given::Given;
-use crate::engine::copy::Copying;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::backups::LastBackup;
 use crate::error::Error;
@@ -60,17 +61,22 @@ async fn back_up(
         folder: &place.room,
         now,
     };
-    let mut backup = match &args.from {
-        Some(files) => {
-            copying
-                .of_disk(&Given::new(ui, files, &args.endpoint).await?)
-                .await?
+    let (mut backup, disk) = match &args.from {
+        Some(path) => {
+            let (backup, summary) = copying
+                .of_disk(&BackupSource::new(ui, path, &args.endpoint).await?)
+                .await?;
+            (backup, Some(summary))
         }
-        None => copying.of_leader(args.timeout).await?,
+        None => (copying.of_leader(args.timeout).await?, None),
     };
     let written = place.write(&mut backup, now).await?;
     say(context, &backup.manifest, written.map(|_| &place));
-    is_whole(&backup.manifest, args.from.is_some())?;
+    // A copy that may lack data is kept, unless another file has its name, but it is no success.
+    match disk {
+        Some(summary) => summary.require_complete(ui)?,
+        None => require_leaders_digest(&backup)?,
+    }
     if written.is_none() {
         return Err(not_replaced(&place));
     }
@@ -131,21 +137,5 @@ async fn record(
     if let Err(fault) = context.cluster.record_backup(name, &last).await {
         let text = format!("`status` will not show this backup: {fault}");
         context.ui.warning(&text);
-    }
-}
-
-/// A copy that differs is kept, unless another has its name, and is no success.
-fn is_whole(manifest: &BackupView, from_disk: bool) -> Result<(), Error> {
-    let failed = |text, hint| Err(Error::new(Kind::Cluster, text).hint(hint));
-    match manifest.verified {
-        Some(false) if from_disk => failed(
-            "the copy may lack data: some of the server's logs are missing or damaged",
-            "if the server has a dataLogDir, its logs belong in the same folder; or try what another server has",
-        ),
-        Some(false) => failed(
-            "the copy differs from the leader's data: their digests are not the same",
-            "run the same command again",
-        ),
-        _ => Ok(()),
     }
 }

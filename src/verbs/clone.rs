@@ -5,10 +5,11 @@ use std::time::Duration;
 use clap::Args;
 use jiff::Timestamp;
 
+use crate::backup::archive::Backup;
+use crate::backup::capture::Copying;
+use crate::backup::capture::require_leaders_digest;
 use crate::cluster::Connection;
 use crate::engine::Context;
-use crate::engine::archive::Backup;
-use crate::engine::copy::Copying;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
@@ -173,10 +174,7 @@ async fn copy(context: &Context<'_>, args: &CloneArgs) -> Result<Backup, Error> 
         now: Timestamp::now(),
     };
     let backup = copying.of_leader(args.timeout).await?;
-    if backup.manifest.verified == Some(false) {
-        let text = "the copy differs from the leader's data: their digests are not the same";
-        return Err(Error::new(Kind::Cluster, text).hint("run the same command again"));
-    }
+    require_leaders_digest(&backup)?;
     Ok(backup)
 }
 

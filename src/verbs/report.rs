@@ -2,10 +2,9 @@
 //! is left out of it, for `view::clean`.
 
 mod archive;
+mod output;
 
 use std::io;
-use std::io::Write as _;
-use std::path::Path;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -19,6 +18,7 @@ use crate::cluster::observe::logs::Tail;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
 use crate::engine::ask::Asker;
+use crate::engine::output_file::Target;
 use crate::engine::target::unseen;
 use crate::engine::target::whole;
 use crate::ensemble::EnsembleName;
@@ -96,7 +96,7 @@ pub struct ReportArgs {
     /// The ensemble
     #[arg(value_parser = parse::any_ensemble)]
     pub name: EnsembleName,
-    /// The file, a gzipped tar archive; NAME-report-TIME.tgz if not given, - for standard output
+    /// The file, a gzipped tar archive, or a folder for it; NAME-report-TIME.tgz if not given, - for standard output
     #[arg(short = 'o', long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     file: Option<PathBuf>,
 }
@@ -109,7 +109,11 @@ pub async fn run(context: &Context<'_>, args: ReportArgs) -> Result<Exit, Error>
     let seen = whole(context, &args.name).await?;
     let now = Timestamp::from_second(seen.now).unwrap_or_default();
     let folder = format!("{}-report-{}", args.name, now.strftime("%Y%m%d-%H%M%S"));
-    let path = args.file.unwrap_or_else(|| format!("{folder}.tgz").into());
+    let (path, target) = output::destination(
+        context.ui,
+        args.file.unwrap_or_default(),
+        &format!("{folder}.tgz"),
+    )?;
     let report = Report {
         context,
         seen: &seen,
@@ -117,12 +121,19 @@ pub async fn run(context: &Context<'_>, args: ReportArgs) -> Result<Exit, Error>
         missing: seen.missing_rights.clone(),
         faults: Vec::new(),
     };
-    let bytes = report.filled().await;
-    write(
-        context,
-        &path,
-        &bytes.map_err(|error| unwritten(&path, error))?,
-    )?;
+    let bytes = report
+        .filled()
+        .await
+        .map_err(|error| unwritten(&path, error))?;
+    if target == Target::Stdout {
+        context.ui.bytes(&bytes)?;
+    } else {
+        output::write(&path, target, &bytes).map_err(|error| unwritten(&path, error))?;
+        context.ui.status(&format!(
+            "wrote {}: look through it before you send it",
+            path.display()
+        ));
+    }
     Ok(Exit::Success)
 }
 
@@ -261,25 +272,4 @@ impl Report<'_> {
                 .text("missing.txt", &(missing.join("\n") + "\n"))
         }
     }
-}
-
-/// Only its owner may read it.
-fn write(context: &Context<'_>, path: &Path, bytes: &[u8]) -> Result<(), Error> {
-    if path == Path::new("-") {
-        return Ok(context.ui.bytes(bytes)?);
-    }
-    let mut options = std::fs::OpenOptions::new();
-    options.write(true).create(true).truncate(true);
-    #[cfg(unix)]
-    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    let written = options
-        .open(path)
-        .and_then(|mut file| file.write_all(bytes));
-    written.map_err(|error| unwritten(path, error))?;
-    let said = format!(
-        "wrote {}: look through it before you send it",
-        path.display()
-    );
-    context.ui.status(&said);
-    Ok(())
 }

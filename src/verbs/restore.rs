@@ -6,6 +6,7 @@ mod before;
 mod discard;
 mod disk;
 mod fill;
+mod fit;
 pub(crate) mod for_create;
 pub(crate) mod in_place;
 mod seeding;
@@ -20,10 +21,10 @@ use std::time::Duration;
 
 use clap::Args;
 
+use crate::backup::source::BackupSource;
 use crate::cluster::change::remove::Kind as Of;
 use crate::cluster::server::asking::Asking;
 use crate::engine::Context;
-use crate::engine::archive::given::Given;
 use crate::engine::target::defaults::fitted;
 use crate::ensemble::Chroot;
 use crate::ensemble::Ensemble;
@@ -39,6 +40,7 @@ use crate::flags::backup::Reading;
 use crate::flags::backup::Replacing;
 use crate::flags::parse;
 use crate::flags::parse::duration;
+use crate::plan::fit::Setting;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
 use crate::rights::need::FORWARD;
@@ -47,6 +49,7 @@ use crate::rights::need::SETS;
 use crate::rights::need::fails;
 use crate::rights::verb::Group;
 use crate::rights::verb::Verb;
+use crate::verbs::restore::fit::Explicit;
 use crate::verbs::restore::in_place::InPlace;
 use crate::verbs::restore::in_place::Others;
 use crate::verbs::restore::whole::Unpacked;
@@ -110,8 +113,7 @@ pub(crate) struct RestoreArgs {
     /// The ensemble
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
-    /// The file that `backup` wrote, also as s3://BUCKET/KEY, or what a server has on its disk: its folder version-2, or a tar
-    /// archive of it; - for standard input
+    /// A backup, also as s3://BUCKET/KEY; a server's data directory; an archive of either; or a snapshot; - for standard input
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, required_unless_present_any = ["undo", "discard"])]
     from: Option<PathBuf>,
     #[command(flatten)]
@@ -179,7 +181,7 @@ pub(crate) async fn run(
     let Some(from) = &args.from else {
         return Box::pin(in_place.undo()).await;
     };
-    let from = Given::new(context.ui, from, &args.reading.endpoint).await?;
+    let from = BackupSource::new(context.ui, from, &args.reading.endpoint).await?;
     if let Some(path) = &args.path {
         return subtree::run(context, &args, &from, path).await;
     }
@@ -209,7 +211,17 @@ pub(crate) async fn run(
     } else {
         unpacked.former(context.ui, &args.name)?
     };
-    let ensemble = unpacked.kept_by(context.ui, wished(&args, former));
+    let explicit = Explicit(args.storage.iter().map(|_| Setting::Storage).collect());
+    let ensemble = fit::adapt(
+        context.ui,
+        &unpacked.profile,
+        &wished(&args, former),
+        &explicit,
+    )?;
+    // No server starts before `create`.
+    if let Err(missing) = fit::require_references(context, &ensemble).await {
+        context.ui.warning(&missing.message);
+    }
     let omitted = Omitted {
         image: args.image.is_none(),
         user: true,

@@ -75,10 +75,13 @@ pub(crate) struct BackupView {
     /// How the ensemble was meant to be, as in its ConfigMap; null if it was made by hand.
     #[schemars(with = "Option<std::collections::BTreeMap<String, Value>>")]
     pub ensemble: Option<Value>,
+    /// The SHA-256 of all other fields as compact JSON with sorted keys, in hexadecimal. A backup without it is valid.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub checksum: Option<String>,
 }
 
 /// A node, or it and all below it.
-#[derive(Clone, Debug, JsonSchema, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, JsonSchema, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
 pub struct Subtree {
@@ -153,6 +156,20 @@ pub struct Source<'a> {
     pub ensemble: Option<Value>,
 }
 
+impl<'a> Source<'a> {
+    /// A file or folder of which only the name is known.
+    pub(crate) fn of_file(name: &'a str) -> Self {
+        Self {
+            name,
+            namespace: "",
+            uid: None,
+            taken_at: String::new(),
+            version: None,
+            ensemble: None,
+        }
+    }
+}
+
 impl BackupView {
     /// The manifest of a snapshot that was written; `leader` is the leader's digest.
     pub(crate) fn new(
@@ -162,6 +179,8 @@ impl BackupView {
         snapshot: FileView,
     ) -> Self {
         let contents = &exact.contents;
+        // The size of a manifest is limited, and that of a path is not.
+        let is_short = |it: &Subtree| it.path.len() <= 4096;
         Self {
             api_version: API_VERSION.to_owned(),
             kind: KIND.to_owned(),
@@ -180,10 +199,15 @@ impl BackupView {
             ephemerals: contents.ephemerals,
             sessions: exact.sessions,
             bytes: contents.bytes,
-            largest: largest(contents),
-            top: parts(contents).into_iter().take(TOP).collect(),
+            largest: largest(contents).into_iter().filter(is_short).collect(),
+            top: parts(contents)
+                .into_iter()
+                .filter(is_short)
+                .take(TOP)
+                .collect(),
             snapshot,
             ensemble: source.ensemble,
+            checksum: None,
         }
     }
 

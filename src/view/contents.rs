@@ -15,18 +15,20 @@ use crate::ui::Table;
 use crate::ui::View;
 use crate::ui::format::age::bytes;
 use crate::ui::format::age::size;
+use crate::ui::format::table;
 use crate::ui::format::wrap;
 use crate::view::API_VERSION;
 use crate::view::backup::BackupView;
 use crate::view::backup::Subtree;
 use crate::view::backup::largest;
-use crate::view::backup::parts;
 use crate::view::clean;
 use crate::zookeeper::copy::child_lists::ChildList;
 use crate::zookeeper::copy::child_lists::ChildLists;
 use crate::zookeeper::copy::contents::Contents;
 use crate::zookeeper::copy::node::Node;
 use crate::zookeeper::message::record::Acl;
+
+const HEADS: [&str; 3] = ["PATH", "NODES", "DATA"];
 
 /// How many nodes `-o wide` names as large.
 const LARGE: usize = 5;
@@ -56,7 +58,7 @@ pub(crate) struct ContentsView {
     /// Those of them with the most data.
     largest: Vec<Subtree>,
     /// Its children, those with the most data below them first.
-    children: Vec<Subtree>,
+    pub(crate) children: Vec<Subtree>,
     /// The nodes whose lists of children take the most bytes, the longest first.
     longest_lists: Vec<ChildListView>,
     /// The node whose sequence counter has come furthest; null if no node ever had a child.
@@ -141,13 +143,50 @@ fn entry(acl: &Acl) -> String {
     format!("{}:{id}:{}", acl.scheme, allowed.collect::<String>())
 }
 
+/// Measures a znode and its descendants, which a snapshot has in depth-first order.
+#[derive(Default)]
+pub(crate) struct SubtreeSizes {
+    contents: Contents,
+    lists: ChildLists,
+    children: Vec<Subtree>,
+}
+
+impl SubtreeSizes {
+    pub(crate) fn count(&mut self, node: &Node) {
+        match self.children.last_mut() {
+            None if self.contents.nodes == 0 => {}
+            Some(child) if node.is_within(&child.path) => {
+                child.nodes += 1;
+                child.bytes += node.size();
+            }
+            _ => self.children.push(Subtree {
+                path: node.path.clone(),
+                nodes: 1,
+                bytes: node.size(),
+            }),
+        }
+        self.contents.count_totals(node);
+        self.lists.count(node);
+    }
+}
+
+fn row(child: &Subtree) -> [String; 3] {
+    [
+        child.path.clone(),
+        child.nodes.to_string(),
+        bytes(child.bytes),
+    ]
+}
+
 impl ContentsView {
-    pub(crate) fn new(
-        mut backup: Option<BackupView>,
-        node: NodeView,
-        contents: &Contents,
-        lists: ChildLists,
-    ) -> Self {
+    pub(crate) fn new(mut backup: Option<BackupView>, node: NodeView, sizes: SubtreeSizes) -> Self {
+        let SubtreeSizes {
+            contents,
+            lists,
+            mut children,
+        } = sizes;
+        children
+            .sort_unstable_by(|a, b| (b.bytes, b.nodes, &a.path).cmp(&(a.bytes, a.nodes, &b.path)));
         let (longest, highest) = lists.finish();
         if let Some(settings) = backup.as_mut().and_then(|it| it.ensemble.as_mut()) {
             clean::object(settings);
@@ -159,11 +198,26 @@ impl ContentsView {
             node,
             nodes: contents.nodes,
             bytes: contents.bytes,
-            largest: largest(contents),
-            children: parts(contents),
+            largest: largest(&contents),
+            children,
             longest_lists: longest.into_iter().map(Into::into).collect(),
             highest_counter: highest.map(Into::into),
         }
+    }
+
+    /// The table of children, line by line.
+    pub(crate) fn table_lines(&self) -> impl Iterator<Item = String> {
+        table::lines(
+            [HEADS.map(str::to_owned)]
+                .into_iter()
+                .chain(self.children.iter().map(row)),
+        )
+    }
+
+    /// The text above the table of `-o wide`.
+    pub(crate) fn heading(&self, width: Option<usize>) -> String {
+        let line = |it: &String| wrap::prose(&it[..10], &" ".repeat(10), &it[10..], width);
+        self.about().iter().map(line).collect::<String>() + "\n"
     }
 
     /// The largest answers that clients can ask for, data and lists of children in one ranking; and a counter near its end.
@@ -223,9 +277,9 @@ impl ContentsView {
 
 impl View for ContentsView {
     fn table(&self, _: bool) -> Table {
-        let mut table = Table::new(["path", "nodes", "data"]);
+        let mut table = Table::new(HEADS);
         for it in &self.children {
-            table.row([it.path.clone(), it.nodes.to_string(), bytes(it.bytes)].map(Cell::new));
+            table.row(row(it).map(Cell::new));
         }
         table
     }
@@ -239,8 +293,7 @@ impl View for ContentsView {
         if !look.wide {
             return table;
         }
-        let line = |it: &String| wrap::prose(&it[..10], &" ".repeat(10), &it[10..], look.width);
-        self.about().iter().map(line).collect::<String>() + "\n" + &table
+        self.heading(look.width) + &table
     }
 }
 
@@ -263,12 +316,13 @@ mod tests {
         };
         let log = node("/log".to_owned(), i32::MAX - 600);
         let entries = (0..30_000).map(|it| node(format!("/log/n{it:060}"), 0));
-        let (mut contents, mut lists) = (Contents::below("/log"), ChildLists::default());
+        let mut sizes = SubtreeSizes::default();
         for node in [log.clone()].into_iter().chain(entries) {
-            contents.count(&node);
-            lists.count(&node);
+            sizes.count(&node);
         }
-        let lines = ContentsView::new(None, NodeView::new(&log, None), &contents, lists).extremes();
+        let view = ContentsView::new(None, NodeView::new(&log, None), sizes);
+        assert!(view.table_lines().collect::<String>() == view.table(false).render(true, false));
+        let lines = view.extremes();
         assert_eq!(lines[0], "large:    /log, 1.9Mi in 30000 child names");
         assert_eq!(
             lines[LARGE..],

@@ -139,7 +139,7 @@ async fn of_what_a_server_has_on_its_disk() {
     let (from, path) = (folder.path().display(), place("of-a-disk.tgz"));
     let line = format!("backup zk --from {from} -o {}", path.display());
     let said = format!(
-        "wrote {}: 5 nodes with 9 bytes of data, as after transaction 0x100000006\n",
+        "wrote {}: 5 nodes with 9 bytes of data, as after transaction 0x100000006\nWarning: {from}: skipped version-2/snapshot.100000006: it is cut short\n",
         path.display()
     );
     assert_eq!(world.zk(&line).await.succeeded().stderr, said);
@@ -169,7 +169,7 @@ async fn of_what_a_server_has_on_its_disk() {
         assert!(verified.failed().stderr.contains(lacks), "{zxid:x}");
     }
     std::fs::remove_file(own.join("log.100000006")).unwrap();
-    let lacks = "error: the copy may lack data: some of the server's logs are missing or damaged\n";
+    let lacks = "may lack data: it has no transaction log";
     let outcome = world.zk(&line).await;
     assert!(
         outcome.failed().stderr.contains(lacks),
@@ -186,10 +186,13 @@ async fn of_what_a_server_has_on_its_disk() {
     let anyway = world
         .zk(&format!("restore other --from {from} --allow-inexact"))
         .await;
-    assert!(anyway.succeeded().stderr.contains("data may be missing"));
-    let outcome = world.zk("backup zk --from src -o -").await;
+    assert!(anyway.succeeded().stderr.contains(lacks));
+    let outcome = world.zk("backup zk --from examples -o -").await;
     assert_eq!(outcome.exit, Exit::Usage);
-    insta::assert_snapshot!(outcome.stderr, @"error: cannot read the data of a server from src: it has neither the manifest of a backup nor a server's snapshot");
+    insta::assert_snapshot!(outcome.stderr, @"
+    error: cannot read the data of a server from examples: it has no backup, no snapshot.ZXID and no log.ZXID, but files such as by-hand.yaml
+    hint: name a file that `kubectl zk backup` wrote, a server's data directory, a tar or zip archive of either, or a snapshot
+    ");
 }
 
 #[tokio::test(start_paused = true)]

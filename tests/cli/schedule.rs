@@ -292,7 +292,7 @@ async fn the_newest_are_kept() {
     let file = |name: &str| folder.path().join(name);
     let backup = world.zk("backup zk -o -").await.succeeded().bytes.clone();
     for name in [
-        ".backup-x",
+        ".kubectl-zk-x",
         "renamed.tgz",
         "zk-backup-20200101-000001.tgz",
         "zk-backup-20200101-000002.tgz",
@@ -314,7 +314,7 @@ async fn the_newest_are_kept() {
     let outcome = world.zk(&format!("backup zk -o {place} --keep 1")).await;
     outcome.succeeded();
     let left = names(folder.path());
-    assert_eq!(left[..3], [".backup-x", "notes.txt", "renamed.tgz"]);
+    assert_eq!(left[..3], [".kubectl-zk-x", "notes.txt", "renamed.tgz"]);
     assert!(left.len() == 5 && left[3].starts_with("zk-backup-2"));
     assert_eq!(left[4], "zk-backup-30000101-000000.tgz");
     let outcome = world.zk("backup zk -o zk.tgz --keep 1").await;

@@ -25,6 +25,7 @@ const FLOORS: &[&[&str]] = &[
     &["error"],
     &["flags"],
     &["engine"],
+    &["backup"],
     &["verbs"],
     &["cli"],
 ];

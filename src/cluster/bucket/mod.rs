@@ -11,7 +11,7 @@ use std::io;
 use std::io::Read as _;
 use std::io::Seek as _;
 use std::io::SeekFrom;
-use std::io::Write as _;
+use std::io::Write;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -161,7 +161,7 @@ impl Bucket {
     pub(crate) async fn get(
         &self,
         key: &Path,
-        mut file: &File,
+        mut file: impl Write,
         mut came: impl FnMut(u64, u64),
     ) -> Result<(), BucketError> {
         let size = self.store.head(key).await?.size;

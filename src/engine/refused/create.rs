@@ -166,7 +166,7 @@ pub(crate) fn what_stays(
 ) -> Error {
     let again = "once the cause is fixed, run the same command again";
     if founded {
-        return error.hint(format!("the data is unchanged; {again}"));
+        return error.hint(format!("the disks are kept; {again}"));
     }
     // There may have been a quorum that was not seen, so the disks are kept.
     let delete = context.in_namespace(&format!("kubectl zk delete {name}"));

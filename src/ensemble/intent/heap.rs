@@ -65,6 +65,14 @@ pub fn given(flags: &str) -> Option<i128> {
     last(flags, MOST)?.1
 }
 
+/// Removes the flags that set the maximum, so that `--heap` applies.
+pub(crate) fn without_maximum(flags: &str) -> String {
+    let others = flags
+        .split_whitespace()
+        .filter(|flag| !MOST.iter().any(|it| flag.starts_with(it)));
+    others.collect::<Vec<&str>>().join(" ")
+}
+
 /// The flags that change nothing.
 pub(crate) fn without_effect(flags: &str) -> impl Iterator<Item = &str> {
     let has_none = |flag: &str| OF_MEMORY.iter().any(|known| flag.starts_with(known));

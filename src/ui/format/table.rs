@@ -5,6 +5,7 @@ use anstyle::AnsiColor;
 use anstyle::Style;
 use comfy_table::ColumnConstraint;
 use comfy_table::Width;
+use unicode_width::UnicodeWidthStr as _;
 
 use crate::ui::terminal::escape;
 
@@ -154,6 +155,29 @@ impl Table {
         let lines = table.lines();
         lines.map(|line| line.trim_end().to_owned()).collect()
     }
+}
+
+/// Lays out plain rows one by one, as [`Table::render`] does into a pipe. `rows` starts with the heads, and is traversed twice.
+pub(crate) fn lines<const N: usize>(
+    rows: impl Iterator<Item = [String; N]> + Clone,
+) -> impl Iterator<Item = String> {
+    let rows = rows.map(|row| row.map(|text| Cell::new(text).text));
+    let widths = rows
+        .clone()
+        .fold([usize::from(NARROWEST); N], |widths, row| {
+            std::array::from_fn(|column| {
+                widths[column].max(row[column].width() + usize::from(GUTTER))
+            })
+        });
+    rows.map(move |row| {
+        let mut line = String::new();
+        for (text, width) in row.iter().zip(widths) {
+            line.push_str(text);
+            line.extend(std::iter::repeat_n(' ', width - text.width()));
+        }
+        line.truncate(line.trim_end().len());
+        line + "\n"
+    })
 }
 
 impl Cell {

@@ -21,6 +21,13 @@ pub fn line(raw: &str) -> String {
     text(raw.trim_end()).replace(['\n', '\t'], " ")
 }
 
+/// A name on a line of its own. Every control character is made visible, so that different names never look the same.
+pub(crate) fn name(raw: &str) -> String {
+    let mut shown = String::with_capacity(raw.len());
+    raw.chars().for_each(|c| push_visible(&mut shown, c));
+    shown
+}
+
 /// The text of a table's cell: as kubectl's table printer does it, what follows the first line break is `...`.
 pub fn cell(raw: &str) -> String {
     let raw = raw.trim();

@@ -40,12 +40,20 @@ pub(crate) struct Progress<'a> {
     looks: usize,
     said: Vec<Line>,
     counted: Instant,
+    is_transient: bool,
 }
 
 impl<'a> Progress<'a> {
     /// Live lines on this terminal's stderr, from 250 ms on.
     pub(crate) fn new(ui: &'a Ui) -> Self {
         Self::after(ui, DELAY)
+    }
+
+    /// Like [`Self::new`], but the lines are erased from a terminal at the end.
+    pub(crate) fn transient(ui: &'a Ui) -> Self {
+        let mut progress = Self::new(ui);
+        progress.is_transient = true;
+        progress
     }
 
     fn after(ui: &'a Ui, delay: Duration) -> Self {
@@ -56,6 +64,7 @@ impl<'a> Progress<'a> {
             looks: 0,
             said: Vec::new(),
             counted: Instant::now(),
+            is_transient: false,
         }
     }
 
@@ -128,6 +137,9 @@ impl<'a> Progress<'a> {
 
 impl Drop for Progress<'_> {
     fn drop(&mut self) {
+        if self.is_transient && 0 < self.looks {
+            self.ui.redraw(&[]);
+        }
         self.ui.settle();
     }
 }

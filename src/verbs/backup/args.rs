@@ -11,8 +11,8 @@ use clap::Args;
 use clap::Subcommand;
 use clap::ValueHint;
 
+use crate::backup::compression::Compression;
 use crate::cluster::bucket::address::Address;
-use crate::engine::archive::compression::Compression;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::flags::backup::Endpoint;

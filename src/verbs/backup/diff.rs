@@ -9,10 +9,11 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
+use crate::backup::capture::Copying;
+use crate::backup::reader::Dataset;
+use crate::backup::reader::Summary;
+use crate::backup::source::BackupSource;
 use crate::engine::Context;
-use crate::engine::archive::given::Given;
-use crate::engine::archive::parts::each;
-use crate::engine::copy::Copying;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
@@ -21,6 +22,7 @@ use crate::ui::Ui;
 use crate::ui::terminal::escape;
 use crate::verbs::backup::args::Named;
 use crate::zookeeper::copy::tree::Part;
+use crate::zookeeper::message::record::Acl;
 
 /// The member list. It is no data: a restored ensemble has its own.
 const MEMBERS: &str = "/zookeeper/config";
@@ -36,7 +38,7 @@ pub(super) async fn with_ensemble(
     verb: &Verb,
     timeout: Duration,
 ) -> Result<Exit, Error> {
-    let before = Given::new(context.ui, &before.file, &before.endpoint).await?;
+    let before = BackupSource::new(context.ui, &before.file, &before.endpoint).await?;
     let copying = Copying {
         context,
         name,
@@ -50,7 +52,11 @@ pub(super) async fn with_ensemble(
             "the copy of the ensemble is not exact: some differences may be false, or missing",
         );
     }
-    diff(context.ui, &before, &Given::of(name.as_str(), now.snapshot))
+    diff(
+        context.ui,
+        &before,
+        &BackupSource::of(name.as_str(), now.snapshot),
+    )
 }
 
 /// Prints a line for each node that is new, gone, or has other data or another access list. As kubectl's `diff`, it fails where
@@ -58,19 +64,23 @@ pub(super) async fn with_ensemble(
 ///
 /// # Errors
 /// One of them cannot be read.
-pub(super) fn diff(ui: &Ui, before: &Given, after: &Given) -> Result<Exit, Error> {
+pub(super) fn diff(ui: &Ui, before: &BackupSource, after: &BackupSource) -> Result<Exit, Error> {
+    let old = Dataset::open(ui, before).map_err(|why| before.unreadable(why))?;
+    let new = Dataset::open(ui, after).map_err(|why| after.unreadable(why))?;
     let mut now = HashMap::new();
-    nodes(after, |path, has| {
+    nodes(after, &new, |path, has| {
         now.insert(number(&path), has);
-    })?;
+    })?
+    .warn(ui);
     let mut differs = BTreeMap::new();
-    nodes(before, |path, had| match now.remove(&number(&path)) {
+    nodes(before, &old, |path, had| match now.remove(&number(&path)) {
         Some(has) if has == had => {}
         Some(_) => drop(differs.insert(path, '~')),
         None => drop(differs.insert(path, '-')),
-    })?;
+    })?
+    .warn(ui);
     if !now.is_empty() {
-        nodes(after, |path, _| {
+        nodes(after, &new, |path, _| {
             if now.contains_key(&number(&path)) {
                 differs.insert(path, '+');
             }
@@ -78,7 +88,7 @@ pub(super) fn diff(ui: &Ui, before: &Given, after: &Given) -> Result<Exit, Error
     }
     for (path, sign) in &differs {
         let path = if path.is_empty() { "/" } else { path };
-        ui.data(&format!("{sign} {}\n", escape::text(path)))?;
+        ui.data(&format!("{sign} {}\n", escape::name(path)))?;
     }
     if differs.is_empty() {
         Ok(Exit::Success)
@@ -88,17 +98,21 @@ pub(super) fn diff(ui: &Ui, before: &Given, after: &Given) -> Result<Exit, Error
 }
 
 /// Every node that does not end with a session, but the member list; and a number for its data and its access list.
-fn nodes(given: &Given, mut node: impl FnMut(String, u64)) -> Result<(), Error> {
-    let mut lists = HashMap::new();
-    each(given, |part| match part {
+fn nodes(
+    source: &BackupSource,
+    dataset: &Dataset<'_>,
+    mut node: impl FnMut(String, u64),
+) -> Result<Summary, Error> {
+    let mut lists = HashMap::from([(-1, vec![Acl::world(Acl::ALL)])]);
+    let summary = dataset.scan(|part| match part {
         Part::Acl(number, list) => drop(lists.insert(number, list)),
         Part::Node(it) if it.stat.session().is_none() && it.path != MEMBERS => {
             let has = number(&(it.data, lists.get(&it.acl)));
             node(it.path, has);
         }
         _ => {}
-    })
-    .map(drop)
+    });
+    summary.map_err(|why| source.unreadable(why))
 }
 
 fn number(it: &impl Hash) -> u64 {

@@ -5,39 +5,37 @@ use std::io::Read;
 
 use jiff::Timestamp;
 
-use crate::engine::archive::given::Given;
+use crate::backup::compression::decompress;
+use crate::backup::error::ReadError;
+use crate::backup::format::Format;
+use crate::backup::source::BackupSource;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Ui;
 use crate::ui::terminal::escape;
-use crate::verbs::backup::args::ShowArgs;
 use crate::zookeeper::copy::log;
+use crate::zookeeper::copy::log::BadLog;
+use crate::zookeeper::copy::log::Ending;
 use crate::zookeeper::copy::transaction::Change;
 use crate::zookeeper::copy::transaction::Transaction;
 use crate::zookeeper::copy::transaction::follows;
 
-/// How such files begin.
-const MAGIC: &[u8] = b"ZKLG";
-
-/// One of them.
-pub(super) struct Log {
-    name: String,
+pub(super) struct Log<'a> {
+    source: &'a BackupSource,
     bytes: Box<dyn Read>,
 }
 
-impl Log {
-    /// None of anything else.
-    pub(super) fn of(given: &Given) -> Option<Self> {
-        Some(Self {
-            name: given.name(),
-            bytes: given.beginning_with(MAGIC).ok()??,
-        })
+impl<'a> Log<'a> {
+    /// Returns `None` if the source is anything but a log.
+    pub(super) fn of(source: &'a BackupSource) -> Option<Self> {
+        let (format, bytes) = decompress(source.open().ok()?).ok()?;
+        (format == Format::Log).then_some(Self { source, bytes })
     }
 
     /// Checks the sum of each transaction, and that none is missing between two.
     pub(super) fn verify(self, ui: &Ui) -> Result<(), Error> {
-        let (name, mut count, mut ends, mut gap) = (self.name.clone(), 0_u64, None, None);
-        self.each(|it| {
+        let (name, mut count, mut ends, mut gap) = (self.source.name(), 0_u64, None, None);
+        self.each(ui, |it| {
             let (first, last) = ends.unwrap_or((it.zxid, it.zxid.wrapping_sub(1)));
             gap = gap.or((!follows(last, it.zxid)).then_some(last));
             (count, ends) = (count + 1, Some((first, it.zxid)));
@@ -54,13 +52,9 @@ impl Log {
     }
 
     /// A line for each change: the transaction, its time, its session, and what it did.
-    pub(super) fn show(self, ui: &Ui, args: &ShowArgs) -> Result<(), Error> {
-        if args.path.is_some() || args.tree || args.output.is_some() {
-            let text = format!("{} is a transaction log: it has no tree", self.name);
-            return Err(Error::new(Kind::Usage, text).hint("name its folder instead"));
-        }
+    pub(super) fn show(self, ui: &Ui) -> Result<(), Error> {
         let mut shown = Ok(());
-        self.each(|it| {
+        self.each(ui, |it| {
             if shown.is_ok() {
                 shown = ui.data(&lines(&it));
             }
@@ -68,17 +62,35 @@ impl Log {
         Ok(shown?)
     }
 
-    fn each(self, each: impl FnMut(Transaction)) -> Result<(), Error> {
-        let unread =
-            |why| Error::new(Kind::Usage, format!("cannot read {}", self.name)).caused_by(why);
-        log::each(BufReader::new(self.bytes), each).map_err(unread)
+    fn each(self, ui: &Ui, mut each: impl FnMut(Transaction)) -> Result<(), Error> {
+        let name = self.source.name();
+        let failed = |why: BadLog| {
+            ReadError::from(why).explain(format!("cannot read {name}"), &self.source.path)
+        };
+        let mut last = 0;
+        let ending = log::read(BufReader::new(self.bytes), |transaction, _| {
+            last = transaction.zxid;
+            each(transaction);
+            Ok(())
+        });
+        let ending = ending
+            .and_then(|it| it.error(last).map_or(Ok(it), Err))
+            .map_err(failed)?;
+        let text = format!("{name} may lack data: it {ending}");
+        match ending {
+            Ending::Complete => {}
+            // All that is reported about the transactions before such an end is true.
+            Ending::Unpadded | Ending::Torn => ui.warning(&text),
+            _ => return Err(Error::new(Kind::Refused, text).hint("copy it again")),
+        }
+        Ok(())
     }
 }
 
 fn lines(it: &Transaction) -> String {
     let time = Timestamp::from_millisecond(it.time).unwrap_or_default();
     let begins = format!("{:#x} {time:.3} {:#x}", it.zxid, it.session);
-    let line = |change| format!("{begins} {}\n", escape::line(&words(change)));
+    let line = |change| format!("{begins} {}\n", escape::name(&words(change)));
     it.changes.iter().map(line).collect()
 }
 

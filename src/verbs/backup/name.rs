@@ -3,7 +3,7 @@
 use clap::ValueEnum as _;
 use jiff::Timestamp;
 
-use crate::engine::archive::compression::Compression;
+use crate::backup::compression::Compression;
 
 /// `zk-backup-20261225-030000`.
 pub(super) fn stem(ensemble: &str, now: Timestamp) -> String {

@@ -1,13 +1,14 @@
 //! What `backup` does without a cluster, and `verify` itself. Must not know how a backup is made.
 
+use crate::backup::reader;
+use crate::backup::source::BackupSource;
 use crate::cluster::Fault;
 use crate::cluster::fault::config_error::BadConfig;
-use crate::engine::archive::given::Given;
-use crate::engine::archive::parts::Sums;
-use crate::engine::archive::parts::each;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::file::is_standard_input;
+use crate::flags::parse;
 use crate::ui::Ui;
 use crate::ui::format::age::size;
 use crate::verbs::backup::args::BackupArgs;
@@ -19,7 +20,7 @@ use crate::verbs::backup::schedule;
 use crate::verbs::backup::show::show;
 use crate::verbs::backup::verb::VERB;
 use crate::zookeeper::copy::contents::Contents;
-use crate::zookeeper::copy::tree::Part;
+use crate::zookeeper::copy::profiler::Profiler;
 
 /// Runs it. `namespace` gives the namespace to work in.
 ///
@@ -30,7 +31,7 @@ pub(crate) async fn offline(
     args: &BackupArgs,
     namespace: impl FnOnce() -> Result<String, BadConfig>,
 ) -> Result<Exit, Error> {
-    let given = async |it: &Named| Given::new(ui, &it.file, &it.endpoint).await;
+    let given = async |it: &Named| BackupSource::new(ui, &it.file, &it.endpoint).await;
     let Some(what) = args.offline() else {
         return Ok(Exit::Success);
     };
@@ -44,43 +45,45 @@ pub(crate) async fn offline(
         }
         Offline::Show(args) => {
             let file = given(&args.backup).await?;
-            Log::of(&file).map_or_else(|| show(ui, &file, args), |log| log.show(ui, args))?;
+            let wants_tree = args.path.is_some() || args.tree || args.output.is_some();
+            let log = Log::of(&file).filter(|_| !wants_tree);
+            log.map_or_else(|| show(ui, &file, args), |log| log.show(ui))?;
         }
         Offline::Diff { before, after, .. } => {
-            let after = Given::new(ui, after, &before.endpoint).await?;
+            if is_standard_input(&before.file) && is_standard_input(after) {
+                return Err(Error::new(
+                    Kind::Usage,
+                    "only one of the two backups can come from standard input",
+                ));
+            }
+            if let Ok(name) = parse::ensemble(&after.to_string_lossy()) {
+                ui.status(&format!("comparing with ./{name} on this machine; for the ensemble, write ensemble/{name}"));
+            }
+            let after = BackupSource::new(ui, after, &before.endpoint).await?;
             return diff(ui, &given(before).await?, &after);
         }
     }
     Ok(Exit::Success)
 }
 
-fn verify(ui: &Ui, file: &Given) -> Result<(), Error> {
-    let mut contents = Contents::default();
-    let sums = each(file, |part| {
-        if let Part::Node(node) = part {
-            contents.count(&node);
-        }
-    })?;
-    if let Some(flaw) = flaw(&sums) {
-        let error = Error::new(Kind::Cluster, format!("{} {flaw}", file.name()));
-        return Err(error.hint("make another backup, or use another server's folder"));
+fn verify(ui: &Ui, file: &BackupSource) -> Result<(), Error> {
+    let mut profiler = Profiler::default();
+    let summary = reader::scan(ui, file, |part| profiler.add(&part))?;
+    summary.require_complete(ui)?;
+    for restricted in profiler.finish().restricted.values() {
+        ui.warning(&format!(
+            "{}: the servers that get this data must offer that login",
+            restricted.describe()
+        ));
     }
-    let told = match sums.digest {
-        _ if sums.is_inexact() => "of no single moment: clients wrote while it was written".into(),
+    let moment = match summary.digest {
+        _ if summary.is_fuzzy => "of no single moment: clients wrote while it was written".into(),
         Some(digest) => format!("as after transaction {:#x}", digest.zxid),
         None => "whose digest is not in the file".to_owned(),
     };
-    let (nodes, data) = (contents.nodes, size(contents.bytes));
-    Ok(ui.data(&format!("{nodes} nodes with {data} of data, {told}\n"))?)
-}
-
-/// Why it cannot be relied on. A single snapshot may leave an access list to the log that follows it.
-fn flaw(sums: &Sums) -> Option<String> {
-    if sums.may_lack_data() {
-        return Some(
-            "may lack data: the digests differ, or logs are missing or cut short".to_owned(),
-        );
-    }
-    let node = sums.unlisted.as_ref().filter(|_| sums.manifest.is_some())?;
-    Some(format!("lacks the access list of node {node:?}"))
+    let Contents { nodes, bytes, .. } = summary.contents;
+    Ok(ui.data(&format!(
+        "{nodes} nodes with {} of data, {moment}\n",
+        size(bytes)
+    ))?)
 }

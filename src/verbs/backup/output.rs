@@ -12,12 +12,14 @@ use std::path::PathBuf;
 use jiff::Timestamp;
 use tempfile::NamedTempFile;
 
+use crate::backup::archive;
+use crate::backup::archive::Backup;
+use crate::backup::bucket;
+use crate::backup::compression::Compression;
 use crate::cluster::bucket::Bucket;
 use crate::cluster::bucket::address::Address;
-use crate::engine::archive;
-use crate::engine::archive::Backup;
-use crate::engine::archive::bucket;
-use crate::engine::archive::compression::Compression;
+use crate::engine::output_file;
+use crate::engine::output_file::Target;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file::unwritten;
@@ -69,7 +71,7 @@ impl<'a> Place<'a> {
         let address = bucket::address(named)?;
         let is_folder = address
             .as_ref()
-            .map_or_else(|| is_folder(named), |it| it.is_folder);
+            .map_or_else(|| output_file::is_folder(named), |it| it.is_folder);
         if let Some(flag) = args.keep.flag().filter(|_| !is_folder) {
             let text = format!("{flag} needs an existing folder, not {}", named.display());
             let hint = address.map(|_| "in a bucket, the name of a folder ends with /");
@@ -77,7 +79,9 @@ impl<'a> Place<'a> {
                 .into_iter()
                 .fold(Error::new(Kind::Usage, text), Error::hint));
         }
-        is_meant(named)?;
+        if address.is_none() {
+            output_file::check_local(named)?;
+        }
         let is_bare = address.is_none() && named.extension().is_none() && named != Path::new("-");
         if args.folder.is_some() && is_bare && !named.exists() && !is_folder {
             let text = format!("there is no folder {}", named.display());
@@ -95,9 +99,8 @@ impl<'a> Place<'a> {
                 name.map_or_else(|| named.to_owned(), |it| named.join(it)),
             )?,
         };
-        let room = match (&way, path.parent()) {
-            (Way::File, Some(folder)) if folder != Path::new("") => folder.to_owned(),
-            (Way::File, _) => PathBuf::from("."),
+        let room = match &way {
+            Way::File => output_file::folder_of(&path).to_owned(),
             _ => std::env::temp_dir(),
         };
         let blamed = if matches!(way, Way::File) {
@@ -130,8 +133,7 @@ impl<'a> Place<'a> {
                 self.pack(&mut file.map_err(lost)?, backup, now).await?;
             }
             Way::File => {
-                let mut file =
-                    NamedTempFile::with_prefix_in(".backup-", &self.room).map_err(lost)?;
+                let mut file = output_file::draft(&self.path).map_err(lost)?;
                 self.pack(&mut file, backup, now).await?;
                 return self
                     .name(file, &backup.manifest)
@@ -223,39 +225,13 @@ fn replaces(made: &BackupView, there: Option<BackupView>) -> bool {
     made.is_good() || made.verified != Some(false) && !there.is_some_and(|it| it.is_good())
 }
 
-/// `-o` is a format for other verbs; and only S3 is spoken.
-fn is_meant(path: &Path) -> Result<(), Error> {
-    let text = path.to_string_lossy();
-    let (what, hint) = match text.split_once("://") {
-        Some((scheme, _)) if scheme != "s3" => (
-            format!("cannot write to {scheme}://"),
-            "use s3://, or pipe -o - into that store's own tool".to_owned(),
-        ),
-        None if ["json", "yaml", "wide"].contains(&&*text) => (
-            format!("-o names a file here, and {text} is a format"),
-            format!("for a file of that name: -o ./{text}"),
-        ),
-        _ => return Ok(()),
-    };
-    Err(Error::new(Kind::Usage, what).hint(hint))
-}
-
-/// One that ends with a slash is meant to be one; none at all is the current one.
-fn is_folder(path: &Path) -> bool {
-    let text = path.to_string_lossy();
-    text.is_empty() || text.ends_with(std::path::is_separator) || path.is_dir()
-}
-
 fn here(ui: &Ui, path: PathBuf) -> Result<(PathBuf, Way), Error> {
-    if path != Path::new("-") {
-        let is_special = path.metadata().is_ok_and(|it| !it.is_file());
-        return Ok((path, if is_special { Way::Through } else { Way::File }));
-    }
-    if ui.stdout_is_terminal() {
-        let error = Error::new(Kind::Usage, "a backup is not for a terminal to show");
-        return Err(error.hint("name a file: -o FILE"));
-    }
-    Ok((path, Way::Standard))
+    let way = match Target::of(ui, &path, "a backup")? {
+        Target::Stdout => Way::Standard,
+        Target::Stream => Way::Through,
+        Target::File => Way::File,
+    };
+    Ok((path, way))
 }
 
 async fn in_bucket(

@@ -3,11 +3,16 @@
 
 use std::fs::File;
 use std::io;
+use std::num::NonZeroU32;
 
 use jiff::Timestamp;
 
+use crate::backup::archive;
+use crate::backup::error::ReadError;
+use crate::backup::reader::Dataset;
+use crate::backup::source::BackupSource;
+use crate::backup::source::fetch;
 use crate::cluster::bucket::BucketError;
-use crate::engine::archive;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll::signal;
@@ -40,7 +45,7 @@ pub(super) async fn prune(
         let mut older = others(ui, place, made).await?;
         // Two that are made at once must not delete each other.
         older.retain(|(name, it)| moment(name, it) < moment(&own, made));
-        for name in going(older, made, keep) {
+        for name in going_after_verifying(ui, place, older, made, keep).await? {
             remove(place, &name).await?;
             ui.status(&format!(
                 "deleted {}",
@@ -56,6 +61,58 @@ pub(super) async fn prune(
     }
 }
 
+/// Like [`going`], but a backup takes the place of another only after it was read to its end. A damaged one is left where it is.
+async fn going_after_verifying(
+    ui: &Ui,
+    place: &Place<'_>,
+    mut older: Vec<(String, BackupView)>,
+    made: &BackupView,
+    keep: Keep,
+) -> Result<Vec<String>, BucketError> {
+    if going(older.clone(), made, keep).is_empty() {
+        return Ok(Vec::new());
+    }
+    let own = place.path.file_name().unwrap_or_default().to_string_lossy();
+    if let Some(why) = damage(ui, place, &own).await? {
+        return Err(io::Error::other(format!("{own} does not verify: {why}")).into());
+    }
+    rank(&mut older);
+    let places = keep.count.map_or(1, NonZeroU32::get) - u32::from(made.exact);
+    let mut verified = 0;
+    while verified < older.len().min(places as usize) {
+        match damage(ui, place, &older[verified].0).await? {
+            Some(why) => ui.warning(&format!(
+                "{} does not count as a backup, and is not deleted: {why}",
+                older.remove(verified).0
+            )),
+            None => verified += 1,
+        }
+    }
+    Ok(going(older, made, keep))
+}
+
+async fn damage(ui: &Ui, place: &Place<'_>, name: &str) -> Result<Option<ReadError>, BucketError> {
+    let source = match &place.way {
+        Way::Bucket { bucket, named, .. } => {
+            BackupSource::of(name, fetch(ui, bucket, &named.join(name)).await?)
+        }
+        _ => BackupSource::at(&place.room.join(name)),
+    };
+    let damage = Dataset::open(ui, &source)
+        .and_then(|it| it.scan(drop))
+        .err();
+    // This lets a signal end the command between two files.
+    tokio::task::yield_now().await;
+    Ok(damage)
+}
+
+/// Puts the exact and complete backups first, and among equals the newest.
+fn rank(backups: &mut [(String, BackupView)]) {
+    backups.sort_by(|(name, it), (other_name, other)| {
+        (other.is_good(), moment(other_name, other)).cmp(&(it.is_good(), moment(name, it)))
+    });
+}
+
 /// When it was taken; within a second, its name tells.
 fn moment<'a>(name: &'a str, backup: &'a BackupView) -> (&'a str, Option<&'a str>) {
     (&backup.taken_at, name.split('.').next())
@@ -64,9 +121,7 @@ fn moment<'a>(name: &'a str, backup: &'a BackupView) -> (&'a str, Option<&'a str
 /// The names of those that do not stay. The best count first, which are exact and lack nothing, and of these the newest. A new one
 /// that is not exact does not count: it takes the place of none that is.
 fn going(mut others: Vec<(String, BackupView)>, made: &BackupView, keep: Keep) -> Vec<String> {
-    others.sort_by(|(name, it), (other_name, other)| {
-        (other.is_good(), moment(other_name, other)).cmp(&(it.is_good(), moment(name, it)))
-    });
+    rank(&mut others);
     let goes = |(before, (name, it)): (u32, (String, BackupView))| {
         let newer = before + u32::from(made.exact || !it.is_good());
         (0 < newer && !keeps(keep, newer, &it.taken_at, &made.taken_at)).then_some(name)
@@ -95,12 +150,12 @@ async fn others(
     let mut others = Vec::new();
     for name in names(place).await? {
         if is_given(&name, &made.name) && !place.path.ends_with(&name) {
-            let manifest = manifest(place, &name).await.unwrap_or_else(|why| {
-                ui.warning(&format!("{name} stays, as it cannot be read: {why}"));
-                None
-            });
-            let manifest = manifest.filter(|it| of(it) == of(made));
-            others.extend(manifest.map(|it| (name, it)));
+            match manifest(place, &name).await {
+                Ok(Some(manifest)) if of(&manifest) == of(made) => others.push((name, manifest)),
+                Ok(Some(_)) => {}
+                Ok(None) => ui.warning(&format!("{name} does not count as a backup, and is not deleted: its manifest cannot be read")),
+                Err(why) => ui.warning(&format!("{name} stays, as it cannot be read: {why}")),
+            }
         }
     }
     Ok(others)
@@ -143,8 +198,6 @@ async fn remove(place: &Place<'_>, name: &str) -> Result<(), BucketError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    use std::num::NonZeroU32;
 
     fn keep(count: u32, days: u32) -> Keep {
         Keep {

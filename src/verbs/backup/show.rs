@@ -2,69 +2,117 @@
 
 use std::collections::HashMap;
 
-use crate::engine::archive::given::Given;
-use crate::engine::archive::parts::Sums;
-use crate::engine::archive::parts::each;
+use crate::backup::reader;
+use crate::backup::source::BackupSource;
+use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Format;
 use crate::ui::Ui;
+use crate::ui::format::stream;
+use crate::ui::format::value;
 use crate::ui::render;
 use crate::ui::terminal::escape;
 use crate::verbs::backup::args::ShowArgs;
+use crate::view::backup::BackupView;
 use crate::view::contents::ContentsView;
 use crate::view::contents::NodeView;
-use crate::zookeeper::copy::child_lists::ChildLists;
-use crate::zookeeper::copy::contents::Contents;
+use crate::view::contents::SubtreeSizes;
 use crate::zookeeper::copy::node::Node;
 use crate::zookeeper::copy::tree::Part;
 use crate::zookeeper::message::record::Acl;
+
+/// A list of more children than this is printed in pieces of this size.
+const PAGE: usize = 10_000;
 
 /// The node that was asked for.
 struct Found {
     node: Node,
     /// None if the file lacks it.
     acl: Option<Vec<Acl>>,
-    sums: Sums,
+    manifest: Option<BackupView>,
 }
 
 /// Shows it.
 ///
 /// # Errors
 /// The file is damaged, or has no such node.
-pub(super) fn show(ui: &Ui, file: &Given, args: &ShowArgs) -> Result<(), Error> {
+pub(super) fn show(ui: &Ui, file: &BackupSource, args: &ShowArgs) -> Result<(), Error> {
     let path = args.path.as_deref().unwrap_or_default();
     if args.tree {
         return tree(ui, file, path);
     }
-    let (mut contents, mut lists) = (Contents::below(path), ChildLists::default());
-    let Found { node, acl, sums } = walk(file, path, |node| {
-        contents.count(node);
-        lists.count(node);
-    })?;
     if args.path.is_some() && !args.children && args.output.is_none() {
-        return Ok(ui.bytes(&node.data.unwrap_or_default())?);
+        let found = walk(ui, file, path, |_| {})?;
+        return Ok(ui.bytes(&found.node.data.unwrap_or_default())?);
     }
-    let view = ContentsView::new(sums.manifest, NodeView::new(&node, acl), &contents, lists);
-    let format = args.output.as_ref().unwrap_or(&Format::Table);
-    Ok(ui.data(&render(&view, format, true, ui.paper())?)?)
+    let mut sizes = SubtreeSizes::default();
+    let Found {
+        node,
+        acl,
+        manifest,
+    } = walk(ui, file, path, |node| sizes.count(node))?;
+    let view = ContentsView::new(manifest, NodeView::new(&node, acl), sizes);
+    print(ui, view, args.output.as_ref().unwrap_or(&Format::Table))
 }
 
-fn tree(ui: &Ui, file: &Given, path: &str) -> Result<(), Error> {
+fn print(ui: &Ui, mut view: ContentsView, format: &Format) -> Result<(), Error> {
+    let is_long = PAGE < view.children.len();
+    match format {
+        Format::Json => stream::json(ui, &view)?,
+        Format::Table | Format::Wide if is_long => {
+            if matches!(format, Format::Wide) {
+                ui.data(&view.heading(ui.paper().width))?;
+            }
+            print_lines(ui, view.table_lines())?;
+        }
+        Format::Name => print_lines(
+            ui,
+            view.children.iter().map(|it| escape::name(&it.path) + "\n"),
+        )?,
+        Format::Yaml if is_long => {
+            let children = std::mem::take(&mut view.children);
+            let frame = value::yaml(&view)?;
+            let (before, after) = frame.split_once("\nchildren: []\n").unwrap_or((&frame, ""));
+            ui.data(&format!("{before}\nchildren:\n"))?;
+            for page in children.chunks(PAGE) {
+                ui.data(&value::yaml(&page)?)?;
+            }
+            ui.data(after)?;
+        }
+        _ => ui.data(&render(&view, format, true, ui.paper())?)?,
+    }
+    Ok(())
+}
+
+fn print_lines(ui: &Ui, lines: impl Iterator<Item = String>) -> Result<(), Error> {
+    let mut lines = lines.peekable();
+    while lines.peek().is_some() {
+        ui.data(&lines.by_ref().take(PAGE).collect::<String>())?;
+    }
+    Ok(())
+}
+
+fn tree(ui: &Ui, file: &BackupSource, path: &str) -> Result<(), Error> {
     let mut shown = Ok(());
-    walk(file, path, |node| {
+    walk(ui, file, path, |node| {
         if shown.is_ok() {
-            shown = ui.data(&(escape::line(node.name()) + "\n"));
+            shown = ui.data(&(escape::name(node.name()) + "\n"));
         }
     })?;
     Ok(shown?)
 }
 
 /// Goes through the node and all below it.
-fn walk(file: &Given, path: &str, mut visit: impl FnMut(&Node)) -> Result<Found, Error> {
+fn walk(
+    ui: &Ui,
+    file: &BackupSource,
+    path: &str,
+    mut visit: impl FnMut(&Node),
+) -> Result<Found, Error> {
     let (wanted, mut found) = (path.trim_end_matches('/'), None);
     let mut lists = HashMap::from([(-1, vec![Acl::world(Acl::ALL)])]);
-    let sums = each(file, |part| match part {
+    let summary = reader::scan(ui, file, |part| match part {
         Part::Acl(number, list) => drop(lists.insert(number, list)),
         Part::Node(node) if node.is_within(wanted) => {
             visit(&node);
@@ -72,11 +120,19 @@ fn walk(file: &Given, path: &str, mut visit: impl FnMut(&Node)) -> Result<Found,
         }
         _ => {}
     })?;
+    summary.warn(ui);
     let Some(node) = found else {
         let text = format!("{} has no node {path:?}", file.name());
-        let show = format!("to see what it has: kubectl zk backup show {}", file.name());
+        let show = format!(
+            "to see what it has: kubectl zk backup show {}",
+            shell::word(&file.path.to_string_lossy())
+        );
         return Err(Error::new(Kind::NotFound, text).hint(show));
     };
     let acl = lists.remove(&node.acl);
-    Ok(Found { node, acl, sums })
+    Ok(Found {
+        node,
+        acl,
+        manifest: summary.manifest,
+    })
 }

@@ -3,8 +3,8 @@
 use std::path::Path;
 use std::time::Duration;
 
+use crate::backup::source::BackupSource;
 use crate::engine::Context;
-use crate::engine::archive::given::Given;
 use crate::engine::refused::create::refused;
 use crate::engine::target::defaults::fitted;
 use crate::engine::target::defaults::keeping;
@@ -17,6 +17,8 @@ use crate::flags::ensemble::EnsembleFlags;
 use crate::flags::file::is_standard_input;
 use crate::plan::create::begin::in_the_way;
 use crate::verbs::restore::VERB;
+use crate::verbs::restore::fit;
+use crate::verbs::restore::fit::Explicit;
 use crate::verbs::restore::whole::Unpacked;
 
 /// The first half of `create --from`, unless an earlier run has done it. Gives the ensemble that is meant, and the UUID on its disk.
@@ -39,9 +41,9 @@ pub(crate) async fn from_file(
             "only one flag can read standard input",
         ));
     }
-    let given = Given::new(ui, file, &reading.endpoint).await?;
+    let given = BackupSource::new(ui, file, &reading.endpoint).await?;
     let unpacked = Unpacked::new(ui, &given, reading.allow_inexact)?;
-    let restored = first_disk(context, name, unpacked, desired, timeout).await;
+    let restored = Box::pin(first_disk(context, name, unpacked, desired, timeout)).await;
     // The Role of `create` would not help.
     restored.map_err(|error| Error {
         lacks: None,
@@ -61,8 +63,11 @@ pub(crate) async fn first_disk(
     timeout: Duration,
 ) -> Result<(Ensemble, String), Error> {
     let (ui, omitted) = (context.ui, desired.omitted());
+    let explicit = Explicit::of(&desired.change);
     let ensemble = desired.over(unpacked.former(ui, name)?)?.founded_by_one();
-    let ensemble = fitted(context, unpacked.kept_by(ui, ensemble), omitted).await?;
+    let ensemble = fit::adapt(ui, &unpacked.profile, &ensemble, &explicit)?;
+    let ensemble = fitted(context, ensemble, omitted).await?;
+    fit::require_references(context, &ensemble).await?;
     ensemble.advice().iter().for_each(|it| ui.warning(it));
     let preflight = context
         .cluster

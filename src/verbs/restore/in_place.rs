@@ -24,6 +24,7 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::Replacing;
+use crate::plan::fit::Severity;
 use crate::plan::seed;
 use crate::plan::seed::Data;
 use crate::plan::seed::Refusal;
@@ -31,6 +32,7 @@ use crate::plan::seed::only_starts;
 use crate::rights::need::Need;
 use crate::verbs::restore::before;
 use crate::verbs::restore::fill::Fill;
+use crate::verbs::restore::fit;
 use crate::verbs::restore::seeding::Seeding;
 use crate::verbs::restore::seeding::hand_over;
 use crate::verbs::restore::whole::Unpacked;
@@ -193,8 +195,13 @@ impl InPlace<'_> {
         let (context, folder) = (self.context, &self.flags.save_to);
         before::may_begin(context, seed::refusal(aim, seen), seen, what)?;
         if let Some(backup) = backup {
-            backup.fits(context, seen)?;
+            let data = &backup.profile;
+            let fits = fit::require(context, data, intent(seen)?, Severity::Unusable);
+            fits.map_err(|it| it.hint("or restore under another name: a new ensemble gets the settings that its data needs"))?;
+            Box::pin(fit::require_free_space(context, data, seen)).await?;
+            fit::warn_of_applications(context.ui, data);
         }
+        fit::require_references(context, intent(seen)?).await?;
         before::can_finish(context, intent(seen)?, self.others.needs, folder).await?;
         let cost = match backup {
             Some(it) => before::of_backup(context, seen, &it.manifest, self.backs_up(seen)).await,

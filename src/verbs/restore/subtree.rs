@@ -3,30 +3,36 @@
 
 use std::time::Duration;
 
+use crate::backup::reader;
+use crate::backup::source::BackupSource;
 use crate::cluster::server::access::Opened;
 use crate::engine::Context;
-use crate::engine::archive::given::Given;
-use crate::engine::archive::parts::each;
 use crate::engine::session;
 use crate::engine::target::not_found_by;
 use crate::ensemble::Chroot;
+use crate::ensemble::data_profile::DataProfile;
+use crate::ensemble::observed::Intent;
+use crate::ensemble::shell;
 use crate::ensemble::text;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::plan::fit::Severity;
 use crate::poll;
 use crate::ui::Progress;
 use crate::verbs::restore::RestoreArgs;
 use crate::verbs::restore::VERB;
 use crate::verbs::restore::fill::again;
+use crate::verbs::restore::fit;
 use crate::verbs::restore::there::Look;
-use crate::verbs::restore::whole::may_restore;
 use crate::zookeeper::copy::node::parent;
+use crate::zookeeper::copy::profiler::Profiler;
 use crate::zookeeper::copy::subtree::Deed;
 use crate::zookeeper::copy::subtree::Picker;
 use crate::zookeeper::copy::subtree::There;
 use crate::zookeeper::copy::subtree::Wanted;
 use crate::zookeeper::copy::subtree::deeds;
+use crate::zookeeper::copy::subtree::is_below;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::batch::Batch;
@@ -47,7 +53,7 @@ const MOST: u32 = 1_000_000;
 pub(super) async fn run(
     context: &Context<'_>,
     args: &RestoreArgs,
-    backup: &Given,
+    backup: &BackupSource,
     from: &Chroot,
 ) -> Result<Exit, Error> {
     let to = args.to.as_ref().unwrap_or(from);
@@ -72,8 +78,9 @@ pub(super) async fn run(
         return Err(Error::new(Kind::Refused, text).hint("stop that client first, or use --to"));
     }
     let others = count(&there, |it| matches!(it, There::Other(..)));
-    ask(context, args, others)?;
     let deeds = feasible(context, deeds(&wanted, &there));
+    require_max_buffer(context, args, &deeds).await?;
+    ask(context, args, others)?;
     let work = async {
         let mut session = open(context, args).await?;
         make(context, &mut session, &deeds).await?;
@@ -105,7 +112,7 @@ fn count(there: &[There], is: impl Fn(&There) -> bool) -> usize {
 fn picked(
     context: &Context<'_>,
     args: &RestoreArgs,
-    backup: &Given,
+    backup: &BackupSource,
     paths: [&Chroot; 2],
 ) -> Result<Vec<Wanted>, Error> {
     let [from, to] = paths.map(|it| it.path().unwrap_or_default());
@@ -114,17 +121,13 @@ fn picked(
         return Err(Error::new(Kind::Refused, text));
     }
     let mut picker = Picker::new(from, to);
-    let sums = each(backup, |part| picker.part(part))?;
+    let mut profiler = Profiler::default();
+    let summary = reader::scan(context.ui, backup, |part| {
+        profiler.add(&part);
+        picker.part(part);
+    })?;
+    summary.require_restorable(context.ui, args.reading.allow_inexact)?;
     let name = backup.name();
-    let allow_inexact = args.reading.allow_inexact;
-    if !allow_inexact && sums.digest.is_some_and(|digest| !digest.holds) {
-        let text = format!("{name} is of no single moment: clients wrote while it was written");
-        return Err(Error::new(Kind::Usage, text)
-            .hint("use a backup, or the server's whole folder with its logs"));
-    }
-    if let Some(manifest) = &sums.manifest {
-        may_restore(context.ui, manifest, allow_inexact)?;
-    }
     if picker.nodes.iter().all(|node| node.is_above) {
         let node = if from.is_empty() { "/" } else { from };
         let has_root = picker.nodes.iter().any(|node| node.path.is_empty());
@@ -139,7 +142,44 @@ fn picked(
             "nodes left out, as they end with their session: {count}"
         ));
     }
+    if from.is_empty() && picker.has_quotas {
+        context
+            .ui
+            .warning("the quotas below /zookeeper/quota are not restored with --path");
+    }
+    for application in profiler.finish().applications {
+        let root = application.path().trim_end_matches('/');
+        if let Some(text) = application
+            .after_partial_restore()
+            .filter(|_| is_below(to, root) || is_below(root, to))
+        {
+            context.ui.warning(&text);
+        }
+    }
     Ok(picker.nodes)
+}
+
+/// Refuses before the first write if a request would exceed `jute.maxbuffer`. That is known only for the plugin's own ensembles.
+async fn require_max_buffer(
+    context: &Context<'_>,
+    args: &RestoreArgs,
+    deeds: &[Deed<'_>],
+) -> Result<(), Error> {
+    let Some(largest) = deeds
+        .iter()
+        .max_by_key(|it| it.size())
+        .filter(|it| LARGEST < it.size())
+    else {
+        return Ok(());
+    };
+    let Ok((Intent::Known(ensemble), _)) = context.cluster.intent(&args.name).await else {
+        return Ok(());
+    };
+    let data = DataProfile {
+        largest_znode: (largest.size() as u64, text::abridged(largest.path())),
+        ..DataProfile::default()
+    };
+    fit::require(context, &data, &ensemble, Severity::Unusable)
 }
 
 /// A session; that of the superuser where the password may be read, as access lists may keep all others out.
@@ -176,8 +216,9 @@ async fn has_parent(
         return Ok(());
     }
     let create = format!(
-        "kubectl zk connection-string {} --chroot {above} --create-chroot",
-        args.name
+        "kubectl zk connection-string {} --chroot {} --create-chroot",
+        args.name,
+        shell::word(above)
     );
     let error = Error::new(Kind::NotFound, format!("the node {above} does not exist"));
     Err(error.hint(format!("create it: {}", context.in_namespace(&create))))

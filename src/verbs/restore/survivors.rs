@@ -6,14 +6,21 @@ use std::path::Path;
 use jiff::Timestamp;
 use tempfile::NamedTempFile;
 
-use crate::engine::archive::folder::Files;
-use crate::engine::archive::given::Given;
-use crate::engine::archive::no_backup::NoBackup;
+use crate::backup::error::ReadError;
+use crate::backup::flaw::Flaw;
+use crate::backup::format::Format;
+use crate::backup::reader::Dataset;
+use crate::backup::source::BackupSource;
 use crate::ensemble::ServerId;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file::unwritten;
+use crate::plan::fit::Severity;
+use crate::plan::survivor;
+use crate::plan::survivor::DiskState;
+use crate::plan::survivor::Logs;
 use crate::verbs::restore::fill::Fill;
+use crate::verbs::restore::fit;
 use crate::verbs::restore::whole::Unpacked;
 
 /// What a server has.
@@ -23,6 +30,28 @@ pub(super) struct Survivor {
     pub(super) data: Unpacked,
 }
 
+enum Disk {
+    Empty,
+    Unreadable(Error),
+    Data(Box<Survivor>),
+}
+
+impl Survivor {
+    fn state(&self) -> DiskState {
+        let logs = match &self.data.summary.diagnosis.flaws[..] {
+            [] => Logs::Complete,
+            flaws if flaws.iter().all(Flaw::occurs_on_intact_disk) => Logs::Plausible,
+            _ => Logs::Damaged,
+        };
+        DiskState {
+            id: self.id,
+            epoch: self.epoch,
+            zxid: self.data.summary.zxid,
+            logs,
+        }
+    }
+}
+
 /// By epoch and then by transaction, as an election decides (ZooKeeper: `FastLeaderElection.totalOrderPredicate`).
 pub(super) async fn newest(
     fill: &Fill<'_>,
@@ -30,24 +59,51 @@ pub(super) async fn newest(
     folder: &Path,
 ) -> Result<Survivor, Error> {
     let uuid = fill.context.cluster.uuid(&fill.ensemble.name).await?;
-    let (mut newest, mut incomplete) = (None, None);
+    let mut states: Vec<DiskState> = Vec::new();
+    let mut newest: Option<Survivor> = None;
+    let mut unreadable: Option<(ServerId, Error)> = None;
     for &id in ids {
-        let one = survivor(fill, id, &uuid, folder).await?;
-        let lacking = one.as_ref().filter(|it| !it.data.manifest.is_good());
-        incomplete = incomplete.max(lacking.map(|it| (it.epoch, it.id)));
-        let both = one.into_iter().chain(newest);
-        newest = both.max_by_key(|it| (it.epoch, it.data.exact.zxid));
+        match read_disk(fill, id, &uuid, folder).await? {
+            Disk::Empty => fill.context.ui.status(&format!("server {id} has no data")),
+            Disk::Unreadable(error) => unreadable = unreadable.or(Some((id, error))),
+            Disk::Data(survivor) => {
+                states.push(survivor.state());
+                newest = [*survivor]
+                    .into_iter()
+                    .chain(newest)
+                    .max_by_key(|it| (it.epoch, it.data.summary.zxid));
+            }
+        }
+    }
+    // Giving up a disk deletes it, so that is offered only if another disk has complete data.
+    let with_ways_on = |error: Error, id: ServerId| {
+        let has_other = states
+            .iter()
+            .any(|it| it.id != id && it.logs != Logs::Damaged);
+        let give_up = has_other.then(|| {
+            format!("or keep its copy, and continue with another server's data: add --lost {id}")
+        });
+        give_up.into_iter().fold(error, Error::hint)
+    };
+    if let Some((id, error)) = unreadable {
+        return Err(with_ways_on(error, id));
     }
     let newest =
         newest.ok_or_else(|| Error::new(Kind::Refused, "no disk that is left has any data"))?;
-    // How far it had come in its epoch is not known.
-    if let Some((_, id)) = incomplete.filter(|(epoch, _)| newest.epoch <= *epoch) {
+    if let Some(id) = survivor::in_doubt(&newest.state(), &states) {
         let text = format!(
             "server {id} may have had the newest data, but its logs are missing or damaged"
         );
-        let give_up = format!("or keep its copy, and give it up: add --lost {id}");
-        return Err(by_hand(fill, &text).hint(give_up));
+        let partial = "a copy that may lack data needs --allow-inexact";
+        return Err(with_ways_on(by_hand(fill, &text).hint(partial), id));
     }
+    let (context, profile) = (fill.context, &newest.data.profile);
+    fit::require(context, profile, fill.ensemble, Severity::Fatal).map_err(|mut error| {
+        let undo = format!("no data was changed; cancel the repair, so that update can run: kubectl zk restore {} --undo", fill.ensemble.name);
+        error.hints.insert(0, context.in_namespace(&undo));
+        error
+    })?;
+    fit::warn_of_applications(context.ui, profile);
     fill.context.ui.status(&format!(
         "the ensemble continues with the data of server {}",
         newest.id
@@ -66,13 +122,13 @@ pub(super) fn by_hand(fill: &Fill<'_>, why: &str) -> Error {
     ))
 }
 
-/// None of an empty disk.
-async fn survivor(
+/// Copies a disk into `folder`, and reads the copy.
+async fn read_disk(
     fill: &Fill<'_>,
     id: ServerId,
     uuid: &str,
     folder: &Path,
-) -> Result<Option<Survivor>, Error> {
+) -> Result<Disk, Error> {
     let (ui, time) = (fill.context.ui, Timestamp::now().strftime("%Y%m%d-%H%M%S"));
     let path = folder.join(format!(
         "{}-{time}.tgz",
@@ -80,34 +136,52 @@ async fn survivor(
     ));
     let mut copy = NamedTempFile::new_in(folder).map_err(|why| unwritten(&path, why))?;
     fill.read(id, uuid, copy.as_file_mut()).await?;
-    let epoch = copy
-        .reopen()
-        .map_err(NoBackup::Io)
-        .and_then(|it| Files::archive(it)?.epoch());
-    let unread = |why| {
-        Error::new(
-            Kind::Cluster,
-            format!("cannot read the data of server {id}"),
-        )
-        .caused_by(why)
+    let source = BackupSource::of(&path, copy.reopen().map_err(|why| unwritten(&path, why))?);
+    let data = Dataset::open(ui, &source).and_then(|it| Unpacked::read(&it));
+    let is_empty = match &data {
+        Ok(it) => {
+            it.summary.zxid == 0
+                && it.summary.diagnosis.current_epoch == 0
+                && it.summary.diagnosis.flaws == [Flaw::NoLog]
+        }
+        // A tar archive without entries is only zeros.
+        Err(why) => matches!(
+            why,
+            ReadError::NoData(_) | ReadError::Content(_, Format::Zeros)
+        ),
     };
-    let Some(epoch) = epoch.map_err(unread)? else {
-        ui.status(&format!("server {id} has no data"));
-        return Ok(None);
-    };
+    if is_empty {
+        return Ok(Disk::Empty);
+    }
     copy.persist(&path)
         .map_err(|why| unwritten(&path, why.error))?;
-    // What may be incomplete is judged when all are read.
-    let data = Unpacked::new(ui, &Given::at(&path), true).map_err(|error| {
-        error.hint(format!(
-            "only if the data of server {id} is damaged, keep that copy, and add --lost {id}"
-        ))
-    })?;
-    let epoch = epoch.max(u32::try_from(data.exact.zxid >> 32).unwrap_or(0));
+    let what = format!(
+        "cannot read the data of server {id}, of which a copy is in {}",
+        path.display()
+    );
+    let data = match data {
+        Ok(data) => data,
+        Err(why) if why.is_damage() => {
+            return Ok(Disk::Unreadable(by_hand(fill, &what).caused_by(why)));
+        }
+        Err(why) => return Err(why.explain(what, &path)),
+    };
+    let diagnosis = &data.summary.diagnosis;
+    for remark in diagnosis
+        .warnings
+        .iter()
+        .cloned()
+        .chain(diagnosis.flaws.iter().map(Flaw::to_string))
+    {
+        ui.warning(&format!("the disk of server {id}: {remark}"));
+    }
+    let epoch = diagnosis
+        .current_epoch
+        .max(u32::try_from(data.summary.zxid >> 32).unwrap_or(0));
     let (zxid, nodes) = (&data.manifest.zxid, data.manifest.nodes);
     ui.status(&format!(
         "server {id} is at epoch {epoch}, transaction {zxid}, with {nodes} nodes; a copy is in {}",
         path.display()
     ));
-    Ok(Some(Survivor { id, epoch, data }))
+    Ok(Disk::Data(Box::new(Survivor { id, epoch, data })))
 }

@@ -2,21 +2,22 @@
 
 use std::collections::BTreeMap;
 use std::fs::File;
-use std::io::Read;
 use std::time::Duration;
 
 use tokio::time::Instant;
 
+use crate::backup::archive::Backup;
+use crate::backup::checksum;
+use crate::backup::error::ReadError;
+use crate::backup::reader::Dataset;
+use crate::backup::reader::Summary;
+use crate::backup::source::BackupSource;
+use crate::backup::temp_file::TempFile;
 use crate::engine::Context;
-use crate::engine::archive;
-use crate::engine::archive::Backup;
-use crate::engine::archive::given::Given;
-use crate::engine::archive::no_backup::Unfit;
-use crate::engine::archive::summed;
 use crate::engine::identity::new_uuid;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::Observed;
+use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::intent::defaults;
 use crate::ensemble::intent::service::Exposure;
 use crate::error::Error;
@@ -31,22 +32,17 @@ use crate::verbs::restore::fill::again;
 use crate::verbs::restore::fill::taken_over;
 use crate::view::backup::BackupView;
 use crate::view::backup::FileView;
+use crate::view::backup::Source;
 use crate::zookeeper::copy::exact::Exact;
-use crate::zookeeper::copy::file::BadSnapshot;
-use crate::zookeeper::copy::parted;
+use crate::zookeeper::copy::parted::SessionStripper;
+use crate::zookeeper::copy::profiler::Profiler;
 
-/// Said of a backup whose digest was not the leader's.
-const MAY_LACK: &str =
-    "data may be missing: digests differ, or the server's logs are missing or damaged";
-
-/// Without this setting, a server takes a node with a time to live for one of an ended session, and deletes it
-/// (`EphemeralType.get`, `ZooKeeperServer.loadData`).
-const TTL: &str = "extendedTypesEnabled";
-
-/// What is written to the disk.
+/// The snapshot that is written to the disk: the data without its sessions and ephemerals.
 pub(crate) struct Unpacked {
     pub(super) manifest: BackupView,
-    pub(super) exact: Exact,
+    pub(super) summary: Summary,
+    pub(super) profile: DataProfile,
+    digest: u64,
     snapshot: File,
     pub(super) file: FileView,
     /// By what a later run knows that the first disk has this data.
@@ -54,20 +50,56 @@ pub(crate) struct Unpacked {
 }
 
 impl Unpacked {
-    /// Reads and checks it.
-    pub(super) fn new(ui: &Ui, from: &Given, allow_inexact: bool) -> Result<Self, Error> {
-        let unpacked = archive::read(from, unpacked).map_err(|why| unfit(&from.name(), why))?;
-        may_restore(ui, &unpacked.manifest, allow_inexact)?;
+    /// Reads the data, and refuses it unless it is exact and complete, or `allow_inexact` is set.
+    pub(super) fn new(ui: &Ui, from: &BackupSource, allow_inexact: bool) -> Result<Self, Error> {
+        let unpacked = Dataset::open(ui, from).and_then(|it| Self::read(&it));
+        let unpacked = unpacked.map_err(|why| from.unrestorable(why))?;
+        unpacked.summary.require_restorable(ui, allow_inexact)?;
         Ok(unpacked)
     }
 
     /// The same of a copy that was just made. Another run makes another file of the same nodes, so its mark is their digest.
-    pub(crate) fn of(ui: &Ui, mut copy: Backup, allow_inexact: bool) -> Result<Self, Error> {
-        may_restore(ui, &copy.manifest, allow_inexact)?;
-        let unpacked = unpacked(&copy.manifest, &mut copy.snapshot);
-        let unpacked = unpacked.map_err(|why| unfit(&copy.manifest.name, why))?;
-        let mark = format!("digest {:x}", unpacked.exact.digest);
+    pub(crate) fn of(ui: &Ui, copy: Backup, allow_inexact: bool) -> Result<Self, Error> {
+        let from = BackupSource::at(copy.manifest.name.as_ref());
+        let unpacked =
+            Self::read(&Dataset::of_backup(ui, copy)).map_err(|why| from.unrestorable(why))?;
+        unpacked.summary.require_restorable(ui, allow_inexact)?;
+        let mark = format!("digest {:x}", unpacked.digest);
         Ok(Self { mark, ..unpacked })
+    }
+
+    pub(super) fn read(dataset: &Dataset<'_>) -> Result<Self, ReadError> {
+        let mut profiler = Profiler::default();
+        let ((summary, digest), output) = checksum::written(TempFile::new()?, |output| {
+            let mut stripper = SessionStripper::new(output);
+            let summary = dataset.try_scan(|part| {
+                profiler.add(&part);
+                stripper.add(part)
+            })?;
+            Ok::<_, ReadError>((summary, stripper.finish()?))
+        })?;
+        let (snapshot, file) = output.into_file(format!("snapshot.{:x}", summary.zxid));
+        let manifest = summary.manifest.clone().unwrap_or_else(|| {
+            let exact = Exact {
+                contents: summary.contents.clone(),
+                sessions: 0,
+                zxid: summary.zxid,
+                digest,
+            };
+            BackupView::new(Source::of_file(&summary.name), &exact, None, file.clone())
+        });
+        Ok(Self {
+            manifest,
+            profile: DataProfile {
+                largest_transaction: summary.diagnosis.largest_transaction,
+                ..profiler.finish()
+            },
+            summary,
+            digest,
+            snapshot: snapshot.finish()?,
+            mark: file.sha256.clone(),
+            file,
+        })
     }
 
     /// As the former ensemble was; but clients of that one are not to reach it by the same names and addresses.
@@ -91,39 +123,6 @@ impl Unpacked {
         })
     }
 
-    /// Whether these servers would delete its nodes with a time to live.
-    fn loses_nodes_in(&self, ensemble: &Ensemble) -> bool {
-        let is_set = ensemble.config.get(TTL).is_some_and(|it| it == "true")
-            || ensemble.jvm_flags.contains(&format!("{TTL}=true"));
-        0 < self.exact.contents.with_ttl && !is_set
-    }
-
-    /// A new ensemble with the setting that its data needs.
-    pub(super) fn kept_by(&self, ui: &Ui, mut ensemble: Ensemble) -> Ensemble {
-        if self.loses_nodes_in(&ensemble) {
-            ui.warning(&format!(
-                "the backup has nodes with a time to live, so the ensemble gets the setting {TTL}=true"
-            ));
-            ensemble.config.insert(TTL.to_owned(), "true".to_owned());
-        }
-        ensemble
-    }
-
-    /// Refuses an existing ensemble without that setting.
-    pub(super) fn fits(&self, context: &Context<'_>, seen: &Observed) -> Result<(), Error> {
-        if !seen.ensemble().is_some_and(|it| self.loses_nodes_in(it)) {
-            return Ok(());
-        }
-        let name = &seen.name;
-        let text = format!(
-            "cannot restore ensemble {name}: the backup has nodes with a time to live, which its servers would delete"
-        );
-        let update = format!("or first: kubectl zk update {name} --config {TTL}=true");
-        let update = seen.leader().map(|_| context.in_namespace(&update));
-        let error = Error::new(Kind::Refused, text).hint("restore under another name");
-        Err(update.into_iter().fold(error, Error::hint))
-    }
-
     /// Sends it to the first disk, or `beside` the data there, as [`Filling`] has it.
     pub(super) async fn send(
         &self,
@@ -135,7 +134,7 @@ impl Unpacked {
         let filling = Filling {
             uuid,
             beside,
-            zxid: self.exact.zxid,
+            zxid: self.summary.zxid,
             now: fill.context.cluster.now(),
             size: self.file.size,
             sha256: &self.file.sha256,
@@ -175,50 +174,8 @@ impl Unpacked {
         }
         context.ui.status(&format!(
             "the disk of server 1 has {} nodes of {}, as after transaction {}",
-            self.exact.contents.nodes, self.manifest.name, self.manifest.zxid
+            self.profile.znodes, self.manifest.name, self.manifest.zxid
         ));
         Ok(uuid)
     }
-}
-
-/// Refuses one that is not exact or may lack data, unless that is allowed; then warns of the latter.
-pub(super) fn may_restore(
-    ui: &Ui,
-    manifest: &BackupView,
-    allow_inexact: bool,
-) -> Result<(), Error> {
-    let refused = |why: &str| {
-        let text = format!("the copy of {} is not exact: {why}", manifest.name);
-        Err(Error::new(Kind::Refused, text).hint("to restore it anyway, add --allow-inexact"))
-    };
-    let may_lack = manifest.verified == Some(false);
-    if !allow_inexact && !manifest.exact {
-        return refused("it may mix older and newer nodes");
-    }
-    if !allow_inexact && may_lack {
-        return refused(MAY_LACK);
-    }
-    if may_lack {
-        ui.warning(MAY_LACK);
-    }
-    Ok(())
-}
-
-/// The data without its clients, in a file that has no name.
-fn unpacked(manifest: &BackupView, snapshot: &mut dyn Read) -> Result<Unpacked, Unfit> {
-    let file = tempfile::tempfile().map_err(BadSnapshot::Io)?;
-    let ((exact, read), output) = summed::written(file, |output| parted::write(snapshot, output))?;
-    read.filter(|it| it.holds).ok_or(Unfit::Digest)?;
-    let (snapshot, file) = output.into_file(manifest.snapshot.name.clone());
-    Ok(Unpacked {
-        manifest: manifest.clone(),
-        mark: file.sha256.clone(),
-        exact,
-        snapshot,
-        file,
-    })
-}
-
-fn unfit(name: &str, why: Unfit) -> Error {
-    Error::new(Kind::Usage, format!("cannot restore from {name}")).caused_by(why)
 }

@@ -38,9 +38,9 @@ impl Contents {
         }
     }
 
-    /// Counts a node.
-    pub fn count(&mut self, node: &Node) {
-        let bytes = node.data.as_ref().map_or(0, |data| data.len() as u64);
+    /// Counts a znode in all fields but `top`, which grows with the number of children.
+    pub(crate) fn count_totals(&mut self, node: &Node) {
+        let bytes = node.size();
         self.nodes += 1;
         self.bytes += bytes;
         self.ephemerals += u64::from(node.stat.session().is_some());
@@ -49,6 +49,12 @@ impl Contents {
         if node.path == CONFIG_NODE {
             self.members = members(node);
         }
+    }
+
+    /// Counts a znode.
+    pub fn count(&mut self, node: &Node) {
+        self.count_totals(node);
+        let bytes = node.size();
         let below = node.path.strip_prefix(&self.of).unwrap_or_default();
         if let Some(("", below)) = below.split_once('/') {
             let top = below.split('/').next().unwrap_or_default();

@@ -1,7 +1,6 @@
 //! The tree as it was after one transaction, out of one that was written while clients wrote, and what they wrote since. Knows
 //! bytes that can be read twice, no files.
 
-use std::collections::BTreeMap;
 use std::io;
 use std::io::Read;
 use std::io::Seek;
@@ -13,7 +12,7 @@ use crate::zookeeper::copy::file::Reader;
 use crate::zookeeper::copy::file::Writer;
 use crate::zookeeper::copy::node::Node;
 use crate::zookeeper::copy::replay::Replay;
-use crate::zookeeper::copy::transaction::Change;
+use crate::zookeeper::copy::replay::Touched;
 use crate::zookeeper::copy::transaction::Transaction;
 use crate::zookeeper::copy::tree::Head;
 use crate::zookeeper::copy::tree::Part;
@@ -58,6 +57,28 @@ impl Since {
     }
 }
 
+/// The transactions after a snapshot, which need not fit into memory.
+pub(crate) trait History {
+    /// Visits them in order. Returns the last zxid, or the snapshot's if there is no transaction.
+    fn visit(&self, visit: &mut dyn FnMut(&Transaction)) -> io::Result<i64>;
+
+    /// The session that made the copy, which is left out of it.
+    fn own_session(&self) -> Option<i64> {
+        None
+    }
+}
+
+impl History for Since {
+    fn visit(&self, visit: &mut dyn FnMut(&Transaction)) -> io::Result<i64> {
+        self.transactions.iter().for_each(visit);
+        Ok(self.last())
+    }
+
+    fn own_session(&self) -> Option<i64> {
+        Some(self.session)
+    }
+}
+
 /// Writes the tree as it was after the last of the transactions. `tree` is a snapshot of no single moment.
 ///
 /// # Errors
@@ -67,26 +88,28 @@ pub fn write(
     since: &Since,
     output: impl Write,
 ) -> Result<Exact, BadSnapshot> {
-    let (head, ephemerals) = before(tree, since)?;
-    let mut replay = Replay::new(head, &since.transactions, &ephemerals);
-    if replay.touches_nodes() {
-        each(tree, |node| {
-            replay.found(node);
-            Ok(())
-        })?;
-    }
-    let mut head = replay.apply();
-    head.sessions.retain(|(id, _)| *id != since.session);
+    replay(tree, since, output)
+}
+
+/// Like [`write()`], for any history.
+pub(crate) fn replay(
+    tree: &mut (impl Read + Seek),
+    history: &dyn History,
+    output: impl Write,
+) -> Result<Exact, BadSnapshot> {
+    let mut replay = load_touched(tree, history)?;
+    let zxid = history.visit(&mut |it| replay.apply(it))?;
+    let mut head = replay.take_head();
+    head.sessions
+        .retain(|(id, _)| Some(*id) != history.own_session());
     let mut contents = Contents::default();
     let mut writer = Writer::new(output, &head)?;
     each(tree, |node| {
-        for node in replay.placed(node) {
-            contents.count(&node);
-            writer.node(&node)?;
-        }
-        Ok(())
+        replay.merge(node, |node| {
+            contents.count(node);
+            writer.node(node)
+        })
     })?;
-    let zxid = since.last();
     let (_, digest) = writer.end_at(zxid)?;
     Ok(Exact {
         contents,
@@ -96,28 +119,42 @@ pub fn write(
     })
 }
 
-/// What comes before the nodes; and the paths of those that end with each session, if one ends and does not name them.
-fn before(
+/// Loads the sessions, the ACLs, and the znodes that the history touches.
+fn load_touched(
     tree: &mut (impl Read + Seek),
-    since: &Since,
-) -> Result<(Head, BTreeMap<i64, Vec<String>>), BadSnapshot> {
-    let mut changes = since.transactions.iter().flat_map(|it| &it.changes);
-    let is_unnamed = changes.any(|it| *it == Change::End(None));
-    let (mut head, mut ephemerals) = (Head::default(), BTreeMap::<i64, Vec<String>>::new());
+    history: &dyn History,
+) -> Result<Replay, BadSnapshot> {
+    let mut touched = Touched::default();
+    history.visit(&mut |it| touched.add_transaction(it))?;
+    let mut head = Head::default();
     tree.rewind()?;
-    let mut reader = Reader::new(tree)?;
+    let mut reader = Reader::new(&mut *tree)?;
     loop {
         match reader.part()? {
             Part::Session(id, timeout) => head.sessions.push((id, timeout)),
             Part::Acl(number, list) => head.acls.push((number, list)),
-            Part::Node(node) if is_unnamed => {
-                if let Some(session) = node.stat.session() {
-                    ephemerals.entry(session).or_default().push(node.path);
+            Part::Node(node) if !touched.closed_sessions.is_empty() => {
+                if node
+                    .stat
+                    .session()
+                    .is_some_and(|it| touched.closed_sessions.contains(&it))
+                {
+                    touched.add(&node.path);
                 }
             }
-            Part::Node(_) | Part::End => return Ok((head, ephemerals)),
+            Part::Node(_) | Part::End => break,
         }
     }
+    let mut replay = Replay::new(head);
+    if !touched.is_empty() {
+        each(tree, |node| {
+            if touched.contains(&node.path) {
+                replay.load(node);
+            }
+            Ok(())
+        })?;
+    }
+    Ok(replay)
 }
 
 fn each(

@@ -8,14 +8,18 @@ use std::io::Write;
 
 use simd_adler32::Adler32;
 
+use crate::ensemble::text::abridged;
 use crate::zookeeper::copy::incoming::Incoming;
 use crate::zookeeper::copy::node::Node;
+use crate::zookeeper::copy::node::Persisted;
 use crate::zookeeper::copy::node::parent;
 use crate::zookeeper::copy::tree::END;
 use crate::zookeeper::copy::tree::Head;
 use crate::zookeeper::copy::tree::Order;
 use crate::zookeeper::copy::tree::Part;
 use crate::zookeeper::copy::tree::end;
+use crate::zookeeper::message::CONFIG_NODE;
+use crate::zookeeper::message::record::Acl;
 use crate::zookeeper::message::record::text;
 use crate::zookeeper::wire::Decoder;
 use crate::zookeeper::wire::Encoder;
@@ -37,6 +41,9 @@ const OPEN: i64 = -1;
 /// How much is read or written at once.
 const PIECE: usize = 64 << 10;
 
+/// The limit on the depth of a path. A server writes its snapshots recursively, and runs out of stack at about this depth.
+const MAX_DEPTH: usize = 10_000;
+
 /// Why a file is no snapshot, or no longer one.
 #[derive(Debug, thiserror::Error)]
 pub enum BadSnapshot {
@@ -47,13 +54,13 @@ pub enum BadSnapshot {
     #[error("it is damaged, or no snapshot: {0}")]
     Malformed(#[from] Malformed),
     /// It ends in the middle.
-    #[error("it is cut off")]
+    #[error("it is cut short")]
     Cut,
     /// Its bytes are not those that were written.
     #[error("it is damaged: its checksum is wrong")]
     Seal,
     /// A node whose parent is not there.
-    #[error("it is damaged: the parent of {0:?} is missing")]
+    #[error("it is damaged: the parent of {:?} is missing", abridged(.0))]
     Orphan(String),
     /// Something follows its end.
     #[error("it is damaged: something follows its end")]
@@ -137,6 +144,33 @@ impl<W: Write> Writer<W> {
         self.next.clear();
         Ok(())
     }
+}
+
+/// Writes the tree of a server before its first transaction (the constructor of `DataTree`).
+pub(crate) fn write_initial_tree<W: Write>(output: W) -> io::Result<W> {
+    const READ_ONLY: i64 = 1;
+    let head = Head {
+        sessions: Vec::new(),
+        acls: vec![(READ_ONLY, vec![Acl::world(Acl::READ)])],
+    };
+    let mut writer = Writer::new(output, &head)?;
+    for (path, acl, aversion) in [
+        ("", OPEN, 0),
+        ("/zookeeper", OPEN, 0),
+        (CONFIG_NODE, READ_ONLY, -1),
+        ("/zookeeper/quota", OPEN, 0),
+    ] {
+        writer.node(&Node {
+            path: path.to_owned(),
+            data: Some(Vec::new()),
+            acl,
+            stat: Persisted {
+                aversion,
+                ..Persisted::default()
+            },
+        })?;
+    }
+    Ok(writer.end()?.0)
 }
 
 /// Reads one, part by part, and doubts everything.
@@ -243,8 +277,13 @@ impl<R: Read> Reader<R> {
     /// Servers write a node's descendants behind it, before its siblings.
     fn follow(&mut self, node: &Node) -> Result<(), BadSnapshot> {
         let path = &node.path;
+        if 2 * MAX_DEPTH < path.len() && MAX_DEPTH < path.bytes().filter(|it| *it == b'/').count() {
+            let text =
+                format!("a znode's path has more than {MAX_DEPTH} levels, which is the limit");
+            return Err(io::Error::new(io::ErrorKind::FileTooLarge, text).into());
+        }
         let follows = match (&self.last, parent(path)) {
-            (None, None) => true,
+            (None, None) => path.is_empty(),
             (Some(last), Some(parent)) => {
                 let rest = last.strip_prefix(parent);
                 rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))

@@ -3,6 +3,9 @@
 
 use std::io;
 use std::io::Read;
+use std::ops::ControlFlow;
+use std::ops::ControlFlow::Break;
+use std::ops::ControlFlow::Continue;
 
 use simd_adler32::Adler32;
 use simd_adler32::adler32;
@@ -56,44 +59,118 @@ pub enum BadLog {
     Malformed(i64, Malformed),
 }
 
-/// Reads all transactions, in their order. Half of one, with unused room behind it, is none: the server had not acknowledged it.
-///
-/// # Errors
-/// It is damaged, or no log.
-pub fn each(mut log: impl Read, mut each: impl FnMut(Transaction)) -> Result<(), BadLog> {
-    let Some(head) = piece(&mut log, HEAD)? else {
-        return Ok(());
-    };
-    if !head.starts_with(&[MAGIC.to_be_bytes(), VERSION.to_be_bytes()].concat()) {
-        return Err(BadLog::Other);
-    }
-    let mut last = 0;
-    while let Some((sum, entry)) = entry(&mut log, last)? {
-        if adler32(&&entry[..]) != sum {
-            return Err(BadLog::Sum(last));
-        }
-        let read = Transaction::decode(&entry);
-        let transaction = read.map_err(|why| BadLog::Malformed(last, why))?;
-        last = transaction.zxid;
-        each(transaction);
-    }
-    is_unused(&mut log)?
-        .then_some(())
-        .ok_or(BadLog::Behind(last))
+/// The way a log ends. Its text follows the log's name in a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub(crate) enum Ending {
+    /// Preallocated zeros follow the last transaction.
+    #[error("is complete")]
+    Complete,
+    #[error("is empty")]
+    Empty,
+    #[error("is cut short in its header")]
+    CutHeader,
+    #[error("has only zeros")]
+    Zeros,
+    /// A server creates a log for a transaction that it is about to write.
+    #[error("has a header but no transaction")]
+    HeaderOnly,
+    /// A leader can also tell a server to truncate its log.
+    #[error("may be cut short, as it lacks the zeros with which a server ends a log")]
+    Unpadded,
+    /// The server had not acknowledged a transaction that it was still writing.
+    #[error("ends with an incomplete transaction")]
+    Torn,
+    #[error("is cut short within a transaction")]
+    Cut,
+    #[error("is damaged, as more data follows what looks like its end")]
+    Hole,
 }
 
-/// The next transaction's checksum and its bytes. Servers take room in advance, filled with zeros.
-fn entry(log: &mut impl Read, last: i64) -> Result<Option<(u32, Vec<u8>)>, BadLog> {
+/// Reads all transactions in order. An incomplete one before the preallocated zeros is left out: it was not acknowledged.
+///
+/// # Errors
+/// The file is damaged, or is not a log.
+pub fn each(log: impl Read, mut each: impl FnMut(Transaction)) -> Result<(), BadLog> {
+    let mut last = 0;
+    let ending = read(log, |transaction, _| {
+        last = transaction.zxid;
+        each(transaction);
+        Ok(())
+    })?;
+    ending.error(last).map_or(Ok(()), Err)
+}
+
+impl Ending {
+    /// The error for an ending that no server leaves behind. `last` is the last transaction before it.
+    pub(crate) fn error(self, last: i64) -> Option<BadLog> {
+        match self {
+            Self::Zeros => Some(BadLog::Other),
+            Self::Cut => Some(BadLog::Cut(last)),
+            Self::Hole => Some(BadLog::Behind(last)),
+            _ => None,
+        }
+    }
+}
+
+/// Visits each transaction with its bytes, and returns how the log ends.
+pub(crate) fn read(
+    mut log: impl Read,
+    mut visit: impl FnMut(Transaction, &[u8]) -> io::Result<()>,
+) -> Result<Ending, BadLog> {
+    match &at_most(&mut log, HEAD)?[..] {
+        [] => return Ok(Ending::Empty),
+        head if head.len() < HEAD => return Ok(Ending::CutHeader),
+        head if head == [0; HEAD] && is_unused(&mut log)? => return Ok(Ending::Zeros),
+        head if !is_header(head) => return Err(BadLog::Other),
+        _ => {}
+    }
+    let mut last = None;
+    let ending = loop {
+        let previous = last.unwrap_or(0);
+        let bytes = match record(&mut log, previous)? {
+            Continue(bytes) => bytes,
+            Break(ending) => break ending,
+        };
+        let transaction =
+            Transaction::decode(&bytes).map_err(|why| BadLog::Malformed(previous, why))?;
+        last = Some(transaction.zxid);
+        visit(transaction, &bytes)?;
+    };
+    Ok(match ending {
+        _ if !is_unused(&mut log)? => Ending::Hole,
+        Ending::Complete | Ending::Unpadded if last.is_none() => Ending::HeaderOnly,
+        ending => ending,
+    })
+}
+
+/// Returns the zxid of the first transaction, given the first bytes of a log.
+pub(crate) fn first_zxid(head: &[u8]) -> Option<i64> {
+    // The session and the client's request number come before it.
+    let zxid = head.get(HEAD + ABOUT + 12..)?.first_chunk()?;
+    is_header(head).then(|| i64::from_be_bytes(*zxid))
+}
+
+fn is_header(head: &[u8]) -> bool {
+    head.starts_with([MAGIC, VERSION].map(i32::to_be_bytes).as_flattened())
+}
+
+/// Returns the bytes of the next transaction, whose checksum is right, or the log's ending.
+fn record(log: &mut impl Read, last: i64) -> Result<ControlFlow<Ending, Vec<u8>>, BadLog> {
     let about = at_most(log, ABOUT)?;
-    if about.len() < ABOUT {
-        let is_room = about.iter().all(|byte| *byte == 0);
-        return is_room.then_some(None).ok_or(BadLog::Cut(last));
+    if about.iter().all(|byte| *byte == 0) {
+        // A record starts with a 32-bit checksum in 64 bits: four zeros, and sometimes five.
+        return Ok(Break(if about.len() <= 5 {
+            Ending::Unpadded
+        } else {
+            Ending::Complete
+        }));
     }
     let mut decoder = Decoder::new(&about);
-    let read = decoder.long().and_then(|sum| Ok((sum, decoder.int()?)));
-    let (sum, length) = read.map_err(|why| BadLog::Malformed(last, why))?;
+    let Ok((sum, length)) = decoder.long().and_then(|sum| Ok((sum, decoder.int()?))) else {
+        return Ok(Break(Ending::Cut));
+    };
     let length = match usize::try_from(length) {
-        _ if matches!(length, -1 | 0) => return Ok(None),
+        _ if matches!(length, -1 | 0) => return Ok(Break(Ending::Torn)),
         Ok(bytes) if bytes <= LONGEST => bytes,
         _ => return Err(BadLog::Malformed(last, Malformed::Length(length))),
     };
@@ -101,14 +178,17 @@ fn entry(log: &mut impl Read, last: i64) -> Result<Option<(u32, Vec<u8>)>, BadLo
     let mut bytes = at_most(log, length + 1)?;
     if bytes.get(length) == Some(&END) {
         bytes.pop();
-        return Ok(Some((sum, bytes)));
+        return (adler32(&&bytes[..]) == sum)
+            .then_some(Continue(bytes))
+            .ok_or(BadLog::Sum(last));
     }
-    if has_whole(&bytes, sum) {
-        return Err(BadLog::Behind(last));
-    }
-    (length < bytes.len() || ROOM < ABOUT + length)
-        .then_some(None)
-        .ok_or(BadLog::Cut(last))
+    Ok(Break(match bytes.get(length) {
+        _ if has_whole(&bytes, sum) => Ending::Hole,
+        Some(0) => Ending::Torn,
+        Some(_) => Ending::Hole,
+        None if ROOM < ABOUT + length => Ending::Torn,
+        None => Ending::Cut,
+    }))
 }
 
 /// Whether a transaction of this checksum ends in these bytes: then it was not cut off, but its length is wrong.
@@ -134,13 +214,8 @@ fn is_unused(log: &mut impl Read) -> io::Result<bool> {
     }
 }
 
-/// So many bytes; nothing if the file ends before.
-fn piece(log: &mut impl Read, length: usize) -> io::Result<Option<Vec<u8>>> {
-    Ok(Some(at_most(log, length)?).filter(|it| it.len() == length))
-}
-
 fn at_most(log: &mut impl Read, length: usize) -> io::Result<Vec<u8>> {
-    let mut bytes = Vec::new();
+    let mut bytes = Vec::with_capacity(length.min(PIECE));
     log.take(length as u64).read_to_end(&mut bytes)?;
     Ok(bytes)
 }

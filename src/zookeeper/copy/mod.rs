@@ -23,6 +23,7 @@ pub mod learner;
 pub mod log;
 pub mod node;
 pub mod parted;
+pub(crate) mod profiler;
 pub mod replay;
 pub mod subtree;
 pub mod transaction;

@@ -95,6 +95,11 @@ impl Node {
         }
     }
 
+    /// The number of bytes of its data.
+    pub(crate) fn size(&self) -> u64 {
+        self.data.as_ref().map_or(0, |data| data.len() as u64)
+    }
+
     /// Whether it is the node of this path, or below it.
     pub fn is_within(&self, path: &str) -> bool {
         let rest = self.path.strip_prefix(path);

@@ -1,6 +1,7 @@
 //! A snapshot without the sessions that it knows and the nodes that end with them. In another ensemble, a client whose session is in
 //! the data would go on with it, and see its data go back without a word; one whose session is unknown opens a new one.
 
+use std::io;
 use std::io::Read;
 use std::io::Write;
 
@@ -22,31 +23,63 @@ pub fn write(
     output: impl Write,
 ) -> Result<(Exact, Option<Digest>), BadSnapshot> {
     let mut reader = Reader::new(snapshot)?;
-    let mut head = Head::default();
-    let mut next = loop {
-        match reader.part()? {
-            Part::Session(..) => {}
-            Part::Acl(number, list) => head.acls.push((number, list)),
-            first => break first,
-        }
-    };
-    let mut writer = Writer::new(output, &head)?;
+    let mut stripper = SessionStripper::new(output);
     let mut contents = Contents::default();
-    while let Part::Node(node) = next {
-        if node.stat.session().is_none() {
-            contents.count(&node);
-            writer.node(&node)?;
+    loop {
+        let part = reader.part()?;
+        match &part {
+            Part::End => break,
+            Part::Node(node) if node.stat.session().is_none() => contents.count(node),
+            _ => {}
         }
-        next = reader.part()?;
+        stripper.add(part)?;
     }
     let read = reader.digest()?;
-    let zxid = read.map_or(0, |digest| digest.zxid);
-    let (_, digest) = writer.end()?;
     let exact = Exact {
         contents,
         sessions: 0,
-        zxid,
-        digest,
+        zxid: read.map_or(0, |digest| digest.zxid),
+        digest: stripper.finish()?,
     };
     Ok((exact, read))
+}
+
+/// Writes such a snapshot from the parts of another.
+pub(crate) struct SessionStripper<W> {
+    head: Head,
+    /// Moves into the writer at the first znode, when all ACLs are known.
+    output: Option<W>,
+    writer: Option<Writer<W>>,
+}
+
+impl<W: Write> SessionStripper<W> {
+    pub(crate) fn new(output: W) -> Self {
+        Self {
+            head: Head::default(),
+            output: Some(output),
+            writer: None,
+        }
+    }
+
+    pub(crate) fn add(&mut self, part: Part) -> io::Result<()> {
+        match part {
+            Part::Acl(id, acl) => self.head.acls.push((id, acl)),
+            Part::Node(node) if node.stat.session().is_none() => {
+                if let Some(output) = self.output.take() {
+                    self.writer = Some(Writer::new(output, &self.head)?);
+                }
+                self.writer.iter_mut().try_for_each(|it| it.node(&node))?;
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Returns the digest of what was written.
+    pub(crate) fn finish(self) -> io::Result<u64> {
+        let writer = self
+            .writer
+            .ok_or_else(|| io::Error::other("it has no root znode"))?;
+        Ok(writer.end()?.1)
+    }
 }

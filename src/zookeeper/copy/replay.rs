@@ -1,8 +1,13 @@
-//! What transactions make of a tree that was written while they came, as servers apply them (`DataTree.processTxn`): only the
-//! nodes that they touch are kept, however large the tree is. Each change may be in the tree already, or half of it.
+//! Applies transactions to a fuzzy snapshot as a server does (`DataTree.processTxn`). Each change may be in the snapshot already,
+//! wholly or in part. Only the znodes that the transactions touch are kept in memory.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
+use std::collections::HashMap;
+use std::collections::HashSet;
+use std::hash::BuildHasher as _;
+use std::io;
+use std::ops::Bound;
 
 use crate::zookeeper::copy::node::Node;
 use crate::zookeeper::copy::node::Persisted;
@@ -12,217 +17,272 @@ use crate::zookeeper::copy::transaction::Transaction;
 use crate::zookeeper::copy::tree::Head;
 use crate::zookeeper::message::record::Acl;
 
-/// The nodes that change, in four steps: [`Replay::new`], [`Replay::found`] for each node of the tree, [`Replay::apply`], and
-/// [`Replay::placed`] for each node again.
-pub(crate) struct Replay<'a> {
-    transactions: &'a [Transaction],
-    /// Every node that may change; none where it does not exist.
-    nodes: BTreeMap<String, Option<Node>>,
-    /// Those of them that the tree has.
-    in_tree: BTreeSet<String>,
-    /// Those that it lacks, by their parents.
-    new: BTreeMap<String, Vec<Node>>,
-    head: Head,
+/// The paths that transactions touch, as hashes. A collision only keeps one more znode in memory.
+#[derive(Default)]
+pub(crate) struct Touched {
+    paths: HashSet<u64>,
+    /// The sessions that were closed without a list of their ephemerals, as before ZooKeeper 3.6.
+    pub(crate) closed_sessions: HashSet<i64>,
 }
 
-impl<'a> Replay<'a> {
-    /// `ephemerals` are the tree's, by session: servers before ZooKeeper 3.6 do not say which nodes end with a session.
-    pub(crate) fn new(
-        head: Head,
-        transactions: &'a [Transaction],
-        ephemerals: &BTreeMap<i64, Vec<String>>,
-    ) -> Self {
-        let changes = |it: &'a Transaction| it.changes.iter().map(|change| (it.session, change));
-        let ends = |(session, change): (i64, &Change)| touched(change, ephemerals.get(&session));
-        let paths = transactions.iter().flat_map(changes).flat_map(ends);
-        let with_parent = |path: String| {
-            let parent = parent(&path).map(str::to_owned);
-            [Some(path), parent].into_iter().flatten()
-        };
+impl Touched {
+    pub(crate) fn add_transaction(&mut self, transaction: &Transaction) {
+        for change in &transaction.changes {
+            match change {
+                Change::Create { path, .. }
+                | Change::Delete(path)
+                | Change::Data { path, .. }
+                | Change::Acl { path, .. } => self.add(path),
+                Change::End(Some(paths)) => paths.iter().for_each(|path| self.add(path)),
+                Change::End(None) => drop(self.closed_sessions.insert(transaction.session)),
+                Change::Begin(_) => {}
+            }
+        }
+    }
+
+    /// Adds a znode and its parent.
+    pub(crate) fn add(&mut self, path: &str) {
+        for path in [path, parent(path).unwrap_or_default()] {
+            self.paths.insert(self.paths.hasher().hash_one(path));
+        }
+    }
+
+    pub(crate) fn contains(&self, path: &str) -> bool {
+        self.paths.contains(&self.paths.hasher().hash_one(path))
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.paths.is_empty()
+    }
+}
+
+/// A znode without its path.
+struct State {
+    data: Option<Box<[u8]>>,
+    acl: i64,
+    stat: Persisted,
+}
+
+/// Use it in three steps: [`Replay::load`] each touched znode, [`Replay::apply`] each transaction, and [`Replay::merge`] each
+/// znode of the snapshot.
+#[derive(Default)]
+pub(crate) struct Replay {
+    /// The touched znodes of the snapshot; `None` once deleted.
+    loaded: HashMap<Box<str>, Option<Box<State>>>,
+    /// The znodes that the snapshot lacks, by [`sibling_key`].
+    created: BTreeMap<Box<str>, Box<State>>,
+    ephemerals: HashMap<i64, BTreeSet<String>>,
+    sessions: BTreeMap<i64, i32>,
+    acls: Vec<(i64, Vec<Acl>)>,
+    acl_ids: HashMap<Vec<Acl>, i64>,
+    last_acl_id: i64,
+    /// The deleted znode whose subtree the merge is passing.
+    skipping: Option<String>,
+}
+
+impl Replay {
+    pub(crate) fn new(head: Head) -> Self {
         Self {
-            transactions,
-            nodes: paths.flat_map(with_parent).map(|it| (it, None)).collect(),
-            in_tree: BTreeSet::new(),
-            new: BTreeMap::new(),
-            head,
+            sessions: head.sessions.into_iter().collect(),
+            acl_ids: head
+                .acls
+                .iter()
+                .rev()
+                .map(|(id, acl)| (acl.clone(), *id))
+                .collect(),
+            last_acl_id: head.acls.iter().map(|(id, _)| *id).max().unwrap_or(0),
+            acls: head.acls,
+            ..Self::default()
         }
     }
 
-    /// Whether any node may change.
-    pub(crate) fn touches_nodes(&self) -> bool {
-        !self.nodes.is_empty()
-    }
-
-    /// A node of the tree.
-    pub(crate) fn found(&mut self, node: Node) {
-        if let Some(known) = self.nodes.get_mut(&node.path) {
-            self.in_tree.insert(node.path.clone());
-            *known = Some(node);
-        }
-    }
-
-    /// Applies them all; gives what comes before the nodes now.
-    pub(crate) fn apply(&mut self) -> Head {
-        for transaction in self.transactions {
-            for change in &transaction.changes {
-                self.change(transaction, change);
-            }
-        }
-        for (path, node) in &mut self.nodes {
-            if !self.in_tree.contains(path) {
-                let parent = parent(path).unwrap_or_default().to_owned();
-                self.new.entry(parent).or_default().extend(node.take());
-            }
-        }
-        std::mem::take(&mut self.head)
-    }
-
-    /// What stands in the place of a node of the tree: it as it is now, if it still exists, and then its new descendants.
-    pub(crate) fn placed(&mut self, node: Node) -> Vec<Node> {
-        let mut placed = Vec::new();
-        let now = match self.nodes.remove(&node.path) {
-            Some(changed) => changed,
-            None => Some(node),
+    pub(crate) fn load(&mut self, node: Node) {
+        self.track_owner(&node.path, &node.stat);
+        let state = State {
+            data: node.data.map(Into::into),
+            acl: node.acl,
+            stat: node.stat,
         };
-        if let Some(node) = now {
-            self.place(node, &mut placed);
-        }
-        placed
+        self.loaded.insert(node.path.into(), Some(Box::new(state)));
     }
 
-    fn place(&mut self, node: Node, placed: &mut Vec<Node>) {
-        let children = self.new.remove(&node.path).unwrap_or_default();
-        placed.push(node);
-        for child in children {
-            self.place(child, placed);
-        }
-    }
-
-    fn change(&mut self, by: &Transaction, change: &Change) {
-        match change {
-            Change::Create { acl, .. } => {
-                let acl = self.number(acl);
-                self.create(by, change, acl);
+    pub(crate) fn apply(&mut self, by: &Transaction) {
+        for change in &by.changes {
+            match change {
+                Change::Create {
+                    path,
+                    data,
+                    acl,
+                    owner,
+                    cversion,
+                } => {
+                    let state = State {
+                        data: data.as_deref().map(Into::into),
+                        acl: self.acl_id(acl),
+                        stat: Persisted::new(by.zxid, by.time, *owner),
+                    };
+                    self.create(path, state, *cversion);
+                }
+                Change::Delete(path) => self.delete(path, by.zxid),
+                Change::Data {
+                    path,
+                    data,
+                    version,
+                } => {
+                    if let Some(node) = self.node(path) {
+                        node.data = data.as_deref().map(Into::into);
+                        node.stat.version = *version;
+                        node.stat.mzxid = by.zxid;
+                        node.stat.mtime = by.time;
+                    }
+                }
+                Change::Acl { path, acl, version } => {
+                    let acl = self.acl_id(acl);
+                    if let Some(node) = self.node(path) {
+                        node.stat.aversion = *version;
+                        node.acl = acl;
+                    }
+                }
+                Change::Begin(timeout) => drop(self.sessions.insert(by.session, *timeout)),
+                Change::End(paths) => {
+                    self.sessions.remove(&by.session);
+                    let owned = self.ephemerals.remove(&by.session).unwrap_or_default();
+                    match paths {
+                        Some(paths) => paths.iter().for_each(|it| self.delete(it, by.zxid)),
+                        None => owned.iter().for_each(|it| self.delete(it, by.zxid)),
+                    }
+                }
             }
-            Change::Delete(path) => self.delete(path, by.zxid),
-            Change::Data {
+        }
+    }
+
+    /// Returns the sessions and the ACLs after the last transaction.
+    pub(crate) fn take_head(&mut self) -> Head {
+        Head {
+            sessions: std::mem::take(&mut self.sessions).into_iter().collect(),
+            acls: std::mem::take(&mut self.acls),
+        }
+    }
+
+    /// Emits a znode of the snapshot in its final state, followed by its new descendants.
+    pub(crate) fn merge(
+        &mut self,
+        node: Node,
+        mut emit: impl FnMut(&Node) -> io::Result<()>,
+    ) -> io::Result<()> {
+        // Children outlive their parent only if transactions are missing.
+        if self.skipping.as_ref().is_some_and(|it| node.is_within(it)) {
+            return Ok(());
+        }
+        let mut next = match self.loaded.remove(node.path.as_str()) {
+            None => return emit(&node),
+            Some(None) => {
+                self.skipping = Some(node.path);
+                return Ok(());
+            }
+            Some(Some(state)) => Some((node.path, state)),
+        };
+        let mut ancestors: Vec<String> = Vec::new();
+        while let Some((path, state)) = next.take() {
+            let node = Node {
                 path,
-                data,
-                version,
-            } => {
-                if let Some(node) = self.node(path) {
-                    node.data.clone_from(data);
-                    node.stat.version = *version;
-                    node.stat.mzxid = by.zxid;
-                    node.stat.mtime = by.time;
-                }
+                data: state.data.map(Into::into),
+                acl: state.acl,
+                stat: state.stat,
+            };
+            emit(&node)?;
+            ancestors.push(node.path);
+            while next.is_none()
+                && let Some(path) = ancestors.pop()
+            {
+                next = self.take_child(&path);
+                ancestors.extend(next.is_some().then_some(path));
             }
-            Change::Acl { path, acl, version } => {
-                let acl = self.number(acl);
-                if let Some(node) = self.node(path) {
-                    node.stat.aversion = *version;
-                    node.acl = acl;
-                }
-            }
-            Change::Begin(timeout) => {
-                self.end_session(by.session);
-                self.head.sessions.push((by.session, *timeout));
-            }
-            Change::End(paths) => self.end(by, paths.as_deref()),
         }
+        Ok(())
     }
 
-    /// Where it is there already, its parent counts it already, or another one that had its name before.
-    fn create(&mut self, by: &Transaction, change: &Change, acl: i64) {
-        let Change::Create {
-            path,
-            data,
-            owner,
-            cversion,
-            ..
-        } = change
-        else {
-            return;
-        };
-        let Some(parent) = self.node(parent(path).unwrap_or_default()) else {
+    fn take_child(&mut self, parent: &str) -> Option<(String, Box<State>)> {
+        let prefix = format!("{parent}\0");
+        let from = (Bound::Included(prefix.as_str()), Bound::Unbounded);
+        let key = self.created.range::<str, _>(from).next()?.0.clone();
+        let path = format!("{parent}/{}", key.strip_prefix(&prefix)?);
+        Some((path, self.created.remove(&key)?))
+    }
+
+    fn create(&mut self, path: &str, state: State, cversion: i32) {
+        let Some(parent) = parent(path).and_then(|it| self.node(it)) else {
             return;
         };
         let cversion = match cversion {
-            -1 => parent.stat.cversion + 1,
-            known => *known,
+            -1 => parent.stat.cversion.wrapping_add(1),
+            known => known,
         };
         if parent.stat.cversion < cversion {
             parent.stat.cversion = cversion;
-            parent.stat.pzxid = by.zxid;
+            parent.stat.pzxid = state.stat.czxid;
         }
-        let node = self.nodes.entry(path.clone()).or_default();
-        let there = node.get_or_insert_with(|| Node {
-            path: path.clone(),
-            data: data.clone(),
-            acl,
-            stat: Persisted::new(by.zxid, by.time, *owner),
-        });
-        there.acl = acl;
+        // The snapshot may have the znode without its ACL, as the ACLs are written first.
+        if let Some(existing) = self.node(path) {
+            existing.acl = state.acl;
+            return;
+        }
+        self.track_owner(path, &state.stat);
+        match self.loaded.get_mut(path) {
+            Some(deleted) => *deleted = Some(Box::new(state)),
+            None => drop(self.created.insert(sibling_key(path), Box::new(state))),
+        }
     }
 
     fn delete(&mut self, path: &str, zxid: i64) {
-        if let Some(parent) = self.node(parent(path).unwrap_or_default()) {
-            parent.stat.pzxid = parent.stat.pzxid.max(zxid);
-            self.nodes.insert(path.to_owned(), None);
-        }
-    }
-
-    fn end(&mut self, by: &Transaction, paths: Option<&[String]>) {
-        self.end_session(by.session);
-        let owned = |node: &Node| node.stat.owner == by.session;
-        let its = || {
-            let nodes = self.nodes.values().flatten().filter(|node| owned(node));
-            nodes.map(|node| node.path.clone()).collect()
+        let Some(parent) = parent(path).and_then(|it| self.node(it)) else {
+            return;
         };
-        let paths = paths.map_or_else(its, <[String]>::to_vec);
-        for path in &paths {
-            self.delete(path, by.zxid);
+        parent.stat.pzxid = parent.stat.pzxid.max(zxid);
+        let deleted = match self.loaded.get_mut(path) {
+            Some(state) => state.take(),
+            None => self.created.remove(&sibling_key(path)),
+        };
+        if let Some(owned) = deleted.and_then(|it| self.ephemerals.get_mut(&it.stat.owner)) {
+            owned.remove(path);
         }
     }
 
-    fn end_session(&mut self, session: i64) {
-        self.head.sessions.retain(|(id, _)| *id != session);
+    fn track_owner(&mut self, path: &str, stat: &Persisted) {
+        if let Some(session) = stat.session() {
+            self.ephemerals
+                .entry(session)
+                .or_default()
+                .insert(path.to_owned());
+        }
     }
 
-    /// `/` is the root as well.
-    fn node(&mut self, path: &str) -> Option<&mut Node> {
-        let path = if path == "/" { "" } else { path };
-        self.nodes.get_mut(path)?.as_mut()
+    /// Transactions call the root `/`, and snapshots give it an empty path.
+    fn node(&mut self, path: &str) -> Option<&mut State> {
+        match self.loaded.get_mut(if path == "/" { "" } else { path }) {
+            Some(state) => state.as_deref_mut(),
+            None => self.created.get_mut(&sibling_key(path)).map(Box::as_mut),
+        }
     }
 
-    /// That of an access list; a new one if nobody had it before.
-    fn number(&mut self, acl: &[Acl]) -> i64 {
-        let lists = &mut self.head.acls;
+    fn acl_id(&mut self, acl: &[Acl]) -> i64 {
         if acl.is_empty() {
             return -1;
         }
-        if let Some((number, _)) = lists.iter().find(|(_, known)| known == acl) {
-            return *number;
+        if let Some(id) = self.acl_ids.get(acl) {
+            return *id;
         }
-        let number = lists
-            .iter()
-            .map(|(number, _)| number + 1)
-            .max()
-            .unwrap_or(1);
-        lists.push((number, acl.to_vec()));
-        number
+        self.last_acl_id = self.last_acl_id.wrapping_add(1);
+        self.acl_ids.insert(acl.to_vec(), self.last_acl_id);
+        self.acls.push((self.last_acl_id, acl.to_vec()));
+        self.last_acl_id
     }
 }
 
-/// The paths that a change is about.
-fn touched(change: &Change, ephemerals: Option<&Vec<String>>) -> Vec<String> {
-    match change {
-        Change::Data { path, .. } | Change::Acl { path, .. } if path == "/" => vec![String::new()],
-        Change::Create { path, .. }
-        | Change::Delete(path)
-        | Change::Data { path, .. }
-        | Change::Acl { path, .. } => vec![path.clone()],
-        Change::Begin(_) => Vec::new(),
-        Change::End(paths) => paths.as_ref().or(ephemerals).cloned().unwrap_or_default(),
-    }
+/// Replaces the last `/` by NUL, which no path may contain, so that the children of a znode sort next to each other.
+fn sibling_key(path: &str) -> Box<str> {
+    path.rsplit_once('/').map_or_else(
+        || path.into(),
+        |(parent, name)| [parent, name].join("\0").into(),
+    )
 }

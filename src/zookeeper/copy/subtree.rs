@@ -46,6 +46,8 @@ pub(crate) struct Picker<'a> {
     pub nodes: Vec<Wanted>,
     /// How many were left out as they end with their session.
     pub ephemerals: u64,
+    /// Whether the copy defines quotas, which are never picked.
+    pub has_quotas: bool,
 }
 
 impl<'a> Picker<'a> {
@@ -58,6 +60,7 @@ impl<'a> Picker<'a> {
             lists: [(-1, everybody)].into(),
             nodes: Vec::new(),
             ephemerals: 0,
+            has_quotas: false,
         }
     }
 
@@ -69,6 +72,7 @@ impl<'a> Picker<'a> {
                 self.ephemerals += u64::from(is_below(&node.path, self.from));
             }
             Part::Node(node) if !is_below(&node.path, OWN) => self.node(node),
+            Part::Node(node) => self.has_quotas |= node.path.starts_with("/zookeeper/quota/"),
             _ => {}
         }
     }
@@ -99,7 +103,7 @@ impl<'a> Picker<'a> {
 }
 
 /// Whether it is this node, or one below it.
-fn is_below(path: &str, node: &str) -> bool {
+pub(crate) fn is_below(path: &str, node: &str) -> bool {
     let rest = path.strip_prefix(node);
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }

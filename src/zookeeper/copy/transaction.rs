@@ -182,7 +182,12 @@ fn create(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<Change, 
     if matches!(kind, code::CREATE | code::CREATE_2) && decoder.bool()? {
         owner = session;
     }
-    let cversion = decoder.int()?;
+    // Before ZooKeeper 3.4, a create ended here (`CreateTxnV0`).
+    let cversion = if kind == code::CREATE && decoder.is_empty() {
+        -1
+    } else {
+        decoder.int()?
+    };
     match kind {
         code::CREATE_CONTAINER => owner = CONTAINER,
         code::CREATE_TTL => owner = owner_with_ttl(decoder.long()?),

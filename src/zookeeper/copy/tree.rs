@@ -11,6 +11,9 @@ use crate::zookeeper::wire::Malformed;
 /// What stands where a path would, after the last node, and behind each seal.
 pub(crate) const END: &str = "/";
 
+/// The limit on the number of sessions, and on that of distinct ACLs. Both are kept in memory.
+const MAX_COUNT: i32 = 10_000_000;
+
 /// A part of a tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
@@ -46,6 +49,9 @@ impl Order {
             next = match next {
                 Next::Sessions => Next::Session(decoder.int()?),
                 Next::Acls => Next::Acl(decoder.int()?),
+                Next::Session(count) | Next::Acl(count) if MAX_COUNT < count => {
+                    return Err(Malformed::Length(count));
+                }
                 Next::Session(left @ 1..) => {
                     let part = Part::Session(decoder.long()?, decoder.int()?);
                     return Ok((part, Self(Next::Session(left - 1))));

@@ -162,7 +162,7 @@ async fn a_policy_that_is_in_the_way() {
     for _ in 0..2 {
         let outcome = world.zk("create zk").await;
         let hints =
-            "\nhint: the data is unchanged; once the cause is fixed, run the same command again\n";
+            "\nhint: the disks are kept; once the cause is fixed, run the same command again\n";
         assert!(outcome.failed().stderr.ends_with(hints), "{outcome}");
     }
 }

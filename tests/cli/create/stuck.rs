@@ -153,7 +153,7 @@ async fn an_ensemble_with_data_is_not_to_be_removed() {
         .store(|store| store.controllers.decide("zk-server-2", fate));
     for _ in 0..2 {
         let outcome = world.zk("create zk").await;
-        let hints = "\nhint: kubectl describe pod zk-server-2-0 -n default\nhint: the data is unchanged; once the cause is fixed, run the same command again\n";
+        let hints = "\nhint: kubectl describe pod zk-server-2-0 -n default\nhint: the disks are kept; once the cause is fixed, run the same command again\n";
         assert!(outcome.failed().stderr.ends_with(hints), "{outcome}");
     }
 }

@@ -7,6 +7,7 @@ use kube::Api;
 use serde_json::json;
 
 use crate::cluster::Cluster;
+use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::pod_template::SERVER;
@@ -32,6 +33,26 @@ impl Cluster {
                 pod.missing.extend(is_missing.then(|| reference.clone()));
             }
         }
+    }
+
+    /// Returns the objects of the pod template that are known not to exist.
+    pub(crate) async fn missing_references(&self, ensemble: &Ensemble) -> Vec<Reference> {
+        let templates = ensemble.pod_template.iter();
+        let mut missing = Vec::new();
+        for reference in templates.flat_map(|it| references::required(&it.over(json!({}), SERVER)))
+        {
+            // `create` makes these itself.
+            let name = &ensemble.name;
+            let is_own = [
+                Reference::Secret(name.identity()),
+                Reference::ConfigMap(name.intent()),
+            ]
+            .contains(&reference);
+            if !is_own && self.exists(&self.namespace, &reference).await == Some(false) {
+                missing.push(reference);
+            }
+        }
+        missing
     }
 
     /// None if it cannot be asked: a Role may allow only the ensemble's own objects.

@@ -32,8 +32,13 @@ pub(super) fn length(said: &str) -> Option<u32> {
 /// allowance, but leaves room of its own, as only the first record that is too long is reported, and others may be longer:
 /// the next power of two above twice the length.
 pub(crate) fn flag(have: &str, length: u32) -> String {
+    format!("--jvm-flags={}", shell::word(&raised(have, length)))
+}
+
+/// The value of that flag.
+pub(crate) fn raised(have: &str, length: u32) -> String {
     let set = among(have);
-    let wanted = length.saturating_mul(2).next_power_of_two().min(MOST);
+    let wanted = length.saturating_mul(2).min(MOST).next_power_of_two();
     let size = wanted.max(set.unwrap_or_default());
     let others = have
         .split_whitespace()
@@ -42,7 +47,7 @@ pub(crate) fn flag(have: &str, length: u32) -> String {
         .map(str::to_owned)
         .chain([format!("{PROPERTY}{size}")])
         .collect();
-    format!("--jvm-flags={}", shell::word(&flags.join(" ")))
+    flags.join(" ")
 }
 
 /// What the flags of the JVM set it to.

@@ -1,5 +1,6 @@
 //! A server in memory that goes on writing while it sends its tree, as ZooKeeper does: the copy must be its tree at the end.
 
+use std::collections::BTreeMap;
 use std::io::Cursor;
 
 use proptest::prelude::*;

@@ -6,10 +6,10 @@ use std::io;
 use std::path::Path;
 use std::time::Duration;
 
+use crate::backup::capture::leader::Leader;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::NoSession;
-use crate::engine::copy::leader::Leader;
 use crate::ui::Progress;
 use crate::ui::Ui;
 use crate::ui::format::age::size;

@@ -11,17 +11,20 @@ use std::time::Duration;
 use jiff::Timestamp;
 use serde_json::Value;
 
+use crate::backup::archive;
+use crate::backup::archive::Backup;
+use crate::backup::capture::leader::Leader;
+use crate::backup::capture::leader::leader;
+use crate::backup::capture::receive::NotReceived;
+use crate::backup::capture::receive::Received;
+use crate::backup::capture::receive::receive;
+use crate::backup::error::ReadError;
+use crate::backup::reader::Dataset;
+use crate::backup::reader::Form;
+use crate::backup::reader::Summary;
+use crate::backup::source::BackupSource;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
-use crate::engine::archive;
-use crate::engine::archive::Backup;
-use crate::engine::archive::folder::Files;
-use crate::engine::archive::given::Given;
-use crate::engine::copy::leader::Leader;
-use crate::engine::copy::leader::leader;
-use crate::engine::copy::receive::NotReceived;
-use crate::engine::copy::receive::Received;
-use crate::engine::copy::receive::receive;
 use crate::engine::target::not_found_by;
 use crate::engine::target::unseen;
 use crate::ensemble::EnsembleName;
@@ -70,22 +73,39 @@ impl Copying<'_> {
     ///
     /// # Errors
     /// It is damaged, or something else.
-    pub(crate) async fn of_disk(&self, given: &Given) -> Result<Backup, Error> {
+    pub(crate) async fn of_disk(&self, disk: &BackupSource) -> Result<(Backup, Summary), Error> {
         let source = self.source(true).await;
-        let read = Files::of(given).and_then(Files::read);
-        let (tree, since) = read.map_err(|why| {
-            let text = format!("cannot read the data of a server from {}", given.name());
-            Error::new(Kind::Usage, text).caused_by(why)
-        })?;
-        let holds = None;
-        self.made(source, Received { tree, since, holds })
+        let failed = |why: ReadError| {
+            why.explain(
+                format!("cannot read the data of a server from {}", disk.name()),
+                &disk.path,
+            )
+        };
+        let dataset = Dataset::open(self.context.ui, disk).map_err(failed)?;
+        // It would get today's date and this ensemble's settings.
+        if dataset.form == Form::Backup {
+            let text = format!("{} is a backup already, not a server's data", disk.name());
+            return Err(
+                Error::new(Kind::Usage, text).hint("restore and create --from take it as it is")
+            );
+        }
+        dataset.to_backup(source, self.folder).map_err(failed)
     }
 
     fn made(&self, source: Source<'_>, mut received: Received) -> Result<Backup, Error> {
-        let made = archive::made(source, &mut received.tree, &received.since, self.folder);
-        let mut backup = made.map_err(|error| {
-            let text = format!("cannot write the data to {}", self.folder.display());
-            Error::new(Kind::Usage, text).caused_by(error)
+        let since = &received.since;
+        let made = archive::replay(
+            source,
+            &mut received.tree,
+            since,
+            since.digest(),
+            self.folder,
+        );
+        let mut backup = made.map_err(|why| {
+            why.explain(
+                format!("cannot copy the data of ensemble {}", self.name),
+                self.folder,
+            )
         })?;
         if let Some(holds) = received.holds {
             (backup.manifest.exact, backup.manifest.verified) = (holds, holds.then_some(true));
@@ -171,6 +191,15 @@ impl Copying<'_> {
         self.context.ui.warning(&text);
         (None, None)
     }
+}
+
+/// Fails if a copy from the leader does not have the leader's digest.
+pub(crate) fn require_leaders_digest(backup: &Backup) -> Result<(), Error> {
+    if backup.manifest.verified == Some(false) {
+        let text = "the copy differs from the leader's data: their digests are not the same";
+        return Err(Error::new(Kind::Cluster, text).hint("run the same command again"));
+    }
+    Ok(())
 }
 
 fn unreceived(leader: &Leader, why: NotReceived) -> Error {

@@ -10,14 +10,14 @@ use std::time::Duration;
 
 use secrecy::SecretString;
 
+use crate::backup::capture::leader::Leader;
+use crate::backup::capture::receive::NotReceived;
+use crate::backup::capture::receive::Received;
+use crate::backup::capture::receive::SILENCE;
+use crate::backup::compression::decompress;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
-use crate::engine::archive::compression::uncompressed;
-use crate::engine::copy::leader::Leader;
-use crate::engine::copy::receive::NotReceived;
-use crate::engine::copy::receive::Received;
-use crate::engine::copy::receive::SILENCE;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Kind;
@@ -99,7 +99,7 @@ async fn one(
     let user = Access::admin_user(password);
     let began = admin::snapshot(server.admin().await?, &user, SILENCE, &mut sent).await?;
     sent.rewind()?;
-    io::copy(&mut uncompressed(sent)?, &mut tree)?;
+    io::copy(&mut decompress(sent).map_err(io::Error::from)?.1, &mut tree)?;
     let moment = moment(&mut tree)?;
     let since = Since {
         zxid: moment.unwrap_or(began),

@@ -17,7 +17,7 @@ use crate::view::backup::FileView;
 const PIECE: usize = 64 << 10;
 
 /// Writes or reads through, and sums up what passed.
-pub(crate) struct Summed<T> {
+pub(crate) struct Sha256Stream<T> {
     through: T,
     size: u64,
     sum: digest::Context,
@@ -30,7 +30,7 @@ pub(crate) struct Summed<T> {
 pub(crate) fn written<W: Write + Send, T, E: From<io::Error>>(
     file: W,
     make: impl FnOnce(&mut dyn Write) -> Result<T, E>,
-) -> Result<(T, Summed<W>), E> {
+) -> Result<(T, Sha256Stream<W>), E> {
     let (from, mut to) = io::pipe()?;
     thread::scope(|scope| {
         let writing = thread::Builder::new().spawn_scoped(scope, || copied(from, file))?;
@@ -42,13 +42,13 @@ pub(crate) fn written<W: Write + Send, T, E: From<io::Error>>(
     })
 }
 
-fn copied<W: Write>(mut from: impl Read, to: W) -> io::Result<Summed<W>> {
-    let mut to = BufWriter::with_capacity(PIECE, Summed::new(to));
+fn copied<W: Write>(mut from: impl Read, to: W) -> io::Result<Sha256Stream<W>> {
+    let mut to = BufWriter::with_capacity(PIECE, Sha256Stream::new(to));
     io::copy(&mut from, &mut to)?;
     Ok(to.into_inner()?)
 }
 
-impl<T> Summed<T> {
+impl<T> Sha256Stream<T> {
     pub(super) fn new(through: T) -> Self {
         Self {
             through,
@@ -73,7 +73,7 @@ impl<T> Summed<T> {
     }
 }
 
-impl<R: Read> Read for Summed<R> {
+impl<R: Read> Read for Sha256Stream<R> {
     fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
         let count = self.through.read(bytes)?;
         self.passed(&bytes[..count]);
@@ -81,7 +81,7 @@ impl<R: Read> Read for Summed<R> {
     }
 }
 
-impl<W: Write> Write for Summed<W> {
+impl<W: Write> Write for Sha256Stream<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let count = self.through.write(bytes)?;
         self.passed(&bytes[..count]);

@@ -1,0 +1,103 @@
+//! Writes the file of a backup: a compressed tar archive of `manifest.json` and the snapshot.
+
+use std::fs::File;
+use std::io;
+use std::io::Read;
+use std::io::Write;
+use std::path::Path;
+
+use tar::Builder;
+use tar::Header;
+
+use crate::backup::checksum;
+use crate::backup::compression::Compression;
+use crate::backup::compression::decompress;
+use crate::backup::container::entry::MANIFEST;
+use crate::backup::error::ReadError;
+use crate::backup::manifest;
+use crate::backup::temp_file::TempFile;
+use crate::view::backup::BackupView;
+use crate::view::backup::Source;
+use crate::zookeeper::copy::exact;
+use crate::zookeeper::copy::exact::History;
+
+/// How much of a file has the manifest for certain, which comes first: more than one block of zstd.
+pub(crate) const BEGINNING: u64 = 256 << 10;
+
+/// How much is written before somebody may end it.
+const PIECE: usize = 1 << 20;
+
+/// What a tar archive is made of.
+const BLOCK: u64 = 512;
+
+/// A backup that is not packed.
+pub(crate) struct Backup {
+    pub(crate) manifest: BackupView,
+    /// In a file that has no name, at its beginning.
+    pub(crate) snapshot: File,
+}
+
+/// Writes a backup, piece by piece: between two of them others get their turn, and it may be dropped.
+///
+/// # Errors
+/// It cannot be written, or the snapshot not be read.
+pub(crate) async fn write<W: Write>(
+    output: W,
+    time: u64,
+    backup: &mut Backup,
+    compression: Compression,
+) -> io::Result<W> {
+    let Backup { manifest, snapshot } = backup;
+    let mut builder = Builder::new(compression.to(output)?);
+    let text = manifest::render(manifest)?;
+    let header = header(MANIFEST, text.len() as u64, time)?;
+    builder.append(&header, text.as_bytes())?;
+    let file = &manifest.snapshot;
+    builder.append(&self::header(&file.name, file.size, time)?, io::empty())?;
+    let mut piece = vec![0; PIECE];
+    loop {
+        let count = snapshot.read(&mut piece)?;
+        if count == 0 {
+            break;
+        }
+        builder.get_mut().write_all(&piece[..count])?;
+        tokio::task::yield_now().await;
+    }
+    let rest = file.size.next_multiple_of(BLOCK) - file.size;
+    io::copy(&mut io::repeat(0).take(rest), builder.get_mut())?;
+    builder.into_inner()?.finish()
+}
+
+fn header(name: &str, size: u64, time: u64) -> io::Result<Header> {
+    let mut header = Header::new_gnu();
+    header.set_path(name)?;
+    header.set_size(size);
+    header.set_mode(0o600);
+    header.set_mtime(time);
+    header.set_cksum();
+    Ok(header)
+}
+
+/// Makes a backup of `tree` after all transactions of `history`, in an unnamed file in `folder`. `digest` is the server's own.
+pub(crate) fn replay(
+    source: Source<'_>,
+    tree: &mut File,
+    history: &dyn History,
+    digest: Option<u64>,
+    folder: &Path,
+) -> Result<Backup, ReadError> {
+    let file = TempFile::new_in(folder)?;
+    let (exact, output) = checksum::written(file, |output| exact::replay(tree, history, output))?;
+    let (file, snapshot) = output.into_file(format!("snapshot.{:x}", exact.zxid));
+    Ok(Backup {
+        manifest: BackupView::new(source, &exact, digest, snapshot),
+        snapshot: file.finish()?,
+    })
+}
+
+/// Returns the manifest of a file as [`write()`] made it, without checking the data.
+pub(crate) fn manifest(file: impl Read) -> Option<BackupView> {
+    let mut archive = tar::Archive::new(decompress(file).ok()?.1);
+    let first = archive.entries().ok()?.raw(true).next()?.ok()?;
+    manifest::parse(first).ok()
+}

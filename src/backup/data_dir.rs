@@ -1,0 +1,212 @@
+//! Loads a server's data directory as the server would (`FileTxnSnapLog.restore`): the newest valid snapshot, then every later
+//! transaction. Unlike the server, it reports every sign that something is missing.
+
+use std::fs::File;
+use std::io;
+use std::io::Read;
+use std::io::Write as _;
+
+use crate::backup::archive;
+use crate::backup::archive::Backup;
+use crate::backup::container::Container;
+use crate::backup::container::entry::Entry;
+use crate::backup::container::entry::Location;
+use crate::backup::error::ReadError;
+use crate::backup::flaw::Flaw;
+use crate::backup::format::Format;
+use crate::backup::layout::DataDir;
+use crate::backup::logs::Continuity;
+use crate::backup::logs::Logs;
+use crate::backup::temp_file::TempFile;
+use crate::view::backup::Source;
+use crate::zookeeper::copy::file::Digest;
+use crate::zookeeper::copy::file::Reader;
+use crate::zookeeper::copy::file::write_initial_tree;
+use crate::zookeeper::copy::transaction::follows;
+use crate::zookeeper::copy::tree::Part;
+
+/// A server tries as many (`FileSnap.deserialize`).
+const MAX_SNAPSHOTS: usize = 100;
+
+/// What reading the files showed, apart from the tree.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Diagnosis {
+    pub(crate) flaws: Vec<Flaw>,
+    /// Things to mention that do not put the result in doubt.
+    pub(crate) warnings: Vec<String>,
+    /// The epoch of the last leader with which the server was in sync, or 0.
+    pub(crate) current_epoch: u32,
+    /// The size of the largest transaction that was replayed.
+    pub(crate) largest_transaction: u64,
+}
+
+/// The tree on which the logs are replayed.
+struct Base<'a> {
+    /// None if the logs start from the initial tree.
+    snapshot: Option<&'a Entry>,
+    zxid: i64,
+    tree: File,
+    digest: Option<Digest>,
+    /// The newer snapshots that cannot be read.
+    skipped: Vec<(i64, &'a Entry, ReadError)>,
+}
+
+pub(super) fn load(
+    container: &Container<'_>,
+    dir: &DataDir<'_>,
+    name: &str,
+) -> Result<(Backup, Diagnosis), ReadError> {
+    let mut base = base(container, dir)?;
+    let logs = Logs::read(container, &dir.logs, base.zxid)?;
+    let newer = base
+        .skipped
+        .iter()
+        .map(|(zxid, ..)| *zxid)
+        .filter(|zxid| base.zxid < *zxid);
+    let continuity = logs.continuity(newer.collect())?;
+    let folder = std::env::temp_dir();
+    let mut backup = archive::replay(
+        Source::of_file(name),
+        &mut base.tree,
+        &logs,
+        continuity.digest,
+        &folder,
+    )?;
+    let verified = backup.manifest.verified;
+    if base.snapshot.is_none() && verified == Some(false) {
+        return Err(no_snapshot(dir, base.skipped));
+    }
+    let diagnosis = Diagnosis {
+        current_epoch: current_epoch(container, dir)?,
+        largest_transaction: continuity.largest,
+        warnings: base
+            .skipped
+            .iter()
+            .map(|(.., why)| format!("skipped {why}"))
+            .collect(),
+        flaws: flaws(dir, &base, continuity, verified),
+    };
+    if !diagnosis.flaws.is_empty() {
+        backup.manifest.verified = Some(false);
+    }
+    Ok((backup, diagnosis))
+}
+
+fn base<'a>(container: &Container<'_>, dir: &DataDir<'a>) -> Result<Base<'a>, ReadError> {
+    let mut skipped = Vec::new();
+    for &(zxid, entry) in dir.snapshots.iter().take(MAX_SNAPSHOTS) {
+        match container.read(entry, copy_snapshot) {
+            Ok((tree, digest)) => {
+                return Ok(Base {
+                    snapshot: Some(entry),
+                    zxid,
+                    tree,
+                    digest,
+                    skipped,
+                });
+            }
+            Err(why) if why.is_damage() => skipped.push((zxid, entry, why)),
+            Err(why) => return Err(why),
+        }
+    }
+    // ZooKeeper 3.4 writes no snapshot before it has logged `snapCount` transactions.
+    if !follows(0, first_logged(dir)) {
+        return Err(no_snapshot(dir, skipped));
+    }
+    let tree = write_initial_tree(TempFile::new()?)?.finish()?;
+    Ok(Base {
+        snapshot: None,
+        zxid: 0,
+        tree,
+        digest: None,
+        skipped,
+    })
+}
+
+fn first_logged(dir: &DataDir<'_>) -> i64 {
+    dir.logs.first().map_or(0, |(zxid, _)| *zxid)
+}
+
+fn no_snapshot(dir: &DataDir<'_>, skipped: Vec<(i64, &Entry, ReadError)>) -> ReadError {
+    let newest = skipped.into_iter().next();
+    newest.map_or(ReadError::NoSnapshot(first_logged(dir)), |(.., why)| why)
+}
+
+/// Copies a snapshot while it is checked, so that nothing after the first damage reaches the temporary folder.
+pub(super) fn copy_snapshot(
+    format: Format,
+    content: &mut dyn Read,
+) -> Result<(File, Option<Digest>), ReadError> {
+    if format != Format::Snapshot {
+        return Err(ReadError::Format(format));
+    }
+    let mut copy = TempFile::new()?;
+    let mut reader = Reader::new(Tee(content, &mut copy))?;
+    while reader.part()? != Part::End {}
+    let digest = reader.digest()?;
+    Ok((copy.finish()?, digest))
+}
+
+fn flaws(
+    dir: &DataDir<'_>,
+    base: &Base<'_>,
+    mut logs: Continuity,
+    verified: Option<bool>,
+) -> Vec<Flaw> {
+    let mut flaws: Vec<Flaw> = Vec::new();
+    for stray in &dir.strays {
+        match (&stray.location, stray.first_zxid.or(stray.zxid())) {
+            (Location::Link(target), _) if dir.logs.is_empty() => {
+                flaws.push(Flaw::Link(stray.path.clone(), target.clone()));
+            }
+            (_, Some(zxid)) if logs.last < zxid => {
+                flaws.push(Flaw::Unreached(stray.path.clone(), zxid));
+            }
+            _ => {}
+        }
+    }
+    flaws.extend(dir.logs.is_empty().then_some(Flaw::NoLog));
+    flaws.append(&mut logs.flaws);
+    for (zxid, entry, _) in &base.skipped {
+        if logs.unseen.contains(zxid) && (logs.last < *zxid || verified != Some(true)) {
+            flaws.push(Flaw::Unreached(entry.path.clone(), *zxid));
+        }
+    }
+    // A snapshot that was written under load has parts of later transactions.
+    if let Some((entry, digest)) = base.snapshot.zip(base.digest) {
+        if logs.last < digest.zxid {
+            flaws.push(Flaw::Unreached(entry.path.clone(), digest.zxid));
+        } else if logs.last == base.zxid && digest.zxid == base.zxid && !digest.holds {
+            flaws.push(Flaw::Digest);
+        }
+    }
+    if verified != Some(true) {
+        flaws.append(&mut logs.before_new_epoch);
+        if base.snapshot.is_none() && 1 < first_logged(dir) >> 32 {
+            flaws.push(Flaw::UnknownStart(first_logged(dir)));
+        }
+    }
+    flaws.extend((verified == Some(false)).then_some(Flaw::Digest));
+    flaws
+}
+
+/// A crash can leave the file empty. The epoch of the last transaction is then the best that is known.
+fn current_epoch(container: &Container<'_>, dir: &DataDir<'_>) -> Result<u32, ReadError> {
+    let Some(entry) = dir.current_epoch.filter(|it| it.format == Format::Text) else {
+        return Ok(0);
+    };
+    let text = container.read(entry, |_, content| {
+        Ok(io::read_to_string(content.take(20))?)
+    })?;
+    Ok(text.trim().parse().unwrap_or(0))
+}
+
+struct Tee<'a>(&'a mut dyn Read, &'a mut TempFile);
+
+impl Read for Tee<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let count = self.0.read(buffer)?;
+        self.1.write_all(&buffer[..count])?;
+        Ok(count)
+    }
+}

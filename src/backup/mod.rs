@@ -1,0 +1,25 @@
+//! Backups: capturing an ensemble's data, writing the archive, and reading ZooKeeper data in any form.
+//!
+//! Every verb reads data through `reader`. It opens a `source` as a `container` of files, lets `layout` decide what those files
+//! are, and reads them as a backup (`manifest`) or as a server's data directory (`data_dir`).
+
+pub(crate) mod archive;
+pub(crate) mod bucket;
+pub(crate) mod capture;
+pub(crate) mod checksum;
+pub(crate) mod compression;
+mod container;
+mod data_dir;
+pub(crate) mod error;
+pub(crate) mod flaw;
+pub(crate) mod format;
+mod layout;
+mod logs;
+mod manifest;
+pub(crate) mod reader;
+mod snappy;
+pub(crate) mod source;
+pub(crate) mod temp_file;
+
+#[doc(hidden)]
+pub use crate::backup::reader::read_tree;

@@ -1,0 +1,223 @@
+//! The file, folder, pipe or object in a bucket that the user named. Data is read more than once, so pipes and objects are copied
+//! to a temporary file.
+
+use std::fs::File;
+use std::io;
+use std::io::IsTerminal as _;
+use std::io::Read;
+use std::io::Seek as _;
+use std::io::Write as _;
+use std::path::Path;
+use std::path::PathBuf;
+
+use crate::backup::bucket;
+use crate::backup::error::LISTED;
+use crate::backup::error::ReadError;
+use crate::backup::format;
+use crate::backup::format::Format;
+use crate::backup::temp_file::TempFile;
+use crate::cluster::bucket::Bucket;
+use crate::cluster::bucket::BucketError;
+use crate::cluster::bucket::address::Address;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::backup::Endpoint;
+use crate::flags::file;
+use crate::ui::Progress;
+use crate::ui::Ui;
+use crate::ui::format::age::size;
+
+/// A file or a folder.
+pub(crate) struct BackupSource {
+    /// As the user wrote it.
+    pub(crate) path: PathBuf,
+    kept: Option<File>,
+}
+
+impl BackupSource {
+    /// What the user named: a path, `-` for standard input, or `s3://BUCKET/KEY`.
+    ///
+    /// # Errors
+    /// It cannot be fetched, or not be kept.
+    pub(crate) async fn new(ui: &Ui, path: &Path, endpoint: &Endpoint) -> Result<Self, Error> {
+        let source = Self::at(path);
+        let is_stream = path
+            .metadata()
+            .is_ok_and(|it| !it.is_file() && !it.is_dir());
+        let copy = match bucket::address(path)? {
+            Some(address) => Box::pin(download(ui, &address, endpoint)).await?,
+            None if file::is_standard_input(path) && io::stdin().is_terminal() => {
+                let error = Error::new(Kind::Usage, "standard input is a terminal");
+                return Err(error.hint("pipe the data into the command, or name a file"));
+            }
+            None if file::is_standard_input(path) => spool(Metered::new(ui, io::stdin())),
+            None if is_stream => File::open(path).and_then(|it| spool(Metered::new(ui, it))),
+            None => return Ok(source),
+        };
+        Ok(Self::of(
+            path,
+            copy.map_err(|why| source.unreadable(why.into()))?,
+        ))
+    }
+
+    /// A file or folder of this machine.
+    pub(crate) fn at(path: &Path) -> Self {
+        Self {
+            path: path.to_owned(),
+            kept: None,
+        }
+    }
+
+    /// A file that is open, and what to call it.
+    pub(crate) fn of(name: impl Into<PathBuf>, file: File) -> Self {
+        Self {
+            path: name.into(),
+            kept: Some(file),
+        }
+    }
+
+    /// The file, from its beginning.
+    ///
+    /// # Errors
+    /// It cannot be opened.
+    pub(crate) fn open(&self) -> io::Result<File> {
+        let Some(kept) = &self.kept else {
+            return File::open(&self.path);
+        };
+        let mut file = kept.try_clone()?;
+        file.rewind()?;
+        Ok(file)
+    }
+
+    /// The error of a verb that only reads.
+    pub(crate) fn unreadable(&self, why: ReadError) -> Error {
+        why.explain(
+            format!("cannot read the backup {}", self.name()),
+            &self.path,
+        )
+    }
+
+    /// The error of a verb that restores.
+    pub(crate) fn unrestorable(&self, why: ReadError) -> Error {
+        why.explain(format!("cannot restore from {}", self.name()), &self.path)
+    }
+
+    /// Whether it is a folder.
+    pub(crate) fn is_folder(&self) -> bool {
+        self.kept.is_none() && self.path.is_dir()
+    }
+
+    /// What a message calls it.
+    pub(crate) fn name(&self) -> String {
+        file::name(&self.path)
+    }
+}
+
+/// Copies a stream to a temporary file. Of a format that cannot be read, it copies only enough to name it.
+pub(super) fn spool(mut input: impl Read) -> io::Result<File> {
+    let mut copy = TempFile::new()?;
+    let head = format::head(&mut input)?;
+    copy.write_all(&head)?;
+    if Format::of(&head).is_readable() {
+        io::copy(&mut input, &mut copy)?;
+    }
+    copy.finish()
+}
+
+/// Shows how much has been read.
+pub(super) struct Metered<'a, R> {
+    input: R,
+    progress: Progress<'a>,
+    bytes: u64,
+}
+
+impl<'a, R> Metered<'a, R> {
+    pub(super) fn new(ui: &'a Ui, input: R) -> Self {
+        Self {
+            input,
+            progress: Progress::transient(ui),
+            bytes: 0,
+        }
+    }
+}
+
+impl<R: Read> Read for Metered<'_, R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let count = self.input.read(buffer)?;
+        self.bytes += count as u64;
+        self.progress.count("read", || size(self.bytes));
+        Ok(count)
+    }
+}
+
+/// The outer error is the bucket's, and the inner one the temporary file's.
+async fn download(
+    ui: &Ui,
+    address: &Address,
+    endpoint: &Endpoint,
+) -> Result<io::Result<File>, Error> {
+    let bucket = bucket::open(address, endpoint).await?;
+    let failed = |why| bucket::failed("read", address, why);
+    if address.is_folder {
+        let names = bucket.names(&address.key).await.map_err(failed)?;
+        return Err(is_a_folder(address, names));
+    }
+    match fetch(ui, &bucket, address).await {
+        Err(BucketError::Io(why)) => Ok(Err(why)),
+        fetched => fetched.map(Ok).map_err(failed),
+    }
+}
+
+/// Copies an object to a temporary file.
+pub(crate) async fn fetch(
+    ui: &Ui,
+    bucket: &Bucket,
+    address: &Address,
+) -> Result<File, BucketError> {
+    let mut progress = Progress::new(ui);
+    let received = |bytes: u64, all: u64| {
+        progress.count("received", || format!("{} of {}", size(bytes), size(all)));
+    };
+    let mut copy = TempFile::new()?;
+    bucket.get(&address.key, &mut copy, received).await?;
+    Ok(copy.finish()?)
+}
+
+/// Whoever has lost the cluster may have no other tool that lists a bucket. The names that `backup` gives sort by time.
+fn is_a_folder(address: &Address, mut names: Vec<String>) -> Error {
+    names.sort_unstable();
+    let text = match names.len() {
+        0 => format!(
+            "{address} is a folder with no files directly in it: folders in it are not listed"
+        ),
+        all if LISTED < all => {
+            format!("{address} is a folder: name one of its {all} files; the last by name are:")
+        }
+        _ => format!("{address} is a folder: name a file in it"),
+    };
+    let last = names.iter().rev().take(LISTED);
+    let hints = last.map(|name| address.join(name).to_string());
+    hints.fold(Error::new(Kind::Usage, text), Error::hint)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_folder_is_answered_with_its_last_files() {
+        let folder = Address::of("s3://b/zk/").unwrap().unwrap();
+        let of = |count| {
+            is_a_folder(
+                &folder,
+                (10..10 + count).map(|it| format!("{it}.tgz")).collect(),
+            )
+        };
+        assert_eq!(
+            of(0).to_string(),
+            "s3://b/zk/ is a folder with no files directly in it: folders in it are not listed"
+        );
+        assert_eq!(of(2).hints, ["s3://b/zk/11.tgz", "s3://b/zk/10.tgz"]);
+        assert!(of(30).to_string().contains("of its 30 files") && of(30).hints.len() == LISTED);
+    }
+}

@@ -1,0 +1,80 @@
+//! The properties of a tree that matter to the servers that load it and to the clients that use it.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use crate::ensemble::text::count;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct DataProfile {
+    /// The number of znodes that are not ephemeral.
+    pub(crate) znodes: u64,
+    pub(crate) ttl_znodes: u64,
+    /// The size of the longest data or path, and its znode.
+    pub(crate) largest_znode: (u64, String),
+    /// Known only for data that came with its logs.
+    pub(crate) largest_transaction: u64,
+    pub(crate) snapshot_bytes: u64,
+    /// A lower bound of the heap that the tree takes.
+    pub(crate) heap_bytes: u64,
+    /// The heap that the G1 collector loses in addition, as it gives large arrays whole regions.
+    pub(crate) heap_waste: u64,
+    /// The znodes that nobody may change without an authentication provider, by the ACL schemes that would do.
+    pub(crate) restricted: BTreeMap<BTreeSet<String>, Restricted>,
+    pub(crate) applications: Vec<Application>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Restricted {
+    pub(crate) znodes: u64,
+    /// The first of the znodes, and an identity that may change it, such as `sasl:kafka`.
+    pub(crate) path: String,
+    pub(crate) identity: String,
+}
+
+/// An application that was recognised by its znodes, with the path of their parent.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Application {
+    Kafka(String),
+    Patroni(String),
+}
+
+impl Restricted {
+    pub(crate) fn describe(&self) -> String {
+        format!(
+            "{} can be changed only after a login, such as {} by {}",
+            count(self.znodes, "znode"),
+            self.path,
+            self.identity
+        )
+    }
+}
+
+impl Application {
+    pub(crate) fn path(&self) -> &str {
+        let (Self::Kafka(path) | Self::Patroni(path)) = self;
+        path
+    }
+
+    /// What it means for the application if all data is replaced and all sessions expire.
+    pub(crate) fn after_full_restore(&self) -> String {
+        match self {
+            Self::Kafka(path) => format!(
+                "Kafka uses {path}: stop all its brokers first, or restart them all afterwards. Running brokers ignore a controller with an older epoch, and topics that are newer than the data are lost"
+            ),
+            Self::Patroni(path) => format!(
+                "Patroni uses {path}: it will fail over, because its leader key expires with its session. The primary demotes itself, and a replica may take over"
+            ),
+        }
+    }
+
+    /// What it means for the application if some of its znodes are written while it runs.
+    pub(crate) fn after_partial_restore(&self) -> Option<String> {
+        matches!(self, Self::Kafka(_)).then(|| {
+            format!(
+                "Kafka uses {}: stop all its brokers first, or restart them all afterwards. A running controller does not bring restored topics online",
+                self.path()
+            )
+        })
+    }
+}

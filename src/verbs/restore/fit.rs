@@ -1,0 +1,189 @@
+//! Acts on the comparison of `plan::fit`: a new ensemble gets the settings that its data needs, and an existing one is refused.
+
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::data_profile::DataProfile;
+use crate::ensemble::intent::heap;
+use crate::ensemble::intent::pod_template::references::Reference;
+use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::trouble::max_buffer;
+use crate::ensemble::shell;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::ensemble::Change;
+use crate::plan::fit;
+use crate::plan::fit::Mismatch;
+use crate::plan::fit::Setting;
+use crate::plan::fit::Severity;
+use crate::ui::Ui;
+
+/// Raises the settings of a new ensemble. A value that the user gave in `flags` is never changed.
+pub(super) fn adapt(
+    ui: &Ui,
+    data: &DataProfile,
+    ensemble: &Ensemble,
+    flags: &Explicit,
+) -> Result<Ensemble, Error> {
+    let (explicit, free): (Vec<Mismatch>, Vec<Mismatch>) = fit::mismatches(data, ensemble)
+        .into_iter()
+        .partition(|it| flags.0.contains(&it.setting));
+    if explicit.iter().any(|it| Severity::Unusable <= it.severity) {
+        let hint = format!("use {}", fit::flags(data, ensemble, &explicit));
+        return Err(refusal(ensemble, &explicit).hint(hint));
+    }
+    if !explicit.is_empty() {
+        ui.warning(&format!(
+            "{}; consider {}",
+            problems(&explicit),
+            fit::flags(data, ensemble, &explicit)
+        ));
+    }
+    if !free.is_empty() {
+        ui.warning(&format!(
+            "{}, so the ensemble gets {}",
+            problems(&free),
+            fit::flags(data, ensemble, &free)
+        ));
+    }
+    for warning in fit::locked_out(data, ensemble) {
+        ui.warning(&warning);
+    }
+    Ok(fit::resolved(data, ensemble, &free))
+}
+
+/// The settings that the user gave on the command line.
+pub(super) struct Explicit(pub(super) Vec<Setting>);
+
+impl Explicit {
+    pub(super) fn of(flags: &Change) -> Self {
+        let jvm_flags = flags.jvm_flags.as_deref().unwrap_or_default();
+        let has_memory =
+            flags.memory.is_some() || flags.heap.is_some() || heap::given(jvm_flags).is_some();
+        let given = [
+            max_buffer::among(jvm_flags).map(|_| Setting::MaxBuffer),
+            has_memory.then_some(Setting::Memory),
+            flags.storage.as_ref().map(|_| Setting::Storage),
+        ];
+        Self(given.into_iter().flatten().collect())
+    }
+}
+
+/// Refuses an existing ensemble for a mismatch of at least this severity, and warns of the others.
+pub(super) fn require(
+    context: &Context<'_>,
+    data: &DataProfile,
+    ensemble: &Ensemble,
+    severity: Severity,
+) -> Result<(), Error> {
+    let mismatches = fit::mismatches(data, ensemble);
+    let update = context.in_namespace(&format!(
+        "kubectl zk update {} {}",
+        ensemble.name,
+        fit::flags(data, ensemble, &mismatches)
+    ));
+    if mismatches.iter().any(|it| severity <= it.severity) {
+        return Err(refusal(ensemble, &mismatches).hint(format!("run this first: {update}")));
+    }
+    if !mismatches.is_empty() {
+        context
+            .ui
+            .warning(&format!("{}; consider: {update}", problems(&mismatches)));
+    }
+    for warning in fit::locked_out(data, ensemble) {
+        context.ui.warning(&warning);
+    }
+    Ok(())
+}
+
+/// Refuses if the first disk has no room beside its present data. Without `pods/exec`, only the helper pod can tell, after the
+/// servers have stopped.
+pub(super) async fn require_free_space(
+    context: &Context<'_>,
+    data: &DataProfile,
+    seen: &Observed,
+) -> Result<(), Error> {
+    let first = seen
+        .members
+        .get(&ServerId::any(1))
+        .and_then(|it| it.pod.as_ref());
+    let Some(pod) = first.filter(|it| it.running) else {
+        return Ok(());
+    };
+    let pod = Pod {
+        mounts: vec!["/data".to_owned()],
+        ..pod.clone()
+    };
+    let volumes = context.cluster.volumes(&pod).await.unwrap_or_default();
+    let needed = fit::disk_to_start(data);
+    let Some(volume) = volumes
+        .first()
+        .filter(|it| i128::from(it.available >> 20) < needed)
+    else {
+        return Ok(());
+    };
+    let name = &seen.name;
+    let text = format!(
+        "the data does not fit ensemble {name}: the disk of server 1 has {}Mi free, and {needed}Mi are needed",
+        volume.available >> 20
+    );
+    let size = (i128::from(volume.used >> 20) + needed) * 2 / 1024 + 1;
+    Err(Error::new(Kind::Refused, text)
+        .hint(context.in_namespace(&format!(
+            "run this first: kubectl zk update {name} --storage {size}Gi"
+        )))
+        .hint(context.in_namespace(&format!(
+            "or delete the data from before an earlier restore: kubectl zk restore {name} --discard"
+        ))))
+}
+
+/// Refuses if a Secret or ConfigMap of the pod template is known to be missing, as no server could start.
+pub(super) async fn require_references(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+) -> Result<(), Error> {
+    let missing = context.cluster.missing_references(ensemble).await;
+    if missing.is_empty() {
+        return Ok(());
+    }
+    let names: Vec<String> = missing.iter().map(Reference::to_string).collect();
+    let verb = if names.len() == 1 { "does" } else { "do" };
+    let text = format!(
+        "no server of ensemble {} could start: its pod template names {}, which {verb} not exist",
+        ensemble.name,
+        names.join(" and ")
+    );
+    let hints = missing.iter().map(|reference| {
+        let (kind, name) = match reference {
+            Reference::Secret(name) => ("secret generic", name),
+            Reference::ConfigMap(name) => ("configmap", name),
+        };
+        context.in_namespace(&format!(
+            "create it first: kubectl create {kind} {} --from-file FILE",
+            shell::word(name)
+        ))
+    });
+    Err(hints.fold(Error::new(Kind::Refused, text), Error::hint))
+}
+
+/// Says what replacing all data means for the applications that use it.
+pub(super) fn warn_of_applications(ui: &Ui, data: &DataProfile) {
+    for application in &data.applications {
+        ui.warning(&application.after_full_restore());
+    }
+}
+
+fn refusal(ensemble: &Ensemble, mismatches: &[Mismatch]) -> Error {
+    let text = format!(
+        "the data does not fit ensemble {}: {}",
+        ensemble.name,
+        problems(mismatches)
+    );
+    Error::new(Kind::Refused, text)
+}
+
+fn problems(mismatches: &[Mismatch]) -> String {
+    let all: Vec<&str> = mismatches.iter().map(|it| it.problem.as_str()).collect();
+    all.join("; ")
+}
