@@ -89,7 +89,22 @@ pub struct Difference {
 
 impl std::fmt::Display for Difference {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}: {} -> {}", self.field, self.have, self.want)
+        write!(
+            f,
+            "{}: {} -> {}",
+            self.field,
+            shown(&self.have),
+            shown(&self.want)
+        )
+    }
+}
+
+/// Formats a value for one line of a diff. It is quoted if a part of it would be invisible or look like the diff's own syntax.
+pub(crate) fn shown(value: &str) -> String {
+    if value.contains(['\n', '\t']) || value.contains(" -> ") || value.trim() != value {
+        Value::from(value).to_string()
+    } else {
+        value.to_owned()
     }
 }
 

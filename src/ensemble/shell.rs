@@ -3,8 +3,27 @@
 /// One word: quoted where a shell would read more than the text.
 pub(crate) fn word(text: &str) -> String {
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_./:,@%+=".contains(c);
-    if text.chars().all(plain) {
+    // zsh expands a word that begins with `=`.
+    if !text.is_empty() && !text.starts_with('=') && text.chars().all(plain) {
         return text.to_owned();
     }
     format!("'{}'", text.replace('\'', r"'\''"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_plain_words_are_left_unquoted() {
+        for (text, quoted) in [
+            ("/a/b=c", "/a/b=c"),
+            ("", "''"),
+            ("=ls", "'=ls'"),
+            ("[::1]/zk", "'[::1]/zk'"),
+            ("it's $(id)", r"'it'\''s $(id)'"),
+        ] {
+            assert_eq!(word(text), quoted);
+        }
+    }
 }

@@ -7,6 +7,7 @@ use crate::cluster::change::compare::Compared;
 use crate::cluster::change::compare::State;
 use crate::ensemble::Observed;
 use crate::ensemble::difference::Difference;
+use crate::ensemble::difference::shown;
 use crate::ui::Cell;
 use crate::ui::Look;
 use crate::ui::Table;
@@ -142,7 +143,7 @@ impl View for DiffView {
             }
             let line = match (have, want) {
                 ("", "") => format!("  {field}"),
-                _ => format!("  {field}: {have} -> {want}"),
+                _ => format!("  {field}: {} -> {}", shown(have), shown(want)),
             };
             text += &(escape::line(&line) + "\n");
         }

@@ -6,6 +6,7 @@
 use std::fmt;
 
 use crate::ensemble::Right;
+use crate::ensemble::shell;
 
 /// A 403: what was said, and what was asked, as far as the sentence tells.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,8 +66,8 @@ impl Denied {
     pub fn role(&self, verb: &str) -> Option<String> {
         let user = self.user.as_deref().unwrap_or("NAME");
         let holder = match user.strip_prefix("system:serviceaccount:") {
-            Some(account) => format!("serviceaccount {account}"),
-            None => format!("user {}", quoted_for_shell(user)),
+            Some(account) => format!("serviceaccount {}", shell::word(account)),
+            None => format!("user {}", shell::word(user)),
         };
         let place = match &self.namespace {
             Some(namespace) => format!("-n {namespace}"),
@@ -119,16 +120,6 @@ fn authorizer(message: &str) -> Option<Denied> {
         user: Some(user.to_owned()),
         namespace: namespace.map(|(namespace, _)| namespace.to_owned()),
     })
-}
-
-/// A word for a POSIX shell.
-fn quoted_for_shell(word: &str) -> String {
-    let plain = |c: char| c.is_ascii_alphanumeric() || "_@+=:,./-".contains(c);
-    if !word.is_empty() && word.chars().all(plain) {
-        word.to_owned()
-    } else {
-        format!("'{}'", word.replace('\'', r"'\''"))
-    }
 }
 
 fn quoted(said: &str) -> Option<(&str, &str)> {

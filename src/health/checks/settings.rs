@@ -9,6 +9,7 @@ use crate::ensemble::Version;
 use crate::ensemble::addresses::is_loopback;
 use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::ensemble::intent::image;
+use crate::ensemble::shell;
 use crate::ensemble::text::servers;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -47,7 +48,7 @@ fn known_defects(seen: &Observed) -> Vec<Case> {
 fn update_to(seen: &Observed, release: Option<Version>) -> Option<String> {
     let newest = Version::of_image(DEFAULT_IMAGE);
     let release = release.or(newest)?.to_string();
-    let image = image::of_release(&seen.ensemble()?.image, &release);
+    let image = shell::word(&image::of_release(&seen.ensemble()?.image, &release));
     let update = format!("kubectl zk update {} --image {image}", seen.name);
     Some(in_namespace(seen, &update))
 }

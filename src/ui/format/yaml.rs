@@ -15,14 +15,17 @@ pub(crate) fn written(document: &Value) -> Result<String, serde_saphyr::ser::Err
     Ok(escape::quoted(&text))
 }
 
+/// Whether a text must be double-quoted. kubectl's parser rejects a literal block whose first line begins with a tab.
+fn needs_quotes(text: &str) -> bool {
+    !escape::is_harmless(text) || (text.contains('\n') && text.starts_with(char::is_whitespace))
+}
+
 struct Harmless<'a>(&'a Value);
 
 impl Serialize for Harmless<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self.0 {
-            Value::String(text) if !escape::is_harmless(text) => {
-                DoubleQuoted(text).serialize(serializer)
-            }
+            Value::String(text) if needs_quotes(text) => DoubleQuoted(text).serialize(serializer),
             Value::Array(items) => serializer.collect_seq(items.iter().map(Harmless)),
             Value::Object(fields) => {
                 serializer.collect_map(fields.iter().map(|(key, value)| (key, Harmless(value))))
@@ -37,6 +40,12 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+
+    #[test]
+    fn lines_that_begin_with_a_tab_are_quoted() {
+        let yaml = written(&json!({"a": "\tx\ny", "b": "\n\tx"})).unwrap();
+        assert_eq!(yaml, "a: \"\\tx\\ny\"\nb: \"\\n\\tx\"\n");
+    }
 
     #[test]
     fn what_reorders_is_shown_and_means_the_same() {

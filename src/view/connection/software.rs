@@ -1,6 +1,7 @@
 //! The forms in which software wants a connection string. Knows what each form cannot say; leaves the writing to its siblings.
 
 use crate::ensemble::ConnectString;
+use crate::ensemble::shell::word;
 use crate::view::connection::files;
 use crate::view::connection::shell;
 use crate::view::connection::yaml;
@@ -96,7 +97,7 @@ fn notes(software: Software, string: &ConnectString) -> Vec<String> {
     let chroot = string.chroot.path();
     let note = match (software, chroot) {
         (Software::Kafka, _) => Some("for server.properties of Kafka 3 and older: Kafka 4 runs without ZooKeeper".to_owned()),
-        (Software::Solr, Some(path)) => Some(format!("for solr.in.sh; Solr does not create the node {path}: --create-chroot does, or solr zk mkroot {path}")),
+        (Software::Solr, Some(path)) => Some(format!("for solr.in.sh; Solr does not create the node {path}: --create-chroot does, or solr zk mkroot {}", word(path))),
         (Software::Solr, None) => Some("for solr.in.sh".to_owned()),
         (Software::Hbase, Some(_)) => Some("for hbase-site.xml: the hosts have no ports there, and the chroot is HBase's parent node".to_owned()),
         (Software::Hbase, None) => Some("for hbase-site.xml: the hosts have no ports there".to_owned()),

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::image;
+use crate::ensemble::shell;
 use crate::ensemble::text::servers;
 use crate::health::checks::objects::take_back;
 use crate::health::finding::Severity;
@@ -52,8 +53,9 @@ fn setter(seen: &Observed, ids: &[ServerId]) -> String {
 /// Only a valid name goes into a command.
 fn adopting(seen: &Observed, image: &str) -> String {
     let update = format!(
-        "kubectl zk update {} --image {image} --force-conflicts",
-        seen.name
+        "kubectl zk update {} --image {} --force-conflicts",
+        seen.name,
+        shell::word(image)
     );
     let update = image::is_valid(image).then(|| in_namespace(seen, &update));
     update.map_or_else(String::new, |it| format!("; to adopt it instead: {it}"))

@@ -178,7 +178,7 @@ fn ipv6_and_what_must_be_quoted() {
     note: for server.properties of Kafka 3 and older: Kafka 4 runs without ZooKeeper
     --
     ZK_HOST="[fd00::1]:31000/a b\$(id)\`'\"\\é<&>"
-    note: for solr.in.sh; Solr does not create the node /a b$(id)`'"\é<&>: --create-chroot does, or solr zk mkroot /a b$(id)`'"\é<&>
+    note: for solr.in.sh; Solr does not create the node /a b$(id)`'"\é<&>: --create-chroot does, or solr zk mkroot '/a b$(id)`'\''"\é<&>'
     --
     error: HBase takes hosts without ports, and cannot recognise an IPv6 address among them: [fd00::1]:31000
     --
