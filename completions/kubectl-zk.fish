@@ -371,6 +371,9 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l image -d 'The image of their jobs, which has kubectl-zk; docs/backup.md says where to get one' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l s3-secret -d 'The Secret from which their jobs get AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l ephemeral-storage -d 'The ephemeral storage of their jobs; for a bucket, twice the size of the data; the cluster\'s default if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l dry-run -d 'Only print the objects of the schedule: client (the default without a value), or server to have the API server check them first' -r -f -a "none\t'Everything is changed'
+client\t'Nothing is sent to be changed'
+server\t'The server checks everything and keeps nothing'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l cluster -d 'The kubeconfig cluster to use' -r
@@ -392,7 +395,6 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l dry-run -d 'Only print the objects of the schedule'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l record -d 'Note the backup where `status` finds it, as the jobs of a schedule do'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'

@@ -5,6 +5,7 @@ mod advice;
 pub(crate) mod defaults;
 pub mod heap;
 pub mod image;
+pub(crate) mod jvm_flags;
 pub mod labels;
 pub mod name;
 pub mod placement;
@@ -174,6 +175,11 @@ pub enum InvalidIntent {
     Label(String),
 }
 
+/// Whether a label of this key would replace a label or a selector of the plugin.
+pub(crate) fn is_reserved_label(key: &str) -> bool {
+    key.starts_with("app.kubernetes.io/") || ["name", "server"].contains(&key)
+}
+
 /// The size of a disk if none is given.
 pub(crate) fn default_storage() -> Quantity {
     Quantity::of_mebibytes(8 << 10)
@@ -276,11 +282,14 @@ impl Ensemble {
         {
             return Err(InvalidIntent::SourceRanges);
         }
-        let ours =
-            |key: &str| key.starts_with("app.kubernetes.io/") || ["name", "server"].contains(&key);
         let more = self.pod_template.iter().flat_map(PodTemplate::labels);
         let more = more.chain(self.labels.keys());
-        match self.pod_labels.keys().chain(more).find(|it| ours(it)) {
+        match self
+            .pod_labels
+            .keys()
+            .chain(more)
+            .find(|it| is_reserved_label(it))
+        {
             Some(key) => Err(InvalidIntent::Label(key.clone())),
             None => Ok(()),
         }

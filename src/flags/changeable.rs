@@ -19,6 +19,7 @@ use crate::flags::parse::label_key;
 use crate::flags::parse::object_name;
 use crate::flags::parse::shutdown_delay;
 use crate::flags::parse::toleration;
+use crate::flags::quantity;
 
 /// The settings of an ensemble that can be changed later.
 #[derive(Args, Clone, Debug, Default, PartialEq)]
@@ -33,19 +34,19 @@ pub struct Change {
     #[arg(long = "image-pull-secret", value_name = "NAME", value_parser = object_name)]
     pub image_pull_secrets: Vec<String>,
     /// Size of each server's disk; 8Gi if not given
-    #[arg(long, value_name = "SIZE")]
+    #[arg(long, value_name = "SIZE", value_parser = quantity::storage)]
     pub storage: Option<Quantity>,
     /// CPU request of each server
-    #[arg(long, value_name = "CPU")]
+    #[arg(long, value_name = "CPU", value_parser = quantity::cpu)]
     pub cpu: Option<Quantity>,
     /// CPU limit of each server
-    #[arg(long, value_name = "CPU")]
+    #[arg(long, value_name = "CPU", value_parser = quantity::cpu)]
     pub cpu_limit: Option<Quantity>,
     /// Memory request and limit of each server; 1Gi if not given
-    #[arg(long, value_name = "SIZE")]
+    #[arg(long, value_name = "SIZE", value_parser = quantity::memory)]
     pub memory: Option<Quantity>,
     /// Java's heap; 60 % of the memory if not given
-    #[arg(long, value_name = "SIZE")]
+    #[arg(long, value_name = "SIZE", value_parser = quantity::memory)]
     pub heap: Option<Quantity>,
     /// Additional flags for the server's JVM
     #[arg(long, value_name = "FLAGS", allow_hyphen_values = true)]

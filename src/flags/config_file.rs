@@ -5,9 +5,16 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use crate::ensemble::intent::setting;
+use crate::ensemble::properties;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file;
+
+/// After this many problems, the file is probably not a `zoo.cfg`, and the rest is not checked.
+const MAX_PROBLEMS: usize = 30;
+
+/// The most characters that are shown of one problem.
+const MAX_MESSAGE: usize = 400;
 
 /// The settings of a file; of standard input for `-`.
 ///
@@ -17,22 +24,29 @@ pub(crate) fn read(path: &Path) -> Result<BTreeMap<String, String>, Error> {
     settings(&file::text(path)?).map_err(|wrong| unusable(&file::name(path), &wrong))
 }
 
-/// A file of Java properties, as far as it is one line for each: or what is wrong, a line for each.
+/// Parses a Java properties file, or returns a message for each line that cannot be used.
 fn settings(text: &str) -> Result<BTreeMap<String, String>, Vec<String>> {
-    let lines = text.lines().map(str::trim).zip(1..);
-    let lines = lines.filter(|(line, _)| !line.is_empty() && !line.starts_with(['#', '!']));
-    let (mut found, mut wrong) = (BTreeMap::<String, (String, i32)>::new(), Vec::new());
-    for (line, number) in lines {
-        match setting::parse([line]) {
-            Ok(one) => one.into_iter().for_each(|(key, value)| {
-                match found.get(&key).filter(|(before, _)| *before != value) {
-                    Some((before, first)) => wrong.push(format!(
-                        "line {number}: {key} is {value:?}, and {before:?} in line {first}"
-                    )),
-                    None => drop(found.insert(key, (value, number))),
+    let (mut found, mut wrong) = (BTreeMap::<String, (String, usize)>::new(), Vec::new());
+    for (number, line) in properties::logical_lines(text) {
+        if line.trim().is_empty() {
+            continue;
+        }
+        let mut problem = match parse_line(&line) {
+            Ok((key, value)) => {
+                let (before, first) = found.entry(key.clone()).or_insert((value.clone(), number));
+                if *before == value {
+                    continue;
                 }
-            }),
-            Err(error) => wrong.push(format!("line {number}: {error}")),
+                format!("{key} is {value:?}, and {before:?} in line {first}")
+            }
+            Err(problem) => problem,
+        };
+        if let Some((end, _)) = problem.char_indices().nth(MAX_MESSAGE) {
+            problem.replace_range(end.., "...");
+        }
+        wrong.push(format!("line {number}: {problem}"));
+        if wrong.len() == MAX_PROBLEMS {
+            break;
         }
     }
     if wrong.is_empty() {
@@ -45,14 +59,38 @@ fn settings(text: &str) -> Result<BTreeMap<String, String>, Vec<String>> {
     }
 }
 
+fn parse_line(line: &str) -> Result<(String, String), String> {
+    let (key, value) = properties::entry(line)?;
+    // ZooKeeper trims both.
+    let (key, value) = (key.trim(), value.as_deref().map(str::trim));
+    setting::check_characters(key, value.unwrap_or_default())?;
+    let Some(value) = value else {
+        return Err(format!(
+            r"{key:?} has no value; write KEY=VALUE, or end the line before it with \ to continue that line"
+        ));
+    };
+    if let Some(c) = value.chars().find(|c| c.is_control() && *c != '\t') {
+        return Err(format!(
+            r"the value of {key} contains the control character {c:?}; remove it, or write \\ if you meant a backslash"
+        ));
+    }
+    setting::parse([format!("{key}={value}").as_str()]).map_err(|error| error.to_string())?;
+    Ok((key.to_owned(), value.to_owned()))
+}
+
 fn unusable(name: &str, wrong: &[String]) -> Error {
     if let [one] = wrong {
         return Error::new(Kind::Usage, format!("{name}, {one}"));
     }
     let count = wrong.len();
+    let at_least = if count == MAX_PROBLEMS {
+        "at least "
+    } else {
+        ""
+    };
     let error = Error::new(
         Kind::Usage,
-        format!("{count} lines of {name} cannot be used"),
+        format!("{at_least}{count} lines of {name} cannot be used"),
     );
     wrong.iter().fold(error, Error::hint)
 }
@@ -91,7 +129,7 @@ mod tests {
         let one = unusable("zoo.cfg", &settings("\nx").unwrap_err());
         assert_eq!(
             one.to_string(),
-            "zoo.cfg, line 2: \"x\" is not a setting: KEY=VALUE, on one line"
+            "zoo.cfg, line 2: \"x\" has no value; write KEY=VALUE, or end the line before it with \\ to continue that line"
         );
     }
 }

@@ -1,13 +1,15 @@
 //! The text of a file that a flag names; `-` is standard input. Must not know what it is for.
 
+use std::fs::File;
 use std::io;
 use std::path::Path;
 
+use crate::ensemble::input;
 use crate::error::Error;
 use crate::error::Kind;
 
-/// What some editors put before the text.
-const BYTE_ORDER_MARK: char = '\u{feff}';
+/// The size limit in MiB. The contents are stored in a ConfigMap, which holds no more.
+const LIMIT: u64 = 1;
 
 /// What a message calls it.
 pub(crate) fn name(path: &Path) -> String {
@@ -18,19 +20,21 @@ pub(crate) fn name(path: &Path) -> String {
     }
 }
 
-/// Its text.
+/// Reads and decodes the file.
 ///
 /// # Errors
-/// It cannot be read.
+/// It cannot be read, is too large, or is not text.
 pub(super) fn text(path: &Path) -> Result<String, Error> {
-    let text = if is_standard_input(path) {
-        io::read_to_string(io::stdin())
+    let bytes = if is_standard_input(path) {
+        input::read_at_most(io::stdin(), LIMIT)
     } else {
-        std::fs::read_to_string(path)
+        File::open(path).and_then(|file| input::read_at_most(file, LIMIT))
     };
-    let unreadable = || Error::new(Kind::Usage, format!("cannot read {}", name(path)));
-    let text = text.map_err(|error| unreadable().caused_by(error))?;
-    Ok(text.trim_start_matches(BYTE_ORDER_MARK).to_owned())
+    bytes
+        .and_then(|bytes| input::decode(&bytes))
+        .map_err(|error| {
+            Error::new(Kind::Usage, format!("cannot read {}", name(path))).caused_by(error)
+        })
 }
 
 /// It cannot be written.

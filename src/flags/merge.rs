@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::Storage;
+use crate::ensemble::intent::jvm_flags;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::setting;
 use crate::error::Error;
@@ -38,6 +39,7 @@ impl Change {
             grow(&mut desired.storage, size)?;
         }
         if let Some(flags) = self.jvm_flags {
+            jvm_flags::check(&flags).map_err(usage)?;
             setting::check_jvm_flags(&flags).map_err(usage)?;
             desired.jvm_flags = flags;
         }
@@ -128,6 +130,9 @@ impl Change {
         }
         let flags = self.config.iter().map(String::as_str);
         let set = flags.clone().filter(|line| removal(line).is_none());
+        for (key, value) in set.clone().filter_map(|line| line.split_once('=')) {
+            setting::check_characters(key.trim(), value).map_err(usage)?;
+        }
         config.extend(setting::parse(set).map_err(usage)?);
         for key in flags.filter_map(removal) {
             config.remove(key);
@@ -183,7 +188,7 @@ fn edit(field: &mut BTreeMap<String, String>, edits: Vec<Edit>) {
     }
 }
 
-fn usage(error: impl std::error::Error) -> Error {
+fn usage(error: impl std::fmt::Display) -> Error {
     Error::new(Kind::Usage, error.to_string())
 }
 

@@ -4,6 +4,8 @@ use std::num::NonZeroU32;
 use std::time::Duration;
 
 use jiff::SignedDuration;
+use jiff::Span;
+use jiff::SpanRelativeTo;
 
 use crate::cluster::fault::config_error::NOT_A_NAMESPACE;
 use crate::ensemble::EnsembleName;
@@ -209,15 +211,33 @@ pub(crate) fn user(text: &str) -> Result<User, String> {
     }
 }
 
-/// Reads `90s`, `5m`, `1h30m`: a unit is needed, as in kubectl.
+/// Reads `90s`, `5m`, `1h30m`: as in kubectl, every number but 0 needs a unit.
 ///
 /// # Errors
 /// What is wrong with the text.
 pub fn duration(text: &str) -> Result<Duration, String> {
-    let parsed: SignedDuration = text
-        .parse()
-        .map_err(|_| "a duration needs a unit: 90s, 5m, 1h30m".to_owned())?;
-    Duration::try_from(parsed).map_err(|_| "a duration must not be negative".to_owned())
+    if text == "0" {
+        return Ok(Duration::ZERO);
+    }
+    let parsed: SignedDuration = text.parse().map_err(|_| not_a_duration(text))?;
+    let duration = Duration::try_from(parsed).map_err(|_| "a duration must not be negative")?;
+    Ok(duration.min(LONGEST_DURATION))
+}
+
+/// A hundred years. A much longer duration would overflow when it is added to the current time.
+const LONGEST_DURATION: Duration = Duration::from_secs(100 * 365 * 24 * 60 * 60);
+
+fn not_a_duration(text: &str) -> String {
+    let in_hours = |span: Span| span.to_duration(SpanRelativeTo::days_are_24_hours());
+    if let Ok(meant) = text.parse().and_then(in_hours) {
+        let meant = format!("{:#}", meant.abs()).replace(' ', "");
+        return format!("the largest unit of a duration is h; did you mean {meant}?");
+    }
+    if text.starts_with(|c: char| c.is_ascii_digit()) && text.ends_with(char::is_alphabetic) {
+        return "the units of a duration are h, m, s and ms, in this order: 90s, 5m, 1h30m"
+            .to_owned();
+    }
+    "a duration needs a unit: 90s, 5m, 1h30m".to_owned()
 }
 
 /// How long something may take: as [`duration`], and more than nothing.

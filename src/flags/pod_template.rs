@@ -3,15 +3,47 @@
 use std::path::Path;
 
 use serde_json::Value;
+use serde_json::json;
 
+use crate::ensemble::intent::InvalidIntent;
+use crate::ensemble::intent::is_reserved_label;
+use crate::ensemble::intent::pod_template;
+use crate::ensemble::intent::pod_template::InvalidTemplate;
 use crate::ensemble::intent::pod_template::PodTemplate;
+use crate::ensemble::intent::pod_template::SERVER;
+use crate::ensemble::intent::setting_names::USED;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file;
 use crate::manifest::additions;
+use crate::manifest::yaml;
 
 /// What has quantities in it.
 const QUANTITIES: [&str; 2] = ["limits", "requests"];
+
+/// The fields of `metadata` that describe one object, and mean nothing in a template.
+const OBJECT_METADATA: [&str; 9] = [
+    "creationTimestamp",
+    "generateName",
+    "generation",
+    "managedFields",
+    "name",
+    "namespace",
+    "ownerReferences",
+    "resourceVersion",
+    "uid",
+];
+
+/// The labels that controllers add to a pod.
+const GENERATED_LABELS: [&str; 4] = [
+    "apps.kubernetes.io/pod-index",
+    "controller-revision-hash",
+    "pod-template-hash",
+    "statefulset.kubernetes.io/pod-name",
+];
+
+/// The most problems that one error lists.
+const MAX_PROBLEMS: usize = 100;
 
 /// The additions of a file; of standard input for `-`.
 ///
@@ -20,17 +52,131 @@ const QUANTITIES: [&str; 2] = ["limits", "requests"];
 pub(super) fn read(path: &Path) -> Result<PodTemplate, Error> {
     let text = file::text(path)?;
     let unusable = |why: String| Error::new(Kind::Usage, format!("{}: {why}", file::name(path)));
-    let mut template: Value =
-        serde_saphyr::from_str(&text).map_err(|error| unusable(first_line(&error.to_string())))?;
-    as_written(&mut template);
+    let mut document = yaml::documents(&text)
+        .and_then(only_one)
+        .map_err(unusable)?;
+    as_written(&mut document);
+    let (template, mut wrong) = match embedded_template(&document).map_err(unusable)? {
+        Some(template) => {
+            let wrong = misnamed_servers(&template);
+            (template, wrong)
+        }
+        None => (document, Vec::new()),
+    };
+    wrong.extend(problems(&template));
+    match wrong.len() {
+        0 => {}
+        1 => return Err(unusable(wrong.remove(0))),
+        count => {
+            let error = unusable(format!(
+                "remove or change these {count} parts of the pod template"
+            ));
+            return Err(wrong.iter().take(MAX_PROBLEMS).fold(error, Error::hint));
+        }
+    }
     let template = PodTemplate::new(template).map_err(|why| unusable(why.to_string()))?;
     additions::check(&template).map_err(unusable)?;
     Ok(template)
 }
 
-fn first_line(text: &str) -> String {
-    let line = text.lines().next().unwrap_or_default();
-    line.trim_start_matches("error: ").to_owned()
+fn only_one(mut documents: Vec<Value>) -> Result<Value, String> {
+    match documents.len() {
+        0 => Err("it is empty; to remove a pod template, use kubectl zk update with --unset pod-template".to_owned()),
+        1 => Ok(documents.remove(0)),
+        count => Err(format!("it has {count} objects; keep only the one with the pod template, and create any others with kubectl apply")),
+    }
+}
+
+/// Takes the template out of a Pod, a workload, or a patch for a workload. Returns nothing if the document is none of these.
+fn embedded_template(document: &Value) -> Result<Option<Value>, String> {
+    let nested = document
+        .pointer("/spec/template")
+        .or(document.get("template"));
+    let pod = match (document["kind"].as_str(), nested) {
+        (Some("List"), _) => {
+            let items = document["items"].as_array().cloned().unwrap_or_default();
+            return embedded_template(&only_one(items)?);
+        }
+        (Some("Pod"), _) => document,
+        (Some(_), Some(template)) => template,
+        (None, Some(template))
+            if *document == json!({"spec": {"template": template}})
+                || *document == json!({"template": template}) =>
+        {
+            template
+        }
+        (Some(kind), None) => {
+            return Err(format!(
+                "a {kind} has no spec.template; use a Pod, a StatefulSet, or only the metadata and spec of a pod"
+            ));
+        }
+        (None, _) => return Ok(None),
+    };
+    let mut template = pod.clone();
+    remove(&mut template, "", &["apiVersion", "kind", "status"]);
+    remove(&mut template, "/metadata", &OBJECT_METADATA);
+    remove(&mut template, "/metadata/labels", &GENERATED_LABELS);
+    remove(
+        &mut template,
+        "/metadata/annotations",
+        &["kubectl.kubernetes.io/last-applied-configuration"],
+    );
+    Ok(Some(template))
+}
+
+fn remove(value: &mut Value, pointer: &str, keys: &[&str]) {
+    if let Some(Value::Object(fields)) = value.pointer_mut(pointer) {
+        fields.retain(|key, _| !keys.contains(&key.as_str()));
+    }
+}
+
+/// Finds the ZooKeeper container of a pasted workload if it has another name: it would run beside the real server.
+fn misnamed_servers(template: &Value) -> Vec<String> {
+    let is_server = |container: &&Value| {
+        let mut ports = container["ports"].as_array().into_iter().flatten();
+        let image = container["image"].as_str().unwrap_or_default();
+        let repository = image
+            .rsplit('/')
+            .next()
+            .and_then(|it| it.split([':', '@']).next());
+        ports.any(|port| USED.iter().any(|used| port["containerPort"] == *used))
+            || (repository == Some("zookeeper")
+                && container["command"].is_null()
+                && container["args"].is_null())
+    };
+    let containers = template["spec"]["containers"]
+        .as_array()
+        .into_iter()
+        .flatten();
+    containers
+        .filter(is_server)
+        .filter_map(|container| container["name"].as_str())
+        .filter(|name| *name != SERVER)
+        .map(|name| format!("container {name:?} would run as a second server; remove it, or name it {SERVER} and keep only its env and volumeMounts"))
+        .collect()
+}
+
+/// Describes everything that must be removed from the template or changed.
+fn problems(template: &Value) -> Vec<String> {
+    let describe = |problem: InvalidTemplate| match &problem {
+        InvalidTemplate::Fixed(path, _)
+            if path
+                .split('.')
+                .next()
+                .is_some_and(|top| template.get(top).is_none()) =>
+        {
+            format!("container {SERVER}: {problem}")
+        }
+        _ => problem.to_string(),
+    };
+    let labels = template["metadata"]["labels"].as_object();
+    let labels = labels.into_iter().flat_map(serde_json::Map::keys);
+    let reserved = labels
+        .filter(|key| is_reserved_label(key))
+        .map(|key| InvalidIntent::Label(key.clone()).to_string());
+    reserved
+        .chain(pod_template::problems(template).into_iter().map(describe))
+        .collect()
 }
 
 /// Null is absent, and a quantity may be a number.
@@ -45,6 +191,9 @@ fn as_written(value: &mut Value) {
                         .into_iter()
                         .flatten()
                         .for_each(|(_, it)| as_text(it));
+                }
+                if key == "sizeLimit" || key == "divisor" {
+                    as_text(value);
                 }
                 as_written(value);
             }
@@ -63,7 +212,6 @@ fn as_text(quantity: &mut Value) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use serde_json::json;
 
     #[test]
     fn null_is_absent_and_quantities_are_numbers_or_text() {

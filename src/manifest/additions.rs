@@ -20,7 +20,7 @@ pub(super) fn joined(own: PodTemplateSpec, container: &str, more: &PodTemplate) 
 pub(crate) fn check(more: &PodTemplate) -> Result<(), String> {
     let whole = more.over(json!({}), SERVER);
     let known: PodTemplateSpec =
-        serde_path_to_error::deserialize(&whole).map_err(|error| error.to_string())?;
+        serde_path_to_error::deserialize(&whole).map_err(|error| wrong_type(&error))?;
     let known = serde_json::to_value(known).unwrap_or_default();
     match unknown(&whole, &known) {
         Some(path) => Err(format!(
@@ -29,6 +29,29 @@ pub(crate) fn check(more: &PodTemplate) -> Result<(), String> {
         )),
         None => Ok(()),
     }
+}
+
+/// Says which type a field needs, in the terms of YAML.
+fn wrong_type(error: &serde_path_to_error::Error<serde_json::Error>) -> String {
+    let (path, message) = (error.path(), error.inner().to_string());
+    let Some((found, expected)) = message.rsplit_once(", expected ") else {
+        return format!(
+            "{path} has a value that Kubernetes does not accept; see kubectl explain pod"
+        );
+    };
+    let is_scalar = !found.ends_with("map") && !found.ends_with("sequence");
+    let wanted = match expected {
+        "a string" if is_scalar => "a string; put the value in quotes",
+        "a string" => "a string",
+        "a boolean" => "true or false, without quotes",
+        "a sequence" => "a list; begin each element with \"- \"",
+        "i32" | "a 32-bit integer" => "a whole number of at most 2147483647, without quotes",
+        "i64" => "a whole number, without quotes",
+        "IntOrString" => "a whole number or a name",
+        "Quantity" => "a quantity, such as 1Gi",
+        _ => "a mapping; write each field as \"name: value\"",
+    };
+    format!("{path} must be {wanted}")
 }
 
 /// The path of what is not in the other one.
@@ -67,7 +90,7 @@ mod tests {
             ),
             (
                 container(json!({"name": "y", "args": 7})),
-                "spec.containers[1].args: invalid type: integer `7`",
+                "spec.containers[1].args must be a list",
             ),
             (
                 json!({"spec": {"volumes": [{"name": "x", "emptyDir": {}}]}}),

@@ -27,6 +27,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::backups::LastBackup;
+use crate::manifest::literal::literal;
 use crate::manifest::pod::container_security;
 use crate::manifest::pod::helper_metadata;
 use crate::manifest::pod::pod_security;
@@ -218,6 +219,7 @@ impl Schedule<'_> {
             place,
             "--record",
         ];
+        let flags = self.flags.iter().map(String::as_str);
         let keys = |secret: &str| EnvFromSource {
             secret_ref: Some(SecretEnvSource {
                 name: secret.to_owned(),
@@ -228,7 +230,7 @@ impl Schedule<'_> {
         Container {
             name: "backup".to_owned(),
             image: Some(self.image.to_owned()),
-            command: Some([&command.map(str::to_owned), &*self.flags].concat()),
+            command: Some(command.into_iter().chain(flags).map(literal).collect()),
             env_from: self.secret.map(|it| vec![keys(it)]),
             resources: Some(resources(self.ephemeral_storage)),
             security_context: Some(container_security()),

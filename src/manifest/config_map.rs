@@ -11,6 +11,7 @@ use ring::digest::SHA256;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::setting;
+use crate::ensemble::properties;
 use crate::ensemble::text::hex;
 
 /// The key of the intent.
@@ -83,7 +84,7 @@ pub fn seal(ensemble: &Ensemble) -> ConfigMap {
 fn zoo_cfg(ensemble: &Ensemble) -> String {
     let mut text = String::new();
     for (key, value) in setting::effective(&ensemble.config) {
-        let _ = writeln!(text, "{key}={value}");
+        let _ = writeln!(text, "{key}={}", properties::escape(&value));
     }
     text
 }

@@ -9,6 +9,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::manifest::addresses;
 use crate::manifest::identity;
+use crate::manifest::literal::literal;
 
 /// The variables of a server's container. `founders` are the ids that its first member list names.
 pub(crate) fn of(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) -> Vec<EnvVar> {
@@ -32,7 +33,7 @@ pub(crate) fn of(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) -> Ve
         variables.push(variable("ZK_LINGER", seconds.to_string()));
     }
     if !ensemble.jvm_flags.is_empty() {
-        variables.push(variable("SERVER_JVMFLAGS", ensemble.jvm_flags.clone()));
+        variables.push(variable("SERVER_JVMFLAGS", literal(&ensemble.jvm_flags)));
     }
     variables
 }

@@ -9,11 +9,13 @@ mod environment;
 pub mod first_pod;
 pub mod guard;
 pub mod identity;
+mod literal;
 pub mod pod;
 pub mod restore;
 pub mod scheduling;
 pub mod services;
 pub mod stateful_set;
+pub(crate) mod yaml;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::ConfigMap;

@@ -18,6 +18,7 @@ pub mod wrap;
 pub(crate) mod yaml;
 
 use std::fs;
+use std::io::Read as _;
 use std::str::FromStr;
 
 use crate::ui::format::custom_columns::ColumnsError;
@@ -113,8 +114,20 @@ impl FormatError {
     }
 }
 
+/// Reads a template of at most 1 MiB.
 fn read(path: &str) -> Result<String, FormatError> {
-    fs::read_to_string(path).map_err(|error| FormatError::File(path.to_owned(), error.to_string()))
+    const LIMIT: usize = 1 << 20;
+    let unreadable = |why: &str| FormatError::File(path.to_owned(), why.to_owned());
+    let mut bytes = Vec::new();
+    fs::File::open(path)
+        .and_then(|file| file.take(LIMIT as u64 + 1).read_to_end(&mut bytes))
+        .map_err(|error| unreadable(&error.to_string()))?;
+    if bytes.len() > LIMIT {
+        return Err(unreadable(
+            "it is larger than the limit of 1 MiB; check that it is the right file",
+        ));
+    }
+    String::from_utf8(bytes).map_err(|_| unreadable("it is not UTF-8 text; save it as UTF-8"))
 }
 
 impl FromStr for Format {

@@ -19,6 +19,7 @@ mod fake;
 mod findings;
 mod help;
 mod hostile;
+mod inputs;
 mod link;
 mod logs;
 mod others;

@@ -137,7 +137,7 @@ spec:
     exit 2
     --- stdout
     --- stderr
-    error: standard input: metadata.labels.server: invalid type: integer `7`, expected a string
+    error: standard input: the label server is reserved for the plugin
     ");
     insta::assert_snapshot!(told(&line, "spec: {containers: [{name: a, imge: b}]}"), @r"
     exit 2

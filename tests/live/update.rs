@@ -20,6 +20,9 @@ spec:
     volumeMounts: [{name: more, mountPath: /more}]
 ";
 
+/// A value that Java's properties, Kubernetes or a shell would change if it were not escaped.
+const TEXT: &str = r"größe€😀\t\\$(ZK_ENSEMBLE_NAME)$$x$y$$(z)\";
+
 #[test]
 fn releases_there_and_back_with_all_else_that_changes() {
     let namespace = Namespace::new("update");
@@ -47,9 +50,16 @@ fn releases_there_and_back_with_all_else_that_changes() {
 #[track_caller]
 fn up_with_memory_and_settings(zk: &Ensemble<'_>) {
     let settings = "--config tickTime=1500 --config maxClientCnxns=100";
+    // A tab separates the JVM flags, because this command line is split at spaces.
+    let texts = format!(
+        "--config test.setting={TEXT} --jvm-flags=-XX:TieredStopAtLevel=1\t-Dtest.flag={TEXT}"
+    );
     zk.rolls_as_told(&format!(
-        "update --image zookeeper:3.9.7 --memory 448Mi {settings}"
+        "update --image zookeeper:3.9.7 --memory 448Mi {settings} {texts}"
     ));
+    let properties = system_properties(zk);
+    assert_eq!(properties["zookeeper.test.setting"], TEXT);
+    assert_eq!(properties["test.flag"], TEXT);
     zk.runs("3.9.7");
     let limit = ".spec.containers[0].resources.limits.memory";
     assert_eq!(zk.namespace.field("pod", &zk.pod(1), limit), "448Mi");
@@ -76,6 +86,14 @@ fn down_with_additions(zk: &Ensemble<'_>) {
     assert_eq!(maps.count(), 1, "those that nobody runs are removed");
     let again = zk.roll("update --config tickTime-").ends_with(0);
     again.says("ensemble/zk unchanged");
+}
+
+/// Asks the AdminServer of server 1, which listens only inside its pod.
+#[track_caller]
+fn system_properties(zk: &Ensemble<'_>) -> serde_json::Value {
+    let request = r"exec 3<>/dev/tcp/127.0.0.1/8080; printf 'GET /commands/system_properties HTTP/1.0\r\n\r\n' >&3; cat <&3";
+    let response = zk.in_pod(1, &["bash", "-c", request]).ok();
+    serde_json::from_str(response.split_once("\r\n\r\n").unwrap().1).unwrap()
 }
 
 #[track_caller]

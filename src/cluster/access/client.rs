@@ -29,6 +29,7 @@ use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
 
 use crate::cluster::access::env::Env;
+use crate::cluster::access::file;
 use crate::cluster::access::flags::Connection;
 use crate::cluster::access::kubeconfig::Chosen;
 use crate::cluster::access::proxy;
@@ -230,7 +231,7 @@ fn authority(settings: &Settings) -> Result<Option<Vec<Vec<u8>>>, BadConfig> {
         ),
         (_, Some(path)) if !path.is_empty() => (
             PathBuf::from(path),
-            std::fs::read(path).map_err(|error| error.to_string()),
+            file::bytes(path).map_err(|error| error.to_string()),
         ),
         _ => return Ok(None),
     };

@@ -1,11 +1,9 @@
 //! The text of a kubeconfig as Go reads it: what is null is absent, an empty text is no text, and base64 may have line breaks
 //! (`sigs.k8s.io/yaml`, `encoding/json`, `encoding/base64`). Must not know what any of it is for.
 
-use std::path::MAIN_SEPARATOR;
-use std::path::Path;
-
 use serde_json::Map;
 use serde_json::Value;
+use serde_saphyr::DuplicateKeyPolicy;
 
 /// The lists of a kubeconfig, and what an entry of each holds beside its name.
 const LISTS: [(&str, &str); 3] = [
@@ -14,22 +12,19 @@ const LISTS: [(&str, &str); 3] = [
     ("contexts", "context"),
 ];
 
-/// The files that an entry names.
-const FILES: [&str; 4] = [
-    "certificate-authority",
-    "client-certificate",
-    "client-key",
-    "tokenFile",
-];
-
 /// What only Go's own tools look at.
 const UNREAD: [&str; 2] = ["extensions", "preferences"];
 
-/// The same file for a reader that takes null and empty for values, with the files that it names, which are relative to its
-/// own directory; none where null and empty mean nothing, it is no YAML, or something is a number: of a text that looks like
-/// one, only the file has all digits.
-pub(crate) fn as_go_reads(text: &str, dir: &Path) -> Option<String> {
-    let read: Value = serde_saphyr::from_str(text.trim_start_matches('\u{feff}')).ok()?;
+/// Rewrites the text for a parser that takes null and empty strings for values, and that refuses a repeated key, of which
+/// kubectl takes the last. Returns nothing if no change is needed, or if the text is not YAML. A text with a number is rewritten
+/// only for a repeated key: the number may be a string whose digits only the original text preserves.
+pub(crate) fn as_go_reads(text: &str) -> Option<String> {
+    let strict = serde_saphyr::from_str(text);
+    let repeats_a_key = strict.is_err();
+    let last_wins = serde_saphyr::options! { duplicate_keys: DuplicateKeyPolicy::LastWins };
+    let read: Value = strict
+        .or_else(|_| serde_saphyr::from_str_with_options(text, last_wins))
+        .ok()?;
     let mut config = read.clone();
     let all = config.as_object_mut()?;
     present(all);
@@ -44,10 +39,7 @@ pub(crate) fn as_go_reads(text: &str, dir: &Path) -> Option<String> {
             }
         }
     }
-    (config != read && !has_number(&config)).then(|| {
-        place(&mut config, dir);
-        config.to_string()
-    })
+    (repeats_a_key || (config != read && !has_number(&config))).then(|| config.to_string())
 }
 
 fn has_number(value: &Value) -> bool {
@@ -55,29 +47,6 @@ fn has_number(value: &Value) -> bool {
         Value::Array(items) => items.iter().any(has_number),
         Value::Object(fields) => fields.values().any(has_number),
         value => value.is_number(),
-    }
-}
-
-/// Makes absolute what is relative to the file: of commands only what is a path (client-go: `GetAuthInfoFileReferences`).
-fn place(config: &mut Value, dir: &Path) {
-    let absolute = |value: &mut Value| {
-        if let Value::String(path) = value {
-            *path = dir.join(&*path).display().to_string();
-        }
-    };
-    for (list, entry) in LISTS {
-        let entries = config.get_mut(list).and_then(Value::as_array_mut);
-        for named in entries.into_iter().flatten() {
-            let Some(fields) = named.get_mut(entry) else {
-                continue;
-            };
-            for file in FILES {
-                fields.get_mut(file).map(absolute);
-            }
-            let command = fields.get_mut("exec").and_then(|it| it.get_mut("command"));
-            let is_path = |it: &Value| it.as_str().is_some_and(|it| it.contains(MAIN_SEPARATOR));
-            command.filter(|it| is_path(it)).map(absolute);
-        }
     }
 }
 
@@ -142,7 +111,7 @@ mod tests {
     use serde_json::json;
 
     fn read(text: &str) -> Value {
-        serde_json::from_str(&as_go_reads(text, Path::new("/kube")).unwrap()).unwrap()
+        serde_json::from_str(&as_go_reads(text).unwrap()).unwrap()
     }
 
     #[test]
@@ -150,7 +119,7 @@ mod tests {
         let usual = "clusters: [{name: a, cluster: {server: 'https://a'}}]\ncurrent-context: 012\n";
         let number = "users: [{name: a, user: {password: 012345678901234567890, token: ~}}]";
         for text in [usual, number, "clusters: {", ""] {
-            assert_eq!(as_go_reads(text, Path::new("/kube")), None);
+            assert_eq!(as_go_reads(text), None);
         }
     }
 
@@ -175,17 +144,6 @@ mod tests {
         let text = "users: [{name: a, user: {as-groups: [~], as-user-extra: {a: ~, b: [~]}}}]";
         let user = json!({"as-groups": [""], "as-user-extra": {"b": [""]}});
         assert_eq!(read(text)["users"][0]["user"], user);
-    }
-
-    #[test]
-    fn files_are_relative_to_theirs() {
-        let text = "users: [{name: a, user: {token: ~, client-key: k, tokenFile: /t, exec: {command: ./c}}}, {name: b, user: {exec: {command: aws}}}]";
-        let users = read(text)["users"].clone();
-        assert_eq!(
-            users[0]["user"],
-            json!({"client-key": "/kube/k", "tokenFile": "/t", "exec": {"command": "/kube/./c"}})
-        );
-        assert_eq!(users[1]["user"]["exec"]["command"], "aws");
     }
 
     #[test]

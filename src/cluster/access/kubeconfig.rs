@@ -5,6 +5,7 @@
 //! on missing files of a list, and an empty `current-context` wins.
 
 use std::collections::BTreeSet;
+use std::path::MAIN_SEPARATOR;
 use std::path::Path;
 use std::path::PathBuf;
 
@@ -14,10 +15,12 @@ use kube::config::Context;
 use kube::config::Kubeconfig;
 
 use crate::cluster::access::env::Env;
+use crate::cluster::access::file;
 use crate::cluster::access::flags::Connection;
-use crate::cluster::access::go_yaml::as_go_reads;
+use crate::cluster::access::go_yaml;
 use crate::cluster::fault::config_error::BadConfig;
 use crate::cluster::fault::connection;
+use crate::manifest::yaml;
 
 /// What the files say, merged, or nothing where there is no file.
 ///
@@ -105,30 +108,58 @@ fn read(path: &Path) -> Result<Option<Kubeconfig>, BadConfig> {
     if !path.exists() {
         return Ok(None);
     }
-    let unreadable = |error| BadConfig::Unreadable {
+    let unreadable = |why| BadConfig::Unreadable {
         path: path.to_owned(),
-        why: without_the_text(&connection::chain(&error)),
+        why,
     };
-    let dir = path.parent().unwrap_or(Path::new(""));
-    // What is wrong is told of the file as it is.
-    let text = std::fs::read_to_string(path).ok();
-    let plain = text.and_then(|text| Kubeconfig::from_yaml(&as_go_reads(&text, dir)?).ok());
-    let mut read = match plain {
-        Some(read) => read,
-        None => Kubeconfig::read_from(path).map_err(unreadable)?,
+    // The file is read only once, because it may be a pipe.
+    let text = file::text(path).map_err(|error| unreadable(error.to_string()))?;
+    // An error must refer to the lines of the original text.
+    let mut read = match go_yaml::as_go_reads(&text).map(|normalized| parse(&normalized)) {
+        Some(Ok(read)) => read,
+        _ => parse(&text).map_err(unreadable)?,
     };
-    odd(&read).map_or(Ok(()), |why| {
-        let path = path.to_owned();
-        Err(BadConfig::Unreadable { path, why })
-    })?;
+    if let Some(why) = odd(&read) {
+        return Err(unreadable(why));
+    }
+    resolve_paths(&mut read, path.parent().unwrap_or(Path::new("")));
     read.current_context = read.current_context.filter(|name| !name.is_empty());
     Ok(Some(read))
 }
 
-/// The parser's complaint without the lines of the file that it shows: they may hold a token.
-fn without_the_text(why: &str) -> String {
-    let first = why.lines().next().unwrap_or_default();
-    first.replace("failed to parse kubeconfig YAML: error: ", "")
+/// Parses and merges the documents of one file.
+fn parse(text: &str) -> Result<Kubeconfig, String> {
+    let documents: Vec<Kubeconfig> =
+        serde_saphyr::from_str_multiple(text).map_err(|error| yaml::explain(&error))?;
+    let mut documents = documents.into_iter();
+    let first = documents.next().unwrap_or_default();
+    documents
+        .try_fold(first, Kubeconfig::merge)
+        .map_err(|error| connection::chain(&error))
+}
+
+/// Resolves relative paths against the kubeconfig's directory. A command counts as a path only if it has a separator
+/// (client-go: `GetAuthInfoFileReferences`).
+fn resolve_paths(config: &mut Kubeconfig, dir: &Path) {
+    let resolve = |path: Option<&mut String>| {
+        if let Some(path) = path.filter(|path| !path.is_empty()) {
+            *path = dir.join(&*path).display().to_string();
+        }
+    };
+    for cluster in config.clusters.iter_mut().flat_map(|it| &mut it.cluster) {
+        resolve(cluster.certificate_authority.as_mut());
+    }
+    for user in config
+        .auth_infos
+        .iter_mut()
+        .flat_map(|it| &mut it.auth_info)
+    {
+        resolve(user.client_certificate.as_mut());
+        resolve(user.client_key.as_mut());
+        resolve(user.token_file.as_mut());
+        let command = user.exec.as_mut().and_then(|it| it.command.as_mut());
+        resolve(command.filter(|it| it.contains(MAIN_SEPARATOR)));
+    }
 }
 
 /// What client-go would not read: another kind of object, or a name that is there twice.

@@ -4,6 +4,7 @@
 pub mod client;
 pub mod env;
 pub mod exec_plugin;
+pub(crate) mod file;
 pub mod flags;
 pub(crate) mod go_yaml;
 pub(crate) mod in_cluster;

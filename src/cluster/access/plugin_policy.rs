@@ -8,6 +8,7 @@ use std::path::PathBuf;
 use serde::Deserialize;
 
 use crate::cluster::access::env::Env;
+use crate::cluster::access::file;
 use crate::cluster::fault::plugin_error::BadCredentials;
 
 #[derive(Default, Deserialize)]
@@ -30,7 +31,10 @@ pub(crate) fn allow(command: &str, env: &Env) -> Result<(), BadCredentials> {
         return Ok(());
     };
     let denied = |why: String| Err(BadCredentials::Denied(why));
-    let text = std::fs::read_to_string(&path).unwrap_or_default();
+    let text = match file::text(&path) {
+        Ok(text) => text,
+        Err(why) => return denied(format!("{} cannot be read: {why}", path.display())),
+    };
     let Ok(preference) = serde_saphyr::from_str::<Preference>(&text) else {
         return denied(format!("{} cannot be read", path.display()));
     };

@@ -13,6 +13,7 @@ use secrecy::ExposeSecret;
 use secrecy::SecretString;
 
 use crate::cluster::access::env::Env;
+use crate::cluster::access::file;
 use crate::cluster::access::flags::Connection;
 use crate::cluster::access::in_cluster;
 use crate::cluster::access::kubeconfig;
@@ -100,7 +101,7 @@ fn read_token(user: &mut AuthInfo) -> Result<(), BadConfig> {
     let Some(path) = user.token_file.clone().map(PathBuf::from) else {
         return Ok(());
     };
-    match std::fs::read_to_string(&path) {
+    match file::bytes(&path).and_then(|bytes| std::io::read_to_string(&*bytes)) {
         Ok(read) if read.trim().is_empty() => {
             let path = path.display();
             return Err(BadConfig::Refused(format!("tokenFile {path} is empty")));

@@ -2,7 +2,6 @@
 //!
 //! Knows its `ConfirmUsable` (`client-go/tools/clientcmd/validation.go`) and its words; it connects to nothing.
 
-use std::fs::File;
 use std::io;
 use std::path::Path;
 
@@ -12,6 +11,7 @@ use kube::config::ExecConfig;
 use secrecy::ExposeSecret as _;
 use secrecy::SecretString;
 
+use crate::cluster::access::file;
 use crate::cluster::access::kubeconfig::Chosen;
 use crate::cluster::access::settings::Settings;
 use crate::cluster::fault::config_error::BadConfig;
@@ -44,7 +44,7 @@ pub(crate) fn files(settings: &Settings) -> Result<(), BadConfig> {
         let Some(path) = path.as_deref().filter(|path| !path.is_empty()) else {
             continue;
         };
-        File::open(path).map_err(|error| {
+        file::check(path).map_err(|error| {
             let why = words(Path::new(path), &error);
             refused(format!(
                 "unable to read {what} {path} for {of} due to {why}"

@@ -2,6 +2,7 @@
 //! has keys, `provider` chooses who is asked for them. Contacts nobody.
 
 use std::collections::BTreeMap;
+use std::io::ErrorKind;
 use std::path::PathBuf;
 
 use http::Uri;
@@ -9,6 +10,7 @@ use object_store::aws::AmazonS3Builder;
 use object_store::aws::AmazonS3ConfigKey;
 
 use crate::cluster::access::env::Env;
+use crate::cluster::access::file;
 use crate::cluster::bucket::provider::Provider;
 use crate::cluster::bucket::provider::is_true;
 
@@ -216,11 +218,18 @@ fn profile(env: &Env) -> Result<Profile, String> {
     let text = |variable, file| {
         let home = env.any(&["HOME", "USERPROFILE"]).map(PathBuf::from);
         let usual = home.map(|home| home.join(".aws").join(file));
-        let path = env.os(variable).map(PathBuf::from).or(usual);
-        path.and_then(|it| std::fs::read_to_string(it).ok())
+        let Some(path) = env.os(variable).map(PathBuf::from).or(usual) else {
+            return Ok(None);
+        };
+        match file::text(&path) {
+            Err(why) if why.kind() == ErrorKind::FileTooLarge => {
+                Err(format!("cannot read {}: {why}", path.display()))
+            }
+            text => Ok(text.ok()),
+        }
     };
-    let config = text("AWS_CONFIG_FILE", "config");
-    let texts = [config, text("AWS_SHARED_CREDENTIALS_FILE", "credentials")];
+    let config = text("AWS_CONFIG_FILE", "config")?;
+    let texts = [config, text("AWS_SHARED_CREDENTIALS_FILE", "credentials")?];
     let parts = texts.iter().flatten().filter_map(|it| section(it, name));
     match parts.reduce(|first, last| first.into_iter().chain(last).collect()) {
         None if chosen.is_some() => Err(format!("there is no AWS profile {name:?}")),

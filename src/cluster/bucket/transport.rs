@@ -28,6 +28,7 @@ use tower::BoxError;
 use crate::cluster::access::client::certificates;
 use crate::cluster::access::client::client_for;
 use crate::cluster::access::env::Env;
+use crate::cluster::access::file;
 use crate::cluster::bucket::provider::Provider;
 
 /// How long a request may take: one piece, over a slow line.
@@ -54,7 +55,7 @@ impl Transport {
         provider: Provider,
     ) -> Result<Self, String> {
         let read = |path| {
-            let pem = std::fs::read(path).map_err(|why| why.to_string());
+            let pem = file::bytes(path).map_err(|why| why.to_string());
             let all = pem.and_then(|pem| certificates(&pem));
             all.map_err(|why| format!("cannot read the CA bundle {path}: {why}"))
         };

@@ -107,12 +107,30 @@ impl Cluster {
         let tried = documents.last().map(|it| (it, params.clone().dry_run()));
         let applied = documents.iter().map(|it| (it, params.clone()));
         for (document, params) in tried.into_iter().chain(applied) {
-            let name = document["metadata"]["name"].as_str().unwrap_or_default();
-            for kind in kinds().iter().filter(|it| document["kind"] == it.kind) {
-                self.any(kind)
-                    .patch(name, &params, &Patch::Apply(document))
-                    .await?;
+            self.apply_scheduled(document, &params).await?;
+        }
+        Ok(())
+    }
+
+    /// Has the API server validate the objects without storing them.
+    pub(crate) async fn check_schedule(&self, documents: &[Value]) -> Result<(), Fault> {
+        let params = PatchParams::apply(labels::MANAGER).force().dry_run();
+        for document in documents {
+            match self.apply_scheduled(document, &params).await {
+                // Unless the user may bind any Role, the API server looks for the Role, which a dry run has not stored.
+                Err(fault) if fault.is_not_found() && document["kind"] == "RoleBinding" => {}
+                result => result?,
             }
+        }
+        Ok(())
+    }
+
+    async fn apply_scheduled(&self, document: &Value, params: &PatchParams) -> Result<(), Fault> {
+        let name = document["metadata"]["name"].as_str().unwrap_or_default();
+        for kind in kinds().iter().filter(|it| document["kind"] == it.kind) {
+            self.any(kind)
+                .patch(name, params, &Patch::Apply(document))
+                .await?;
         }
         Ok(())
     }

@@ -1,6 +1,7 @@
 //! What an intent may say, and better did not.
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::Quantity;
 use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::ensemble::intent::heap;
 use crate::ensemble::intent::image;
@@ -42,8 +43,51 @@ impl Ensemble {
         for key in self.config.keys().filter(|key| !setting::is_known(key)) {
             advice.push(format!("ZooKeeper 3.9 documents no setting {key}: it will be set as the system property zookeeper.{key}"));
         }
+        advice.extend(self.likely_typos());
         advice
     }
+
+    /// Warnings about values that are passed on as they are, but were probably meant otherwise.
+    fn likely_typos(&self) -> Vec<String> {
+        let mut advice = Vec::new();
+        for (key, value) in &self.config {
+            if has_comment(value) {
+                advice.push(format!("the value of {key} is all of {value:?}, because zoo.cfg has no inline comments: put a comment on a line of its own"));
+            } else if is_quoted(value) {
+                advice.push(format!("the quotes in {key}={value} are part of the value, because zoo.cfg has no quoting: remove them unless the server needs them"));
+            }
+        }
+        for (flag, value) in self
+            .jvm_flags
+            .split_whitespace()
+            .filter_map(|it| it.split_once('='))
+        {
+            if is_quoted(value) && !flag.starts_with("-Xlog") {
+                advice.push(format!("the quotes in the value of {flag} are passed to Java as part of it: remove them unless the server needs them"));
+            }
+        }
+        for (flag, cpu) in [("--cpu", &self.cpu), ("--cpu-limit", &self.cpu_limit)] {
+            if let Some(cores @ 100..) = cpu.as_ref().map(Quantity::units) {
+                advice.push(format!(
+                    "{flag} is {cores} whole cores for each server: did you mean {cores}m?"
+                ));
+            }
+        }
+        advice
+    }
+}
+
+fn has_comment(value: &str) -> bool {
+    value
+        .split_whitespace()
+        .any(|word| word.starts_with('#') || ["!", "//"].contains(&word))
+}
+
+fn is_quoted(value: &str) -> bool {
+    const QUOTES: [char; 7] = ['"', '\'', '“', '”', '„', '‘', '’'];
+    value
+        .strip_prefix(QUOTES)
+        .is_some_and(|rest| rest.ends_with(QUOTES))
 }
 
 #[cfg(test)]

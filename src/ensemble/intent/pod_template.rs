@@ -126,41 +126,10 @@ impl PodTemplate {
     /// # Errors
     /// The first field that must stay as it is.
     pub fn new(template: Value) -> Result<Self, InvalidTemplate> {
-        let fields = template.as_object().filter(|fields| !fields.is_empty());
-        if !fields.is_some_and(|fields| {
-            fields
-                .keys()
-                .all(|it| ["metadata", "spec"].contains(&it.as_str()))
-        }) {
-            return Err(InvalidTemplate::Form);
+        match problems(&template).into_iter().next() {
+            Some(problem) => Err(problem),
+            None => Ok(Self(template)),
         }
-        within(&OF_POD, "", &template)?;
-        let annotations = template["metadata"]["annotations"].as_object();
-        for key in annotations.into_iter().flat_map(serde_json::Map::keys) {
-            let is_ours = ANNOTATIONS.iter().any(|it| key.starts_with(it));
-            own("annotation", key, is_ours)?;
-        }
-        let spec = &template["spec"];
-        for volume in named(&spec["volumes"], "spec.volumes", "name")? {
-            own(
-                "volume",
-                volume,
-                VOLUMES.iter().any(|(name, _)| *name == volume),
-            )?;
-        }
-        named(&spec["initContainers"], "spec.initContainers", "name")?;
-        named(&spec["containers"], "spec.containers", "name")?;
-        let containers = spec["containers"].as_array().into_iter().flatten();
-        for container in containers {
-            match container["name"].as_str() {
-                Some(SERVER) => of_server(container)?,
-                name => {
-                    let name = name.unwrap_or_default();
-                    own("container", name, name.starts_with("zookeeper-server-"))?;
-                }
-            }
-        }
-        Ok(Self(template))
     }
 
     /// The labels that it gives the pods.
@@ -188,65 +157,104 @@ impl PodTemplate {
     }
 }
 
-/// The server's own container may get variables and volumes.
-fn of_server(container: &Value) -> Result<(), InvalidTemplate> {
-    within(&OF_SERVER, "", container)?;
-    for variable in named(&container["env"], "env", "name")? {
-        let is_ours = VARIABLES.iter().any(|it| variable.starts_with(it));
-        own("variable", variable, is_ours)?;
+/// Finds everything in a template that cannot be set.
+pub(crate) fn problems(template: &Value) -> Vec<InvalidTemplate> {
+    if template.get("metadata").is_none() && template.get("spec").is_none() {
+        return vec![InvalidTemplate::Form];
     }
-    for path in named(&container["volumeMounts"], "volumeMounts", "mountPath")? {
-        let parts = path.strip_prefix('/').map(|path| path.split('/'));
-        if !parts.is_some_and(|mut parts| parts.all(|part| !["", ".", ".."].contains(&part))) {
-            return Err(InvalidTemplate::Path(path.to_owned()));
+    let mut problems = Problems(Vec::new());
+    problems.check_pod(template);
+    problems.0
+}
+
+struct Problems(Vec<InvalidTemplate>);
+
+impl Problems {
+    fn check_pod(&mut self, template: &Value) {
+        self.check_fields(&OF_POD, "", template);
+        let annotations = template["metadata"]["annotations"].as_object();
+        for key in annotations.into_iter().flat_map(serde_json::Map::keys) {
+            self.reserved_if(
+                ANNOTATIONS.iter().any(|it| key.starts_with(it)),
+                "annotation",
+                key,
+            );
         }
-        let is_at = |own: &str| path == own || path.starts_with(&format!("{own}/"));
-        own("path", path, VOLUMES.iter().any(|(_, at)| is_at(at)))?;
+        let spec = &template["spec"];
+        for volume in self.names(&spec["volumes"], "spec.volumes", "name") {
+            self.reserved_if(
+                VOLUMES.iter().any(|(name, _)| *name == volume),
+                "volume",
+                volume,
+            );
+        }
+        self.names(&spec["initContainers"], "spec.initContainers", "name");
+        for name in self.names(&spec["containers"], "spec.containers", "name") {
+            self.reserved_if(name.starts_with("zookeeper-server-"), "container", name);
+        }
+        let containers = spec["containers"].as_array().into_iter().flatten();
+        for server in containers.filter(|it| it["name"] == SERVER) {
+            self.check_server(server);
+        }
     }
-    Ok(())
-}
 
-/// Everything of a value is at or below one of these paths.
-fn within(free: &[&str], path: &str, value: &Value) -> Result<(), InvalidTemplate> {
-    if free.contains(&path) {
-        return Ok(());
+    /// The server's own container may get variables and volumes.
+    fn check_server(&mut self, container: &Value) {
+        self.check_fields(&OF_SERVER, "", container);
+        for variable in self.names(&container["env"], "env", "name") {
+            self.reserved_if(
+                VARIABLES.iter().any(|it| variable.starts_with(it)),
+                "variable",
+                variable,
+            );
+        }
+        for path in self.names(&container["volumeMounts"], "volumeMounts", "mountPath") {
+            let parts = path.strip_prefix('/').map(|path| path.split('/'));
+            if !parts.is_some_and(|mut parts| parts.all(|part| !["", ".", ".."].contains(&part))) {
+                self.0.push(InvalidTemplate::Path(path.to_owned()));
+            }
+            let is_at = |own: &str| path == own || path.starts_with(&format!("{own}/"));
+            self.reserved_if(VOLUMES.iter().any(|(_, at)| is_at(at)), "path", path);
+        }
     }
-    let leads = path.is_empty() || free.iter().any(|it| it.starts_with(&format!("{path}.")));
-    if let Some(fields) = value.as_object().filter(|_| leads) {
-        return fields.iter().try_for_each(|(key, value)| {
-            let below = format!("{path}.{key}");
-            within(free, below.trim_start_matches('.'), value)
-        });
-    }
-    let flag = FLAGS
-        .iter()
-        .find(|(it, _)| path == *it || path.starts_with(&format!("{it}.")));
-    let flag = flag.map_or_else(String::new, |(_, flag)| format!("; use {flag}"));
-    Err(InvalidTemplate::Fixed(path.to_owned(), flag))
-}
 
-/// The names of a list's elements.
-fn named<'a>(
-    list: &'a Value,
-    path: &str,
-    key: &'static str,
-) -> Result<Vec<&'a str>, InvalidTemplate> {
-    let unnamed = || InvalidTemplate::Unnamed(path.to_owned(), key);
-    match list {
-        Value::Null => Ok(Vec::new()),
-        Value::Array(all) => all
+    /// Checks that every field of a value is at or below one of the allowed paths.
+    fn check_fields(&mut self, allowed: &[&str], path: &str, value: &Value) {
+        if allowed.contains(&path) {
+            return;
+        }
+        let leads = path.is_empty() || allowed.iter().any(|it| it.starts_with(&format!("{path}.")));
+        if let Some(fields) = value.as_object().filter(|_| leads) {
+            for (key, value) in fields {
+                self.check_fields(
+                    allowed,
+                    format!("{path}.{key}").trim_start_matches('.'),
+                    value,
+                );
+            }
+            return;
+        }
+        let flag = FLAGS
             .iter()
-            .map(|it| it[key].as_str().ok_or_else(unnamed))
-            .collect(),
-        _ => Err(unnamed()),
+            .find(|(it, _)| path == *it || path.starts_with(&format!("{it}.")));
+        let flag = flag.map_or_else(String::new, |(_, flag)| format!("; use {flag}"));
+        self.0.push(InvalidTemplate::Fixed(path.to_owned(), flag));
     }
-}
 
-fn own(kind: &'static str, name: &str, is_own: bool) -> Result<(), InvalidTemplate> {
-    if is_own {
-        Err(InvalidTemplate::Own(kind, name.to_owned()))
-    } else {
-        Ok(())
+    /// Returns the names of a list's elements, and checks that each has one.
+    fn names<'a>(&mut self, list: &'a Value, path: &str, key: &'static str) -> Vec<&'a str> {
+        let elements = list.as_array().into_iter().flatten();
+        let names: Vec<&str> = elements.filter_map(|it| it[key].as_str()).collect();
+        if !list.is_null() && list.as_array().map(Vec::len) != Some(names.len()) {
+            self.0.push(InvalidTemplate::Unnamed(path.to_owned(), key));
+        }
+        names
+    }
+
+    fn reserved_if(&mut self, is_reserved: bool, kind: &'static str, name: &str) {
+        if is_reserved {
+            self.0.push(InvalidTemplate::Own(kind, name.to_owned()));
+        }
     }
 }
 

@@ -109,11 +109,31 @@ fn parse_line(line: &str) -> Result<(&str, &str), InvalidSetting> {
     let (key, value) = line.split_once('=').ok_or_else(form)?;
     let (key, value) = (key.trim(), value.trim());
     let odd = |c: char| c.is_whitespace() || c.is_control() || "#!:\\".contains(c);
-    if key.is_empty() || key.contains(odd) || value.contains(|c: char| c.is_control() || c == '\\')
+    if key.is_empty() || key.contains(odd) || value.contains(|c: char| c.is_control() && c != '\t')
     {
         return Err(form());
     }
     Ok((key, value))
+}
+
+/// Checks that a new setting has only characters that reach the server unchanged.
+///
+/// # Errors
+/// The first character that does not.
+pub(crate) fn check_characters(key: &str, value: &str) -> Result<(), String> {
+    if let Some(c) = key.chars().find(|c| !c.is_ascii() || *c == '=') {
+        return Err(format!(
+            "the key {key:?} contains the character U+{:04X}, which no key can have; remove it, or type the key again",
+            u32::from(c)
+        ));
+    }
+    // `QuorumPeerConfig.editStaticConfig` writes values back without escapes, and fails when it next loads the file.
+    if value.contains(r"\u") {
+        return Err(format!(
+            r"the value of {key} contains \u, which ZooKeeper misreads after it has rewritten zoo.cfg; write the character itself in place of an escape, or use --jvm-flags=-Dzookeeper.KEY=VALUE"
+        ));
+    }
+    Ok(())
 }
 
 /// Flags for the server's JVM, validated: what no setting may change, no system property may either.
@@ -272,7 +292,9 @@ fn nearly(key: &str) -> Option<&'static str> {
         return None;
     }
     let fixed = FIXED.iter().map(|(key, _)| *key);
-    let mut all = known().chain(fixed);
+    let mut all = known()
+        .chain(fixed)
+        .filter(|known| known.len().abs_diff(key.len()) <= 2);
     all.find(|known| known.eq_ignore_ascii_case(key) || osa_distance(known, key) <= 2)
 }
 

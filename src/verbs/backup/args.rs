@@ -1,7 +1,6 @@
 //! The command line of `backup`. Must not know what is done with it.
 
 use std::num::NonZeroU32;
-use std::ops::RangeInclusive;
 use std::path::Path;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -16,9 +15,12 @@ use crate::cluster::bucket::address::Address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::flags::backup::Endpoint;
+use crate::flags::common::DryRun;
+use crate::flags::cron;
 use crate::flags::parse;
 use crate::flags::parse::at_least_one;
 use crate::flags::parse::duration;
+use crate::flags::quantity;
 use crate::manifest::backup_job::Store;
 use crate::ui::Format;
 
@@ -101,11 +103,12 @@ pub(super) struct Scheduling {
     #[arg(long, value_name = "NAME", requires = "to", value_parser = parse::object_name)]
     pub(super) s3_secret: Option<String>,
     /// The ephemeral storage of their jobs; for a bucket, twice the size of the data; the cluster's default if not given
-    #[arg(long, value_name = "SIZE", requires = "to")]
+    #[arg(long, value_name = "SIZE", requires = "to", value_parser = quantity::storage)]
     pub(super) ephemeral_storage: Option<Quantity>,
-    /// Only print the objects of the schedule
-    #[arg(long, requires = "to")]
-    pub(super) dry_run: bool,
+    /// Only print the objects of the schedule: client (the default without a value), or server to have the API server check them first
+    #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
+    #[arg(requires_ifs = [("client", "to"), ("server", "to")], conflicts_with_all = ["file", "folder", "from", "record"])]
+    pub(super) dry_run: DryRun,
 }
 
 /// What is done with a backup that exists.
@@ -170,7 +173,7 @@ pub(crate) struct Printing {
     #[arg(value_parser = parse::ensemble)]
     pub(super) name: EnsembleName,
     /// When, as in a crontab
-    #[arg(long, value_name = "CRON", value_parser = cron)]
+    #[arg(long, value_name = "CRON", value_parser = cron::schedule)]
     pub(super) at: String,
     /// The PersistentVolumeClaim that gets the backups
     #[arg(long, value_name = "NAME", value_parser = parse::object_name)]
@@ -235,36 +238,8 @@ impl Offline {
     }
 }
 
-/// The fields of a crontab's line, and the numbers that Kubernetes takes in each (`robfig/cron`).
-const CRON: [(&str, RangeInclusive<u64>); 5] = [
-    ("minute", 0..=59),
-    ("hour", 0..=23),
-    ("day of the month", 1..=31),
-    ("month", 1..=12),
-    ("day of the week", 0..=6),
-];
-
-/// Five fields, or a name such as `@daily`. The API server checks the names and the steps.
-fn cron(text: &str) -> Result<String, String> {
-    if text.starts_with('@') {
-        return Ok(text.to_owned());
-    }
-    if text.split_whitespace().count() != CRON.len() {
-        return Err("five fields are needed, as in \"0 3 * * *\", or @daily".to_owned());
-    }
-    for (field, (name, range)) in text.split_whitespace().zip(CRON) {
-        let spans = field.split(',').filter_map(|it| it.split('/').next());
-        let mut numbers = spans.flat_map(|it| it.split('-')).flat_map(str::parse);
-        if let Some(wrong) = numbers.find(|it| !range.contains(it)) {
-            let (first, last) = range.into_inner();
-            return Err(format!("the {name} is {first} to {last}, not {wrong}"));
-        }
-    }
-    Ok(text.to_owned())
-}
-
 fn cron_or_none(text: &str) -> Result<String, String> {
-    cron(text).or_else(|why| (text == NONE).then(|| text.to_owned()).ok_or(why))
+    cron::schedule(text).or_else(|why| (text == NONE).then(|| text.to_owned()).ok_or(why))
 }
 
 fn store(text: &str) -> Result<Store, String> {
@@ -274,26 +249,4 @@ fn store(text: &str) -> Result<Store, String> {
     let mut folder = Address::of(text)?.ok_or("expected pvc/CLAIM or s3://BUCKET/FOLDER/")?;
     folder.is_folder = true;
     Ok(Store::Bucket(folder.to_string()))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_schedule_has_no_number_that_kubernetes_refuses() {
-        for good in ["@daily", "*/90 0-23/6 1,31 JAN-12 0-6", "59 3 ? * sun"] {
-            assert_eq!(cron(good).as_deref(), Ok(good));
-        }
-        let wrong = |text| cron(text).unwrap_err();
-        assert_eq!(wrong("0 24 * * *"), "the hour is 0 to 23, not 24");
-        assert_eq!(
-            wrong("0 3 1,0 * *"),
-            "the day of the month is 1 to 31, not 0"
-        );
-        assert_eq!(
-            wrong("0 3 * * 5-7/2"),
-            "the day of the week is 0 to 6, not 7"
-        );
-    }
 }

@@ -18,6 +18,7 @@ use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::common::DryRun;
 use crate::flags::parse;
 use crate::manifest::backup_job::Schedule;
 use crate::manifest::backup_job::Store;
@@ -103,21 +104,30 @@ async fn begin(
     context: &Context<'_>,
     schedule: &Schedule<'_>,
     verb: &'static Verb,
-    prints: bool,
+    dry_run: DryRun,
 ) -> Result<(), Error> {
     parse::check_image(schedule.image)?;
     let name = schedule.ensemble;
-    let documents = documents(schedule, &settings(context, name, prints).await?, verb)?;
-    if prints {
-        return Ok(context
+    let settings = settings(context, name, dry_run == DryRun::Client).await?;
+    let documents = documents(schedule, &settings, verb)?;
+    let print = || {
+        Ok(context
             .ui
-            .data(&manifests::show(&documents, &Format::Yaml)?)?);
+            .data(&manifests::show(&documents, &Format::Yaml)?)?)
+    };
+    if dry_run == DryRun::Client {
+        return print();
     }
     if let Some(missing) = context.cluster.lacks_for(schedule).await {
         let text = format!("{missing} not found in namespace {:?}", schedule.namespace);
         return Err(Error::new(Kind::NotFound, text).hint("docs/backup.md shows how to create it"));
     }
     scheduled(context, name).await?;
+    if dry_run == DryRun::Server {
+        context.cluster.check_schedule(&documents).await?;
+        context.pass_on_warnings();
+        return print();
+    }
     context.cluster.apply_schedule(&documents).await?;
     context.pass_on_warnings();
     let (at, store, flags) = (schedule.at, schedule.store, schedule.flags.join(" "));
@@ -194,6 +204,12 @@ fn passed_on(args: &BackupArgs) -> Result<Vec<String>, Error> {
         return Err(usage(
             "--s3-endpoint and --s3-secret need --to s3://BUCKET/FOLDER/",
         ));
+    }
+    if args.timeout.as_secs() == 0 {
+        return Err(
+            usage("with a --timeout below 1s, every scheduled backup would fail")
+                .hint("give the jobs enough time, for example --timeout 1h"),
+        );
     }
     let method = args.compression.and_then(|it| it.to_possible_value());
     let mut all = keeping(args.keep);

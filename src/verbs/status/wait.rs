@@ -117,7 +117,13 @@ pub(super) async fn wait(
         };
         Ok(is_reached.then_some(()))
     };
-    let waited = poll::until_at(&pace, timeout, step).await;
+    let waited = if timeout.is_zero() {
+        // As in `kubectl wait`, zero means to check once.
+        let reached = Box::pin(step()).await;
+        reached.and_then(|it| it.ok_or_else(|| poll::Ended::Deadline(timeout).into()))
+    } else {
+        poll::until_at(&pace, timeout, step).await
+    };
     drop(progress);
     waited.map_err(|error| late(context, name, goal, error, &last.borrow()))
 }

@@ -1,18 +1,17 @@
 //! Connection strings in properties files and in XML. Knows how each quotes.
 
-use std::fmt::Write as _;
-
 use crate::ensemble::Address;
 use crate::ensemble::ConnectString;
+use crate::ensemble::properties;
 
 /// `KEY=STRING`, as Java's `Properties` reads it from a file in any ASCII-like encoding.
 pub(crate) fn property(key: &str, string: &ConnectString) -> String {
-    format!("{key}={}\n", properties_value(&string.to_string()))
+    format!("{key}={}\n", properties::escape(&string.to_string()))
 }
 
 /// Two properties of `broker.conf`: a single Pulsar cluster keeps its configuration in its own metadata store.
 pub(crate) fn pulsar(string: &ConnectString) -> String {
-    let url = properties_value(&format!("zk:{string}"));
+    let url = properties::escape(&format!("zk:{string}"));
     format!("metadataStoreUrl={url}\nconfigurationMetadataStoreUrl={url}\n")
 }
 
@@ -21,27 +20,10 @@ pub(crate) fn pulsar(string: &ConnectString) -> String {
 pub(crate) fn druid(string: &ConnectString) -> String {
     let paths = string.chroot.path().map_or_else(String::new, |path| {
         // Druid interpolates `${…}` unless the dollar sign is doubled.
-        let base = properties_value(path).replace("${", "$${");
+        let base = properties::escape(path).replace("${", "$${");
         format!("druid.zk.paths.base={base}\ndruid.discovery.curator.path={base}/discovery\n")
     });
     format!("druid.zk.service.host={}\n{paths}", string.hosts())
-}
-
-/// A value: backslashes doubled, and what is not ASCII as the `\uXXXX` of its UTF-16.
-fn properties_value(value: &str) -> String {
-    let mut quoted = String::with_capacity(value.len());
-    for c in value.chars() {
-        match c {
-            '\\' => quoted.push_str("\\\\"),
-            c if c.is_ascii() => quoted.push(c),
-            c => {
-                for unit in c.encode_utf16(&mut [0; 2]) {
-                    let _ = write!(quoted, "\\u{unit:04x}");
-                }
-            }
-        }
-    }
-    quoted
 }
 
 /// The properties of `hbase-site.xml`. `string` has one port for all hosts, and no IPv6 address.

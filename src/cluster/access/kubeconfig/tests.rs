@@ -101,3 +101,24 @@ fn paths_are_relative_to_their_file() {
         Some(files.path("./bin/plugin"))
     );
 }
+
+#[test]
+fn the_last_value_of_a_repeated_key_wins() {
+    let files = Files::new();
+    let joined = ["dev", "other"].map(|name| std::fs::read_to_string(files.path(name)).unwrap());
+    std::fs::write(files.path("joined"), joined.join("\n")).unwrap();
+    assert_eq!(
+        line(files.settings(&["joined"], &Connection::default())),
+        "other elsewhere https://three/"
+    );
+}
+
+#[test]
+fn absolute_paths_and_bare_commands_are_kept() {
+    let text = "users: [{name: a, user: {tokenFile: /t, exec: {command: aws}}}]";
+    let mut config = parse(text).unwrap();
+    resolve_paths(&mut config, Path::new("/kube"));
+    let user = user(&config, "a").unwrap();
+    assert_eq!(user.token_file, some("/t"));
+    assert_eq!(user.exec.unwrap().command, some("aws"));
+}

@@ -1,0 +1,93 @@
+//! The syntax of `--jvm-flags`. `zkServer.sh` splits the flags at white space and does not interpret quotes.
+
+/// The options of the `java` launcher that take their value from the next word.
+const TAKE_NEXT_WORD: [&str; 14] = [
+    "--add-exports",
+    "--add-modules",
+    "--add-opens",
+    "--add-reads",
+    "--class-path",
+    "--enable-native-access",
+    "--limit-modules",
+    "--module-path",
+    "--patch-module",
+    "--source",
+    "--upgrade-module-path",
+    "-classpath",
+    "-cp",
+    "-p",
+];
+
+/// Checks that Java will take every word as an option.
+///
+/// # Errors
+/// The first word that would keep a server from starting, or that Java would misread.
+pub(crate) fn check(flags: &str) -> Result<(), String> {
+    let mut words = flags.split([' ', '\t', '\n']).filter(|it| !it.is_empty());
+    while let Some(word) = words.next() {
+        let problem = if TAKE_NEXT_WORD.contains(&word) {
+            let value = words.next().filter(|it| !it.starts_with('-'));
+            value
+                .is_none()
+                .then(|| "this option needs a value after it".to_owned())
+        } else {
+            problem(word)
+        };
+        if let Some(problem) = problem {
+            return Err(format!("--jvm-flags {word}: {problem}"));
+        }
+    }
+    Ok(())
+}
+
+fn problem(word: &str) -> Option<String> {
+    if let Some(c) = word.chars().find(|c| c.is_whitespace() || c.is_control()) {
+        return Some(format!(
+            "it contains the invisible character U+{:04X}; separate flags with plain spaces",
+            u32::from(c)
+        ));
+    }
+    let value = word.split_once('=').map_or("", |(_, value)| value);
+    let is_unclosed = |quote| value.starts_with(quote) && value.matches(quote).count() == 1;
+    if is_unclosed('"') || is_unclosed('\'') {
+        return Some("flags are split at every space, even between quotes; put this flag into a Java argument file, mount it with --pod-template, and pass @FILE".to_owned());
+    }
+    if !word.starts_with(['-', '@']) {
+        let bare = word
+            .trim_matches(['"', '\''])
+            .trim_start_matches(['-', '–', '—', '−', '‑']);
+        return Some(if bare.starts_with(['D', 'X']) {
+            format!("a flag must begin with a plain hyphen; did you mean -{bare}?")
+        } else {
+            "Java would take this word for the class to run; begin every flag with a hyphen, and use no space within a flag".to_owned()
+        });
+    }
+    let size = word.strip_prefix("-Djute.maxbuffer=")?;
+    let bytes = match ["0x", "0X", "#"]
+        .iter()
+        .find_map(|it| size.strip_prefix(it))
+    {
+        Some(hex) => i32::from_str_radix(hex, 16),
+        None => size.parse(),
+    };
+    (!bytes.is_ok_and(i32::is_positive)).then(|| {
+        "ZooKeeper needs a number of bytes below 2 GiB, without a unit; for 4 MiB, use -Djute.maxbuffer=4194304".to_owned()
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_java_takes_is_accepted() {
+        for flags in [
+            "",
+            " -Da=$(B)\t-Db=it's\n-Xlog:gc*:file=\"/logs/gc\":time",
+            "--add-opens java.base/java.lang=ALL-UNNAMED @/more/flags",
+            "-Djute.maxbuffer=0x9fffff",
+        ] {
+            assert_eq!(check(flags), Ok(()), "{flags}");
+        }
+    }
+}
