@@ -111,7 +111,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-tem
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-account -d 'ServiceAccount of the pods; kept as a part of the pod template' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l network-policy -d 'Let only members reach the peer and election ports' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Start with the data of this backup, and with its settings unless flags say otherwise; also s3://BUCKET/KEY, or - for standard input. Needs the rights of `restore`, too, and refuses an ensemble that is complete' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Start with the data of this backup, and with its settings unless flags say otherwise; also s3://BUCKET/KEY, a server\'s data directory, an archive of either, a snapshot, or - for standard input. Needs the rights of `restore`, too, and refuses an ensemble that is complete' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l dry-run -d 'Only show what would be created: client (the default without a value) prints it, server has the API server check it' -r -f -a "none\t'Everything is changed'
 client\t'Nothing is sent to be changed'
@@ -362,7 +362,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l compression -d 'How the file is compressed; zstd if its name ends in .zst, otherwise gzip' -r -f -a "gzip\t''
 zstd\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l from -d 'Take what a server has on its disk, not what the leader sends: its folder version-2, or a tar archive of it, - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l from -d 'Take what a server has on its disk, not what the leader sends: its data directory, or an archive of it, - for standard input' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep -d 'In the folder, keep only so many backups of the ensemble, the newest; with --schedule, 7 if neither flag is given' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep-days -d 'In the folder, keep only the backups of so many days; with --keep, a backup stays if either flag keeps it' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l timeout -d 'How long the leader may take to send the data; until then, it keeps what clients write in its memory' -r

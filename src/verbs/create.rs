@@ -64,8 +64,9 @@ pub struct CreateArgs {
     pub name: EnsembleName,
     #[command(flatten)]
     desired: EnsembleFlags,
-    /// Start with the data of this backup, and with its settings unless flags say otherwise; also s3://BUCKET/KEY, or - for
-    /// standard input. Needs the rights of `restore`, too, and refuses an ensemble that is complete
+    /// Start with the data of this backup, and with its settings unless flags say otherwise; also s3://BUCKET/KEY, a server's data
+    /// directory, an archive of either, a snapshot, or - for standard input. Needs the rights of `restore`, too, and refuses an
+    /// ensemble that is complete
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with_all = ["discard_data", "dry_run", "ephemeral", "no_wait", "with_identity"])]
     from: Option<PathBuf>,
     #[command(flatten)]

@@ -1,8 +1,12 @@
 //! `backup`: what is in the file, and what is said where there is none.
 
 mod admin;
+mod damage;
 pub(crate) mod disks;
 mod offline;
+mod overwriting;
+mod reader;
+pub(crate) mod samples;
 
 use std::collections::BTreeMap;
 use std::io::Read as _;

@@ -1,9 +1,11 @@
 //! `restore`: what it makes, what it leaves, and what it refuses.
 
 mod create;
+mod fit;
 mod in_place;
 mod quorum;
 mod subtree;
+mod survivors;
 
 use std::path::PathBuf;
 

@@ -41,6 +41,7 @@ mod chaos;
 mod clients_connect;
 mod completion;
 mod connection;
+mod data_fit;
 mod deletes;
 mod disks;
 mod door;

@@ -43,6 +43,7 @@ const LONGEST: &[&str] = &[
     "applications::kafka_loses_nothing",
     "hints::each_is_healed_by_what_is_printed",
     "scale::up_and_down_through_all_sizes",
+    "data_fit::a_large_znode_on_a_snappy_disk",
     "update_bad::an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses",
     "transcripts::of_the_tour",
     "releases::of_b31775b",

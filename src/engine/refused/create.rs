@@ -6,6 +6,7 @@ use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::difference::shown;
 use crate::ensemble::observed::trouble::said;
 use crate::error::Error;
 use crate::error::Kind;
@@ -93,8 +94,7 @@ fn with_hints(context: &Context<'_>, error: Error, name: &EnsembleName, refusal:
             error.hint(format!(
                 "{}: {} -> {}{}",
                 difference.field,
-                difference.have,
-                difference.want,
+                shown(&difference.have), shown(&difference.want),
                 verb_for(&difference.field)
             ))
         }),

@@ -57,7 +57,7 @@ pub struct BackupArgs {
     pub(super) compression: Option<Compression>,
     #[command(flatten)]
     pub(super) endpoint: Endpoint,
-    /// Take what a server has on its disk, not what the leader sends: its folder version-2, or a tar archive of it, - for standard
+    /// Take what a server has on its disk, not what the leader sends: its data directory, or an archive of it, - for standard
     /// input
     #[arg(long, value_name = "FILE", value_hint = ValueHint::AnyPath, conflicts_with = "at")]
     pub(super) from: Option<PathBuf>,
@@ -140,7 +140,7 @@ pub(crate) enum Offline {
 /// A backup to read.
 #[derive(Args, Debug)]
 pub(crate) struct Named {
-    /// The backup, also as s3://BUCKET/KEY; or the folder version-2 of a server, or a file of it
+    /// A backup, also as s3://BUCKET/KEY; a server's data directory; an archive of either; a snapshot or a log; - for standard input
     #[arg(value_name = "FILE", value_hint = ValueHint::AnyPath)]
     pub(super) file: PathBuf,
     #[command(flatten)]

@@ -260,6 +260,18 @@ mod tests {
     }
 
     #[test]
+    fn a_create_of_zookeeper_3_3_has_no_parent_cversion() {
+        let mut encoder = Encoder::default();
+        encoder.long(1).int(2).long(3).long(4).int(code::CREATE);
+        create_of(&mut encoder, "/a", false);
+        let read = Transaction::decode(encoder.bytes().split_last_chunk::<4>().unwrap().0).unwrap();
+        assert!(matches!(
+            read.changes[..],
+            [Change::Create { cversion: -1, .. }]
+        ));
+    }
+
+    #[test]
     fn several_are_done_together_or_not_at_all() {
         let both = |second: i32| {
             transaction(code::MULTI, |encoder| {

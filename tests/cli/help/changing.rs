@@ -97,8 +97,9 @@ fn of_create() {
               Let only members reach the peer and election ports [possible values: true, false]
           --from <FILE>
               Start with the data of this backup, and with its settings unless flags say otherwise; also
-              s3://BUCKET/KEY, or - for standard input. Needs the rights of `restore`, too, and refuses
-              an ensemble that is complete
+              s3://BUCKET/KEY, a server's data directory, an archive of either, a snapshot, or - for
+              standard input. Needs the rights of `restore`, too, and refuses an ensemble that is
+              complete
           --s3-endpoint <URL>
               The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given
           --allow-inexact

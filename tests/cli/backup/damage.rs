@@ -1,0 +1,94 @@
+//! Any single damage to any accepted form gives the identical tree, a refusal, or "may lack data".
+//! `DAMAGE_SEED` and `DAMAGE_CASES` (for each form) select other and more cases.
+
+use std::fs;
+
+use kubectl_zk::error::Kind;
+use walkdir::WalkDir;
+
+use crate::backup::samples::Scratch;
+use crate::backup::samples::forms;
+use crate::backup::samples::tree;
+
+/// `SplitMix64`.
+struct Random(u64);
+
+impl Random {
+    fn below(&mut self, end: usize) -> usize {
+        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        usize::try_from((mixed ^ (mixed >> 31)) % end as u64).unwrap()
+    }
+}
+
+/// Returns a description, and the new bytes or `None` for a dangling link.
+fn damage(random: &mut Random, original: &[u8]) -> (String, Option<Vec<u8>>) {
+    let mut bytes = original.to_vec();
+    // Logs and tar archives are mostly zeros: aim near the other bytes.
+    let used: Vec<usize> = (0..bytes.len()).filter(|at| bytes[*at] != 0).collect();
+    let at = (used[random.below(used.len())] + random.below(16))
+        .saturating_sub(8)
+        .min(bytes.len() - 1);
+    let sector = at / 512 * 512..(at / 512 * 512 + 512).min(bytes.len());
+    let kind = [
+        "flip", "flip", "flip", "flip", "byte", "cut", "cut", "zero", "drop", "insert", "empty",
+        "link",
+    ][random.below(12)];
+    match kind {
+        "flip" => bytes[at] ^= 1 << random.below(8),
+        "byte" => bytes[at] = random.below(256).try_into().unwrap(),
+        "cut" => bytes.truncate(at),
+        "zero" => bytes[sector].fill(0),
+        "drop" => drop(bytes.remove(at)),
+        "insert" => bytes.insert(at, b'\r'),
+        _ => bytes.clear(),
+    }
+    (format!("{kind} at {at}"), (kind != "link").then_some(bytes))
+}
+
+#[test]
+fn no_single_damage_changes_the_tree_silently() {
+    let number = |name, default| std::env::var(name).map_or(default, |it| it.parse().unwrap());
+    let seed = number("DAMAGE_SEED", 1);
+    let mut random = Random(seed);
+    let [mut identical, mut refused, mut may_lack] = [0; 3];
+    for (original, script) in forms() {
+        let scratch = Scratch::new(original, &script);
+        let out = scratch.path("out");
+        let expected = tree(&out).unwrap();
+        let files = WalkDir::new(&out)
+            .sort_by_file_name()
+            .into_iter()
+            .map(|it| it.unwrap().into_path());
+        let files: Vec<_> = files.filter(|it| it.is_file()).collect();
+        for _ in 0..number("DAMAGE_CASES", 100) {
+            let file = &files[random.below(files.len())];
+            let whole = fs::read(file).unwrap();
+            let (what, bytes) = damage(&mut random, &whole);
+            fs::remove_file(file).unwrap();
+            match bytes {
+                Some(bytes) => fs::write(file, bytes).unwrap(),
+                None => std::os::unix::fs::symlink("nowhere", file).unwrap(),
+            }
+            match tree(&out) {
+                Ok(tree) => {
+                    assert!(
+                        tree == expected,
+                        "DATA LOSS: seed {seed}, {original}, `{script}`, {what} of {file:?}"
+                    );
+                    identical += 1;
+                }
+                Err(error) if error.kind == Kind::Usage => refused += 1,
+                Err(_) => may_lack += 1,
+            }
+            fs::remove_file(file).unwrap();
+            fs::write(file, whole).unwrap();
+        }
+    }
+    println!(
+        "seed {seed}, {} forms: {identical} identical, {refused} refused, {may_lack} may lack data",
+        forms().len()
+    );
+    assert!(0 < identical && 0 < refused && 0 < may_lack);
+}
