@@ -50,6 +50,7 @@ test-code:
 
 lint: ## formatting, clippy, documentation, shell scripts, licences, duplicate crates
 	cargo fmt --check
+	rustfmt --check --edition 2024 tests/fuzz/reader.rs
 	cargo clippy --locked --all-targets -- -D warnings
 	RUSTDOCFLAGS='-D warnings' cargo doc --locked --no-deps
 	hack/shell-files | xargs shellcheck
@@ -62,6 +63,7 @@ chaos: ## scaling, restarts, updates under writers while everything breaks, at r
 
 soak: ## what is long by nature: two verbs at once in every interleaving, other versions and platforms, Solr and Patroni, chaos with a second hand, the release, a million nodes: make soak [MINUTES=30]
 	SEARCH=all cargo test --locked --test cli search::all -- --nocapture
+	DAMAGE_SEED=$$RANDOM DAMAGE_CASES=3000 cargo test --locked --test cli no_single_damage -- --nocapture
 	hack/live long
 	hack/versions
 	hack/platforms

@@ -5,9 +5,10 @@ fill HOST PORT PATH NODES BYTES  creates so many nodes of random bytes, a thousa
 raw HOST PORT                    reads all data as a new observer does, and keeps none
 walk HOST PORT                   reads data and access list of every node, with 64 requests in flight
 write HOST PORT SECONDS          writes one node again and again; prints the 99th percentile in ms
+txnlog FILE CHILDREN             writes a transaction log that creates /list with so many children of 100 bytes
 logs                             reads `logs -o json`; prints lines, those out of order, and the longest delay in s
 """
-import collections, datetime, json, os, socket, struct, sys, time
+import collections, datetime, json, os, socket, struct, sys, time, zlib
 
 CREATE, GET, SET, ACL, CHILDREN, MULTI = 1, 4, 5, 6, 8, 14
 
@@ -93,6 +94,18 @@ def write(host, port, seconds):
     print(f"{sorted(times)[len(times) * 99 // 100] * 1000:.1f}")
 
 
+def txnlog(path: str, children: str) -> None:
+    acl = struct.pack(">ii", 1, 31) + sized(b"world") + sized(b"anyone")
+    with open(path, "wb") as log:
+        log.write(b"ZKLG" + struct.pack(">iq", 2, 0))
+        for number in range(int(children) + 1):
+            name = b"/list/n-%010d" % number if number else b"/list"
+            record = struct.pack(">qiqqi", 1, number, number + 1, 0, CREATE)
+            record += sized(name) + sized(bytes(100)) + acl + struct.pack(">?i", False, number or 1)
+            log.write(struct.pack(">q", zlib.adler32(record)) + sized(record) + b"B")
+        log.write(bytes(4096))
+
+
 def logs():
     count = disorder = delay = newest = 0
     for line in sys.stdin:
@@ -103,4 +116,4 @@ def logs():
 
 
 if __name__ == "__main__":
-    {it.__name__: it for it in (fill, raw, walk, write, logs)}[sys.argv[1]](*sys.argv[2:])
+    {it.__name__: it for it in (fill, raw, walk, write, txnlog, logs)}[sys.argv[1]](*sys.argv[2:])

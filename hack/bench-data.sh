@@ -116,6 +116,22 @@ peak() {
     ((PIPESTATUS[0] == 0)) || die "failed: $*"
 }
 
+# The memory for a million children, first in a log and then in a backup.
+bench_reader() {
+    local work cost format
+    work=$(mktemp -d)
+    hack/bench-data.py txnlog "$work/log.1" 1000000
+    cost=$(peak backup verify "$work")
+    row "\`backup verify\` of a log of $(scaled "$(stat --format %s "$work/log.1")" 1000000 0) MB" "${cost% *} s, ${cost#* } MB" "" "" "≤ 400 MB" "${cost#* }" "<=" 400
+    peak backup bench --from "$work" --file "$work/zk.tgz" >/dev/null
+    for format in wide json yaml; do
+        cost=$(peak backup show "$work/zk.tgz" /list --output $format)
+        row "\`backup show -o $format\` of a million children" "${cost% *} s, ${cost#* } MB" "" "" "≤ 150 MB" "${cost#* }" "<=" 150
+    done
+    rm -r "$work"
+    took remove >/dev/null
+}
+
 # A million nodes, small ones and then with 1 GB in all. It takes minutes: part of `make soak`, not of `make bench`.
 bench_million() {
     local work verb cost large=("$plugin" create bench --namespace "$space" --storage 8Gi --memory 4Gi)

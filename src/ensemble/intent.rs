@@ -1,5 +1,5 @@
 //! The intent: the desired ensemble, validated. The only input of `manifest`; kept as `ensemble.json` in the ensemble's
-//! ConfigMap. Knows no Kubernetes types. Longer than 300 lines, as it lists every setting with its default.
+//! ConfigMap. Knows no Kubernetes types.
 
 mod advice;
 pub(crate) mod defaults;
@@ -8,6 +8,7 @@ pub mod image;
 pub(crate) mod jvm_flags;
 pub mod labels;
 pub mod name;
+pub(crate) mod operability;
 pub mod placement;
 pub mod pod_template;
 pub mod quantity;
@@ -245,6 +246,18 @@ impl Ensemble {
     /// The same, or what the JVM's flags put in its place.
     pub(crate) fn real_heap_mebibytes(&self) -> i128 {
         heap::given(&self.jvm_flags).unwrap_or_else(|| self.heap_mebibytes())
+    }
+
+    /// The value of the system property `zookeeper.KEY`. A key of `zoo.cfg` replaces one from the command line
+    /// (`QuorumPeerConfig.parseProperties`).
+    pub(crate) fn property(&self, key: &str) -> Option<&str> {
+        let prefix = format!("-Dzookeeper.{key}=");
+        let flag = self
+            .jvm_flags
+            .split_whitespace()
+            .rev()
+            .find_map(|it| it.strip_prefix(&prefix));
+        self.config.get(key).map(String::as_str).or(flag)
     }
 
     /// Whether the data outlives the pods.

@@ -64,7 +64,9 @@ pub(crate) fn mismatches(data: &DataProfile, ensemble: &Ensemble) -> Vec<Mismatc
 /// A server reads records of up to `jute.maxbuffer` plus its `extrasize` from its disk (`BinaryInputArchive.checkLength`).
 fn check_max_buffer(data: &DataProfile, ensemble: &Ensemble) -> Option<(Severity, String)> {
     let limit = max_buffer::among(&ensemble.jvm_flags).unwrap_or(max_buffer::DEFAULT);
-    let extra = property(ensemble, "jute.maxbuffer.extrasize").and_then(max_buffer::parse);
+    let extra = ensemble
+        .property("jute.maxbuffer.extrasize")
+        .and_then(max_buffer::parse);
     let readable = u64::from(limit) + u64::from(extra.unwrap_or(limit).max(1024));
     let (znode, path) = &data.largest_znode;
     let transaction = data.largest_transaction;
@@ -138,7 +140,9 @@ fn disk_to_run(data: &DataProfile) -> i128 {
 }
 
 fn check_ttl(data: &DataProfile, ensemble: &Ensemble) -> Option<(Severity, String)> {
-    let is_enabled = property(ensemble, TTL).is_some_and(|it| it.eq_ignore_ascii_case("true"));
+    let is_enabled = ensemble
+        .property(TTL)
+        .is_some_and(|it| it.eq_ignore_ascii_case("true"));
     (0 < data.ttl_znodes && !is_enabled).then(|| {
         (
             Severity::Fatal,
@@ -233,17 +237,6 @@ pub(crate) fn locked_out(data: &DataProfile, ensemble: &Ensemble) -> Vec<String>
     locked
         .map(|(_, it)| format!("{}, and these servers offer no such login: clients will get NoAuth. See \"Logins\" in docs/backup.md", it.describe()))
         .collect()
-}
-
-/// A key of `zoo.cfg` becomes a system property, and replaces one from the command line (`QuorumPeerConfig.parseProperties`).
-fn property<'a>(ensemble: &'a Ensemble, key: &str) -> Option<&'a str> {
-    let prefix = format!("-Dzookeeper.{key}=");
-    let flag = ensemble
-        .jvm_flags
-        .split_whitespace()
-        .rev()
-        .find_map(|it| it.strip_prefix(&prefix));
-    ensemble.config.get(key).map(String::as_str).or(flag)
 }
 
 fn mebibytes(bytes: u64) -> i128 {

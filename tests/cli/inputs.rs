@@ -349,3 +349,34 @@ async fn a_wait_with_a_timeout_of_zero_checks_once() {
     });
     expect(&world.zk(line).await.to_string(), 124, "is not healthy");
 }
+
+#[tokio::test(start_paused = true)]
+async fn settings_with_which_another_verb_would_fail_are_refused() {
+    let world = World::with_zk().await;
+    for (key, harmful, harmless) in [
+        ("leaderServes", "no", "yes"),
+        ("electionAlg", "1", "3"),
+        ("datadir.autocreate", "false", "true"),
+        ("DigestAuthenticationProvider.enabled", "false", "true"),
+        ("DigestAuthenticationProvider.digestAlg", "SHA-256", "SHA1"),
+        ("sessionRequireClientSASLAuth", "true", "false"),
+        ("enforce.auth.schemes", "sasl", "sasl,digest"),
+        ("preAllocSize", "67108864", "65536"),
+    ] {
+        for flag in ["--config ", "--jvm-flags=-Dzookeeper."] {
+            let refused = world.zk(&format!("update zk {flag}{key}={harmful}")).await;
+            assert!(
+                refused
+                    .stderr
+                    .starts_with(&format!("error: {key}={harmful} cannot be set: ")),
+                "{refused}"
+            );
+            world
+                .zk(&format!(
+                    "create new --dry-run=client {flag}{key}={harmless}"
+                ))
+                .await
+                .succeeded();
+        }
+    }
+}

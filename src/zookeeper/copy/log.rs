@@ -46,17 +46,24 @@ pub enum BadLog {
     #[error("it is no transaction log")]
     Other,
     /// The bytes of a transaction are not those that were written.
-    #[error("it is damaged after transaction {0:#x}: a checksum is wrong")]
+    #[error("it is damaged {}: a checksum is wrong", place(*.0))]
     Sum(i64),
     /// More follows what looks like its end. A server would start without that, and say nothing.
-    #[error("it is damaged after transaction {0:#x}: it seems to end there, but more follows")]
+    #[error("it is damaged {}: it seems to end there, but more follows", place(*.0))]
     Behind(i64),
     /// Its file ends in a transaction. A server takes room in advance, so it was the copy that was cut off.
-    #[error("it is cut short after transaction {0:#x}")]
+    #[error("it is cut short {}", place(*.0))]
     Cut(i64),
     /// A transaction that nobody knows.
-    #[error("it is damaged after transaction {0:#x}: {1}")]
+    #[error("it is damaged {}: {}", place(*.0), .1)]
     Malformed(i64, Malformed),
+}
+
+fn place(last: i64) -> String {
+    match last {
+        0 => "in its first transaction".to_owned(),
+        _ => format!("after transaction {last:#x}"),
+    }
 }
 
 /// The way a log ends. Its text follows the log's name in a message.

@@ -128,7 +128,7 @@ async fn what_is_wrong_with_a_disk_is_named() {
     hint: copy the data again, best from a stopped server, or use another server's data
     exit 1
     $ put in/*/log.100000011 40 X
-    error: cannot read the backup out: version-2/log.100000011: it is damaged after transaction 0x0: a checksum is wrong
+    error: cannot read the backup out: version-2/log.100000011: it is damaged in its first transaction: a checksum is wrong
     hint: copy it again, or use another backup or another server's data
     exit 2
     $ mv in/version-2/log.100000011{,.part}

@@ -1,0 +1,69 @@
+//! Settings that ZooKeeper accepts, but with which the servers would not start or a verb would fail.
+
+use crate::ensemble::Ensemble;
+
+/// A key, the test for a harmful value, and the reason.
+type Rule = (&'static str, fn(&str) -> bool, &'static str);
+
+const RULES: [Rule; 8] = [
+    (
+        "leaderServes",
+        |it| it == "no",
+        "the leader would answer no four-letter word, so no verb could find it",
+    ),
+    (
+        "electionAlg",
+        |it| it != "3",
+        "servers start only with algorithm 3",
+    ),
+    (
+        "datadir.autocreate",
+        |it| !is_true(it),
+        "no server with a new disk would start",
+    ),
+    (
+        "DigestAuthenticationProvider.enabled",
+        |it| !is_true(it),
+        "scale and restore --path log in with the digest scheme",
+    ),
+    (
+        "DigestAuthenticationProvider.digestAlg",
+        |it| !["SHA1", "SHA-1"].contains(&it.to_uppercase().as_str()),
+        "the superuser's digest is SHA-1, and scale could not log in",
+    ),
+    (
+        "sessionRequireClientSASLAuth",
+        is_true,
+        "the plugin cannot log in with SASL, so scale and restore --path would fail",
+    ),
+    (
+        "enforce.auth.schemes",
+        |it| {
+            !it.split(',')
+                .any(|scheme| ["digest", "ip"].contains(&scheme.trim()))
+        },
+        "it must include digest, with which scale and restore --path log in",
+    ),
+    (
+        "preAllocSize",
+        |it| it.parse().is_ok_and(|kibibytes: u64| 1 << 20 < kibibytes),
+        "its unit is KiB, so every log would have more than 1Gi for repair --quorum to copy",
+    ),
+];
+
+fn is_true(value: &str) -> bool {
+    value.eq_ignore_ascii_case("true")
+}
+
+/// Refuses a harmful value in `new`, unless `old` has it already.
+pub(crate) fn check(old: &Ensemble, new: &Ensemble) -> Result<(), String> {
+    for (key, is_harmful, why) in RULES {
+        if let Some(value) = new.property(key)
+            && is_harmful(value)
+            && old.property(key) != Some(value)
+        {
+            return Err(format!("{key}={value} cannot be set: {why}"));
+        }
+    }
+    Ok(())
+}
