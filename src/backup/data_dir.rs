@@ -10,13 +10,13 @@ use crate::backup::archive;
 use crate::backup::archive::Backup;
 use crate::backup::container::Container;
 use crate::backup::container::entry::Entry;
-use crate::backup::container::entry::Location;
 use crate::backup::error::ReadError;
 use crate::backup::flaw::Flaw;
 use crate::backup::format::Format;
 use crate::backup::layout::DataDir;
 use crate::backup::logs::Continuity;
 use crate::backup::logs::Logs;
+use crate::backup::strays;
 use crate::backup::temp_file::TempFile;
 use crate::view::backup::Source;
 use crate::zookeeper::copy::file::Digest;
@@ -47,6 +47,8 @@ struct Base<'a> {
     zxid: i64,
     tree: File,
     digest: Option<Digest>,
+    /// The highest zxid in the content of the snapshot.
+    highest_zxid: i64,
     /// The newer snapshots that cannot be read.
     skipped: Vec<(i64, &'a Entry, ReadError)>,
 }
@@ -76,15 +78,21 @@ pub(super) fn load(
     if base.snapshot.is_none() && verified == Some(false) {
         return Err(no_snapshot(dir, base.skipped));
     }
+    let current_epoch = current_epoch(container, dir)?;
+    let strays = strays::flaws(container, dir, continuity.last)?;
     let diagnosis = Diagnosis {
-        current_epoch: current_epoch(container, dir)?,
+        current_epoch,
         largest_transaction: continuity.largest,
         warnings: base
             .skipped
             .iter()
             .map(|(.., why)| format!("skipped {why}"))
             .collect(),
-        flaws: flaws(dir, &base, continuity, verified),
+        flaws: [
+            strays,
+            flaws(dir, &base, continuity, verified, current_epoch),
+        ]
+        .concat(),
     };
     if !diagnosis.flaws.is_empty() {
         backup.manifest.verified = Some(false);
@@ -96,12 +104,13 @@ fn base<'a>(container: &Container<'_>, dir: &DataDir<'a>) -> Result<Base<'a>, Re
     let mut skipped = Vec::new();
     for &(zxid, entry) in dir.snapshots.iter().take(MAX_SNAPSHOTS) {
         match container.read(entry, copy_snapshot) {
-            Ok((tree, digest)) => {
+            Ok((tree, digest, highest_zxid)) => {
                 return Ok(Base {
                     snapshot: Some(entry),
                     zxid,
                     tree,
                     digest,
+                    highest_zxid,
                     skipped,
                 });
             }
@@ -119,6 +128,7 @@ fn base<'a>(container: &Container<'_>, dir: &DataDir<'a>) -> Result<Base<'a>, Re
         zxid: 0,
         tree,
         digest: None,
+        highest_zxid: 0,
         skipped,
     })
 }
@@ -132,19 +142,31 @@ fn no_snapshot(dir: &DataDir<'_>, skipped: Vec<(i64, &Entry, ReadError)>) -> Rea
     newest.map_or(ReadError::NoSnapshot(first_logged(dir)), |(.., why)| why)
 }
 
-/// Copies a snapshot while it is checked, so that nothing after the first damage reaches the temporary folder.
+/// Copies a snapshot while it is checked, so that nothing after the first damage reaches the temporary folder. Returns the
+/// copy, its digest and its highest zxid.
 pub(super) fn copy_snapshot(
     format: Format,
     content: &mut dyn Read,
-) -> Result<(File, Option<Digest>), ReadError> {
+) -> Result<(File, Option<Digest>, i64), ReadError> {
     if format != Format::Snapshot {
         return Err(ReadError::Format(format));
     }
     let mut copy = TempFile::new()?;
     let mut reader = Reader::new(Tee(content, &mut copy))?;
-    while reader.part()? != Part::End {}
+    let mut highest = 0;
+    loop {
+        match reader.part()? {
+            Part::Node(node) => highest = node.stat.mzxid.max(node.stat.pzxid).max(highest),
+            Part::End => break,
+            _ => {}
+        }
+    }
     let digest = reader.digest()?;
-    Ok((copy.finish()?, digest))
+    Ok((
+        copy.finish()?,
+        digest,
+        highest.max(digest.map_or(0, |it| it.zxid)),
+    ))
 }
 
 fn flaws(
@@ -152,25 +174,24 @@ fn flaws(
     base: &Base<'_>,
     mut logs: Continuity,
     verified: Option<bool>,
+    current_epoch: u32,
 ) -> Vec<Flaw> {
     let mut flaws: Vec<Flaw> = Vec::new();
-    for stray in &dir.strays {
-        match (&stray.location, stray.first_zxid.or(stray.zxid())) {
-            (Location::Link(target), _) if dir.logs.is_empty() => {
-                flaws.push(Flaw::Link(stray.path.clone(), target.clone()));
-            }
-            (_, Some(zxid)) if logs.last < zxid => {
-                flaws.push(Flaw::Unreached(stray.path.clone(), zxid));
-            }
-            _ => {}
-        }
-    }
     flaws.extend(dir.logs.is_empty().then_some(Flaw::NoLog));
     flaws.append(&mut logs.flaws);
     for (zxid, entry, _) in &base.skipped {
-        if logs.unseen.contains(zxid) && (logs.last < *zxid || verified != Some(true)) {
-            flaws.push(Flaw::Unreached(entry.path.clone(), *zxid));
+        // The first zxid of an epoch belongs to no transaction.
+        let is_passed =
+            *zxid < logs.last && (verified == Some(true) || zxid.trailing_zeros() >= 32);
+        if logs.unseen.contains(zxid) && !is_passed {
+            flaws.push(Flaw::SkippedSnapshot(entry.path.clone()));
         }
+    }
+    // A date as a suffix reads as a zxid that is later than all logs.
+    let last_log = dir.logs.last().map_or(i64::MAX, |(zxid, _)| *zxid);
+    let known_epoch = (base.highest_zxid.max(last_log) >> 32).max(current_epoch.into());
+    if known_epoch < base.zxid >> 32 && base.zxid.trailing_zeros() < 32 {
+        flaws.extend(base.snapshot.map(|it| Flaw::Renamed(it.path.clone())));
     }
     // A snapshot that was written under load has parts of later transactions.
     if let Some((entry, digest)) = base.snapshot.zip(base.digest) {

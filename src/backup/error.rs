@@ -15,7 +15,7 @@ use crate::zookeeper::copy::log::BadLog;
 pub(super) const LISTED: usize = 10;
 
 const ACCEPTED: &str = "name a file that `kubectl zk backup` wrote, a server's data directory, a tar or zip archive of either, or a snapshot";
-const COPY_AGAIN: &str = "copy it again, or use another backup or another server's data";
+const COPY_AGAIN: &str = "if the damage came from copying, copy it again; otherwise use another backup or another server's data";
 
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum ReadError {
@@ -67,6 +67,13 @@ pub(crate) enum ReadError {
     Snapshot(BadSnapshot),
     #[error(transparent)]
     Log(BadLog),
+    /// A damaged record after so many intact bytes of a log.
+    #[error("{why}")]
+    LogRecord {
+        why: BadLog,
+        intact: usize,
+        name: String,
+    },
     /// An error in one file of a folder or an archive.
     #[error("{0}: {1}")]
     InFile(String, Box<Self>),
@@ -129,6 +136,13 @@ impl ReadError {
                 Self::Format(_) => COPY_AGAIN,
                 _ => return inner.hints(path),
             },
+            Self::LogRecord { intact, name, .. } => {
+                let cut = format!(
+                    "as a last resort, give up all writes from there on: in an unpacked copy, delete the later logs, run truncate -s {intact} {}, and restore it with --allow-inexact",
+                    shell::word(name)
+                );
+                return vec![COPY_AGAIN.to_owned(), cut];
+            }
             Self::Archives(names) => {
                 let quoted = |name: &String| shell::word(&path.join(name).to_string_lossy());
                 return names.iter().map(quoted).collect();

@@ -19,6 +19,12 @@ pub(crate) enum Flaw {
         "{0} shows that the server reached transaction {1:#x}, which is not in the logs that were read"
     )]
     Unreached(String, i64),
+    #[error("the logs do not lead up to {0}, which cannot be read")]
+    SkippedSnapshot(String),
+    #[error("{0} was not used, although it reaches transaction {1:#x}")]
+    Ignored(String, i64),
+    #[error("{0} may have been renamed, as nothing else shows the epoch in its name")]
+    Renamed(String),
     #[error("it has no snapshot, and nothing shows that {0:#x} was the first transaction")]
     UnknownStart(i64),
     #[error("its digest is not the one that the server computed")]
@@ -34,12 +40,15 @@ pub(crate) enum Flaw {
 }
 
 impl Flaw {
-    /// Whether an undamaged disk can look like this: after a crash, or before the server's first write. In a copy of unknown
-    /// origin, the same may be the result of an incomplete transfer.
-    pub(crate) fn occurs_on_intact_disk(&self) -> bool {
+    /// Whether a crash can leave a disk like this without losing an acknowledged write. In a copy of unknown origin, the same may
+    /// be the result of an incomplete transfer.
+    pub(crate) fn follows_from_crash(&self) -> bool {
         match self {
-            Self::NoLog => true,
-            Self::LogEnding(_, ending) => !matches!(ending, Ending::Cut | Ending::Hole),
+            // The server was receiving that snapshot from the leader.
+            Self::SkippedSnapshot(_) => true,
+            Self::LogEnding(_, ending) => {
+                !matches!(ending, Ending::Cut | Ending::Hole | Ending::Zeros)
+            }
             _ => false,
         }
     }
@@ -58,6 +67,12 @@ pub(crate) fn remedy(flaws: &[Flaw]) -> &'static str {
     match flaws.first() {
         Some(Flaw::NoLog) => {
             "if the server has a dataLogDir, such as /datalog in the official image, copy that too, and name the folder that has both"
+        }
+        Some(Flaw::Ignored(..) | Flaw::Renamed(_)) => {
+            "give the server's files their original names, and name a folder that has only them"
+        }
+        _ if flaws.iter().all(Flaw::follows_from_crash) => {
+            "copy it again; if the server's own disk is the same, a crash probably left it so, and --allow-inexact restores it"
         }
         Some(Flaw::Link(..)) => "copy the data again and follow links: tar -h, or cp -L",
         Some(Flaw::Unverified | Flaw::MissingAcl(_)) => {

@@ -8,6 +8,7 @@ use crate::backup::container::entry::Entry;
 use crate::backup::container::entry::Listing;
 use crate::backup::container::entry::Location;
 use crate::backup::container::entry::Role;
+use crate::backup::container::entry::VERSION_2;
 use crate::backup::container::entry::split;
 use crate::backup::error::LISTED;
 use crate::backup::error::ReadError;
@@ -30,7 +31,7 @@ pub(super) struct DataDir<'a> {
     /// The oldest comes first.
     pub(super) logs: Vec<(i64, &'a Entry)>,
     pub(super) current_epoch: Option<&'a Entry>,
-    /// Files that a server would not read, but that may be its renamed or misplaced logs, or links to them.
+    /// The other files, which may still hold newer data.
     pub(super) strays: Vec<&'a Entry>,
 }
 
@@ -72,6 +73,7 @@ impl<'a> Layout<'a> {
         // Other tools also write a manifest.json, and a server may have run on an unpacked backup.
         manifests
             .retain(|it| snapshots.contains_key(it.folder()) && !logs.contains_key(it.folder()));
+        manifests.retain(|it| it.folder() == VERSION_2 || !snapshots.contains_key(VERSION_2));
         let Some(manifest) = manifests.first() else {
             return data_dir(listing, snapshots, logs).map(Self::DataDir);
         };
@@ -134,9 +136,11 @@ fn data_dir<'a>(
         .filter(|it| is_aside(it))
         .collect();
     logs.retain(|folder, _| !old.contains(folder));
-    // A dataLogDir may be inside the dataDir.
-    if !logs.keys().all(|it| is_aside(it)) {
-        logs.retain(|folder, _| !is_aside(folder) || listing.data_folders.contains(*folder));
+    // Logs in any other folder count only if there are none where a server would look.
+    let is_expected =
+        |folder: &str| snapshots.contains_key(folder) || listing.data_folders.contains(folder);
+    if logs.keys().any(|it| is_expected(it)) {
+        logs.retain(|folder, _| is_expected(folder));
     }
     snapshots.retain(|folder, _| !old.contains(folder));
     let mut snapshots = only_folder(snapshots)?;
@@ -160,11 +164,19 @@ fn data_dir<'a>(
         current_epoch: entries()
             .find(|it| it.role == Role::CurrentEpoch && it.folder() == first.folder()),
         strays: entries()
-            .filter(|it| !used.contains(&it.location) && !old.contains(it.folder()))
+            .filter(|it| !used.contains(&it.location))
+            .filter(|it| !(old.contains(it.folder()) && is_from_restore(it.folder())))
             .collect(),
         snapshots,
         logs,
     })
+}
+
+/// A restore in place leaves these folders, whose data may well have higher zxids than the restored data.
+fn is_from_restore(folder: &str) -> bool {
+    folder
+        .split('/')
+        .any(|it| it == "before" || it == "seed" || it.starts_with("seed."))
 }
 
 /// Returns the files of the one folder. Another folder does not count if it only has links to the same files.

@@ -14,11 +14,14 @@ use std::ops::Range;
 
 use crate::backup::container::Container;
 use crate::backup::container::entry::Entry;
+use crate::backup::container::entry::MAX_LOG;
 use crate::backup::error::ReadError;
 use crate::backup::flaw::Flaw;
 use crate::backup::temp_file::TempFile;
+use crate::ui::format::age::size;
 use crate::zookeeper::copy::exact::History;
 use crate::zookeeper::copy::log;
+use crate::zookeeper::copy::log::BadLog;
 use crate::zookeeper::copy::log::Ending;
 use crate::zookeeper::copy::transaction::Transaction;
 use crate::zookeeper::copy::transaction::follows;
@@ -75,13 +78,30 @@ impl Logs {
         let mut position = 0;
         let mut segments = container.read_all(&entries, |entry, _, content| {
             let begin = position;
-            let ending = log::read(BufReader::new(content), |transaction, bytes| {
+            let mut content = content.take(MAX_LOG + 1);
+            let mut intact = log::HEAD;
+            let ending = log::read(BufReader::new(&mut content), |transaction, bytes| {
+                intact += log::FRAMING + bytes.len();
                 if start < transaction.zxid {
                     spool.write_all(&bytes.len().to_ne_bytes())?;
                     spool.write_all(bytes)?;
                     position += (size_of::<usize>() + bytes.len()) as u64;
                 }
                 Ok(())
+            });
+            if content.limit() == 0 {
+                return Err(ReadError::Limit(format!(
+                    "it has more than {}, which is the limit",
+                    size(MAX_LOG)
+                )));
+            }
+            let ending = ending.map_err(|why| match why {
+                BadLog::Sum(_) | BadLog::Malformed(..) => ReadError::LogRecord {
+                    why,
+                    intact,
+                    name: entry.path.clone(),
+                },
+                other => other.into(),
             })?;
             Ok(Segment {
                 name: entry.path.clone(),

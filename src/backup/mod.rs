@@ -19,6 +19,7 @@ mod manifest;
 pub(crate) mod reader;
 mod snappy;
 pub(crate) mod source;
+mod strays;
 pub(crate) mod temp_file;
 
 #[doc(hidden)]

@@ -228,7 +228,7 @@ impl<'a> Dataset<'a> {
         folder: &Path,
     ) -> Result<(Backup, Summary), ReadError> {
         let summary = self.scan(drop)?;
-        let (mut tree, _) = self
+        let (mut tree, ..) = self
             .container
             .read(&self.snapshot, data_dir::copy_snapshot)?;
         let since = Since {

@@ -25,7 +25,8 @@ impl Change {
     /// # Errors
     /// The first flag that makes no sense, or two that do not go together.
     pub fn over(self, have: Ensemble) -> Result<Ensemble, Error> {
-        let mut desired = have.clone();
+        let before = have.clone();
+        let mut desired = have;
         let heap = self.jvm_flags.is_some() || self.memory.is_some() || self.heap.is_some();
         let sets = self.config_file.is_some() || !self.config.is_empty();
         set_some(&mut desired.pod_template, self.template()?);
@@ -79,7 +80,7 @@ impl Change {
         check_image(&desired.image)?;
         desired.validate().map_err(usage)?;
         // What an earlier version took is not refused for a change of something else.
-        operability::check(&have, &desired).map_err(usage)?;
+        operability::check(&before, &desired).map_err(usage)?;
         if sets {
             setting::check_together(&desired.config, &desired.jvm_flags).map_err(usage)?;
         }

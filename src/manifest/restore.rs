@@ -33,7 +33,7 @@ pub const READY: &[u8] = b"ready";
 pub(crate) const GO: &[u8] = b"go\n";
 
 /// How far the epoch jumps: clients and servers of the old ensemble may have seen some elections more than the backup.
-const JUMP: i64 = 1000;
+pub(crate) const JUMP: i64 = 1000;
 
 /// The new epoch, of the last transaction's and of the time in seconds since 1970. No client may have seen a later one, nor one of
 /// an ensemble that was restored before from the same backup: so it is at least as high as the minutes since 1970.

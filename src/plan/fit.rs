@@ -45,9 +45,33 @@ pub(crate) struct Mismatch {
 
 /// Returns at most one mismatch for each setting.
 pub(crate) fn mismatches(data: &DataProfile, ensemble: &Ensemble) -> Vec<Mismatch> {
+    // The JVM may get flags that cannot be seen from here.
+    let has_unseen_flags = ensemble
+        .jvm_flags
+        .split_whitespace()
+        .any(|it| it.starts_with('@'))
+        || serde_json::json!(ensemble.pod_template)
+            .to_string()
+            .contains("jute.maxbuffer");
+    let unless_unseen = |(severity, problem): (Severity, String)| {
+        if has_unseen_flags {
+            (
+                Severity::Tight,
+                format!("{problem}, unless an argument file or the pod template sets more"),
+            )
+        } else {
+            (severity, problem)
+        }
+    };
     let all = [
-        (Setting::MaxBuffer, check_max_buffer(data, ensemble)),
-        (Setting::Memory, check_heap(data, ensemble)),
+        (
+            Setting::MaxBuffer,
+            check_max_buffer(data, ensemble).map(unless_unseen),
+        ),
+        (
+            Setting::Memory,
+            check_heap(data, ensemble).map(unless_unseen),
+        ),
         (Setting::Storage, check_disk(data, ensemble)),
         (Setting::Ttl, check_ttl(data, ensemble)),
     ];
@@ -268,6 +292,7 @@ mod tests {
             (2_097_151, 0, "", Some(Severity::Fatal)),
             (1_100_000, 0, small_extra, Some(Severity::Fatal)),
             (3_000_000, 0, "-Djute.maxbuffer=0x400000", None),
+            (3_000_000, 0, "@/jvm/flags", Some(Severity::Tight)),
             (9, 1_500_000, "", Some(Severity::Tight)),
             (9, 2_331_048, "", Some(Severity::Unusable)),
         ] {

@@ -17,12 +17,15 @@ pub(crate) const MANIFEST: &str = "manifest.json";
 /// The folder that a server creates in its `dataDir` and in its `dataLogDir`.
 pub(crate) const VERSION_2: &str = "version-2";
 
+/// The usual names of the folders with a server's data.
+pub(crate) const DATA_FOLDERS: [&str; 3] = [VERSION_2, "data", "datalog"];
+
 pub(crate) const MAX_MANIFEST: u64 = 8 << 20;
 pub(super) const MAX_ENTRIES: usize = 100_000;
 pub(super) const MAX_NAME: usize = 4096;
 
 /// By default, a server starts a new log after 4 GiB at the latest (`snapSizeLimitInKb`).
-const MAX_LOG: u64 = 16 << 30;
+pub(crate) const MAX_LOG: u64 = 16 << 30;
 
 /// An archive is not read past a file of this size that has the name of a snapshot or a log, but other content.
 const MAX_MISNAMED: u64 = 1 << 30;
@@ -174,7 +177,10 @@ impl Listing {
         let entry = Entry::new(path, location, &format::head(content)?);
         entry.check_size(bytes)?;
         self.add_example(entry.path.clone());
-        if entry.role != Role::Other || entry.format.is_readable() {
+        if entry.role != Role::Other
+            || entry.format.is_readable()
+            || entry.name().starts_with("log.")
+        {
             self.entries.insert(entry.path.clone(), entry);
         }
         Ok(())
@@ -184,6 +190,10 @@ impl Listing {
     pub(super) fn add_link(&mut self, path: String, target: String) -> Result<(), ReadError> {
         if MAX_NAME < target.len() {
             return Err(name_too_long());
+        }
+        // tar stores a file that it is given twice as a link to itself.
+        if normalise(&target) == path && self.entries.contains_key(&path) {
+            return Ok(());
         }
         self.add_example(format!("{path} (a link to {target})"));
         self.entries
@@ -199,25 +209,38 @@ impl Listing {
 
     /// Gives each link the content of its target, if that is in the same archive.
     pub(super) fn resolve_links(&mut self) {
-        let resolve = |link: &Entry| {
-            let Location::Link(target) = &link.location else {
-                return None;
+        let is_link = |it: &&Entry| matches!(it.location, Location::Link(_));
+        let links: Vec<Entry> = self.entries.values().filter(is_link).cloned().collect();
+        for Entry {
+            path,
+            role,
+            location,
+            ..
+        } in links
+        {
+            let Location::Link(target) = location else {
+                continue;
             };
             let base = if target.starts_with('/') {
                 ""
             } else {
-                link.folder()
+                split(&path).0
             };
-            let target = self.entries.get(&normalise(&format!("{base}/{target}")))?;
-            let entry = Entry {
-                path: link.path.clone(),
-                role: link.role,
-                ..target.clone()
-            };
-            Some((link.path.clone(), entry))
-        };
-        let resolved: Vec<(String, Entry)> = self.entries.values().filter_map(resolve).collect();
-        self.entries.extend(resolved);
+            let target = normalise(&format!("{base}/{target}"));
+            let folder = format!("{target}/");
+            if let Some(file) = self.entries.get(&target).cloned() {
+                self.entries
+                    .insert(path.clone(), Entry { path, role, ..file });
+            } else if self
+                .entries
+                .range(folder.clone()..)
+                .next()
+                .is_some_and(|(it, _)| it.starts_with(&folder))
+            {
+                // The files of a folder are found under its real name.
+                self.entries.remove(&path);
+            }
+        }
     }
 }
 

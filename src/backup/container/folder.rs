@@ -6,10 +6,10 @@ use std::path::Path;
 
 use walkdir::WalkDir;
 
+use crate::backup::container::entry::DATA_FOLDERS;
 use crate::backup::container::entry::Listing;
 use crate::backup::container::entry::Location;
 use crate::backup::container::entry::Role;
-use crate::backup::container::entry::VERSION_2;
 use crate::backup::container::entry::split;
 use crate::backup::error::ReadError;
 
@@ -52,5 +52,5 @@ fn add(listing: &mut Listing, path: &Path, name: &str) -> Result<(), ReadError> 
 }
 
 fn may_hold_data(name: &str) -> bool {
-    Role::of(name) != Role::Other || [VERSION_2, "data", "datalog"].contains(&name)
+    Role::of(name) != Role::Other || DATA_FOLDERS.contains(&name)
 }

@@ -19,7 +19,7 @@ use crate::backup::format::Format;
 const MAX_HEADERS: u64 = 1 << 20;
 
 /// tar pads an archive to a multiple of its record size, which is 10 KiB by default.
-const MAX_PADDING: u64 = 64 << 20;
+const MAX_PADDING: u64 = 16 << 20;
 
 /// One entry of an archive.
 pub(super) struct Member<'a> {
@@ -89,6 +89,8 @@ pub(super) fn walk(
             String::from_utf8_lossy(&entry.link_name_bytes().unwrap_or_default()).into_owned();
         let mut size = entry.size();
         let content: &mut dyn Read = match SparseHeader::of(&mut entry).map_err(failed)? {
+            // Only the extended header of a sparse file has its real name, and no checksum covers that header.
+            None if name.contains("GNUSparseFile.") => return Err(ReadError::Damaged(Format::Tar)),
             None => &mut entry,
             Some(mut sparse) => {
                 name = sparse.name.take().unwrap_or(name);
@@ -116,15 +118,14 @@ pub(super) fn walk(
     check_padding(archive.into_inner().input)
 }
 
+/// Accepts zeros, and after them a message such as the one that `kubectl run --rm` appends.
 fn check_padding(input: impl Read) -> Result<(), ReadError> {
-    let mut rest = input.take(MAX_PADDING);
-    let mut buffer = [0; 8192];
-    loop {
-        match rest.read(&mut buffer)? {
-            0 if 0 < rest.limit() => return Ok(()),
-            count @ 1.. if buffer[..count].iter().all(|byte| *byte == 0) => {}
-            _ => return Err(ReadError::Damaged(Format::Tar)),
-        }
+    let mut rest = Vec::new();
+    input.take(MAX_PADDING).read_to_end(&mut rest)?;
+    let zeros = rest.iter().take_while(|byte| **byte == 0).count();
+    match Format::of(&rest[zeros..]) {
+        Format::Empty | Format::Text if (rest.len() as u64) < MAX_PADDING => Ok(()),
+        _ => Err(ReadError::Damaged(Format::Tar)),
     }
 }
 

@@ -8,7 +8,6 @@ use std::num::NonZeroU32;
 use jiff::Timestamp;
 
 use crate::backup::archive;
-use crate::backup::error::ReadError;
 use crate::backup::reader::Dataset;
 use crate::backup::source::BackupSource;
 use crate::backup::source::fetch;
@@ -91,16 +90,17 @@ async fn going_after_verifying(
     Ok(going(older, made, keep))
 }
 
-async fn damage(ui: &Ui, place: &Place<'_>, name: &str) -> Result<Option<ReadError>, BucketError> {
+async fn damage(ui: &Ui, place: &Place<'_>, name: &str) -> Result<Option<String>, BucketError> {
     let source = match &place.way {
         Way::Bucket { bucket, named, .. } => {
             BackupSource::of(name, fetch(ui, bucket, &named.join(name)).await?)
         }
         _ => BackupSource::at(&place.room.join(name)),
     };
-    let damage = Dataset::open(ui, &source)
-        .and_then(|it| it.scan(drop))
-        .err();
+    let damage = match Dataset::open(ui, &source).and_then(|it| it.scan(drop)) {
+        Ok(summary) => summary.diagnosis.flaws.first().map(ToString::to_string),
+        Err(why) => Some(why.to_string()),
+    };
     // This lets a signal end the command between two files.
     tokio::task::yield_now().await;
     Ok(damage)

@@ -78,11 +78,7 @@ pub(super) fn require(
     severity: Severity,
 ) -> Result<(), Error> {
     let mismatches = fit::mismatches(data, ensemble);
-    let update = context.in_namespace(&format!(
-        "kubectl zk update {} {}",
-        ensemble.name,
-        fit::flags(data, ensemble, &mismatches)
-    ));
+    let update = update_command(context, data, ensemble);
     if mismatches.iter().any(|it| severity <= it.severity) {
         return Err(refusal(ensemble, &mismatches).hint(format!("run this first: {update}")));
     }
@@ -95,6 +91,15 @@ pub(super) fn require(
         context.ui.warning(&warning);
     }
     Ok(())
+}
+
+pub(super) fn update_command(
+    context: &Context<'_>,
+    data: &DataProfile,
+    ensemble: &Ensemble,
+) -> String {
+    let flags = fit::flags(data, ensemble, &fit::mismatches(data, ensemble));
+    context.in_namespace(&format!("kubectl zk update {} {flags}", ensemble.name))
 }
 
 /// Refuses if the first disk has no room beside its present data. Without `pods/exec`, only the helper pod can tell, after the

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::path::Path;
+use std::path::PathBuf;
 
 use jiff::Timestamp;
 use tempfile::NamedTempFile;
@@ -12,9 +13,11 @@ use crate::backup::format::Format;
 use crate::backup::reader::Dataset;
 use crate::backup::source::BackupSource;
 use crate::ensemble::ServerId;
+use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file::unwritten;
+use crate::manifest::restore;
 use crate::plan::fit::Severity;
 use crate::plan::survivor;
 use crate::plan::survivor::DiskState;
@@ -28,6 +31,7 @@ pub(super) struct Survivor {
     id: ServerId,
     pub(super) epoch: u32,
     pub(super) data: Unpacked,
+    copy: PathBuf,
 }
 
 enum Disk {
@@ -38,15 +42,19 @@ enum Disk {
 
 impl Survivor {
     fn state(&self) -> DiskState {
+        let zxid = self.data.summary.zxid;
+        // A restored server has no log before its first client. A restore raises the epoch far beyond that of its data.
+        let is_restored = (zxid >> 32) + restore::JUMP <= i64::from(self.epoch);
         let logs = match &self.data.summary.diagnosis.flaws[..] {
             [] => Logs::Complete,
-            flaws if flaws.iter().all(Flaw::occurs_on_intact_disk) => Logs::Plausible,
+            [Flaw::NoLog] if is_restored => Logs::Plausible,
+            flaws if 0 < zxid && flaws.iter().all(Flaw::follows_from_crash) => Logs::Plausible,
             _ => Logs::Damaged,
         };
         DiskState {
             id: self.id,
             epoch: self.epoch,
-            zxid: self.data.summary.zxid,
+            zxid,
             logs,
         }
     }
@@ -79,7 +87,7 @@ pub(super) async fn newest(
     let with_ways_on = |error: Error, id: ServerId| {
         let has_other = states
             .iter()
-            .any(|it| it.id != id && it.logs != Logs::Damaged);
+            .any(|it| it.id != id && it.logs == Logs::Complete);
         let give_up = has_other.then(|| {
             format!("or keep its copy, and continue with another server's data: add --lost {id}")
         });
@@ -98,10 +106,15 @@ pub(super) async fn newest(
         return Err(with_ways_on(by_hand(fill, &text).hint(partial), id));
     }
     let (context, profile) = (fill.context, &newest.data.profile);
-    fit::require(context, profile, fill.ensemble, Severity::Fatal).map_err(|mut error| {
-        let undo = format!("no data was changed; cancel the repair, so that update can run: kubectl zk restore {} --undo", fill.ensemble.name);
-        error.hints.insert(0, context.in_namespace(&undo));
-        error
+    fit::require(context, profile, fill.ensemble, Severity::Fatal).map_err(|error| {
+        let inexact = if newest.state().logs == Logs::Complete { "" } else { " --allow-inexact" };
+        let create = format!(
+            "a new ensemble gets the settings that the data needs: kubectl zk create NAME --from {}{inexact}",
+            shell::word(&newest.copy.to_string_lossy())
+        );
+        // `update` is refused while the repair is unfinished.
+        let update = format!("to keep this ensemble, undo the repair, and run this before the next one: {}", fit::update_command(context, profile, fill.ensemble));
+        Error { hints: vec![context.in_namespace(&create), update], ..error }
     })?;
     fit::warn_of_applications(context.ui, profile);
     fill.context.ui.status(&format!(
@@ -162,7 +175,17 @@ async fn read_disk(
     let data = match data {
         Ok(data) => data,
         Err(why) if why.is_damage() => {
-            return Ok(Disk::Unreadable(by_hand(fill, &what).caused_by(why)));
+            let restore = format!(
+                "to restore other data: kubectl zk restore {} --from FILE",
+                fill.ensemble.name
+            );
+            let error = why
+                .explain(what, &path)
+                .hint(fill.context.in_namespace(&restore));
+            return Ok(Disk::Unreadable(Error {
+                kind: Kind::Refused,
+                ..error
+            }));
         }
         Err(why) => return Err(why.explain(what, &path)),
     };
@@ -183,5 +206,10 @@ async fn read_disk(
         "server {id} is at epoch {epoch}, transaction {zxid}, with {nodes} nodes; a copy is in {}",
         path.display()
     ));
-    Ok(Disk::Data(Box::new(Survivor { id, epoch, data })))
+    Ok(Disk::Data(Box::new(Survivor {
+        id,
+        epoch,
+        data,
+        copy: path,
+    })))
 }

@@ -22,10 +22,13 @@ const MAGIC: i32 = 0x5a4b_4c47;
 const VERSION: i32 = 2;
 
 /// Magic, version and the database's number.
-const HEAD: usize = 16;
+pub(crate) const HEAD: usize = 16;
 
 /// Checksum and length, before each transaction.
 const ABOUT: usize = 12;
+
+/// The bytes of a record apart from its transaction.
+pub(crate) const FRAMING: usize = ABOUT + 1;
 
 /// What stands behind each transaction.
 const END: u8 = b'B';

@@ -80,7 +80,7 @@ async fn what_is_wrong_with_a_disk_is_named() {
     insta::assert_snapshot!(verdicts(DISK, &[
         "cp original out; put out $(($(wc -c <out) - 8)) XX",
         "ln -sf /gone in/*/log.100000011; tar -czf out in",
-        "rm in/*/log.*; ln -s /gone in/datalog",
+        "ln -s /gone in/datalog",
         "rm in/*/log.*",
         ": >in/version-2/log.100000011",
         "head -c 65552 /dev/zero >in/version-2/log.100000012",
@@ -88,6 +88,8 @@ async fn what_is_wrong_with_a_disk_is_named() {
         "truncate -s 40 in/*/log.100000011",
         "put in/*/log.100000011 40 X",
         "mv in/version-2/log.100000011{,.part}",
+        "mkdir in/data; cp -r in/version-2 in/data; rm in/version-2/log.100000011",
+        "cp in/version-2/snapshot.{0,202612290300}",
         "rm in/*/log.100000009",
         "truncate -s 99 in/*/snapshot.10000000f",
         "rm in/*/snapshot.* in/*/log.100000001",
@@ -97,14 +99,14 @@ async fn what_is_wrong_with_a_disk_is_named() {
     ]).await, @"
     $ cp original out; put out $(($(wc -c <out) - 8)) XX
     error: cannot read the backup out: it is a gzip file that is damaged
-    hint: copy it again, or use another backup or another server's data
+    hint: if the damage came from copying, copy it again; otherwise use another backup or another server's data
     exit 2
     $ ln -sf /gone in/*/log.100000011; tar -czf out in
     error: cannot read the backup out: in/version-2/log.100000011 is a link to /gone, which is missing
     hint: copy the data again and follow links: tar -h, or cp -L
     exit 2
-    $ rm in/*/log.*; ln -s /gone in/datalog
-    error: out may lack data: datalog is a link to /gone, which is missing; it has no transaction log
+    $ ln -s /gone in/datalog
+    error: out may lack data: datalog is a link to /gone, which is missing
     hint: copy the data again and follow links: tar -h, or cp -L
     exit 1
     $ rm in/*/log.*
@@ -113,7 +115,7 @@ async fn what_is_wrong_with_a_disk_is_named() {
     exit 1
     $ : >in/version-2/log.100000011
     error: out may lack data: version-2/log.100000011 is empty
-    hint: copy the data again, best from a stopped server, or use another server's data
+    hint: copy it again; if the server's own disk is the same, a crash probably left it so, and --allow-inexact restores it
     exit 1
     $ head -c 65552 /dev/zero >in/version-2/log.100000012
     error: out may lack data: version-2/log.100000012 has only zeros
@@ -121,7 +123,7 @@ async fn what_is_wrong_with_a_disk_is_named() {
     exit 1
     $ truncate -s 7 in/*/log.100000011
     error: out may lack data: version-2/log.100000011 is cut short in its header
-    hint: copy the data again, best from a stopped server, or use another server's data
+    hint: copy it again; if the server's own disk is the same, a crash probably left it so, and --allow-inexact restores it
     exit 1
     $ truncate -s 40 in/*/log.100000011
     error: out may lack data: version-2/log.100000011 is cut short within a transaction
@@ -129,11 +131,20 @@ async fn what_is_wrong_with_a_disk_is_named() {
     exit 1
     $ put in/*/log.100000011 40 X
     error: cannot read the backup out: version-2/log.100000011: it is damaged in its first transaction: a checksum is wrong
-    hint: copy it again, or use another backup or another server's data
+    hint: if the damage came from copying, copy it again; otherwise use another backup or another server's data
+    hint: as a last resort, give up all writes from there on: in an unpacked copy, delete the later logs, run truncate -s 16 version-2/log.100000011, and restore it with --allow-inexact
     exit 2
     $ mv in/version-2/log.100000011{,.part}
-    error: out may lack data: version-2/log.100000011.part shows that the server reached transaction 0x100000011, which is not in the logs that were read
-    hint: copy the data again, best from a stopped server, or use another server's data
+    error: out may lack data: version-2/log.100000011.part was not used, although it reaches transaction 0x100000011
+    hint: give the server's files their original names, and name a folder that has only them
+    exit 1
+    $ mkdir in/data; cp -r in/version-2 in/data; rm in/version-2/log.100000011
+    error: out may lack data: data/version-2/log.100000011 was not used, although it reaches transaction 0x100000011
+    hint: give the server's files their original names, and name a folder that has only them
+    exit 1
+    $ cp in/version-2/snapshot.{0,202612290300}
+    error: out may lack data: version-2/snapshot.202612290300 may have been renamed, as nothing else shows the epoch in its name
+    hint: give the server's files their original names, and name a folder that has only them
     exit 1
     $ rm in/*/log.100000009
     error: out may lack data: the transactions between 0x10000000f and 0x100000011 are missing; its digest is not the one that the server computed
@@ -156,7 +167,7 @@ async fn what_is_wrong_with_a_disk_is_named() {
     exit 2
     $ tar -cb1 in | head -c -1024 >out
     error: cannot read the backup out: it is a tar archive that is cut short
-    hint: copy it again, or use another backup or another server's data
+    hint: if the damage came from copying, copy it again; otherwise use another backup or another server's data
     exit 2
     ");
 }
@@ -167,8 +178,8 @@ async fn a_damaged_snapshot_shows_how_far_the_logs_must_reach() {
     insta::assert_snapshot!(verdicts(OLD_DISK, &["truncate -s 99 in/*/snapshot.100000010; rm in/*/log.100000008"]).await, @"
     $ truncate -s 99 in/*/snapshot.100000010; rm in/*/log.100000008
     Warning: out: skipped version-2/snapshot.100000010: it is cut short
-    error: out may lack data: version-2/snapshot.100000010 shows that the server reached transaction 0x100000010, which is not in the logs that were read
-    hint: copy the data again, best from a stopped server, or use another server's data
+    error: out may lack data: the logs do not lead up to version-2/snapshot.100000010, which cannot be read
+    hint: copy it again; if the server's own disk is the same, a crash probably left it so, and --allow-inexact restores it
     exit 1
     ");
 }
@@ -215,19 +226,19 @@ async fn what_is_wrong_with_a_backup_is_named() {
     exit 2
     $ head -c 900 original >out
     error: cannot read the backup out: it is a gzip file that is cut short
-    hint: copy it again, or use another backup or another server's data
+    hint: if the damage came from copying, copy it again; otherwise use another backup or another server's data
     exit 2
     $ zcat <original | zstd -q | head -c 900 >out
     error: cannot read the backup out: it is a zstd file that is cut short
-    hint: copy it again, or use another backup or another server's data
+    hint: if the damage came from copying, copy it again; otherwise use another backup or another server's data
     exit 2
     $ tar -cJ in | head -c 900 >out
     error: cannot read the backup out: it is an xz file that is cut short
-    hint: copy it again, or use another backup or another server's data
+    hint: if the damage came from copying, copy it again; otherwise use another backup or another server's data
     exit 2
     $ zip -qr - in | head -c 900 >out
     error: cannot read the backup out: it is a zip archive that is cut short
-    hint: copy it again, or use another backup or another server's data
+    hint: if the damage came from copying, copy it again; otherwise use another backup or another server's data
     exit 2
     $ zip -qr -P secret - in >out
     error: cannot read the backup out: it is a zip archive that is encrypted, split, or compressed by a rare method
@@ -235,7 +246,7 @@ async fn what_is_wrong_with_a_backup_is_named() {
     exit 2
     $ rm in/snapshot.*
     error: cannot read the backup out: it is a backup's manifest without the file snapshot.100000017 that holds the data
-    hint: copy it again, or use another backup or another server's data
+    hint: if the damage came from copying, copy it again; otherwise use another backup or another server's data
     exit 2
     $ truncate -s 99 in/manifest.json
     error: cannot read the backup out: its manifest.json is damaged at line 5
@@ -426,5 +437,39 @@ async fn backups_of_2efd1db_restore_whole() {
     assert_eq!(
         tree(BACKUP).unwrap()["/app/größe"].0.data,
         Some((0..=255).collect())
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_last_resort_for_a_wrong_checksum_works() {
+    let scratch = Scratch::new(
+        DISK,
+        "rm in/*/snapshot.10000000f in/*/log.100000011; printf X | dd of=in/version-2/log.100000009 bs=1 seek=300 conv=notrunc",
+    );
+    let (_, output) = scratch.run("zk backup verify in");
+    let truncate = output
+        .split(", ")
+        .find_map(|it| it.strip_prefix("run "))
+        .unwrap();
+    assert_eq!(scratch.run(&format!("cd in; {truncate}")).0, 0);
+    let last = output
+        .split_once("after transaction ")
+        .unwrap()
+        .1
+        .split(':')
+        .next()
+        .unwrap();
+    let restored = World::default()
+        .zk(&format!(
+            "restore new --allow-inexact --from {}",
+            scratch.path("in").display()
+        ))
+        .await;
+    assert!(
+        restored
+            .succeeded()
+            .stderr
+            .contains(&format!("as after transaction {last}")),
+        "{restored}"
     );
 }

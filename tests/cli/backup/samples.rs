@@ -24,7 +24,9 @@ const SNAPPY_DISK: &str = "tests/wire/3.9.5/disk-snappy.tgz";
 const GZ_DISK: &str = "tests/wire/3.9.5/disk-gz.tgz";
 
 /// Each script makes `out` from the file `original`, or from its content in the folder `in`.
-const PACKINGS: [&str; 21] = [
+const PACKINGS: [&str; 23] = [
+    "(tar -c in; echo 'pod deleted') >out",
+    "find in | tar -czf out -T -",
     "cp original out",
     "mv in out",
     "gzip <original >out",
@@ -78,6 +80,10 @@ pub(crate) fn forms() -> Vec<(&'static str, String)> {
             "cp -al in/version-2 in/copy; tar -czf out in/copy in/version-2",
             "mkdir out; ln -sr in/*/* out",
             "gzip in/*/log.*; zstd -q --rm in/*/snapshot.*; mv in out",
+            &format!(
+                "{APART}; cp -r x/y/datalog/version-2{{,.bak}}; echo text >x/log.202612290300; mv x out"
+            ),
+            &format!("{APART}; ln -s y/datalog x/datalog; tar -czf out x"),
             SPARSE,
             &format!("{SPARSE} --format=posix"),
             &format!("{SPARSE} --format=posix --sparse-version=0.0"),

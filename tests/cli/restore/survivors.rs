@@ -39,7 +39,7 @@ async fn what_a_crash_or_a_restore_leaves_is_named_and_accepted() {
 #[tokio::test(start_paused = true)]
 async fn a_disk_without_logs_does_not_win_by_its_epoch_alone() {
     let refused = repair(
-        packed(&files("version-2", 2, 0).await),
+        packed(&files("version-2", 1001, 0).await),
         packed(&files("version-2", 1, 3).await),
     )
     .await;
@@ -72,14 +72,31 @@ async fn no_hint_gives_up_the_only_disk_with_data() {
 
 #[tokio::test(start_paused = true)]
 async fn data_that_no_server_could_load_is_not_written() {
-    let disk = [(
-        "version-2/snapshot.7".into(),
-        std::fs::read(snapshot([("/big", 3_000_000)])).unwrap(),
-    )];
+    let disk = [
+        ("version-2/currentEpoch".into(), "1000".into()),
+        (
+            "version-2/snapshot.7".into(),
+            std::fs::read(snapshot([("/big", 3_000_000)])).unwrap(),
+        ),
+    ];
     let refused = repair(packed(&disk), packed(&[])).await;
     let stderr = &refused.failed().stderr;
     assert!(
         stderr.contains("-Djute.maxbuffer=8388608") && !stderr.contains("write the data"),
         "{refused}"
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_only_disk_does_not_lose_its_logs_without_the_owners_consent() {
+    let mut zeroed = files("version-2", 1, 1).await;
+    zeroed[1].1.fill(0);
+    let emptied = vec![("version-2/log.100000001".into(), Vec::new())];
+    for disk in [files("version-2", 1, 0).await, zeroed, emptied] {
+        let refused = repair(packed(&disk), packed(&[])).await;
+        assert!(
+            refused.failed().stderr.contains("needs --allow-inexact"),
+            "{refused}"
+        );
+    }
 }
