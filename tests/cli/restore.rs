@@ -3,6 +3,7 @@
 mod create;
 mod fit;
 mod in_place;
+mod overtaken;
 mod quorum;
 mod subtree;
 mod survivors;
@@ -28,8 +29,8 @@ pub(crate) async fn backup(name: &str) -> String {
 }
 
 fn annotations(world: &World, claim: &str) -> Value {
-    let claim = world.api.object("persistentvolumeclaims", claim).unwrap();
-    claim["metadata"]["annotations"].clone()
+    let claim = world.api.object("persistentvolumeclaims", claim);
+    claim.unwrap_or_default()["metadata"]["annotations"].clone()
 }
 
 #[tokio::test(start_paused = true)]

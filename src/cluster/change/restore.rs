@@ -16,7 +16,6 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::cluster::Cluster;
-use crate::cluster::change::pods::exactly;
 pub(crate) use crate::cluster::change::restore::filler::Filler;
 use crate::cluster::change::restore::filler::filler;
 use crate::cluster::fault::Fault;
@@ -42,6 +41,12 @@ pub(crate) enum Prepared {
     Filled,
     /// One of which nothing is known.
     Other,
+}
+
+/// The pod that fills, reads or swaps a disk. All runs use the same name for it, so only its uid tells them apart.
+pub(crate) struct HelperPod {
+    pub(crate) uid: String,
+    pub(crate) is_terminating: bool,
 }
 
 impl Cluster {
@@ -117,53 +122,65 @@ impl Cluster {
         Ok(same.map(|pod| filler(&pod)))
     }
 
-    /// Deletes the pod of this uid at once: it must have done its work.
+    /// Deletes the helper pod if it has this uid. A pod that has finished its work gets no grace period.
     ///
     /// # Errors
-    /// Any fault but that it is gone.
-    pub(crate) async fn remove_filler(&self, ensemble: &Ensemble, uid: &str) -> Result<(), Fault> {
-        let only = Preconditions {
-            uid: Some(uid.to_owned()),
-            resource_version: None,
+    /// Any fault, except that the pod is gone or has been replaced.
+    pub(crate) async fn delete_helper_pod(
+        &self,
+        name: &EnsembleName,
+        uid: &str,
+        has_finished: bool,
+    ) -> Result<(), Fault> {
+        let params = DeleteParams {
+            grace_period_seconds: has_finished.then_some(0),
+            preconditions: Some(Preconditions {
+                uid: Some(uid.to_owned()),
+                resource_version: None,
+            }),
+            ..DeleteParams::background()
         };
-        let params = DeleteParams::background()
-            .grace_period(0)
-            .preconditions(only);
-        match self
-            .delete_exactly::<Pod>(&pod_name(&ensemble.name), &params)
-            .await
-        {
+        match self.delete_exactly::<Pod>(&pod_name(name), &params).await {
             Err(fault) if !fault.is_stale() => Err(fault),
             _ => Ok(()),
         }
     }
 
-    /// Has the pod go that this or an earlier run made; true once there is none.
+    /// The helper pod of any run. A pod of the same name that the plugin did not create does not count.
     ///
     /// # Errors
-    /// Any other fault.
-    pub(crate) async fn end_filling(&self, ensemble: &Ensemble) -> Result<bool, Fault> {
-        let name = pod_name(&ensemble.name);
-        let pod: Option<Pod> = self.get(&name).await?;
+    /// Any fault.
+    pub(crate) async fn helper_pod(&self, name: &EnsembleName) -> Result<Option<HelperPod>, Fault> {
+        let pod: Option<Pod> = self.get(&pod_name(name)).await?;
         let ours = |pod: &Pod| {
             pod.labels()
                 .get(labels::MANAGED_BY)
                 .is_some_and(|it| it == labels::MANAGER)
         };
-        let Some(pod) = pod.filter(ours) else {
-            return Ok(true);
+        Ok(pod.filter(ours).map(|pod| HelperPod {
+            uid: pod.uid().unwrap_or_default(),
+            is_terminating: pod.metadata.deletion_timestamp.is_some(),
+        }))
+    }
+
+    /// Deletes the helper pod if it keeps the claim of an unfinished restore from being deleted. No run owns such a claim.
+    ///
+    /// # Errors
+    /// Any fault.
+    pub(crate) async fn release_deleted_claim(&self, name: &EnsembleName) -> Result<(), Fault> {
+        // The pod is read first, so that it cannot belong to a claim that is created later.
+        let Some(pod) = self.helper_pod(name).await? else {
+            return Ok(());
         };
-        if pod.metadata.deletion_timestamp.is_some() {
-            return Ok(false);
+        let is_abandoned = |claim: PersistentVolumeClaim| {
+            claim.metadata.deletion_timestamp.is_some()
+                && claim.annotations().contains_key(labels::RESTORING)
+        };
+        let claim = self.get(&name.claim(ServerId::any(1))).await?;
+        if !pod.is_terminating && claim.is_some_and(is_abandoned) {
+            self.delete_helper_pod(name, &pod.uid, false).await?;
         }
-        let params = exactly(
-            &pod.uid().unwrap_or_default(),
-            &pod.resource_version().unwrap_or_default(),
-        );
-        match self.delete_exactly::<Pod>(&name, &params).await {
-            Err(fault) if !fault.is_stale() => Err(fault),
-            _ => Ok(false),
-        }
+        Ok(())
     }
 
     /// The UUID on the first disk, if that is as desired, was filled with the data of this mark, and `create` has not begun

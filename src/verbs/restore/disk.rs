@@ -20,10 +20,11 @@ pub(super) async fn disk(fill: &Fill<'_>, uuid: &str) -> Result<String, Error> {
     };
     let disk = claim.metadata.name.clone().unwrap_or_default();
     is_free(context, name, &disk).await?;
-    // What an earlier run left holds its disk.
-    fill.end().await?;
     let prepare = || async {
         let prepared = context.cluster.prepare_disk(&claim).await?;
+        if prepared == Prepared::Changes {
+            context.cluster.release_deleted_claim(name).await?;
+        }
         Ok::<_, Error>(Some(prepared).filter(|it| *it != Prepared::Changes))
     };
     let prepared = poll::until(fill.left(), prepare).await.map_err(again)?;
@@ -43,7 +44,16 @@ pub(super) async fn disk(fill: &Fill<'_>, uuid: &str) -> Result<String, Error> {
         }
         Prepared::Differs => {
             let why = format!("its disk {disk} was begun with another size or StorageClass");
-            Err(refused(name, &why).hint(format!(
+            let mut error = refused(name, &why);
+            // The pod may belong to a restore that is still running, so deleting it is left to the user.
+            if context.cluster.helper_pod(name).await?.is_some() {
+                let pod =
+                    context.in_namespace(&format!("kubectl delete pod {}", name.restoring_pod()));
+                error = error.hint(format!(
+                    "if no other restore is running, first delete the pod that uses the disk: {pod}"
+                ));
+            }
+            Err(error.hint(format!(
                 "delete it, and run the same command again: {delete}"
             )))
         }

@@ -1,5 +1,7 @@
-//! Runs a pod that fills a disk, reads it, or swaps its data, and sees it out. Must not know what the data is.
-//! Longer than 300 lines, as every step waits on the same pod.
+//! Runs the helper pod that fills a disk, reads it, or swaps its data.
+//!
+//! All runs use the same name for that pod, and any run may stall while another takes over. A run therefore deletes a pod only by
+//! its uid, and only if it created the pod or still owned the disks after it saw the pod.
 
 use std::cell::RefCell;
 use std::fs::File;
@@ -19,8 +21,11 @@ use crate::cluster::change::restore::Filler;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::stream::Stream;
 use crate::engine::Context;
+use crate::engine::turn::Taken;
+use crate::engine::turn::overtaken;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
+use crate::ensemble::change::Verb;
 use crate::ensemble::observed::trouble::admission::is_refused_user;
 use crate::error::Error;
 use crate::error::Kind;
@@ -47,26 +52,73 @@ const SOON: Duration = Duration::from_secs(4);
 /// After how much is said how far it is.
 const OFTEN: u64 = 16 << 20;
 
+/// What gives a run the right to work on the disks.
+#[derive(Clone, Copy)]
+pub(super) enum Ownership<'a> {
+    /// The ensemble exists, and this change is announced.
+    Change(&'a Taken<'a>),
+    /// The ensemble does not exist yet, and its first claim is marked with this UUID.
+    Claim(&'a str),
+}
+
 /// A disk that is filled.
 pub(super) struct Fill<'a> {
     pub(super) context: &'a Context<'a>,
     pub(super) ensemble: &'a Ensemble,
     /// When it must be done.
-    pub(super) until: Instant,
+    until: Instant,
+    ownership: Ownership<'a>,
+    /// The uid of the last pod that this run created.
+    created: RefCell<Option<String>>,
 }
 
-impl Fill<'_> {
-    /// Fills it, if it `is_ours` still once the pod runs: that may have been made late, and touches nothing before.
-    pub(super) async fn run(
-        &self,
-        filling: &Filling<'_>,
-        is_ours: impl Future<Output = Result<(), Error>>,
-        mut data: &File,
-    ) -> Result<(), Error> {
+impl<'a> Fill<'a> {
+    pub(super) fn new(
+        context: &'a Context<'a>,
+        ensemble: &'a Ensemble,
+        ownership: Ownership<'a>,
+        timeout: Duration,
+    ) -> Self {
+        Self {
+            context,
+            ensemble,
+            until: Instant::now() + timeout,
+            ownership,
+            created: RefCell::default(),
+        }
+    }
+
+    /// Fails if another command has taken over. This run's pod is then deleted, as it would keep a disk from that command.
+    pub(super) async fn check_ownership(&self) -> Result<(), Error> {
+        let (cluster, name) = (self.context.cluster, &self.ensemble.name);
+        let error = match self.ownership {
+            Ownership::Change(taken) => match cluster.hold(taken.held(&taken.id())).await {
+                Err(fault) if fault.is_stale() => {
+                    let is_repair = taken.change().aim.verb == Verb::Quorum;
+                    let what = if is_repair { "repair" } else { "restore" };
+                    overtaken(self.context, name, what).await
+                }
+                held => return Ok(held?),
+            },
+            Ownership::Claim(uuid) => {
+                let claim = name.claim(ServerId::any(1));
+                if cluster.is_taken(&claim, uuid).await? {
+                    return Ok(());
+                }
+                taken_over(&claim)
+            }
+        };
+        if let Some(uid) = self.created.take() {
+            drop(cluster.delete_helper_pod(name, &uid, false).await);
+        }
+        Err(error)
+    }
+
+    /// Fills the first disk. The pod touches nothing until the data is sent, so it does no harm if it was created late.
+    pub(super) async fn run(&self, filling: &Filling<'_>, mut data: &File) -> Result<(), Error> {
         let pod = self.begin(restore::pod(self.ensemble, filling)).await?;
         let say = self.telling(ServerId::any(1));
         let mut stream = self.open(&pod, ServerId::any(1), &say).await?;
-        is_ours.await?;
         let sent = async {
             data.rewind()?;
             stream.write_all(restore::GO).await?;
@@ -91,6 +143,7 @@ impl Fill<'_> {
         // Why it could not be sent, the pod knows better.
         let broken = !matches!(sent, Ok(Ok(())));
         tokio::select! {
+            biased;
             true = says(&mut stream, filling.uuid.as_bytes()) => {}
             ended = self.succeeds(&pod, broken, &say) => ended?,
         }
@@ -125,9 +178,18 @@ impl Fill<'_> {
 
     /// Makes the pod, after one that an earlier run left is gone; gives its uid.
     async fn begin(&self, pod: Option<Pod>) -> Result<String, Error> {
-        self.end().await?;
+        let (cluster, name) = (self.context.cluster, &self.ensemble.name);
         let pod = pod.ok_or_else(|| self.failed("the ensemble has no server"))?;
-        let made = self.context.cluster.begin_filling(&pod).await;
+        let made = loop {
+            self.end().await?;
+            match cluster.begin_filling(&pod).await {
+                // Another run created its pod in between. Whichever run owns the disks goes on.
+                Err(fault)
+                    if fault.is_already_exists() && cluster.helper_pod(name).await?.is_some() => {}
+                made => break made,
+            }
+        };
+        self.created.replace(made.as_ref().ok().cloned());
         made.map_err(|fault| {
             if is_refused_user(&fault.to_string()) {
                 let hint =
@@ -151,7 +213,7 @@ impl Fill<'_> {
         }
     }
 
-    /// Waits until the pod listens.
+    /// Waits until the pod listens. A port-forward goes by name, so ownership is checked once the connection is open.
     async fn open(
         &self,
         uid: &str,
@@ -163,6 +225,7 @@ impl Fill<'_> {
             hurry(&pace, began);
             match self.filler(uid).await? {
                 Filler::Waits(why) => {
+                    self.check_ownership().await?;
                     if why.contains(UNBOUND) {
                         Box::pin(self.has_storage_class(id)).await?;
                     }
@@ -174,9 +237,11 @@ impl Fill<'_> {
             }
             Ok(None)
         };
-        poll::until_at(&pace, self.left(), listens)
+        let stream = poll::until_at(&pace, self.left(), listens)
             .await
-            .map_err(again)
+            .map_err(again)?;
+        self.check_ownership().await?;
+        Ok(stream)
     }
 
     /// Fails if the StorageClass of this server's claim does not exist, as no volume will come then.
@@ -205,7 +270,10 @@ impl Fill<'_> {
                 Filler::Done => return Ok(Some(())),
                 Filler::Failed(why) => return Err(self.failed(&why)),
                 _ if broken => return Err(self.failed("the connection to it was lost")),
-                Filler::Waits(why) => say(format!("waiting for its pod: {why}")),
+                Filler::Waits(why) => {
+                    self.check_ownership().await?;
+                    say(format!("waiting for its pod: {why}"));
+                }
                 Filler::Runs => {}
             }
             Ok(None)
@@ -218,7 +286,7 @@ impl Fill<'_> {
         let removed = || async {
             self.context
                 .cluster
-                .remove_filler(self.ensemble, uid)
+                .delete_helper_pod(&self.ensemble.name, uid, true)
                 .await?;
             Ok(Some(()))
         };
@@ -228,10 +296,26 @@ impl Fill<'_> {
     /// Has the pod go, and waits until it is gone: only then can another one have the disk.
     pub(super) async fn end(&self) -> Result<(), Error> {
         let gone = || async {
-            let gone = self.context.cluster.end_filling(self.ensemble).await?;
+            let gone = self.delete_pod().await?;
             Ok(gone.then_some(()))
         };
         poll::until(self.left(), gone).await.map_err(again)
+    }
+
+    /// Deletes the pod of this run, or one that an earlier run left, without waiting. Returns true if there was none.
+    pub(super) async fn delete_pod(&self) -> Result<bool, Error> {
+        let (cluster, name) = (self.context.cluster, &self.ensemble.name);
+        let Some(pod) = cluster.helper_pod(name).await? else {
+            return Ok(true);
+        };
+        // A later run takes ownership before it creates a pod, so a pod that was seen before this check is not that run's.
+        if self.created.borrow().as_ref() != Some(&pod.uid) {
+            self.check_ownership().await?;
+        }
+        if !pod.is_terminating {
+            cluster.delete_helper_pod(name, &pod.uid, false).await?;
+        }
+        Ok(false)
     }
 
     /// How much time is left.

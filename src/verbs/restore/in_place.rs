@@ -5,7 +5,6 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use futures::future::LocalBoxFuture;
-use tokio::time::Instant;
 
 use crate::cluster::change::announce::Relied;
 use crate::engine::Context;
@@ -32,6 +31,7 @@ use crate::plan::seed::only_starts;
 use crate::rights::need::Need;
 use crate::verbs::restore::before;
 use crate::verbs::restore::fill::Fill;
+use crate::verbs::restore::fill::Ownership;
 use crate::verbs::restore::fit;
 use crate::verbs::restore::seeding::Seeding;
 use crate::verbs::restore::seeding::hand_over;
@@ -143,7 +143,7 @@ impl InPlace<'_> {
             .map(|(_, it)| it.zxid.epoch())
             .max()
             .unwrap_or(0);
-        let fill = &self.fill(seen)?;
+        let fill = &self.fill(seen, taken)?;
         taken.begins();
         let seeded = Seeding {
             folder: &self.flags.save_to,
@@ -155,24 +155,26 @@ impl InPlace<'_> {
         }
         .run()
         .await;
-        let cluster = self.context.cluster;
-        if seeded.is_err() {
+        let Err(error) = seeded else {
+            return seeded;
+        };
+        let tidy_up = async {
             // A pod that waits would keep its disk from the server. The next run removes it, too.
-            let end = async {
-                cluster.hold(taken.held(&taken.id())).await?;
-                cluster.end_filling(fill.ensemble).await
-            };
-            drop(tokio::time::timeout(FAREWELL, end).await);
-        }
-        seeded.map_err(|error| self.with_ways_on(error, &taken.change()))
+            drop(fill.delete_pod().await);
+            let id = taken.id();
+            self.context.cluster.has_ended(Some(taken.held(&id))).await
+        };
+        let is_overtaken = tokio::time::timeout(FAREWELL, tidy_up).await == Ok(true);
+        Err(self.with_ways_on(error, &taken.change(), is_overtaken))
     }
 
-    fn with_ways_on(&self, mut error: Error, change: &Change) -> Error {
+    fn with_ways_on(&self, mut error: Error, change: &Change, is_overtaken: bool) -> Error {
         error.hints.retain(|it| !RUN_AGAIN.starts_with(it));
         if error.kind != Kind::Refused {
             error = error.hint(RUN_AGAIN);
         }
-        if change.seeded.is_some() {
+        // After another command has taken over, --undo would give up that command's work.
+        if change.seeded.is_some() || is_overtaken {
             return error;
         }
         if change.aim.verb == Verb::Quorum && error.kind == Kind::Deadline {
@@ -266,17 +268,24 @@ impl InPlace<'_> {
         }
         // Another restore may end before the servers are started: its data has another UUID.
         let old = context.cluster.found(name).await?.site().uuid();
-        self.fill(&seen)?.end().await?;
-        hand_over(&Taken::new(context, name, change, true)).await?;
+        let taken = Taken::new(context, name, change, true);
+        if context.cluster.helper_pod(name).await?.is_some() {
+            // The restore may still be running. It loses its turn before it loses its pod.
+            taken.becomes(taken.change()).await?;
+            self.fill(&seen, &taken)?.end().await?;
+        }
+        hand_over(&taken).await?;
         self.start(old).await
     }
 
-    fn fill<'a>(&'a self, seen: &'a Observed) -> Result<Fill<'a>, Error> {
-        Ok(Fill {
-            context: self.context,
-            ensemble: intent(seen)?,
-            until: Instant::now() + self.timeout,
-        })
+    fn fill<'a>(&'a self, seen: &'a Observed, taken: &'a Taken<'a>) -> Result<Fill<'a>, Error> {
+        let ownership = Ownership::Change(taken);
+        Ok(Fill::new(
+            self.context,
+            intent(seen)?,
+            ownership,
+            self.timeout,
+        ))
     }
 
     async fn start(&self, uuid: Option<String>) -> Result<Exit, Error> {

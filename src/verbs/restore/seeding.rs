@@ -9,7 +9,6 @@ use crate::cluster::change::restore::site::Found;
 use crate::cluster::server::asking::Asking;
 use crate::engine::identity::new_uuid;
 use crate::engine::turn::Taken;
-use crate::engine::turn::overtaken;
 use crate::ensemble::change::Aim;
 use crate::ensemble::change::Change;
 use crate::ensemble::change::Seeded;
@@ -70,7 +69,7 @@ impl Seeding<'_> {
         let mut last = None;
         loop {
             let found = context.cluster.found(&ensemble.name).await?;
-            self.hold().await?;
+            self.fill.check_ownership().await?;
             let next = seed::next(&self.taken.change(), &found.site(), &self.data);
             if last.replace(next.clone()).as_ref() == Some(&next) {
                 tokio::time::sleep(AGAIN).await;
@@ -91,7 +90,8 @@ impl Seeding<'_> {
                 self.data = Data::Unread;
                 unless_stale(cluster.remove_all(&found.sets).await)?;
             }
-            Next::Wait(_) => {}
+            // The pod of an earlier run may have been created late, and would keep its disk from being deleted or mounted.
+            Next::Wait(_) => self.fill.end().await?,
             Next::Read(ids) if change.aim.verb == Verb::Quorum => {
                 let newest = newest(self.fill, ids, self.folder).await?;
                 (self.source, self.epoch, self.data) =
@@ -115,10 +115,15 @@ impl Seeding<'_> {
             }
             Next::Swap(seeded) => {
                 self.fill.swap(&seeded.uuid).await?;
-                cluster.mark_seeded(found, &seeded.uuid).await?;
+                cluster
+                    .mark_seeded(found, self.fill.ensemble, &seeded.uuid)
+                    .await?;
             }
             Next::Fence(uuid) => unless_stale(cluster.renew_identity(found, uuid).await)?,
-            Next::Start(_) => hand_over(self.taken).await?,
+            Next::Start(_) => {
+                self.fill.end().await?;
+                hand_over(self.taken).await?;
+            }
         }
         Ok(())
     }
@@ -131,20 +136,8 @@ impl Seeding<'_> {
         let (aim, uuid) = (change.aim.clone(), new_uuid()?);
         change.seeded.iter_mut().for_each(|it| it.disk.clear());
         self.taken.becomes(change).await?;
-        source
-            .send(self.fill, &uuid, Some(self.epoch), self.hold())
-            .await?;
+        source.send(self.fill, &uuid, Some(self.epoch)).await?;
         Ok(Data::Sent(Seeded { aim, disk, uuid }))
-    }
-
-    async fn hold(&self) -> Result<(), Error> {
-        let (context, id) = (self.fill.context, self.taken.id());
-        match context.cluster.hold(self.taken.held(&id)).await {
-            Err(fault) if fault.is_stale() => {
-                Err(overtaken(context, &self.fill.ensemble.name, "restore").await)
-            }
-            held => Ok(held?),
-        }
     }
 }
 

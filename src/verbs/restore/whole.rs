@@ -4,8 +4,6 @@ use std::collections::BTreeMap;
 use std::fs::File;
 use std::time::Duration;
 
-use tokio::time::Instant;
-
 use crate::backup::archive::Backup;
 use crate::backup::checksum;
 use crate::backup::error::ReadError;
@@ -28,6 +26,7 @@ use crate::ui::Ui;
 use crate::verbs::restore::disk::disk;
 use crate::verbs::restore::disk::is_free;
 use crate::verbs::restore::fill::Fill;
+use crate::verbs::restore::fill::Ownership;
 use crate::verbs::restore::fill::again;
 use crate::verbs::restore::fill::taken_over;
 use crate::view::backup::BackupView;
@@ -129,7 +128,6 @@ impl Unpacked {
         fill: &Fill<'_>,
         uuid: &str,
         beside: Option<u32>,
-        is_ours: impl Future<Output = Result<(), Error>>,
     ) -> Result<(), Error> {
         let filling = Filling {
             uuid,
@@ -139,7 +137,7 @@ impl Unpacked {
             size: self.file.size,
             sha256: &self.file.sha256,
         };
-        Box::pin(fill.run(&filling, is_ours, &self.snapshot)).await
+        Box::pin(fill.run(&filling, &self.snapshot)).await
     }
 
     /// Makes the disk, fills it, and marks it. Gives the new ensemble's UUID.
@@ -149,18 +147,10 @@ impl Unpacked {
         ensemble: &Ensemble,
         timeout: Duration,
     ) -> Result<String, Error> {
-        let fill = Fill {
-            context,
-            ensemble,
-            until: Instant::now() + timeout,
-        };
         let uuid = new_uuid()?;
+        let fill = Fill::new(context, ensemble, Ownership::Claim(&uuid), timeout);
         let claim = disk(&fill, &uuid).await?;
-        let is_ours = async {
-            let is_taken = context.cluster.is_taken(&claim, &uuid).await?;
-            is_taken.then_some(()).ok_or_else(|| taken_over(&claim))
-        };
-        self.send(&fill, &uuid, None, is_ours).await?;
+        self.send(&fill, &uuid, None).await?;
         // A `create` that began before the disk was there did not see it.
         is_free(context, &ensemble.name, &claim).await?;
         let mark = || async {

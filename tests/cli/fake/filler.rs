@@ -70,9 +70,9 @@ pub(crate) async fn serve(stream: &mut DuplexStream, zoo: &Zoo) {
     let _ = stream.write_all(last.as_bytes()).await;
 }
 
-/// A pod as the API server shows it.
+/// A pod as the API server shows it. A pod that a test has given a phase keeps its status.
 pub(crate) fn seen(pod: &mut Value, zoo: &Zoo) -> Value {
-    if pod["spec"]["containers"][0]["name"] == "restore" {
+    if pod["spec"]["containers"][0]["name"] == "restore" && pod["status"]["phase"].is_null() {
         let name = pod["metadata"]["name"].as_str().unwrap_or_default();
         let filled = zoo.times_asked(&format!("{name} filled"));
         let before = pod

@@ -59,10 +59,10 @@ impl Store {
 
     /// A pod is gone, and with it the disk that only waited for that; its controller makes the next one.
     pub(crate) fn gone(&mut self, key: &Key) {
-        self.objects.remove(key);
-        let claim = claim_of(key);
+        let pod = self.objects.remove(key).unwrap_or_default();
+        let claim = claim_of(key, &pod);
         let ends = |object: &Value| !object["metadata"]["deletionTimestamp"].is_null();
-        if self.objects.get(&claim).is_some_and(ends) {
+        if self.objects.get(&claim).is_some_and(ends) && !self.is_used(&claim) {
             self.objects.remove(&claim);
         }
         Controllers::run(self, key);
@@ -103,8 +103,8 @@ impl Store {
     }
 
     fn is_used(&self, claim: &Key) -> bool {
-        let pods = self.objects.keys().filter(|key| key.0 == "pods");
-        pods.into_iter().any(|pod| claim_of(pod) == *claim)
+        let mut pods = self.objects.iter().filter(|(key, _)| key.0 == "pods");
+        pods.any(|(key, pod)| claim_of(key, pod) == *claim)
     }
 
     /// What a budget says that does not let this pod go.
@@ -131,9 +131,10 @@ impl Store {
     }
 }
 
-/// The disk of a StatefulSet's pod.
-fn claim_of((_, namespace, pod): &Key) -> Key {
-    let claim = format!("data-{pod}");
+/// The claim that a pod names, or else the one that its StatefulSet gives it.
+fn claim_of((_, namespace, name): &Key, pod: &Value) -> Key {
+    let named = pod["spec"]["volumes"][0]["persistentVolumeClaim"]["claimName"].as_str();
+    let claim = named.map_or_else(|| format!("data-{name}"), str::to_owned);
     (
         "persistentvolumeclaims".to_owned(),
         namespace.clone(),

@@ -95,11 +95,19 @@ impl Cluster {
         Ok(())
     }
 
-    /// Marks the first disk as the only voter's of this UUID, unless it has changed.
-    pub(crate) async fn mark_seeded(&self, found: &Found, uuid: &str) -> Result<(), Fault> {
+    /// Marks the first disk as the only voter's of this UUID, unless it has changed. The disk may be new, so it also gets the
+    /// intent, which `create` needs if the ensemble is deleted before its servers have started.
+    pub(crate) async fn mark_seeded(
+        &self,
+        found: &Found,
+        ensemble: &Ensemble,
+        uuid: &str,
+    ) -> Result<(), Fault> {
         if let Some(claim) = found.claims.get(&ServerId::any(1)) {
-            self.annotate(claim, &json!({labels::FOUNDED: uuid, labels::VOTERS: "1"}))
-                .await?;
+            let intent = serde_json::to_string(ensemble);
+            let intent = intent.map_err(|error| Fault::Answer(error.to_string()))?;
+            let marks = json!({labels::FOUNDED: uuid, labels::VOTERS: "1", labels::INTENT: intent});
+            self.annotate(claim, &marks).await?;
         }
         Ok(())
     }
