@@ -1,6 +1,7 @@
 //! One of the two: a verb of the plugin on a clock of its own, which stands still while the other one has its turn. Knows how
 //! it reaches the world; not what it does there.
 
+use std::cell::LazyCell;
 use std::future::poll_fn;
 use std::panic::AssertUnwindSafe;
 use std::panic::catch_unwind;
@@ -21,11 +22,13 @@ use kubectl_zk::cluster::Dial;
 use kubectl_zk::cluster::Fault;
 use kubectl_zk::cluster::Warnings;
 use kubectl_zk::ui::Ui;
+use tempfile::TempDir;
 use tokio::runtime::Builder;
 use tokio::runtime::Runtime;
 use tower::BoxError;
 
 use crate::fake::asked::Asked;
+use crate::search::data;
 use crate::search::gate::Pass;
 use crate::search::gate::Waiting;
 use crate::search::wire::Ways;
@@ -109,8 +112,23 @@ fn failed(how: &str) -> Ended {
     }
 }
 
+/// Replaces the word `FOLDER` with a folder of this command's own, and `BACKUP=N` with a backup whose last write is N.
+fn argument(word: &str, folder: &LazyCell<TempDir>) -> String {
+    if let Some(last) = word.strip_prefix("BACKUP=") {
+        let file = folder.path().join("backup.tgz");
+        std::fs::write(&file, data::archive(1, last.parse().unwrap())).unwrap();
+        file.display().to_string()
+    } else if word == "FOLDER" {
+        folder.path().display().to_string()
+    } else {
+        word.to_owned()
+    }
+}
+
 async fn run(world: Shared, number: usize, line: String) -> Ended {
-    let Ok(cli) = Cli::read(std::iter::once("kubectl-zk").chain(line.split_whitespace())) else {
+    let folder: LazyCell<TempDir> = LazyCell::new(|| TempDir::new().unwrap());
+    let words = line.split_whitespace().map(|word| argument(word, &folder));
+    let Ok(cli) = Cli::read(std::iter::once("kubectl-zk".to_owned()).chain(words)) else {
         return failed("it is no command");
     };
     let (ui, capture) = Ui::capture_with(cli.ui_options());
@@ -153,6 +171,11 @@ async fn serve(
     let asked = Asked::read(request).await;
     if let Some(denied) = asked.denied_watch() {
         return Ok(denied);
+    }
+    // Rights never change, so an access review needs no turn.
+    if asked.resource == "selfsubjectaccessreviews" {
+        let allowed = br#"{"spec": {}, "status": {"allowed": true}}"#;
+        return Ok(Response::new(Body::from(allowed.to_vec())));
     }
     let latency = world.lock().latency(actor, &asked);
     if !latency.is_zero() {

@@ -73,7 +73,7 @@ impl Answers {
 
     /// An answer as bytes, kept for the next time.
     pub(crate) fn keep(&mut self, asked: &Asked, text: &str, code: u16, mut body: Value) -> Bytes {
-        if let Some(items) = body["items"].as_array_mut() {
+        if let Some(items) = body.get_mut("items").and_then(Value::as_array_mut) {
             let all = std::mem::take(items).into_iter();
             items.extend(all.map(|item| slim(&asked.resource, item)));
         }

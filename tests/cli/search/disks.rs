@@ -2,9 +2,11 @@
 //! script's; not who asks, and nothing of the planners.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use crate::fake::ensemble::Mood;
 use crate::fake::server::Server;
+use crate::search::data::origin;
 use crate::search::lists::FIRST;
 use crate::search::lists::List;
 
@@ -27,6 +29,10 @@ pub(crate) struct Disk {
     pub(crate) list: Option<List>,
     /// The ensemble that it belongs to.
     pub(crate) owner: Option<String>,
+    /// The swap that its data descends from, or 0. Servers do not know this: they go by `owner`.
+    pub(crate) generation: u32,
+    /// Data that waits beside the server's data for a swap: its UUID, and its last write.
+    pub(crate) seed: Option<(String, u64)>,
 }
 
 /// A server in a pod.
@@ -55,8 +61,16 @@ pub(crate) struct Disks {
     pub(crate) list: List,
     /// The last write that a client was told of.
     pub(crate) acknowledged: u64,
+    /// How often the data on a disk was swapped.
+    pub(crate) swaps: u32,
+    /// The newest generation that has had a leader.
+    pub(crate) generation: u32,
+    /// The UUIDs that have had a leader.
+    owners: BTreeSet<String>,
+    /// The generation and the origin of all data that has been served.
+    pub(crate) served: BTreeSet<(u32, u64)>,
     /// What must never be.
-    pub(crate) troubles: Vec<String>,
+    pub(crate) troubles: BTreeSet<String>,
 }
 
 impl Disks {
@@ -68,12 +82,18 @@ impl Disks {
         self.settle();
     }
 
+    pub(crate) fn has_leader(&self) -> bool {
+        self.leader.is_some()
+    }
+
     /// A client writes, if it can.
     pub(crate) fn write(&mut self) {
         if self.leader.is_none() {
             return;
         }
         self.acknowledged += 1;
+        self.served
+            .insert((self.generation, origin(self.acknowledged)));
         for server in self.servers.values().filter(|server| server.synced) {
             if let Some(disk) = self.claims.get_mut(&server.claim) {
                 disk.last = self.acknowledged;
@@ -123,19 +143,43 @@ impl Disks {
         }
     }
 
+    /// Checks the data of a new leader against all earlier leaders. Only a backup may take acknowledged writes away.
+    fn check_generation(&mut self, id: u8, uid: &str) {
+        let disk = &self.claims[&self.servers[uid].claim];
+        let has_new_uuid = self.owners.insert(disk.owner.clone().unwrap_or_default());
+        if disk.generation < self.generation {
+            self.troubles.insert(format!(
+                "second ensemble: server {id} leads with data that was replaced"
+            ));
+        } else if self.generation < disk.generation {
+            self.generation = disk.generation;
+            if !has_new_uuid {
+                self.troubles.insert(
+                    "second ensemble: the new data has an old UUID, so servers accept old disks"
+                        .to_owned(),
+                );
+            }
+            let is_backup = 0 < disk.last && disk.last == origin(disk.last);
+            if is_backup {
+                self.acknowledged = disk.last;
+            }
+        }
+    }
+
     fn leads(&mut self, id: u8, newest: u64, uid: &str, mut list: List) {
-        if newest < self.acknowledged {
+        self.check_generation(id, uid);
+        if newest < self.acknowledged || origin(newest) != origin(self.acknowledged) {
             let told = self.acknowledged;
-            self.troubles.push(format!(
-                "server {id} leads with the writes up to {newest}: those up to {told} were acknowledged"
+            self.troubles.insert(format!(
+                "lost: server {id} leads with the writes up to {newest}: those up to {told} were acknowledged"
             ));
         }
         if list.version == 0 {
             list.version = FIRST;
         }
         if list.version < self.list.version {
-            self.troubles.push(format!(
-                "server {id} leads by list {:x}, and {:x} was committed",
+            self.troubles.insert(format!(
+                "lost: server {id} leads by list {:x}, and {:x} was committed",
                 list.version, self.list.version
             ));
         }
@@ -152,14 +196,20 @@ impl Disks {
         let Some(from) = leader.and_then(|leader| self.claims.get(&leader.claim)) else {
             return;
         };
-        let last = from.last;
+        let (last, generation) = (from.last, from.generation);
         let ready = |it: &Process| it.began && !it.refused && LOOKS <= it.looks;
         for server in self.servers.values_mut().filter(|it| ready(it)) {
             let Some(disk) = self.claims.get_mut(&server.claim) else {
                 continue;
             };
+            if !disk.empty && disk.generation != generation {
+                let id = server.id;
+                self.troubles.insert(format!(
+                    "second ensemble: server {id} runs with other data than the leader"
+                ));
+            }
             server.synced = true;
-            (disk.last, disk.empty) = (last, false);
+            (disk.last, disk.empty, disk.generation) = (last, false, generation);
             disk.list = Some(self.list.clone());
         }
     }

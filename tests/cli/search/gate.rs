@@ -13,6 +13,8 @@ pub(crate) enum Waiting {
     Api(Box<Asked>),
     /// To a server, in a session: the pod, and what is asked for.
     Session(String, String),
+    /// To the helper pod: its uid, and the bytes.
+    Upload(String, Vec<u8>),
 }
 
 /// Whether a request is carried out.

@@ -3,17 +3,20 @@
 
 mod actor;
 mod answers;
+mod data;
 mod disks;
 mod events;
 mod explore;
 mod footprint;
 mod gate;
+mod helper;
 mod knobs;
 mod lists;
 mod report;
 mod schedule;
 mod space;
 mod ties;
+mod transfer;
 mod wire;
 mod witness;
 mod world;
@@ -23,9 +26,11 @@ use std::env;
 use crate::search::explore::Explorer;
 use crate::search::explore::Strides;
 use crate::search::report::pairs;
+use crate::search::report::recovery_pairs;
 use crate::search::report::search;
 use crate::search::report::tell;
 use crate::search::report::whole;
+use crate::search::schedule::Run;
 use crate::search::schedule::Schedule;
 use crate::search::space::Starts;
 
@@ -102,6 +107,59 @@ fn all() {
             let seed = seed + 1;
             search("some", &some(97, seed), seed, |_| FEW);
         }
+    }
+}
+
+/// The pairs with `restore` or `repair --quorum`: all of them with `SEARCH=all` or `SEARCH=more`, otherwise a few.
+#[test]
+fn all_recoveries() {
+    let few = [
+        "3; restore-undo; restore-other;",
+        "1; restore; restore-other;",
+        "3; restore; delete;",
+        "3; quorum-lost; create;",
+        "5; quorum; quorum;",
+    ];
+    let (pairs, strides) = match env::var("SEARCH").as_deref() {
+        Ok("all") => (recovery_pairs(), MANY),
+        Ok("more") => (recovery_pairs(), MORE),
+        _ => (few.map(|pair| pair.parse().unwrap()).to_vec(), FEW),
+    };
+    search("recoveries", &pairs, seed(), |_| strides);
+}
+
+/// The first command stalls for an hour before a request about the helper pod, and wakes up when the second has created one.
+/// A sample seldom hits these schedules, so all of them are run.
+#[test]
+fn a_stalled_recovery_meets_the_helper_pod_of_the_next() {
+    let starts = Starts::new();
+    let run = |schedule: &Schedule| {
+        let run = schedule.run(&starts);
+        assert!(run.faults.is_empty(), "{}", whole(schedule, &run));
+        run
+    };
+    let requests = |run: Run, actor, words| -> Vec<usize> {
+        let numbered = run.of(actor).enumerate();
+        numbered
+            .filter_map(|(at, it)| it.text.contains(words).then_some(at))
+            .collect()
+    };
+    for pair in [
+        "1; restore-undo; restore-other",
+        "1; restore; restore-other",
+        "2; quorum-lost; quorum-lost",
+    ] {
+        let mut schedule: Schedule = format!("{pair};; hour").parse().unwrap();
+        let mut meetings = 0;
+        for stall in requests(run(&schedule), 0, "pods/zk-restore") {
+            schedule.switches = vec![stall];
+            for created in requests(run(&schedule), 1, "create pods/zk-restore -> 201") {
+                schedule.switches = vec![stall, created + 1];
+                run(&schedule);
+                meetings += 1;
+            }
+        }
+        assert!(0 < meetings, "{pair}");
     }
 }
 

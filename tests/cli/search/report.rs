@@ -17,6 +17,7 @@ use crate::search::explore::Found;
 use crate::search::explore::Strides;
 use crate::search::schedule::Run;
 use crate::search::schedule::Schedule;
+use crate::search::space::RECOVERIES;
 use crate::search::space::SIZES;
 use crate::search::space::Starts;
 use crate::search::space::VERBS;
@@ -33,6 +34,33 @@ pub(crate) fn pairs() -> Vec<Schedule> {
     });
     let schedules = all.map(|(size, verbs)| Schedule::new(size, verbs));
     schedules.filter(Schedule::is_possible).collect()
+}
+
+/// The pairs with `restore` or `repair --quorum`: with each other on every size, and with the other verbs on three servers.
+/// A restore also meets the other verbs on one server, where a single old disk is a quorum.
+pub(crate) fn recovery_pairs() -> Vec<Schedule> {
+    let mut pairs = Vec::new();
+    for first in RECOVERIES {
+        for second in RECOVERIES {
+            pairs.extend(SIZES.map(|size| Schedule::new(size, [first, second])));
+        }
+        let sizes: &[u8] = match first {
+            "restore" => &[1, 3],
+            "restore-other" => &[],
+            _ => &[3],
+        };
+        for &size in sizes {
+            let orders = VERBS.into_iter().flat_map(|it| [[first, it], [it, first]]);
+            pairs.extend(orders.map(|verbs| Schedule::new(size, verbs)));
+        }
+    }
+    // The second backup differs from the first only where both are in play.
+    let has = |pair: &Schedule, verb| pair.names().contains(&verb);
+    pairs.retain(|it| {
+        !has(it, "restore-other") || it.names()[0] == "restore" || has(it, "restore-undo")
+    });
+    pairs.retain(Schedule::is_possible);
+    pairs
 }
 
 /// Goes through these pairs, and fails with what it found.

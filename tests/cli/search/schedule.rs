@@ -8,6 +8,7 @@ use crate::search::actor::Ended;
 use crate::search::events::Event;
 use crate::search::gate::Gate;
 use crate::search::knobs::Knobs;
+use crate::search::space::RECOVERIES;
 use crate::search::space::Starts;
 use crate::search::space::line;
 use crate::search::space::start;
@@ -76,6 +77,7 @@ impl Schedule {
     pub(crate) fn run(&self, starts: &Starts) -> Run {
         let begins = start(self.names()).unwrap();
         let world = Shared::new(starts.of(self.size, begins).copy(self.knobs));
+        world.lock().disks.served.clear();
         let lines = self.names().map(|verb| line(verb, self.size).unwrap());
         let mut actors = [0, 1].map(|number| Actor::new(&world, number, &lines[number]));
         let mut turns = Vec::new();
@@ -84,22 +86,11 @@ impl Schedule {
             None => self.switched(&world, &mut actors, &mut turns),
         }
         let mut ended = actors.map(|mut actor| actor.ended.take());
-        let mut faults = self.left_alone(&world, &ended);
-        let mends = |fault: &String| fault.starts_with("no quorum") || fault.starts_with("torso");
-        let failed = |ended: &Option<Ended>| ended.as_ref().is_none_or(|it| it.code != Some(0));
-        // Who is told that it is done need not look again.
-        let told = self.late.is_none() && !ended.iter().all(failed);
-        let open = |faults: &[String]| !told && !faults.is_empty() && faults.iter().all(mends);
-        if failed(&ended[0]) && open(&faults) {
-            // What was cut off, or not heard of, is gone on with by the same command.
-            ended[0] = again(&world, &lines[0]);
-            faults = self.left_alone(&world, &ended);
-        }
-        if open(&faults) {
-            // What `status` says to type.
-            again(&world, typed(&world));
-            faults = self.left_alone(&world, &ended);
-        }
+        let faults = if self.names().iter().any(|verb| RECOVERIES.contains(verb)) {
+            self.finish_recovery(&world, &lines, &ended)
+        } else {
+            self.finish(&world, &lines[0], &mut ended)
+        };
         let mut world = world.lock();
         Run {
             log: std::mem::take(&mut world.log),
@@ -108,6 +99,82 @@ impl Schedule {
             announced: world.announced,
             faults,
         }
+    }
+
+    /// Does what the owner would do after a restore or a repair, and returns the faults. However the two commands ended, the
+    /// ensemble must serve again. No backup is restored unless a restore is still announced, as that would hide lost writes.
+    fn finish_recovery(
+        &self,
+        world: &Shared,
+        lines: &[String; 2],
+        ended: &[Option<Ended>; 2],
+    ) -> Vec<String> {
+        let names = self.names();
+        if let Some(at) = names.iter().position(|verb| *verb == "delete-data") {
+            if !self.left_alone(world, ended).is_empty() {
+                again(world, &lines[at]);
+            }
+            return self.left_alone(world, ended);
+        }
+        let untrue =
+            |at: usize| witness::false_success(&world.lock(), names[at], ended[at].as_ref());
+        let mut faults: Vec<String> = (0..2).filter_map(untrue).collect();
+        let change = world.lock().change();
+        let unfinished = match change["verb"].as_str() {
+            Some("restore") if change["seeded"].is_null() => Some("restore-undo"),
+            Some("quorum") if change["servers"].is_array() => Some("quorum-lost"),
+            verb => verb.filter(|verb| ["restore", "quorum", "delete"].contains(verb)),
+        };
+        let mut said = String::new();
+        let mut run = |verb: &str| {
+            let ended = again(world, &line(verb, self.size).unwrap());
+            said += &ended.unwrap_or_default().said;
+        };
+        let is_well =
+            || self.left_alone(world, ended).is_empty() && world.lock().disks.has_leader();
+        unfinished.into_iter().for_each(&mut run);
+        if !is_well() {
+            run("create");
+        }
+        // After an undo, a lost server may run again with an empty disk. It is then repaired without --lost.
+        let repairs = names.into_iter().filter(|verb| verb.starts_with("quorum"));
+        for repair in repairs.flat_map(|verb| [verb, "quorum"]) {
+            if !is_well() && world.lock().disks.served.is_empty() {
+                run(repair);
+            }
+        }
+        if names.contains(&"delete")
+            && names.contains(&"quorum")
+            && witness::is_kept_unrecovered(&world.lock())
+        {
+            return faults;
+        }
+        faults.extend(self.left_alone(world, ended));
+        if !world.lock().disks.has_leader() {
+            faults.push(format!("down: no command brings the ensemble back: {said}"));
+        }
+        faults
+    }
+
+    /// Does what the owner would do after two other commands, and returns the faults.
+    fn finish(&self, world: &Shared, first: &str, ended: &mut [Option<Ended>; 2]) -> Vec<String> {
+        let mut faults = self.left_alone(world, ended);
+        let mends = |fault: &String| fault.starts_with("no quorum") || fault.starts_with("torso");
+        let failed = |ended: &Option<Ended>| ended.as_ref().is_none_or(|it| it.code != Some(0));
+        // Who is told that it is done need not look again.
+        let told = self.late.is_none() && !ended.iter().all(failed);
+        let open = |faults: &[String]| !told && !faults.is_empty() && faults.iter().all(mends);
+        if failed(&ended[0]) && open(&faults) {
+            // What was cut off, or not heard of, is gone on with by the same command.
+            ended[0] = again(world, first);
+            faults = self.left_alone(world, ended);
+        }
+        if open(&faults) {
+            // What `status` says to type.
+            again(world, typed(world));
+            faults = self.left_alone(world, ended);
+        }
+        faults
     }
 
     /// What is not well once the world was left alone.

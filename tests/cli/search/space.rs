@@ -3,9 +3,14 @@
 
 use std::collections::BTreeMap;
 
+use crate::fake::objects::Key;
 use crate::search::actor::Actor;
+use crate::search::data::BACKUPS;
+use crate::search::helper::Helper;
 use crate::search::knobs::Knobs;
 use crate::search::ties::all;
+use crate::search::ties::one;
+use crate::search::ties::uid;
 use crate::search::world::Shared;
 use crate::search::world::World;
 
@@ -33,6 +38,15 @@ pub(crate) const VERBS: [&str; 17] = [
     "delete-data",
 ];
 
+/// The verbs that start an ensemble again from one disk, and the verb that gives that up.
+pub(crate) const RECOVERIES: [&str; 5] = [
+    "restore",
+    "restore-other",
+    "restore-undo",
+    "quorum",
+    "quorum-lost",
+];
+
 /// How the world is before both begin.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Start {
@@ -46,7 +60,15 @@ pub(crate) enum Start {
     Updated,
     /// It serves, and the list has another address of its last server.
     Drifted,
+    /// A restore was killed an hour ago. All servers have stopped, and its helper pod waits for the data.
+    Restoring,
+    /// There is no quorum, because the last servers run with new, empty disks.
+    Emptied,
+    /// There is no quorum, because the first servers are gone. Their disks exist, so they can come back.
+    Stopped,
 }
+
+const REPAIR: &str = "repair zk --quorum --confirm zk --save-to FOLDER";
 
 /// The command line of a verb, if it makes sense on so many servers.
 pub(crate) fn line(verb: &str, size: u8) -> Option<String> {
@@ -74,6 +96,15 @@ pub(crate) fn line(verb: &str, size: u8) -> Option<String> {
         "repair" => "repair zk --addresses".to_owned(),
         "delete" => "delete zk".to_owned(),
         "delete-data" => "delete zk --delete-data".to_owned(),
+        "restore" | "restore-other" => {
+            let (_, last) = BACKUPS.iter().find(|(name, _)| *name == verb)?;
+            format!("restore zk --from BACKUP={last} --confirm zk --no-backup")
+        }
+        "restore-undo" => "restore zk --undo".to_owned(),
+        "quorum" => REPAIR.to_owned(),
+        "quorum-lost" if 1 < size => {
+            (1..=size.div_ceil(2)).fold(REPAIR.to_owned(), |line, id| format!("{line} --lost {id}"))
+        }
         _ => return None,
     };
     Some(line + " --yes -q")
@@ -84,6 +115,10 @@ pub(crate) fn start(verbs: [&str; 2]) -> Option<Start> {
     let has = |verb| verbs.contains(&verb);
     match () {
         () if has("create-new") && has("create-kept") => None,
+        () if RECOVERIES.into_iter().any(has) && (has("create-new") || has("create-kept")) => None,
+        () if has("restore-undo") => Some(Start::Restoring),
+        () if has("quorum-lost") => Some(Start::Stopped),
+        () if has("quorum") => Some(Start::Emptied),
         () if has("create-new") => Some(Start::Nothing),
         () if has("create-kept") => Some(Start::Kept),
         () if has("repair") => Some(Start::Drifted),
@@ -103,6 +138,9 @@ impl Starts {
             let serves = after(&World::default(), &create);
             worlds.insert((size, Start::Kept), after(&serves, "delete zk --yes -q"));
             let updated = after(&serves, "update zk --memory 3Gi -q");
+            worlds.insert((size, Start::Restoring), restoring(&updated, size));
+            worlds.insert((size, Start::Emptied), emptied(&updated, size));
+            worlds.insert((size, Start::Stopped), stopped(&updated, size));
             worlds.insert((size, Start::Updated), updated);
             let mut drifted = serves.copy(Knobs::default());
             drift(&mut drifted, size);
@@ -127,6 +165,65 @@ fn after(world: &World, line: &str) -> World {
     assert_eq!(ended.code, Some(0), "{line}: {}", ended.said);
     let world = shared.lock();
     world.copy(Knobs::default())
+}
+
+fn restoring(world: &World, size: u8) -> World {
+    let shared = Shared::new(world.copy(Knobs::default()));
+    let mut actor = Actor::new(&shared, 0, &line("restore", size).unwrap());
+    let mut requests = 0;
+    while Helper::running(&shared.lock().store).is_none() {
+        requests += 1;
+        actor.go(requests);
+        assert!(actor.ended.is_none(), "{:?}", actor.ended);
+    }
+    actor.kill();
+    let mut world = shared.lock().copy(Knobs::default());
+    world.age();
+    world
+}
+
+/// A single server keeps its disk, and so its quorum.
+fn emptied(world: &World, size: u8) -> World {
+    let mut world = world.copy(Knobs::default());
+    world.prepare(|store| {
+        for id in (size / 2).max(1) + 1..=size {
+            store.remove("persistentvolumeclaims", &format!("data-zk-server-{id}-0"));
+            store.gone(&pod(id));
+        }
+    });
+    if size == 5 {
+        fall_behind(&mut world, 1);
+    }
+    world
+}
+
+fn stopped(world: &World, size: u8) -> World {
+    let mut world = world.copy(Knobs::default());
+    world.prepare(|store| {
+        for id in 1..=size.div_ceil(2) {
+            store.remove("statefulsets", &format!("zk-server-{id}"));
+            store.gone(&pod(id));
+        }
+    });
+    if size == 5 {
+        fall_behind(&mut world, 5);
+    }
+    world
+}
+
+fn pod(id: u8) -> Key {
+    (
+        "pods".to_owned(),
+        "default".to_owned(),
+        format!("zk-server-{id}-0"),
+    )
+}
+
+/// Takes the last write off one of two surviving disks, so that it matters which one a repair chooses.
+fn fall_behind(world: &mut World, id: u8) {
+    let name = format!("data-zk-server-{id}-0");
+    let claim = uid(one(&world.store, "persistentvolumeclaims", &name).unwrap());
+    world.disks.claims.get_mut(&claim).unwrap().last -= 1;
 }
 
 /// Every server has another address of the last one than its Service.

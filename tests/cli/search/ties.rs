@@ -11,6 +11,9 @@ use crate::search::disks::Disks;
 use crate::search::disks::Process;
 use crate::search::lists::List;
 
+/// The name of the pod that fills, reads or swaps a disk.
+pub(crate) const HELPER: &str = "zk-restore";
+
 /// The objects of the default namespace of a resource, by their names.
 pub(crate) fn all<'a>(
     store: &'a Store,
@@ -63,7 +66,8 @@ impl Disks {
     }
 
     fn look_at_pods(&mut self, store: &Store) {
-        let running = |(_, pod): &(&str, &Value)| pod["status"]["phase"] == "Running";
+        let running =
+            |(name, pod): &(&str, &Value)| *name != HELPER && pod["status"]["phase"] == "Running";
         let pods: BTreeMap<String, (&str, &Value)> = all(store, "pods")
             .filter(running)
             .map(|(name, pod)| (uid(pod), (name, pod)))
@@ -117,12 +121,14 @@ fn process(store: &Store, name: &str, pod: &Value) -> Process {
     }
 }
 
+/// An environment variable of a pod's first container.
+pub(crate) fn variable<'a>(pod: &'a Value, name: &str) -> Option<&'a str> {
+    let mut variables = pod["spec"]["containers"][0]["env"].as_array()?.iter();
+    variables.find(|variable| variable["name"] == name)?["value"].as_str()
+}
+
 /// `ZK_SERVERS`
 fn founders(pod: &Value) -> Vec<u8> {
-    let variables = pod["spec"]["containers"][0]["env"].as_array();
-    let mut variables = variables.into_iter().flatten();
-    let servers = variables.find(|variable| variable["name"] == "ZK_SERVERS");
-    let servers = servers.and_then(|variable| variable["value"].as_str());
-    let ids = servers.unwrap_or_default().split(' ');
+    let ids = variable(pod, "ZK_SERVERS").unwrap_or_default().split(' ');
     ids.filter_map(|id| id.parse().ok()).collect()
 }

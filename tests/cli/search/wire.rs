@@ -19,6 +19,8 @@ use crate::fake::session;
 use crate::search::answers::said;
 use crate::search::gate::Pass;
 use crate::search::gate::Waiting;
+use crate::search::ties::HELPER;
+use crate::search::transfer::Transfer;
 use crate::search::world::Shared;
 
 /// One actor's way to the servers.
@@ -45,6 +47,10 @@ impl Dial for Ways {
         ports: &'a [u16],
         _: Duration,
     ) -> BoxFuture<'a, Result<Vec<Box<dyn Stream>>, Unreachable>> {
+        if pod == HELPER {
+            let transfer = Transfer::open(&self.world, self.actor).ok_or(Unreachable::NoPod);
+            return Box::pin(async { Ok(vec![Box::new(transfer?) as Box<dyn Stream>]) });
+        }
         let there = self.world.lock().disks.process(pod).is_some();
         let wire = |_| Box::new(self.wire(pod)) as Box<dyn Stream>;
         let wires = ports.iter().map(wire).collect();

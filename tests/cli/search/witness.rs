@@ -1,6 +1,7 @@
 //! Whether all is well in the end: by disks, lists and objects alone. Must not know what anybody planned, nor call any of it.
 
 use crate::search::actor::Ended;
+use crate::search::data::BACKUPS;
 use crate::search::ties::all;
 use crate::search::ties::one;
 use crate::search::ties::uid;
@@ -14,15 +15,40 @@ pub(crate) fn faults(world: &World, verbs: [&str; 2], ended: &[Option<Ended>; 2]
             faults.push(format!("command: {verb}: {said}"));
         }
     }
+    if world.deleted_foreign_helper {
+        faults.push(
+            "helper pod: a command deleted the pod of the command that had taken over".to_owned(),
+        );
+    }
     let lasts = !verbs.contains(&"delete-data");
     if lasts {
-        faults.extend(world.disks.troubles.iter().map(|it| format!("lost: {it}")));
+        faults.extend(world.disks.troubles.iter().cloned());
         faults.extend(lost(world));
         faults.extend(without_quorum(world));
     }
     faults.extend(torso(world));
     faults.extend(stranded(world));
     faults
+}
+
+/// A command that reported success although no server ever served the data that it promised.
+pub(crate) fn false_success(world: &World, verb: &str, ended: Option<&Ended>) -> Option<String> {
+    ended.filter(|it| it.code == Some(0))?;
+    let mut served = world.disks.served.iter();
+    let is_true = match (verb, BACKUPS.iter().find(|(name, _)| *name == verb)) {
+        (_, Some((_, backup))) => served.any(|(_, origin)| origin == backup),
+        ("restore-undo", _) => served.any(|(generation, _)| *generation == 0),
+        ("quorum" | "quorum-lost", _) => served.any(|(generation, _)| 0 < *generation),
+        _ => true,
+    };
+    (!is_true).then(|| format!("false success: {verb}"))
+}
+
+/// Whether an ensemble without a quorum was deleted before it was recovered, and a kept disk has every acknowledged write.
+pub(crate) fn is_kept_unrecovered(world: &World) -> bool {
+    let mut disks = world.disks.claims.values();
+    let is_kept = disks.any(|it| !it.going && it.last == world.disks.acknowledged);
+    is_kept && !is_there(world) && world.disks.swaps == 0 && world.disks.served.is_empty()
 }
 
 /// Whether anything is left of it that runs.

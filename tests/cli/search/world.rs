@@ -31,9 +31,11 @@ use crate::search::events::reads;
 use crate::search::events::thing;
 use crate::search::gate::Gate;
 use crate::search::gate::Waiting;
+use crate::search::helper::Helper;
 use crate::search::knobs;
 use crate::search::knobs::Knobs;
 use crate::search::knobs::Slot;
+use crate::search::ties::HELPER;
 use crate::search::ties::one;
 
 /// The world.
@@ -46,6 +48,12 @@ pub(crate) struct World {
     pub(crate) log: Vec<Event>,
     /// The mark of the announced change was there at some time.
     pub(crate) announced: bool,
+    /// An actor deleted the helper pod of the other one, whose change was announced at that time.
+    pub(crate) deleted_foreign_helper: bool,
+    /// The actor that gave the announced change its id.
+    announcer: Option<usize>,
+    /// The actor that created the last helper pod.
+    helper_creator: Option<usize>,
     answers: Answers,
     slot: Slot,
     tree: Tree,
@@ -71,6 +79,11 @@ impl Shared {
     pub(crate) fn lock(&self) -> MutexGuard<'_, World> {
         self.0.lock().unwrap()
     }
+}
+
+fn change_in(intent: &Value) -> Value {
+    let text = intent["metadata"]["annotations"][knobs::CHANGE].as_str();
+    serde_json::from_str(text.unwrap_or_default()).unwrap_or_default()
 }
 
 impl World {
@@ -106,6 +119,7 @@ impl World {
         match waiting {
             Waiting::Api(asked) => drop(self.api(actor, *asked)),
             Waiting::Session(pod, request) => drop(self.session(actor, &pod, &request)),
+            Waiting::Upload(pod, bytes) => drop(self.upload(actor, &pod, &bytes)),
         }
     }
 
@@ -137,12 +151,51 @@ impl World {
                 self.note(actor, &text, code, true, reads(&asked));
                 self.changed(&shapes);
                 self.slot.note(actor, &intent, &self.intent());
+                if change_in(&intent)["id"] != self.change()["id"] {
+                    self.announcer = Some(actor);
+                }
+                if code < 300 && text.contains(&format!("pods/{HELPER}")) {
+                    self.helper_changed(actor, asked.verb);
+                }
             }
         }
         if !self.knobs.slot {
             self.slot.hide(actor, &mut body);
         }
         (code, self.answers.keep(&asked, &question, code, body))
+    }
+
+    fn helper_changed(&mut self, actor: usize, verb: &str) {
+        let other = Some(1 - actor);
+        if verb == "create" {
+            self.helper_creator = Some(actor);
+        } else if self.helper_creator == other && self.announcer == other {
+            self.deleted_foreign_helper |= !self.change().is_null();
+        }
+    }
+
+    /// Sends a snapshot to the helper pod with this uid. Returns whether it is on the disk.
+    pub(crate) fn upload(&mut self, actor: usize, pod: &str, bytes: &[u8]) -> bool {
+        let before = self.shapes();
+        let helper = Helper::running(&self.store).filter(|it| it.uid == pod);
+        let done = helper.is_some_and(|it| it.receive(&mut self.store, &mut self.disks, bytes));
+        let reads = [("pods".to_owned(), HELPER.to_owned()), thing("servers")];
+        let code = if done { 200 } else { 500 };
+        self.note(actor, &format!("upload {pod}"), code, true, reads.into());
+        self.changed(&before);
+        done
+    }
+
+    /// Changes objects before a run begins.
+    pub(crate) fn prepare(&mut self, change: impl FnOnce(&mut Store)) {
+        change(&mut self.store);
+        self.answers = Answers::default();
+        self.disks.look(&self.store);
+    }
+
+    /// The announced change, or null.
+    pub(crate) fn change(&self) -> Value {
+        one(&self.store, "configmaps", "zk").map_or(Value::Null, change_in)
     }
 
     /// Something was read. Whoever looks at the pods lets time pass.
@@ -162,6 +215,7 @@ impl World {
     /// Something may have changed: takes note of what, and brings all in line with it.
     fn changed(&mut self, before: &BTreeMap<Key, u64>) {
         self.disks.look(&self.store);
+        Helper::start(&mut self.store, &mut self.disks);
         let now = self.shapes();
         let differs = |key: &&Key| before.get(*key) != now.get(*key);
         let keys: BTreeSet<&Key> = before.keys().chain(now.keys()).filter(differs).collect();
