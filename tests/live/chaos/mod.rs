@@ -3,25 +3,33 @@
 //! a second hand does something else to the same ensemble; some requests arrive late. In the end of each round all is in
 //! order, and what was acknowledged is read back: after the round, and once more after the last. A backup is taken in each
 //! round, and the last of them is restored.
+//!
+//! Other rounds restore a backup in place, or lose a majority of the servers and repair the quorum, under the same faults. They
+//! count the lost acknowledged writes that the backup or the surviving disks had.
 
 mod backups;
 mod faults;
 mod hands;
 mod order;
 mod plan;
+mod recovery;
 mod slow;
 mod tally;
 
+use std::collections::BTreeSet;
 use std::thread;
 use std::time::Duration;
 use std::time::Instant;
 
+use crate::backup::acknowledged;
 use crate::chance::Chance;
 use crate::chaos::faults::drift;
 use crate::chaos::hands::Hands;
 use crate::chaos::plan::Fault;
 use crate::chaos::plan::Kind;
 use crate::chaos::plan::Plan;
+use crate::chaos::plan::RECOVERIES;
+use crate::chaos::plan::Verb;
 use crate::chaos::plan::kinds;
 use crate::chaos::plan::voters;
 use crate::chaos::tally::Tally;
@@ -68,8 +76,16 @@ fn rounds() {
     let hands = Hands::new(&zk, chance.fork());
     let end = Instant::now() + Duration::from_secs(60 * minutes);
     let mut tally = Tally::default();
-    for (round, kind) in (1..).zip(kinds()).take_while(|_| Instant::now() < end) {
-        one(round, kind, &hands, &mut chance.fork(), &mut tally);
+    // Even on a slow machine, a run of 15 minutes has each recovery twice.
+    let least = if minutes < 15 { 0 } else { 8 };
+    let goes_on = |(round, _): &(u32, Kind)| *round <= least || Instant::now() < end;
+    for (round, kind) in (1..).zip(kinds()).take_while(goes_on) {
+        let play = match kind.0 {
+            Verb::Restore => restore,
+            Verb::Repair => repair,
+            _ => one,
+        };
+        play(round, kind, &hands, &mut chance.fork(), &mut tally);
     }
     tally.verify(&zk);
     tally.last_backup().is_restored(&zk);
@@ -102,6 +118,58 @@ fn one(round: u32, kind: Kind, hands: &Hands<'_>, chance: &mut Chance, tally: &m
     tally.end(&plan, backed_up);
 }
 
+/// A round that takes a backup under writers and restores it. Exactly the writes in the backup are there afterwards.
+fn restore(round: u32, kind: Kind, hands: &Hands<'_>, chance: &mut Chance, tally: &mut Tally) {
+    let (zk, folder) = (hands.zk, tempfile::tempdir().unwrap());
+    let mut plan = Plan::new(kind, zk.intent().0, chance);
+    println!("chaos: {round}: {plan}");
+    let (both, file) = (writers(zk, round), folder.path().join("backup.tgz"));
+    chance.pass(1, 4);
+    let written = both.each_ref().map(|(_, it)| it.written.clone());
+    let backup = recovery::back_up(zk, &file, &written);
+    // A writer takes a counter that goes back for lost data, so both stop before the restore.
+    let written = both.into_iter().flat_map(|(_, writing)| {
+        writing.await_more(10);
+        acknowledged(&writing.stop())
+    });
+    let (kept, later): (BTreeSet<_>, _) = written.partition(|it| backup.contains(it));
+    plan.add_path("--from", &file);
+    plan.add_path("--save-to", folder.path());
+    act(hands, &plan, chance);
+    let present = recovery::znodes(zk);
+    assert!(later.is_disjoint(&present), "the old data is still there");
+    tally.add_restored(kept);
+    tally.end_recovery(&plan, &present);
+}
+
+/// A round that loses a majority of the voters and repairs the quorum. The writers run throughout.
+fn repair(round: u32, kind: Kind, hands: &Hands<'_>, chance: &mut Chance, tally: &mut Tally) {
+    let (zk, folder) = (hands.zk, tempfile::tempdir().unwrap());
+    if zk.intent().0 == 1 {
+        let scale = "scale zk --replicas 3";
+        hands.ends_well(hands.runs(scale), scale);
+    }
+    let mut plan = Plan::new(kind, zk.intent().0, chance);
+    println!("chaos: {round}: {plan}");
+    let [(_, to_first), (_, to_service)] = writers(zk, round);
+    recovery::lose_quorum(zk, &plan.lost, &to_service, chance);
+    plan.add_path("--save-to", folder.path());
+    act(hands, &plan, chance);
+    let both = [to_first, to_service].map(|writing| {
+        writing.await_more(1);
+        let written = writing.stop();
+        tally.add(&plan, written.clone());
+        written
+    });
+    tally.end_recovery(&plan, &recovery::znodes(zk));
+    // The other servers copied the data while clients wrote, so each of them is read, too.
+    for address in zk.addresses() {
+        for written in &both {
+            written.verify_at(&[address.clone()].into());
+        }
+    }
+}
+
 /// One has the address of the server that always stays, and sends multis, too; the other has the clients' Service; both write.
 #[track_caller]
 fn writers(zk: &Ensemble<'_>, round: u32) -> [(&'static str, Writing); 2] {
@@ -128,12 +196,17 @@ fn act(hands: &Hands<'_>, plan: &Plan, chance: &mut Chance) {
     if let Some(id) = plan.drift {
         drift(hands.zk, id);
     }
+    let old_uuid = hands.zk.identity();
     let first = hands.starts(&plan.line, chance);
     let second = plan.beside.as_deref();
     let second = second.map(|line| hands.starts_later(line, chance));
     let ended = meanwhile(hands, first, plan, chance).end();
-    match second {
-        Some(second) => hands.end_in_order(&[ended, second.join().unwrap()]),
+    match second.map(|it| it.join().unwrap()) {
+        second if RECOVERIES.contains(&plan.verb) => {
+            let runs = second.into_iter().chain([ended]).collect();
+            recovery::finish(hands, &plan.line, runs, &old_uuid);
+        }
+        Some(second) => hands.end_in_order(&[ended, second]),
         None => hands.ends_well(ended, &plan.line),
     }
 }
@@ -166,7 +239,9 @@ fn killed(hands: &Hands<'_>, first: Running, plan: &Plan, chance: &mut Chance) -
         if running.is_over() {
             break;
         }
-        running.kill();
+        let said = running.kill().stderr;
+        let last = said.lines().last().unwrap_or("its start");
+        println!("chaos: killed after: {last}");
         running = hands.starts(&plan.line, chance);
     }
     running

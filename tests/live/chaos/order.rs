@@ -40,11 +40,11 @@ impl Hands<'_> {
         self.zk.await_healthy();
     }
 
-    /// However two ended, all is in order once what `status` says to type was typed.
+    /// However the commands ended, all is in order once what `status` says to type was typed.
     #[track_caller]
-    pub(crate) fn end_in_order(&self, both: &[Run; 2]) {
+    pub(crate) fn end_in_order(&self, runs: &[Run]) {
         let so = (0..TYPED).any(|_| self.comes_in_order());
-        assert!(so, "not in order after two hands: {both:#?}");
+        assert!(so, "not in order after these commands: {runs:#?}");
     }
 
     fn comes_in_order(&self) -> bool {

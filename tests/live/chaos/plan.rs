@@ -2,6 +2,7 @@
 //! no cluster.
 
 use std::fmt;
+use std::path::Path;
 
 use crate::chance::Chance;
 
@@ -12,6 +13,10 @@ pub(crate) enum Verb {
     Restart,
     Update,
     Replace,
+    /// `restore` in place.
+    Restore,
+    /// `repair --quorum`.
+    Repair,
 }
 
 /// What happens meanwhile.
@@ -66,23 +71,36 @@ const ANY: [Fault; 7] = [
     Fault::Crash,
 ];
 
-/// The rounds, without an end.
+/// The verbs that start the ensemble again from one disk.
+pub(crate) const RECOVERIES: [Verb; 2] = [Verb::Restore, Verb::Repair];
+
+/// The rounds, without an end. Each recovery comes twice in the first eight rounds; after that, every third round is one.
+/// Every other time, its command is killed.
 pub(crate) fn kinds() -> impl Iterator<Item = Kind> {
     let scaled = SCALED.into_iter().cycle();
     let rolled = ROLLED.into_iter().cycle();
-    scaled
+    let others = scaled
         .zip(rolled)
-        .flat_map(|(fault, verb)| [(Verb::Scale, Some(fault)), (verb, None)])
+        .flat_map(|(fault, verb)| [(Verb::Scale, Some(fault)), (verb, None)]);
+    let faults = [Some(Fault::Killed), None].into_iter().cycle();
+    let mut recoveries = faults.flat_map(|fault| RECOVERIES.map(|verb| (verb, fault)));
+    others.enumerate().flat_map(move |(number, kind)| {
+        let is_due = number < 4 || number % 2 == 1;
+        let recovery = if is_due { recoveries.next() } else { None };
+        std::iter::once(kind).chain(recovery)
+    })
 }
 
 /// A round.
 pub(crate) struct Plan {
-    verb: Verb,
+    pub(crate) verb: Verb,
     pub(crate) fault: Fault,
     /// How many voters there are before it.
     now: u64,
     /// The server whose Service is made again before it.
     pub(crate) drift: Option<u8>,
+    /// The servers that are lost before a repair, in the order in which they stop.
+    pub(crate) lost: Vec<u8>,
     /// What is typed: `scale zk --replicas 5 --observers 0`.
     pub(crate) line: String,
     /// What a second hand types.
@@ -95,13 +113,37 @@ impl Plan {
         let fault = fault.unwrap_or_else(|| *chance.pick(&ANY).unwrap());
         let drifts = fault == Fault::Drift && 1 < now;
         let goal = if drifts { now } else { voters(chance) };
+        let lost = match verb {
+            Verb::Repair => majority(now, chance),
+            _ => Vec::new(),
+        };
+        let line = first(verb, now, goal, chance);
+        let line = lost
+            .iter()
+            .fold(line, |line, id| format!("{line} --lost {id}"));
+        let beside = (chance.below(2) == 0).then(|| {
+            // A recovery refuses the other verbs. The same command takes over from it.
+            if RECOVERIES.contains(&verb) {
+                line.clone()
+            } else {
+                another(now, chance)
+            }
+        });
         Self {
             verb,
             fault,
             now,
             drift: drifts.then(|| u8::try_from(chance.between(2, now)).unwrap()),
-            line: first(verb, now, goal, chance),
-            beside: (chance.below(2) == 0).then(|| another(now, chance)),
+            lost,
+            line,
+            beside,
+        }
+    }
+
+    /// Adds a flag with a path to both command lines.
+    pub(crate) fn add_path(&mut self, flag: &str, path: &Path) {
+        for line in self.beside.iter_mut().chain([&mut self.line]) {
+            *line = format!("{line} {flag}={}", path.display());
         }
     }
 
@@ -117,6 +159,7 @@ impl Plan {
     pub(crate) fn kills(&self) -> (u32, u64) {
         match self.verb {
             Verb::Scale => (3, 6),
+            Verb::Restore | Verb::Repair => (3, 20),
             _ => (2, 10),
         }
     }
@@ -142,6 +185,14 @@ pub(crate) fn voters(chance: &mut Chance) -> u64 {
     2 * chance.between(1, 3) - 1
 }
 
+/// The smallest majority of the voters, chosen at random.
+fn majority(voters: u64, chance: &mut Chance) -> Vec<u8> {
+    let mut ids: Vec<u8> = (1..=u8::try_from(voters).unwrap()).collect();
+    ids.sort_by_cached_key(|_| chance.below(u64::MAX));
+    ids.truncate(ids.len() / 2 + 1);
+    ids
+}
+
 /// What the first hand types; `goal` is how many voters there are to be.
 fn first(verb: Verb, now: u64, goal: u64, chance: &mut Chance) -> String {
     match verb {
@@ -154,6 +205,8 @@ fn first(verb: Verb, now: u64, goal: u64, chance: &mut Chance) -> String {
             format!("{} --image zookeeper:3.9.{release}", update(chance))
         }
         Verb::Replace if 1 < now => format!("replace zk --id {}", chance.between(2, now)),
+        Verb::Restore => "restore zk --confirm zk".to_owned(),
+        Verb::Repair => "repair zk --quorum --confirm zk".to_owned(),
         Verb::Restart | Verb::Replace => "restart zk".to_owned(),
     }
 }
@@ -199,10 +252,19 @@ fn everything_has_its_round() {
     for fault in SCALED {
         assert!(is_planned(&all, Verb::Scale, fault), "{fault:?}");
     }
-    for verb in ROLLED {
+    for verb in ROLLED.into_iter().chain(RECOVERIES) {
         for fault in ANY {
             assert!(is_planned(&all, verb, fault), "{fault:?} while {verb:?}");
         }
+    }
+}
+
+#[test]
+fn the_first_eight_rounds_have_each_recovery_twice() {
+    let first = &plans(7, 3)[..8];
+    for verb in RECOVERIES {
+        assert_eq!(first.iter().filter(|plan| plan.verb == verb).count(), 2);
+        assert!(is_planned(first, verb, Fault::Killed));
     }
 }
 

@@ -44,12 +44,14 @@ impl Slow {
     }
 }
 
-/// It changes something, and is no port-forward, by which servers are asked.
+/// It changes something. A port-forward, an access review and a dry run do not.
 fn may_be_late(bytes: &[u8]) -> bool {
     let line = bytes.split(|byte| *byte == b'\n').next();
     let line = line.unwrap_or_default();
     let changes = CHANGES.iter().any(|method| line.starts_with(method));
-    changes && !String::from_utf8_lossy(line).contains("portforward")
+    let line = String::from_utf8_lossy(line);
+    let only_asks = ["portforward", "selfsubject", "dryRun="];
+    changes && !only_asks.iter().any(|word| line.contains(word))
 }
 
 #[test]
@@ -57,5 +59,6 @@ fn what_looks_is_never_late() {
     assert!(may_be_late(b"PATCH /api/v1/x HTTP/1.1\r\nhost: x\r\n\r\n"));
     assert!(!may_be_late(b"GET /api/v1/x HTTP/1.1\r\n\r\nPOST "));
     assert!(!may_be_late(b"POST /api/v1/x/portforward HTTP/1.1\r\n\r\n"));
+    assert!(!may_be_late(b"PATCH /api/v1/x?dryRun=All HTTP/1.1\r\n"));
     assert!(!may_be_late(b""));
 }

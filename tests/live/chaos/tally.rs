@@ -1,9 +1,12 @@
 //! What came of the rounds: what was written in each, and the longest stall of each sort. Knows no fault.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
+use crate::backup::acknowledged;
 use crate::chaos::backups::Backup;
 use crate::chaos::plan::Plan;
+use crate::chaos::recovery::znodes;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Written;
 use crate::writers::stall;
@@ -19,6 +22,18 @@ pub(crate) struct Tally {
     last_backup: Option<Backup>,
     sorts: BTreeMap<String, Sort>,
     written: Vec<Written>,
+    /// The acknowledged znodes that the backups of `restore` rounds had.
+    restored: BTreeSet<String>,
+    recoveries: BTreeMap<String, Recoveries>,
+}
+
+/// The rounds of `restore`, or those of `repair --quorum`.
+#[derive(Default)]
+struct Recoveries {
+    rounds: u32,
+    /// The acknowledged writes that the backup or the surviving disks had, summed over the rounds.
+    expected: usize,
+    lost: usize,
 }
 
 /// The rounds of one sort.
@@ -37,6 +52,31 @@ impl Tally {
         self.written.push(written);
     }
 
+    /// Adds the acknowledged znodes in the backup that a round has restored.
+    pub(crate) fn add_restored(&mut self, znodes: BTreeSet<String>) {
+        self.restored.extend(znodes);
+    }
+
+    /// Ends a round with a recovery, and counts the writes of all rounds so far that are missing after it.
+    #[track_caller]
+    pub(crate) fn end_recovery(&mut self, plan: &Plan, present: &BTreeSet<String>) {
+        let mut expected = self.restored.clone();
+        expected.extend(self.written.iter().flat_map(acknowledged));
+        let lost: Vec<&String> = expected.difference(present).collect();
+        let count = self.recoveries.entry(plan.sort()).or_default();
+        count.rounds += 1;
+        count.expected += expected.len();
+        count.lost += lost.len();
+        self.end(plan, None);
+        println!(
+            "chaos: {}: {} acknowledged writes expected, {} lost",
+            self.rounds,
+            expected.len(),
+            lost.len()
+        );
+        assert!(lost.is_empty(), "DATA LOSS: {lost:?}");
+    }
+
     /// A round has ended.
     pub(crate) fn end(&mut self, plan: &Plan, backup: Option<Backup>) {
         self.backups += u32::from(backup.is_some());
@@ -52,6 +92,8 @@ impl Tally {
         for written in &self.written {
             zk.verify_at(1, written);
         }
+        let lost = &self.restored - &znodes(zk);
+        assert!(lost.is_empty(), "DATA LOSS: {lost:?}");
     }
 
     #[track_caller]
@@ -62,9 +104,19 @@ impl Tally {
     /// Says it.
     pub(crate) fn tell(&self, seed: u64) {
         for (name, Sort { rounds, stall }) in &self.sorts {
-            println!("chaos: {name}: {rounds} rounds, longest stall {stall:.2} s");
+            match self.recoveries.get(name) {
+                Some(Recoveries { expected, lost, .. }) => println!(
+                    "chaos: {name}: {rounds} rounds, {lost} lost of {expected} acknowledged writes that the backup or the \
+                     surviving disks had"
+                ),
+                None => println!("chaos: {name}: {rounds} rounds, longest stall {stall:.2} s"),
+            }
         }
-        assert!(self.rounds / 4 <= self.backups, "most backups failed");
+        let recoveries: u32 = self.recoveries.values().map(|it| it.rounds).sum();
+        assert!(
+            (self.rounds - recoveries) / 4 <= self.backups,
+            "most backups failed"
+        );
         let acknowledged: usize = self.written.iter().map(Written::acknowledged).sum();
         let (rounds, second) = (self.rounds, self.second);
         println!("chaos: {second} rounds with a second hand");

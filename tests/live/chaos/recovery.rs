@@ -1,0 +1,87 @@
+//! Rounds with `restore` in place or `repair --quorum`: what is prepared before the command, and which writes must be there
+//! after it.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::time::Duration;
+
+use crate::backup::acknowledged;
+use crate::backup::has_no_torn_multi;
+use crate::backup::is_exact;
+use crate::chance::Chance;
+use crate::chaos::hands::Hands;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Writing;
+use crate::ensemble::Written;
+use crate::run::Run;
+use crate::run::await_until;
+use crate::run::is_within;
+
+/// For how long a recovery that failed is run again.
+const RETRYING: Duration = Duration::from_secs(420);
+
+/// Takes a backup, and returns the paths of its znodes. It must have everything that these writers have had acknowledged.
+/// The first writer sends multis.
+#[track_caller]
+pub(crate) fn back_up(zk: &Ensemble<'_>, file: &Path, writers: &[Written]) -> BTreeSet<String> {
+    let before = writers.iter().flat_map(acknowledged).collect();
+    let to = format!("--file={}", file.display());
+    await_until("a backup is taken", || {
+        zk.namespace.zk(&["backup", zk.name, &to]).code == Some(0)
+    });
+    let znodes = is_exact(file, &before);
+    if let Some(first) = writers.first() {
+        has_no_torn_multi(&znodes, &first.path);
+    }
+    znodes.into_keys().collect()
+}
+
+/// The paths of the znodes that the ensemble has now.
+#[track_caller]
+pub(crate) fn znodes(zk: &Ensemble<'_>) -> BTreeSet<String> {
+    let folder = tempfile::tempdir().unwrap();
+    back_up(zk, &folder.path().join("now.tgz"), &[])
+}
+
+/// Stops a majority of the voters under a writer, and deletes some of their disks.
+///
+/// Before the last of them stops, the running voters are a bare majority, so each of them logs every write. The surviving disks
+/// therefore have every acknowledged write, and a repair may lose none.
+#[track_caller]
+pub(crate) fn lose_quorum(zk: &Ensemble<'_>, lost: &[u8], writing: &Writing, chance: &mut Chance) {
+    for &id in lost {
+        writing.await_more(20);
+        zk.scale(id, 0);
+        if chance.below(2) == 0 {
+            let claim = format!("data-{}", zk.pod(id));
+            zk.namespace.kubectl(&["delete", "pvc", &claim]).ok();
+        }
+    }
+    await_until("no server serves", || {
+        let status = zk.status();
+        let has_left_quorum = |server: &serde_json::Value| {
+            server["state"] == "looking" || lost.iter().any(|id| server["id"] == *id)
+        };
+        let servers = status["servers"].as_array();
+        servers.is_some_and(|all| all.iter().all(has_left_quorum))
+    });
+}
+
+/// Runs the command again until it has succeeded, and checks that the ensemble no longer accepts its old disks.
+#[track_caller]
+pub(crate) fn finish(hands: &Hands<'_>, line: &str, mut runs: Vec<Run>, old_uuid: &str) {
+    // A repair that was killed after its last step is refused when it runs again.
+    let is_done = |run: &Run| run.code == Some(0) || run.stderr.contains("has a quorum");
+    let finished = is_within(RETRYING, || {
+        if !runs.iter().any(is_done) {
+            let last = runs.last().unwrap().stderr.lines();
+            let error = last.filter(|it| it.to_lowercase().starts_with("error"));
+            println!("chaos: run again after: {}", error.collect::<String>());
+            runs.push(hands.runs(line));
+        }
+        runs.iter().any(is_done)
+    });
+    assert!(finished, "the same command does not finish it: {runs:#?}");
+    hands.end_in_order(&runs);
+    assert_ne!(hands.zk.identity(), old_uuid, "{runs:#?}");
+}
