@@ -26,6 +26,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::quorum;
 use crate::ensemble::observed::stage::Stage;
@@ -206,6 +207,10 @@ async fn mark(context: &Context<'_>, seen: &Observed) -> Result<(), Fault> {
         uuid: &uuid,
         intent: intent.as_deref().unwrap_or_default(),
         committed: committed.is_some(),
+        first_claim: seen
+            .members
+            .get(&ServerId::any(1))
+            .and_then(|it| it.claim.as_ref()),
         voters: committed.unwrap_or_else(|| seen.members.keys().copied().collect()),
     };
     context.cluster.mark_disks(&seen.name, &disk_mark).await

@@ -17,6 +17,7 @@ use crate::cluster::observe::lists;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
+use crate::ensemble::observed::Claim;
 use crate::manifest::identity;
 
 /// How often disks are marked that others write to meanwhile: their controllers do, while they are new.
@@ -34,9 +35,25 @@ pub(crate) struct DiskMark<'a> {
     /// Whether the voters are those of the committed configuration. If not, and any disk is marked, nothing is touched: one
     /// without a mark was made since, and is empty.
     pub committed: bool,
+    /// The claim of server 1 when the voters were observed.
+    pub first_claim: Option<&'a Claim>,
 }
 
 impl DiskMark<'_> {
+    /// Whether another command has given the first disk a new UUID since the voters were observed, as a restore does. The
+    /// observed voters then belong to data that has been replaced.
+    fn is_outdated_by(&self, claim: &PersistentVolumeClaim) -> bool {
+        let Some(observed) = self.first_claim.filter(|it| it.name == claim.name_any()) else {
+            return false;
+        };
+        let (now, ours) = (claim.annotations(), self.annotations());
+        let uuid = now.get(labels::FOUNDED);
+        let is_our_mark = [labels::FOUNDED, labels::VOTERS]
+            .iter()
+            .all(|key| now.get(*key) == ours.get(*key));
+        uuid.is_some() && uuid != observed.uuid.as_ref() && !is_our_mark
+    }
+
     fn annotations(&self) -> BTreeMap<String, String> {
         let voters = identity::id_list(self.voters.iter().copied());
         BTreeMap::from([
@@ -73,6 +90,9 @@ impl Cluster {
         disk_mark: &DiskMark<'_>,
     ) -> Result<(), Fault> {
         let claims = self.disks(name).await?;
+        if claims.iter().any(|it| disk_mark.is_outdated_by(it)) {
+            return Ok(());
+        }
         let uuids = claims
             .iter()
             .filter_map(|it| it.annotations().get(labels::FOUNDED));

@@ -128,10 +128,9 @@ fn all_recoveries() {
     search("recoveries", &pairs, seed(), |_| strides);
 }
 
-/// The first command stalls for an hour before a request about the helper pod, and wakes up when the second has created one.
-/// A sample seldom hits these schedules, so all of them are run.
-#[test]
-fn a_stalled_recovery_meets_the_helper_pod_of_the_next() {
+/// Stalls the first command for an hour before each request with the words `before`, and wakes it after each request of the second
+/// with the words `after`. A sample seldom hits these schedules.
+fn stall_and_wake(pairs: &[&str], before: &str, after: &str) {
     let starts = Starts::new();
     let run = |schedule: &Schedule| {
         let run = schedule.run(&starts);
@@ -144,23 +143,36 @@ fn a_stalled_recovery_meets_the_helper_pod_of_the_next() {
             .filter_map(|(at, it)| it.text.contains(words).then_some(at))
             .collect()
     };
-    for pair in [
-        "1; restore-undo; restore-other",
-        "1; restore; restore-other",
-        "2; quorum-lost; quorum-lost",
-    ] {
+    for pair in pairs {
         let mut schedule: Schedule = format!("{pair};; hour").parse().unwrap();
         let mut meetings = 0;
-        for stall in requests(run(&schedule), 0, "pods/zk-restore") {
+        for stall in requests(run(&schedule), 0, before) {
             schedule.switches = vec![stall];
-            for created in requests(run(&schedule), 1, "create pods/zk-restore -> 201") {
-                schedule.switches = vec![stall, created + 1];
+            for request in requests(run(&schedule), 1, after) {
+                schedule.switches = vec![stall, request + 1];
                 run(&schedule);
                 meetings += 1;
             }
         }
         assert!(0 < meetings, "{pair}");
     }
+}
+
+#[test]
+fn a_stalled_recovery_meets_the_helper_pod_of_the_next() {
+    let pairs = [
+        "1; restore-undo; restore-other",
+        "1; restore; restore-other",
+        "2; quorum-lost; quorum-lost",
+    ];
+    stall_and_wake(&pairs, "pods/zk-restore", "create pods/zk-restore -> 201");
+}
+
+#[test]
+fn a_stalled_command_does_not_mark_a_restored_disk_with_the_old_voters() {
+    let mark = "patch persistentvolumeclaims/data-zk-server-1-0 ->";
+    let pairs = ["3; restore; restore-other", "3; up; restore"];
+    stall_and_wake(&pairs, mark, "delete persistentvolumeclaims");
 }
 
 /// `SCHEDULE='3; replace-1; one; late 18 killed 99'`: that one, with all that was asked.

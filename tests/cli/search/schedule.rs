@@ -143,6 +143,12 @@ impl Schedule {
                 run(repair);
             }
         }
+        // A known limit (docs/safety.md): servers joined after `delete` had recorded the voters, so `create` starts too few.
+        let started = all(&world.lock().store, "statefulsets").count();
+        let voters = world.lock().disks.list.voters().len();
+        if names.contains(&"delete") && started == 1 && 1 < voters && !is_well() {
+            run("quorum");
+        }
         if names.contains(&"delete")
             && names.contains(&"quorum")
             && witness::is_kept_unrecovered(&world.lock())

@@ -2,6 +2,7 @@
 
 use crate::search::actor::Ended;
 use crate::search::data::BACKUPS;
+use crate::search::ties::HELPER;
 use crate::search::ties::all;
 use crate::search::ties::one;
 use crate::search::ties::uid;
@@ -51,9 +52,9 @@ pub(crate) fn is_kept_unrecovered(world: &World) -> bool {
     is_kept && !is_there(world) && world.disks.swaps == 0 && world.disks.served.is_empty()
 }
 
-/// Whether anything is left of it that runs.
+/// Whether anything is left of it that runs. A helper pod that was created late is not a server.
 fn is_there(world: &World) -> bool {
-    let of = |resource| all(&world.store, resource).next().is_some();
+    let of = |resource| all(&world.store, resource).any(|(name, _)| name != HELPER);
     of("statefulsets") || of("pods")
 }
 
