@@ -32,6 +32,17 @@ pub(crate) fn refused(
             Some(hint) => error.hint(hint),
             None => error,
         };
+        if let Refusal::DisksGone { left, voters } = &refusal
+            && exists
+            && !left.is_empty()
+        {
+            let lost: Vec<String> = voters.difference(left).map(ToString::to_string).collect();
+            let repair = format!(
+                "or continue with the data that is left: kubectl zk repair {name} --quorum --lost {}",
+                lost.join(",")
+            );
+            return error.hint(context.in_namespace(&repair));
+        }
         let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
         return error.hint(if exists {
             format!("or delete all data, permanently: {delete}")

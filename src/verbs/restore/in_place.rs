@@ -94,7 +94,7 @@ impl InPlace<'_> {
             context.ui.status(
                 "an earlier run has replaced the data: continuing with the start of the servers",
             );
-            return self.start(Some(uuid)).await;
+            return self.start_with_new_data(uuid).await;
         }
         turn::check(context, &seen, &aim, &attempt).await?;
         // It asks each time: the servers may have served since.
@@ -129,7 +129,7 @@ impl InPlace<'_> {
             self.seed(&taken, &now, backup).await
         };
         let uuid = taken.leaving_on_error(Box::pin(work)).await?;
-        self.start(Some(uuid)).await
+        self.start_with_new_data(uuid).await
     }
 
     async fn seed(
@@ -165,10 +165,16 @@ impl InPlace<'_> {
             self.context.cluster.has_ended(Some(taken.held(&id))).await
         };
         let is_overtaken = tokio::time::timeout(FAREWELL, tidy_up).await == Ok(true);
-        Err(self.with_ways_on(error, &taken.change(), is_overtaken))
+        Err(self.with_ways_on(error, &taken.change(), seen, is_overtaken))
     }
 
-    fn with_ways_on(&self, mut error: Error, change: &Change, is_overtaken: bool) -> Error {
+    fn with_ways_on(
+        &self,
+        mut error: Error,
+        change: &Change,
+        seen: &Observed,
+        is_overtaken: bool,
+    ) -> Error {
         error.hints.retain(|it| !RUN_AGAIN.starts_with(it));
         if error.kind != Kind::Refused {
             error = error.hint(RUN_AGAIN);
@@ -177,8 +183,9 @@ impl InPlace<'_> {
         if change.seeded.is_some() || is_overtaken {
             return error;
         }
-        if change.aim.verb == Verb::Quorum && error.kind == Kind::Deadline {
-            error = error.hint("if a disk can never be mounted again, add its server to --lost: it is then deleted unread");
+        let disks = seen.disks.difference(&change.aim.servers).count();
+        if change.aim.verb == Verb::Quorum && error.kind == Kind::Deadline && 1 < disks {
+            error = error.hint("if a disk can never be mounted again, and another disk has the data, add its server to --lost: it is then deleted unread");
         }
         let undo = self
             .context
@@ -286,6 +293,17 @@ impl InPlace<'_> {
             ownership,
             self.timeout,
         ))
+    }
+
+    async fn start_with_new_data(&self, uuid: String) -> Result<Exit, Error> {
+        self.start(Some(uuid))
+            .await
+            .map_err(|error| match error.kind {
+                Kind::Cluster | Kind::Deadline => {
+                    error.hint("the data was replaced; only the start of the servers is left to do")
+                }
+                _ => error,
+            })
     }
 
     async fn start(&self, uuid: Option<String>) -> Result<Exit, Error> {

@@ -191,6 +191,6 @@ async fn what_is_not_lost_yet_is_kept_first() {
     hint: or start over with --discard-data: all data is lost permanently
     error: cannot create ensemble zk: of the disks of servers 1, 2 and 3, only that of server 3 is left: fewer than a majority, so the last writes are unknown
     hint: bring the other disks back, if possible
-    hint: or delete all data, permanently: kubectl zk delete zk --delete-data -n default
+    hint: or continue with the data that is left: kubectl zk repair zk --quorum --lost 1,2 -n default
     ");
 }

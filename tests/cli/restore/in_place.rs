@@ -160,7 +160,11 @@ async fn once_servers_may_have_started_it_does_not_restore_again() {
     world
         .api
         .fault(When::Always("patch statefulsets/zk-server-3"), How::Drop);
-    world.zk(&line).await.failed();
+    let failed = world.zk(&line).await;
+    assert!(
+        failed.failed().stderr.contains("the data was replaced"),
+        "{failed}"
+    );
     world.api.forget();
     world.zk(&line).await.succeeded();
     assert_eq!(world.zoo.times_asked("zk-restore filled"), 1);
