@@ -66,7 +66,7 @@ pub(crate) fn describe(flaws: &[Flaw]) -> String {
 pub(crate) fn remedy(flaws: &[Flaw]) -> &'static str {
     match flaws.first() {
         Some(Flaw::NoLog) => {
-            "if the server has a dataLogDir, such as /datalog in the official image, copy that too, and name the folder that has both"
+            "if the server has a dataLogDir, such as /datalog in the official image, copy that too, and name the folder that has both; only a server that has had no client since its restore has no log"
         }
         Some(Flaw::Ignored(..) | Flaw::Renamed(_)) => {
             "give the server's files their original names, and name a folder that has only them"

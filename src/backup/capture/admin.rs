@@ -42,7 +42,7 @@ const LISTENS: &str =
 const OTHER_PORT: &str = "if admin.serverPort is another port, name it: --admin-port PORT";
 
 /// What helps where no server can send its data.
-const COPY: &str = "use a copy of its folder version-2: --from FOLDER";
+const COPY: &str = "copy the dataDir and dataLogDir of a server; backup --from, create --from and backup diff read such a folder";
 
 /// Why there is no snapshot.
 #[derive(Debug, thiserror::Error)]

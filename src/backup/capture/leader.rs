@@ -141,7 +141,7 @@ fn led_from_elsewhere(seen: &Observed, begins: &str) -> Error {
             "back it up where the leader is; this shows its name there: kubectl zk status -n {it}"
         )
     });
-    let copy = "use a copy of the folder version-2 of any server: --from FOLDER".to_owned();
+    let copy = "copy the dataDir and dataLogDir of a server; backup --from, create --from and backup diff read such a folder".to_owned();
     hints
         .chain([copy])
         .fold(Error::new(Kind::Refused, text), Error::hint)

@@ -179,7 +179,7 @@ impl Copying<'_> {
             Ok((Intent::Absent, _)) if !from_disk => return (None, None),
             Ok((Intent::Absent, _)) => {
                 format!(
-                    "namespace {} has none of an ensemble {name}",
+                    "namespace {} has no ensemble {name} that kubectl zk created",
                     cluster.namespace
                 )
             }

@@ -233,6 +233,19 @@ impl Member {
 }
 
 impl Observed {
+    /// The `update` that starts the servers again, if every one of them exits at a record that is too long.
+    pub(crate) fn max_buffer_fix(&self) -> Option<String> {
+        let length = |member: &Member| {
+            let pod = member.pod.as_ref().filter(|it| !it.stays_up(self.now))?;
+            match pod.last_end.as_ref()?.unread()? {
+                Unread::TooLong { length, .. } => Some(length),
+                _ => None,
+            }
+        };
+        let lengths: Option<Vec<u32>> = self.members.values().map(length).collect();
+        self.raising_max_buffer(lengths?.into_iter().max()?)
+    }
+
     /// The command that lets the servers read a record of this length, for the plugin's own ensembles.
     fn raising_max_buffer(&self, length: u32) -> Option<String> {
         let flag = max_buffer::flag(&self.ensemble()?.jvm_flags, length);

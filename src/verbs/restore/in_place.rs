@@ -209,6 +209,12 @@ impl InPlace<'_> {
             fits.map_err(|it| it.hint("or restore under another name: a new ensemble gets the settings that its data needs"))?;
             Box::pin(fit::require_free_space(context, data, seen)).await?;
             fit::warn_of_applications(context.ui, data);
+        } else if let Some(update) = seen.max_buffer_fix().filter(|_| aim.servers.is_empty()) {
+            let text = format!(
+                "cannot repair ensemble {}: its data is larger than jute.maxbuffer allows, and not damaged",
+                self.name
+            );
+            return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&update)));
         }
         fit::require_references(context, intent(seen)?).await?;
         before::can_finish(context, intent(seen)?, self.others.needs, folder).await?;

@@ -319,7 +319,7 @@ fn refused(path: &str, code: Code) -> Error {
         Code::NoAuth => error.hint(
             "the superuser may write it: its password is read with the right to get secrets, and servers learn a new one when they restart",
         ),
-        Code::InvalidAcl => error.hint("these servers do not know a scheme of its access list"),
+        Code::InvalidAcl => error.hint("these servers do not know a scheme of its ACL, such as sasl: see \"Logins\" in docs/backup.md"),
         _ => error,
     }
 }

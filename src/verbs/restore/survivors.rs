@@ -109,11 +109,12 @@ pub(super) async fn newest(
     fit::require(context, profile, fill.ensemble, Severity::Fatal).map_err(|error| {
         let inexact = if newest.state().logs == Logs::Complete { "" } else { " --allow-inexact" };
         let create = format!(
-            "a new ensemble gets the settings that the data needs: kubectl zk create NAME --from {}{inexact}",
+            "a new ensemble gets the default settings, and those that the data needs: kubectl zk create NAME --from {}{inexact}",
             shell::word(&newest.copy.to_string_lossy())
         );
         // `update` is refused while the repair is unfinished.
-        let update = format!("to keep this ensemble, undo the repair, and run this before the next one: {}", fit::update_command(context, profile, fill.ensemble));
+        let undo = context.in_namespace(&format!("kubectl zk restore {} --undo", fill.ensemble.name));
+        let update = format!("to keep this ensemble, run {undo}, which may report that the servers crash, and then: {}", fit::update_command(context, profile, fill.ensemble));
         Error { hints: vec![context.in_namespace(&create), update], ..error }
     })?;
     fit::warn_of_applications(context.ui, profile);

@@ -83,7 +83,7 @@ async fn none_or_half_of_one_leaves_the_file_as_it_was() {
     the server takes no observer: asking its AdminServer for a snapshot
     error: cannot copy the data of server 2: the leader closed the connection; and its AdminServer sends no snapshot: the AdminServer answered: Unknown command: nosuchcommand
     hint: its servers need quorumListenOnAllIPs=true (bitnami's listenOnAllIPs), and no TLS among them
-    hint: use a copy of its folder version-2: --from FOLDER
+    hint: copy the dataDir and dataLogDir of a server; backup --from, create --from and backup diff read such a folder
 
     exit 1
     --- stdout
@@ -91,7 +91,7 @@ async fn none_or_half_of_one_leaves_the_file_as_it_was() {
     the server takes no observer: asking its AdminServer for a snapshot
     error: cannot copy the data of server 2: the leader closed the connection; and its AdminServer sends no snapshot: the connection to the AdminServer broke: unexpected end of file
     hint: its servers need quorumListenOnAllIPs=true (bitnami's listenOnAllIPs), and no TLS among them
-    hint: use a copy of its folder version-2: --from FOLDER
+    hint: copy the dataDir and dataLogDir of a server; backup --from, create --from and backup diff read such a folder
     ");
 }
 

@@ -111,7 +111,7 @@ async fn what_is_wrong_with_a_disk_is_named() {
     exit 1
     $ rm in/*/log.*
     error: out may lack data: it has no transaction log
-    hint: if the server has a dataLogDir, such as /datalog in the official image, copy that too, and name the folder that has both
+    hint: if the server has a dataLogDir, such as /datalog in the official image, copy that too, and name the folder that has both; only a server that has had no client since its restore has no log
     exit 1
     $ : >in/version-2/log.100000011
     error: out may lack data: version-2/log.100000011 is empty

@@ -294,6 +294,6 @@ async fn members_in_another_namespace() {
     insta::assert_snapshot!(world.zk("backup a -o -").await.failed().stderr, @"
     error: cannot back up ensemble a: its leader runs outside namespace default (server 4 at a-0.hs.old.svc.cluster.local)
     hint: back it up where the leader is; this shows its name there: kubectl zk status -n old
-    hint: use a copy of the folder version-2 of any server: --from FOLDER
+    hint: copy the dataDir and dataLogDir of a server; backup --from, create --from and backup diff read such a folder
     ");
 }

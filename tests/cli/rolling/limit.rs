@@ -74,3 +74,14 @@ async fn other_flags_stay() {
     let hint = "hint: kubectl zk update zk --jvm-flags='-XX:+UseZGC -Djute.maxbuffer=8388608' -n default\n";
     assert!(outcome.failed().stderr.contains(hint), "{outcome}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_repair_stops_no_server_that_only_needs_a_higher_limit() {
+    let world = ensemble(1, 0).await;
+    decide(&world, "zk-server-1", Fate::Ended(1, SAID));
+    world.zk("update zk --memory 2Gi --yes").await.failed();
+    world.api.forget();
+    let refused = world.zk("repair zk --quorum --confirm zk").await;
+    assert!(refused.failed().stderr.ends_with(RAISE), "{refused}");
+    assert_eq!(world.api.changes(), "");
+}
