@@ -11,7 +11,13 @@ fn ctrl_c_gives_the_terminal_back() {
     let namespace = Namespace::new("keys");
     let dir = installed();
     let terminal = Terminal::start(Shell::Bash, &dir.path().display().to_string());
-    let create = format!("kubectl zk create zk --replicas 1 -n {}", namespace.name);
+    // The JVM waits until the file is deleted, so `create` cannot end before the key is pressed.
+    let pause =
+        "-XX:+UnlockDiagnosticVMOptions -XX:+PauseAtStartup -XX:PauseAtStartupFile=/tmp/paused";
+    let create = format!(
+        "kubectl zk create zk --replicas 1 --jvm-flags='{pause}' -n {}",
+        namespace.name
+    );
     terminal.types(&create);
     terminal.presses("Enter");
     terminal.await_screen("starting");
@@ -22,6 +28,19 @@ fn ctrl_c_gives_the_terminal_back() {
     terminal.types("echo \"ended: $?\"");
     terminal.presses("Enter");
     terminal.await_screen("ended: 130");
+    let resume = "until rm /tmp/paused; do sleep 1; done";
+    namespace
+        .kubectl(&[
+            "exec",
+            "zk-server-1-0",
+            "--",
+            "timeout",
+            "60",
+            "sh",
+            "-c",
+            resume,
+        ])
+        .ok();
     terminal.types(&create);
     terminal.presses("Enter");
     terminal.await_screen("clients connect to");

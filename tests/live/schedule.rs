@@ -58,6 +58,10 @@ fn to_a_claim(zk: &Ensemble<'_>) {
     namespace.apply(&json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "backups"},
         "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}));
     schedule(zk, "0 3 * * someday", flags)
+        .ends_with(2)
+        .says("the day of the week");
+    // Only the API server knows that this overflows Go's duration.
+    schedule(zk, "@every 9999999999h", flags)
         .ends_with(1)
         .says("spec.schedule");
     assert!(namespace.get("serviceaccount", "zk-backup").is_null());
