@@ -3,6 +3,7 @@
 mod admin;
 mod damage;
 pub(crate) mod disks;
+mod fuzzed;
 mod offline;
 mod overwriting;
 mod reader;
