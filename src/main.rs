@@ -1,4 +1,4 @@
-//! Parses, runs, ends. Nothing else.
+//! The entry point of the binary.
 
 use std::process::ExitCode;
 

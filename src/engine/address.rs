@@ -7,10 +7,7 @@ use crate::ensemble::connect_string::service_host;
 use crate::error::Error;
 use crate::error::Kind;
 
-/// The address of the Service of all servers.
-///
-/// # Errors
-/// The namespace makes no DNS name.
+/// Returns the address of the ensemble's client Service.
 pub(crate) fn client_address(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -19,10 +16,7 @@ pub(crate) fn client_address(
     address(context, &name.client_service(), None, port)
 }
 
-/// The address of a Service.
-///
-/// # Errors
-/// The namespace makes no DNS name.
+/// Returns the address of a Service. Fails if the namespace does not form a valid DNS name.
 pub(crate) fn address(
     context: &Context<'_>,
     service: &str,
@@ -33,10 +27,7 @@ pub(crate) fn address(
     checked(&host, port)
 }
 
-/// An address of a host from the cluster.
-///
-/// # Errors
-/// It is no host.
+/// Validates a host name that was read from the cluster.
 pub(crate) fn checked(host: &str, port: u16) -> Result<Address, Error> {
     Address::new(host, port).map_err(|error| Error::new(Kind::Cluster, error.to_string()))
 }

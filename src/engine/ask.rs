@@ -1,4 +1,4 @@
-//! One server, and how it is asked a four-letter word.
+//! Sends four-letter words to one server, with its AdminServer as a fallback.
 
 use std::time::Duration;
 
@@ -17,10 +17,10 @@ use crate::zookeeper::four_letter::ask::Silence;
 use crate::zookeeper::four_letter::ask::ask;
 use crate::zookeeper::four_letter::word::Word;
 
-/// How long a server may take to answer while it comes up.
+/// The probe timeout for a server that is starting.
 pub(crate) const PROBE: Duration = Duration::from_secs(2);
 
-/// One server.
+/// A four-letter-word client for one server.
 pub(crate) struct Asker<'a> {
     pub(crate) context: &'a Context<'a>,
     pub(crate) seen: &'a Observed,
@@ -29,7 +29,8 @@ pub(crate) struct Asker<'a> {
 }
 
 impl Asker<'_> {
-    /// Its answer to a word; the AdminServer's where the word is not whitelisted.
+    /// Sends `word` and returns the response. Falls back to the AdminServer if the word is not
+    /// whitelisted or the server drops the connection.
     pub(crate) async fn ask(&self, word: Word) -> Result<Vec<u8>, Error> {
         let dialled = self.server.client().await;
         let stream = dialled.map_err(|why| self.not_dialled(word, &why))?;
@@ -49,7 +50,8 @@ impl Asker<'_> {
         }
     }
 
-    /// The AdminServer knows no whitelist, and no limit of connections; `failed` if it does not answer either.
+    /// Queries the AdminServer, which has no whitelist and no connection limit. Returns `failed` if
+    /// that fails too.
     async fn ask_admin(&self, word: Word, why: &str, failed: Error) -> Result<Vec<u8>, Error> {
         let command = word.admin_command();
         let stream = match self.server.admin().await {
@@ -76,7 +78,8 @@ impl Asker<'_> {
         Error::new(Kind::Cluster, text).hint(self.how_to_allow())
     }
 
-    /// Only pods were looked at: the plugin's are known by what makes them.
+    /// Explains how to whitelist the word. Only pods were observed, so a managed server is
+    /// recognised by its pod's owner.
     fn how_to_allow(&self) -> String {
         let name = &self.seen.name;
         let pod = self
@@ -115,10 +118,7 @@ impl Asker<'_> {
     }
 }
 
-/// A user without the right to ask the servers would wait in vain.
-///
-/// # Errors
-/// The right is missing.
+/// Fails if the user lacks the permission to probe the servers, because waiting would be pointless.
 pub(crate) async fn may_ask(context: &Context<'_>, seen: &Observed) -> Result<(), Error> {
     let forbidden = |member: &Member| matches!(member.probe, Probe::Forbidden(_));
     let member = seen.members.values().find(|it| forbidden(it));

@@ -1,4 +1,4 @@
-//! What the verbs that change something say about an ensemble made by hand: that they do not touch it, and what to type
+//! Errors for attempts to change a manually created or third-party ensemble, with commands to run
 //! instead.
 
 use std::collections::BTreeSet;
@@ -9,7 +9,8 @@ use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Kind;
 
-/// Only what the plugin made is its to change. `verb` as in "cannot VERB ensemble zk".
+/// Refuses to change an ensemble that the plugin did not create. `verb` completes "cannot VERB
+/// ensemble zk".
 pub(crate) fn refused(context: &Context<'_>, seen: &Observed, verb: &str) -> Error {
     let name = &seen.name;
     if seen.has_lost_its_intent() {
@@ -33,7 +34,7 @@ pub(crate) fn refused(context: &Context<'_>, seen: &Observed, verb: &str) -> Err
         .hint(how.map_or_else(|| context.in_namespace(&status), str::to_owned))
 }
 
-/// `delete` of one, with the command that does it.
+/// Refuses `delete` and suggests the equivalent kubectl command.
 pub(crate) fn not_deleted(context: &Context<'_>, seen: &Observed) -> Error {
     let mut things = makers(seen);
     things.extend(services(seen));
@@ -46,7 +47,8 @@ pub(crate) fn not_deleted(context: &Context<'_>, seen: &Observed) -> Error {
         .hint("this does not delete its PersistentVolumeClaims and their data")
 }
 
-/// What makes the pods again, or the pods themselves; but of a Service that finds several, none: they may be another's.
+/// Returns the owner of each pod, or the pod itself if it has none. Skips servers whose Service
+/// selects several pods, because those may belong to another ensemble.
 fn makers(seen: &Observed) -> Vec<String> {
     let sure = |member: &Member| {
         let service = member.peer_service.as_ref();
@@ -62,7 +64,7 @@ fn makers(seen: &Observed) -> Vec<String> {
     makers.into_iter().collect()
 }
 
-/// The convention's Services.
+/// Returns the ensemble's Services according to the naming convention.
 fn services(seen: &Observed) -> Vec<String> {
     let name = &seen.name;
     let servers = seen

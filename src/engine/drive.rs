@@ -1,5 +1,5 @@
-//! Drives a plan to its end: look, decide, do, look again. Every wait has its reason on the screen; what is done is said
-//! before it is done. Must not know which plan it is. Longer than 300 lines, as the preview and the run share one driver.
+//! The driver: observes the ensemble, gets the next step from a planner, performs it, and repeats.
+//! It prints each step before performing it, and the reason for each wait.
 
 mod driven;
 mod endpoints;
@@ -52,40 +52,41 @@ use crate::view::steps::StepsView;
 
 pub(crate) use crate::engine::drive::driven::Driven;
 
-/// How long what may pass is given to pass before it counts: an election, a server that just comes back.
+/// How long a transient refusal is retried, for example during an election or a server's restart.
 const GRACE: Duration = Duration::from_secs(10);
 
-/// How long after a step that was not done the world is looked at again: each try opens a session, which is a write.
+/// The delay after an unconfirmed step. Each attempt opens a session, which is a write.
 const AGAIN: Duration = Duration::from_secs(1);
 
-/// How old a look may be when the list is changed based on it: less than the time for which a list is left alone before any
-/// server is stopped. By then, what another run has decided is done or given up.
+/// The maximum age of an observation on which a reconfig is based. It is shorter than the time for
+/// which the member list must be stable before a server is stopped, so by then any reconfig decided
+/// by another run has completed or been abandoned.
 const FRESH: Duration = Duration::from_secs(GUARD.unsigned_abs() - 1);
 
-/// A plan on its way.
+/// Previews or runs a planner against one ensemble.
 pub(crate) struct Drive<'a, N> {
     pub(crate) context: &'a Context<'a>,
     pub(crate) name: &'a EnsembleName,
-    /// What is done, as in "cannot WHAT ensemble zk", and what to type if a server cannot come up.
+    /// The operation's wording and hints for error messages.
     pub(crate) attempt: Attempt<'a>,
     /// The planner.
     pub(crate) next: N,
-    /// The desired ensemble, derived from the current one.
+    /// Derives the desired state from the current one.
     pub(crate) desired: &'a dyn Fn(&Ensemble) -> Ensemble,
-    /// How objects are applied.
     pub(crate) making: ApplyOptions<'a>,
     pub(crate) timeout: Duration,
-    /// In this, a program is shown the steps that were done before a failure.
+    /// With JSON or YAML, the steps completed before a failure are printed in this format.
     pub(crate) output: &'a Format,
 }
 
-/// Whether nothing is to be done, and waited for: then nothing is announced.
+/// Returns true if there is nothing to do or wait for, so no change lease is needed.
 pub(crate) fn is_idle(seen: &Observed, plan: &Plan) -> bool {
     plan.steps.is_empty() && plan.waits.is_none() && seen.change.is_none() && !seen.updating
 }
 
 impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
-    /// Every step from what was just seen to the goal if nothing fails. What may pass is looked at again.
+    /// Simulates the plan from `seen` to its goal, assuming that no step fails. Observes again
+    /// after a transient refusal.
     pub(crate) async fn preview(
         &self,
         aim: &Aim,
@@ -112,17 +113,17 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
                 Err(refusal) => Err(refused(self.context, &seen, &refusal, &self.attempt).await),
             }
         };
-        // Not by `until`: who listens to signals cannot be asked a question any more.
+        // Not `until`: the user cannot be prompted once signal handlers are installed.
         let result = poll::within(self.timeout, step).await;
         result.map_err(|error| self.explained(error, memory.into_inner()))
     }
 
-    /// Announces what is done (see `turn`), once nothing else is in the way.
+    /// Acquires the change lease.
     pub(crate) async fn take(&self, aim: &Aim, relied: Relied) -> Result<Taken<'a>, Error> {
         turn::take(self.context, self.name, aim, relied, &self.attempt).await
     }
 
-    /// Continues until it is done, or another change is announced in its place.
+    /// Runs the plan until it completes or another change preempts it.
     pub(crate) async fn run(&self, taken: &Taken<'_>) -> Result<Driven, Error> {
         let began = Instant::now();
         let progress = RefCell::new(Progress::new(self.context.ui));
@@ -193,14 +194,14 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
         let view = StepsView::done(self.name, namespace, steps, Some(error.to_string()));
         let is_wanted = matches!(self.output, Format::Json | Format::Yaml);
         if is_wanted && let Ok(text) = render(&view, self.output, true, false) {
-            // The failure matters more than that this cannot be written.
+            // A write error must not hide the original failure.
             let _ = self.context.ui.data(&text);
         }
         error
     }
 
-    /// Once another change is announced nothing is done any more; what is done is done, unless it only seems so because
-    /// the servers are being deleted.
+    /// Renews the lease, or replaces `next` with a refusal if the lease was lost. `Done` stays
+    /// valid without the lease, unless a running `delete` may be the reason for it.
     async fn still_ours(&self, taken: &Taken<'_>, seen: &Observed, next: Next) -> Next {
         let other = seen.change.as_ref();
         let is_deleted = other.is_some_and(|it| it.aim.verb == Verb::Delete);
@@ -215,7 +216,7 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
         }
     }
 
-    /// Does a step, and says so; one that is tried again is said once, and each reason why not once in a row.
+    /// Prints and performs a step. A retry prints neither the step nor an unchanged reason again.
     async fn act(
         &self,
         memory: &RefCell<Memory>,
@@ -262,14 +263,13 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
         Ok(())
     }
 
-    /// That the time was too short, and for what.
     fn late(&self, last: &str) -> String {
         let (what, name) = (self.attempt.what, self.name);
         let colon = if last.is_empty() { "" } else { ": " };
         format!("could not {what} ensemble {name} in time{colon}{last}")
     }
 
-    /// What the deadline or a signal means here.
+    /// Adds context and hints to a timeout or an interruption.
     fn explained(&self, error: Error, memory: Memory) -> Error {
         let status = format!("kubectl zk status {}", self.name);
         let status = self.context.in_namespace(&status);

@@ -1,4 +1,4 @@
-//! A new identity, where one is needed, of an ensemble or of a change: the only place that asks the system for random numbers.
+//! Generates ensemble identities and change ids. No other module reads the system's random numbers.
 
 use k8s_openapi::api::core::v1::Secret;
 
@@ -9,7 +9,7 @@ use crate::manifest::identity;
 use crate::plan::create::begin::Begin;
 use crate::plan::create::begin::Identity;
 
-/// The Secret to make, if one is to be made.
+/// Returns the identity Secret to create, or `None` if the existing one is reused.
 pub(crate) fn wanted_identity(ensemble: &Ensemble, begin: &Begin) -> Result<Option<Secret>, Error> {
     match &begin.identity {
         Identity::Keep => Ok(None),
@@ -18,7 +18,7 @@ pub(crate) fn wanted_identity(ensemble: &Ensemble, begin: &Begin) -> Result<Opti
     }
 }
 
-/// What distinguishes an announced change from any other.
+/// Generates a random id for an announcement.
 pub(crate) fn change_id() -> Result<String, Error> {
     let mut bytes = [0; 6];
     getrandom::fill(&mut bytes).map_err(no_chance)?;
@@ -30,7 +30,7 @@ pub(crate) fn change_id() -> Result<String, Error> {
     ))
 }
 
-/// What distinguishes an ensemble from any other.
+/// Generates a random ensemble UUID.
 pub(crate) fn new_uuid() -> Result<String, Error> {
     let mut id = [0; 16];
     getrandom::fill(&mut id).map_err(no_chance)?;
@@ -44,7 +44,8 @@ fn no_chance(error: getrandom::Error) -> Error {
     )
 }
 
-/// A fresh password, and a fresh UUID unless the disks carry one.
+/// Builds an identity Secret with a new password. The UUID is new unless the disks already carry
+/// one.
 pub(crate) fn new_identity(ensemble: &Ensemble, uuid: Option<&str>) -> Result<Secret, Error> {
     let mut password = [0; 24];
     getrandom::fill(&mut password).map_err(no_chance)?;

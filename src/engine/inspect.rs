@@ -1,5 +1,5 @@
-//! Looks closer at an ensemble, for those who show everything: at the znodes near the root, and at what the AdminServers tell. It
-//! has a bound, and says what it left out. Must not know what is wrong with what it finds.
+//! Collects diagnostics beyond a normal observation, such as the znodes near the root and the
+//! AdminServer reports. The znode scan is bounded and records what it skipped.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -38,24 +38,24 @@ use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::record::Acl;
 use crate::zookeeper::message::record::Stat;
 
-/// How many znodes are looked at, and for how long: one request after the other, each all the way to the cluster.
+/// Limits of the znode scan. Its requests are sequential, and each is a round trip to the cluster.
 const MOST: usize = 200;
 const LONGEST: Duration = Duration::from_secs(3);
 
-/// How many children a znode may have for them to be looked at, too.
+/// The scan does not descend into a znode with more children than this.
 const LISTED: usize = 1_000;
 
-/// The numbers of children whose list is read to measure it. A shorter list is not worth a request, and a longer one is too much
-/// to ask of a server.
+/// The child counts for which a child list is read to measure its size. A shorter list is not worth
+/// a request, and a longer one puts too much load on the server.
 const MEASURED: RangeInclusive<u64> = 100..=100_000;
 
-/// How deep: the root's children are 1.
+/// The maximum scan depth. The root's children are at depth 1.
 const DEEPEST: usize = 2;
 
-/// ZooKeeper's own.
+/// ZooKeeper's internal subtree.
 const SYSTEM: &str = "/zookeeper";
 
-/// The ensemble, with its data and clients.
+/// Adds diagnostics about the ensemble's data, clients and environment to an observation.
 pub(crate) async fn inspected(context: &Context<'_>, mut seen: Observed) -> Observed {
     let pods = seen.members.values_mut().filter_map(|it| it.pod.as_mut());
     let ports = pods.filter(|pod| pod.running).map(async |pod| {
@@ -91,7 +91,7 @@ async fn admin_report(server: &Access<'_>, said: &Answer, seen: &Observed) -> Op
     Some(report)
 }
 
-/// The same with how full its volumes are: `always`, or if the lengths of the files suggest that it matters.
+/// Adds volume usage if `always` is set or the file sizes suggest that a disk is half full.
 pub(crate) async fn measured(context: &Context<'_>, seen: Observed, always: bool) -> Observed {
     if !always && !seen.members.values().any(looks_half_full) {
         return seen;
@@ -118,7 +118,7 @@ fn looks_half_full(member: &Member) -> bool {
         .is_some_and(|(size, lengths)| size.units() <= 2 * i128::from(lengths))
 }
 
-/// Names the pod behind an address that has half of the connections that it may have.
+/// Adds the pod name to each client address that uses at least half of its connection limit.
 async fn with_pods(
     context: &Context<'_>,
     mut reports: BTreeMap<ServerId, AdminReport>,
@@ -134,7 +134,7 @@ async fn with_pods(
     reports
 }
 
-/// Policies may name ports, and only of the plugin's own pods are those names known.
+/// Network policies may refer to ports by name, and those names are known only for managed pods.
 async fn barriers(context: &Context<'_>, seen: &Observed) -> Fact<BTreeSet<String>> {
     match seen.ensemble() {
         Some(ensemble) => {
@@ -147,7 +147,7 @@ async fn barriers(context: &Context<'_>, seen: &Observed) -> Fact<BTreeSet<Strin
     }
 }
 
-/// Without a quorum nobody opens a session.
+/// Scans the znodes near the root. Without a quorum, no session can be opened.
 async fn znodes(context: &Context<'_>, seen: &Observed) -> Fact<Znodes> {
     if seen.leader().is_none() && (seen.elsewhere().is_empty() || !seen.follows_unseen_leader()) {
         return Fact::Unknown;
@@ -156,7 +156,7 @@ async fn znodes(context: &Context<'_>, seen: &Observed) -> Fact<Znodes> {
     let look = async {
         let mut session = with_any(context, seen, None, patience).await.ok()?;
         let znodes = near_the_root(&mut session).await.ok();
-        // Whether the server heard the farewell changes nothing for us.
+        // A failure to close the session does not affect the result.
         let _ = session.close().await;
         znodes
     };
@@ -224,7 +224,7 @@ async fn measure_lists(session: &mut Opened, znodes: &mut Znodes, until: Instant
     }
 }
 
-/// The children's paths, or why they are not listed.
+/// Returns the children's paths, or the reason for skipping them.
 async fn below(
     session: &mut Opened,
     path: &str,
@@ -244,14 +244,14 @@ async fn below(
     }
 }
 
-/// Whether anyone may do more than read.
+/// Returns true if the ACL grants `world` more than read access.
 async fn is_open(session: &mut Opened, path: &str) -> Result<bool, SessionError> {
     let list = allowed(session.get_acl(path).await)?;
     let is_open = |acl: &Acl| acl.scheme == "world" && acl.perms & !Acl::READ != 0;
     Ok(list.is_some_and(|(list, _)| list.iter().any(is_open)))
 }
 
-/// Nothing of what may not be read, or is gone meanwhile.
+/// Maps `NoAuth` and `NoNode` to `None`.
 fn allowed<T>(answer: Result<T, SessionError>) -> Result<Option<T>, SessionError> {
     match answer {
         Err(SessionError::Server(Code::NoAuth | Code::NoNode)) => Ok(None),
@@ -259,7 +259,8 @@ fn allowed<T>(answer: Result<T, SessionError>) -> Result<Option<T>, SessionError
     }
 }
 
-/// Of an ensemble that another tool made, what the intent would tell of the plugin's own.
+/// Collects the disruption budgets and JVM properties of a third-party ensemble, which has no
+/// intent to read them from.
 async fn maker(context: &Context<'_>, seen: &Observed) -> Option<Maker> {
     let maker = seen.maker.clone()?;
     let (budgets, properties) = join!(
@@ -273,7 +274,7 @@ async fn maker(context: &Context<'_>, seen: &Observed) -> Option<Maker> {
     })
 }
 
-/// What each server that serves answers; those that do not answer are left out.
+/// Queries all serving members concurrently, omitting those that do not respond.
 async fn of_each<T>(
     context: &Context<'_>,
     seen: &Observed,

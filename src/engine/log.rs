@@ -1,4 +1,4 @@
-//! A server's log: how severe a line is, and its end. Must not know what it is read for.
+//! Reads server logs and extracts recent warnings and errors.
 
 mod json;
 mod level;
@@ -21,48 +21,45 @@ use crate::health::checks::servers::SERVER_DOWN;
 use crate::health::finding::Finding;
 use crate::view::log::LastWords;
 
-/// What a server and its AdminServer's Jetty warn of whenever they start.
+/// Warnings that ZooKeeper and its AdminServer's Jetty log at every start.
 const AT_EVERY_START: [&str; 3] = [
     "maxCnxns is not configured",
     "contextPath",
     "has uncovered http methods",
 ];
 
-/// How much of a log is read to find the last warnings and errors.
+/// The number of lines searched for recent warnings and errors.
 const READ: i64 = 100;
 
-/// What a server that runs warned of before may be over, in seconds.
+/// The age in seconds after which a running server's warning is considered outdated.
 const RECENT: i64 = 120;
 
-/// The most bytes that are read. The kubelet counts them from the first of the lines, so the last ones are missing where there are
-/// more.
+/// The byte limit of a read. The kubelet counts from the first requested line, so exceeding the
+/// limit drops the newest lines.
 const BYTES: i64 = 256 << 10;
 
-/// How many servers' logs are looked at, and how many messages of each are shown.
+/// Limits on the number of servers whose logs are read, and on the messages shown for each.
 const SERVERS: usize = 3;
 const MESSAGES: usize = 3;
 
-/// How long that may take: the rest is known already.
+/// The timeout for reading warnings. It is short because the rest of the output is ready.
 const PATIENCE: Duration = Duration::from_secs(1);
 
-/// How long a whole log may take: the kubelet keeps 10 MiB of it, unless it is set otherwise.
+/// The timeout for reading a whole log. The kubelet keeps 10 MiB by default.
 const WHOLE: Duration = Duration::from_secs(10);
 
-/// Which end of a log.
+/// Selects the tail of a log.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct End {
-    /// At most so many lines.
+    /// The maximum number of lines.
     pub(crate) lines: i64,
-    /// Not older than so many seconds.
+    /// The maximum age in seconds.
     pub(crate) since: Option<i64>,
-    /// Of the container before.
+    /// Whether to read the previous container's log.
     pub(crate) previous: bool,
 }
 
-/// The last lines of a server's container; none if they are gone already.
-///
-/// # Errors
-/// Any fault.
+/// Returns the last lines of a server's log, or `None` if it is empty or no longer exists.
 pub(crate) async fn end_of(
     context: &Context<'_>,
     pod: &Pod,
@@ -75,12 +72,13 @@ pub(crate) async fn end_of(
         previous: end.previous,
     };
     let text = context.cluster.log(container(pod), tail).await?;
-    // The kubelet's words, with status 200, where the container is gone already.
+    // The kubelet sends this text with status 200 if the container no longer exists.
     let gone = text.starts_with("unable to retrieve container logs");
     Ok(Some(text.trim_end().to_owned()).filter(|text| !gone && !text.is_empty()))
 }
 
-/// What is known after the whole log of a server's container, by what each line adds to it. None unless the log was read to its end.
+/// Folds `after` over every line of a server's log. Returns `None` unless the log was read to its
+/// end.
 pub(crate) async fn last_in<T>(
     context: &Context<'_>,
     pod: &Pod,
@@ -104,7 +102,8 @@ fn container(pod: &Pod) -> Container<'_> {
     }
 }
 
-/// What servers that do not serve warned of last, and their pods' last events, by their ids: a few of them. One that hangs says nothing of that.
+/// Returns recent log warnings and the last pod warning event for a few of the servers that are
+/// down. Skips hung servers, which log nothing about the hang.
 pub(crate) async fn last_words(
     context: &Context<'_>,
     seen: &Observed,
@@ -136,7 +135,8 @@ pub(crate) async fn last_words(
     LastWords(join_all(words).await.into_iter().collect())
 }
 
-/// What its container warned of last; if it only just runs again, the one before.
+/// Returns the container's recent warnings. If it has just restarted and has none, returns those of
+/// the previous container.
 async fn warned(context: &Context<'_>, pod: &Pod, now: i64) -> Result<Vec<String>, Fault> {
     if !pod.running && pod.last_end.is_none() {
         return Ok(Vec::new());
@@ -160,7 +160,8 @@ async fn warned(context: &Context<'_>, pod: &Pod, now: i64) -> Result<Vec<String
     Ok(last_warnings(&before.unwrap_or_default()))
 }
 
-/// The last warnings and errors, each once and with the exception on the line below it: `ERROR Exiting JVM with code 1`.
+/// Returns the last distinct warnings and errors, such as `ERROR Exiting JVM with code 1`. An
+/// exception on the following line is appended.
 fn last_warnings(log: &str) -> Vec<String> {
     let mut last: Vec<String> = Vec::new();
     let lines: Vec<&str> = log.lines().collect();
@@ -185,7 +186,7 @@ fn last_warnings(log: &str) -> Vec<String> {
     last
 }
 
-/// The level and the message, without the time, the thread and the class.
+/// Extracts the level and message of a warning or error, dropping the time, thread and class.
 fn warning(line: &str) -> Option<String> {
     let level = Level::of(line).filter(|level| *level <= Level::Warn)?;
     let rest = line

@@ -1,4 +1,4 @@
-//! The objects of an ensemble as text that `kubectl apply -f -` takes.
+//! Renders an ensemble's objects as input for `kubectl apply -f -`.
 
 use k8s_openapi::api::core::v1::Secret;
 use serde::Serialize;
@@ -11,11 +11,11 @@ use crate::manifest::Objects;
 use crate::ui::Format;
 use crate::ui::format::value;
 
-/// Everything in the order in which it is made: YAML documents, a list as JSON (of which templates and columns take their
-/// paths), or names. The namespace stands in each, if one is given.
+/// Renders the objects in creation order, setting `namespace` on each if given. The output is YAML
+/// documents, names, or a JSON list, to which templates and custom columns also apply.
 ///
 /// # Errors
-/// A format that does not fit, or an object that cannot be written.
+/// The format is unsupported, or an object cannot be serialised.
 pub fn text(
     objects: &Objects,
     secret: Option<&Secret>,
@@ -31,7 +31,7 @@ pub fn text(
     show(&documents, format)
 }
 
-/// Puts it into the namespace, and takes out what only the API server writes: the state of claims.
+/// Sets the namespace and removes the claim templates' status, which only the API server writes.
 fn settle(document: &mut Value, namespace: Option<&str>) {
     if let (Some(metadata), Some(namespace)) = (document["metadata"].as_object_mut(), namespace) {
         metadata.insert("namespace".to_owned(), namespace.into());
@@ -47,10 +47,7 @@ fn settle(document: &mut Value, namespace: Option<&str>) {
     }
 }
 
-/// Objects in this order, as text.
-///
-/// # Errors
-/// A format that does not fit, or an object that cannot be written.
+/// Renders the documents in the given order.
 pub(crate) fn show(documents: &[Value], format: &Format) -> Result<String, Error> {
     match format {
         Format::Table | Format::Yaml => {
@@ -71,10 +68,7 @@ pub(crate) fn show(documents: &[Value], format: &Format) -> Result<String, Error
     }
 }
 
-/// Whether manifests can be shown so: to be asked before anything is made.
-///
-/// # Errors
-/// They cannot.
+/// Checks that manifests can be rendered in `format`. Call it before creating anything.
 pub fn check(format: &Format) -> Result<(), Error> {
     match format {
         Format::Wide => Err(unfit(format)),
@@ -116,7 +110,7 @@ fn values<'a, T: Serialize + 'a>(
     objects.map(serde_json::to_value).collect()
 }
 
-/// `statefulset.apps/zk-server-1`
+/// Returns a name such as `statefulset.apps/zk-server-1`.
 fn name(document: &Value) -> String {
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     let (kind, name) = (

@@ -1,5 +1,5 @@
-//! Floor 8: what verbs share: the ensemble found or refused, the turn taken, a plan driven, a quorum waited for. Must not know
-//! which verbs there are.
+//! Logic shared by the verbs: finding the target ensemble, acquiring the change lease, driving a
+//! plan, and waiting for a quorum.
 
 pub(crate) mod address;
 pub(crate) mod ask;
@@ -24,7 +24,7 @@ pub(crate) mod turn;
 use crate::cluster::Cluster;
 use crate::ui::Ui;
 
-/// What every verb has at hand.
+/// The terminal and the cluster connection that are passed to a verb.
 pub struct Context<'a> {
     /// The terminal.
     pub ui: &'a Ui,
@@ -40,7 +40,7 @@ impl Context<'_> {
         }
     }
 
-    /// `-n NAMESPACE`, for commands that a hint names.
+    /// Appends `-n NAMESPACE` to a command for use in a hint.
     pub(crate) fn in_namespace(&self, command: &str) -> String {
         format!("{command} -n {}", self.cluster.namespace)
     }

@@ -1,4 +1,4 @@
-//! How a verb that drives a plan ends: with the steps that would be done, or with those that were and how it is now.
+//! Prints the result of a plan: the steps of a dry run, or the completed steps or final status.
 
 use crate::engine::Context;
 use crate::engine::drive::Driven;
@@ -15,10 +15,7 @@ use crate::ui::render;
 use crate::view::status::EnsembleStatus;
 use crate::view::steps::StepsView;
 
-/// The steps of a plan that can be foretold to its end.
-///
-/// # Errors
-/// It cannot: without a quorum, the next steps are unknown.
+/// Returns the plan's steps. Fails if they cannot all be predicted, for example without a quorum.
 pub(crate) fn whole(
     context: &Context<'_>,
     seen: &Observed,
@@ -33,7 +30,7 @@ pub(crate) fn whole(
     Err(Error::new(Kind::Refused, text).hint(status))
 }
 
-/// Shows the steps of a dry run. `what` as in "ensemble/zk WHAT (dry run)".
+/// Prints the steps of a dry run. `what` completes "ensemble/zk WHAT (dry run)".
 pub(crate) fn planned(
     context: &Context<'_>,
     output: &Format,
@@ -47,7 +44,8 @@ pub(crate) fn planned(
     Ok(())
 }
 
-/// Shows how it is now, or, to machines, the steps that were done. `what` as in "ensemble/zk WHAT".
+/// Prints the final status, or the completed steps in machine-readable formats. `what` completes
+/// "ensemble/zk WHAT".
 pub(crate) fn done(
     context: &Context<'_>,
     output: &Format,

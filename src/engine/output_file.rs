@@ -9,7 +9,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Ui;
 
-/// The way in which a path is written.
+/// The kind of destination that an output path refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Target {
     Stdout,
@@ -20,7 +20,7 @@ pub(crate) enum Target {
 }
 
 impl Target {
-    /// `what` names the content for the error.
+    /// Classifies `path`. `what` names the content in the error message.
     pub(crate) fn of(ui: &Ui, path: &Path, what: &str) -> Result<Self, Error> {
         if path != Path::new("-") {
             let is_descriptor = ["/dev/stdout", "/dev/fd", "/proc/self/fd"]
@@ -37,7 +37,7 @@ impl Target {
     }
 }
 
-/// Refuses the values that `-o` has in other verbs, and URLs.
+/// Rejects URLs, and the format names that `-o` accepts in other verbs.
 pub(crate) fn check_local(path: &Path) -> Result<(), Error> {
     let text = path.to_string_lossy();
     let (what, hint) = match text.split_once("://") {

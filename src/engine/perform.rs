@@ -1,5 +1,4 @@
-//! Does one step of a plan, as decided: no choice is made here. If the outcome is unknown, it says so, and the driver looks
-//! again.
+//! Performs one step of a plan. An unknown outcome is reported to the driver, which observes again.
 
 mod superuser;
 
@@ -31,28 +30,25 @@ use crate::poll;
 use crate::zookeeper::message::Change;
 use crate::zookeeper::message::Reconfig;
 
-/// The grace period of a server that is down, in seconds: it has nothing to finish, as what it acknowledged is on its disk,
-/// and if it is frozen it hears no signal.
+/// The grace period in seconds for a server that is down. It has nothing to finish, because
+/// acknowledged writes are on its disk, and a frozen process does not handle signals.
 const GRACE: u32 = 10;
 
-/// What became of a step.
 pub(crate) enum Outcome {
-    /// It was done.
     Done,
-    /// It is not known to be done, or was not: why. The next look decides.
+    /// The step failed or its result is unknown, for the given reason. The next observation
+    /// decides.
     Look(String),
 }
 
-/// How steps are done.
 #[derive(Clone, Copy)]
 pub(crate) struct How<'a> {
-    /// How objects are applied, and for which change.
+    /// The apply options, including the lease that guards the writes.
     pub(crate) making: ApplyOptions<'a>,
-    /// When the list is not to be changed any more by what was seen.
+    /// The time after which the observation is too old to base a reconfig on.
     pub(crate) by: Instant,
 }
 
-/// Does it. `desired` is the desired ensemble.
 pub(crate) async fn perform(
     context: &Context<'_>,
     seen: &Observed,
@@ -61,7 +57,8 @@ pub(crate) async fn perform(
     How { making, by }: How<'_>,
 ) -> Result<Outcome, Error> {
     let (cluster, name) = (context.cluster, &seen.name);
-    // Read after the objects to be changed: a later command writes to those first.
+    // Check the lease after reading the objects to be changed: a later command writes to those
+    // first.
     if let Outcome::Look(why) = of(cluster.hold_if(making.held).await)? {
         return Ok(Outcome::Look(why));
     }
@@ -95,7 +92,7 @@ pub(crate) async fn perform(
         }
         Step::Barrier { via } => superuser::barrier(context, seen, *via, by).await,
         Step::Mark { servers } => match mark(cluster, seen, servers).await {
-            // Someone is deleting it: the next look shows.
+            // The object is being deleted, which the next observation will show.
             Err(fault) if fault.is_not_found() => Ok(Outcome::Look(fault.to_string())),
             marked => of(marked),
         },
@@ -124,7 +121,8 @@ pub(crate) async fn perform(
             }
         }
         Step::Remove { services, disks } => {
-            // The intent is compared once it is known what is to be removed: that may be wanted again.
+            // List the objects before comparing the intent, because a newer intent may need them
+            // again.
             let remains = match cluster.remains_of(name, services, disks).await {
                 Ok(remains) => remains,
                 Err(fault) => return of(Err(fault)),
@@ -148,7 +146,8 @@ pub(crate) async fn perform(
     }
 }
 
-/// A deleted claim stays until a controller has seen that no pod uses it. If that takes longer, the next look finds it again.
+/// Waits briefly for deleted claims to disappear. A claim stays until a controller has seen that no
+/// pod uses it. If that takes longer, the next observation finds it again.
 async fn released(cluster: &Cluster, seen: &Observed, disks: &BTreeSet<ServerId>) {
     let gone = || async {
         let left = cluster.remains_of(&seen.name, &[].into(), disks).await?;
@@ -157,7 +156,7 @@ async fn released(cluster: &Cluster, seen: &Observed, disks: &BTreeSet<ServerId>
     poll::within(Duration::from_secs(10), gone).await.ok();
 }
 
-/// Of a file that is there: to make one takes another right.
+/// Rewrites the address file only if it exists, because creating it needs another permission.
 async fn rewrite_addresses(
     cluster: &Cluster,
     seen: &Observed,
@@ -171,7 +170,8 @@ async fn rewrite_addresses(
     }
 }
 
-/// With the mark that was announced, by which the same command run again knows them.
+/// Marks the pod templates for a restart. Uses the announced mark, so that a rerun of the command
+/// recognises them.
 async fn mark(
     cluster: &Cluster,
     seen: &Observed,
@@ -182,8 +182,9 @@ async fn mark(
     cluster.mark_templates(&seen.name, servers, &mark).await
 }
 
-/// The pod that was seen, and no other: by eviction if it serves. One that clients are not sent to anyway would be held back by
-/// its budget for good.
+/// Restarts exactly the observed pod, by eviction if it is serving and ready. An unready pod
+/// receives no clients and is deleted, because its disruption budget would block an eviction
+/// forever.
 async fn restart(
     cluster: &Cluster,
     seen: &Observed,
@@ -200,7 +201,8 @@ async fn restart(
     }
 }
 
-/// The disk first: it is deleted once its pod is, and the next pod gets a new one.
+/// Deletes the claim before the pod, so that the claim disappears with the pod and the next pod
+/// gets a new one.
 async fn empty(cluster: &Cluster, seen: &Observed, id: ServerId, force: bool) -> Result<(), Fault> {
     let Some(member) = seen.members.get(&id) else {
         return Ok(());
@@ -243,7 +245,8 @@ fn incremental(
     }
 }
 
-/// The entries of joining servers, with their Services' addresses; of those whose role changes, their own with the new role.
+/// Builds member list entries. A joining server gets its Service's address, and an existing member
+/// keeps its entry with the new role.
 fn lines(seen: &Observed, join: &Roles) -> Result<BTreeMap<ServerId, ServerLine>, Error> {
     let listed = |id: &ServerId| Some(seen.committed()?.servers.get(id)?.clone());
     let line = |(id, role): (&ServerId, &Role)| {

@@ -1,4 +1,4 @@
-//! Waits for the quorum of an ensemble that was just made: seals it when it is there, stops when it cannot come.
+//! Waits for a new ensemble's quorum and seals it. Fails early if a server cannot start.
 
 use std::cell::Cell;
 use std::cell::RefCell;
@@ -39,11 +39,8 @@ use crate::poll::Pace;
 use crate::ui::Line;
 use crate::ui::Progress;
 
-/// Waits until the quorum is verified and sealed; gives what was seen then. All that a server needs was there at
-/// `since`, in seconds since 1970.
-///
-/// # Errors
-/// A server that cannot come up, with the cause; a fault; the deadline; a signal.
+/// Waits until the quorum is verified and sealed, and returns that observation. `since` is the Unix
+/// time at which all objects that the servers need existed.
 pub(crate) async fn wait(
     context: &Context<'_>,
     taken: &Taken<'_>,
@@ -75,12 +72,13 @@ pub(crate) async fn wait(
         let waits = |next: &Next| matches!(next, Next::Wait(_));
         let decided = looking.decided(pace.is_quiet(), decide, waits, |_| false);
         let Decided { seen, next, .. } = match decided.await {
-            // Its servers were recreated after someone had begun to delete it: the rest went with the intent.
+            // The servers were recreated after a deletion had begun. The other objects were deleted
+            // with the intent.
             Ok(Some(decided)) if !decided.seen.is_ours() => return Err(gone(context, name)),
             Ok(Some(decided)) => decided,
             Ok(None) if there.get() => return Err(gone(context, name)),
             Ok(None) => return Ok(None),
-            // The API server may be away for a moment: nothing was asked of it but to look.
+            // The API server may be briefly unavailable, and reads are safe to retry.
             Err(fault) if fault.may_pass() => {
                 *last.borrow_mut() = fault.to_string();
                 return Ok(None);
@@ -93,7 +91,8 @@ pub(crate) async fn wait(
         missing.replace(seen.missing_rights.clone());
         match &next {
             _ if taken.is_still_in(&seen).await => taken.is_alive(&seen).await,
-            // What another command has finished is done, even if a server answers this one late.
+            // Accept a bootstrap that another command completed, even if a server responds late to
+            // this one.
             Next::Done(_) => return Ok(Some(seen)),
             Next::Wait(_) if seen.change.is_none() && seen.sealed.is(&true) => {}
             _ => return Err(overtaken(context, name, "create").await),
@@ -115,13 +114,14 @@ pub(crate) async fn wait(
             }
             Next::Stop(stuck) => Err(stopped(context, &seen, stuck).await),
             Next::Seal | Next::Done(_) => match sealed(context, &seen).await {
-                // Creating it twice does no harm: it is tried again in the next round.
+                // Sealing is idempotent, so the next iteration retries it.
                 Err(fault) if fault.may_pass() => {
                     *last.borrow_mut() = fault.to_string();
                     Ok(None)
                 }
                 Err(fault) => Err(identity_gone(context, name, fault)),
-                // All are in sync, and nobody has begun to delete it: another look would show only the seal.
+                // All servers are in sync and no deletion has begun, so another observation would
+                // add only the seal.
                 Ok(seen)
                     if next == Next::Seal && seen.verify().is_ok() && taken.is_held().await =>
                 {
@@ -148,7 +148,8 @@ pub(crate) async fn wait(
     })
 }
 
-/// A server serves seconds after its container has started, and its pod shows that later still.
+/// Adjusts the polling rate. A server starts serving seconds after its container starts, and the
+/// pod status lags behind that.
 fn set_pace(pace: &Pace, seen: &Observed) {
     let runs = |member: &Member| member.pod.as_ref().is_some_and(|pod| pod.running);
     if seen.members.values().any(Member::is_about_to_serve) {
@@ -158,8 +159,8 @@ fn set_pace(pace: &Pace, seen: &Observed) {
     }
 }
 
-/// Retries a server at once. Without the right to, its controller retries in its own time. False if its pod has changed since
-/// the look, or the API server is away: the next look decides again.
+/// Retries a server immediately. Without the permission, its controller retries later. Returns
+/// false if the pod changed since the observation or the API server is unavailable.
 async fn retry(context: &Context<'_>, member: &Member) -> bool {
     let tried = context.cluster.retry(member).await;
     if let Err(Fault::Forbidden(denied)) = &tried {
@@ -172,8 +173,8 @@ async fn retry(context: &Context<'_>, member: &Member) -> bool {
     !tried.is_err_and(|fault| fault.is_stale() || fault.may_pass())
 }
 
-/// The seal first, unless it is there, then the marks: a seal without marks is found and completed by the next run.
-/// Gives what was seen, as it is with the marks.
+/// Creates the seal if it is missing, then marks the disks. The next run detects and completes a
+/// seal without marks. Returns the observation with the marks added.
 pub(crate) async fn seal(context: &Context<'_>, seen: &Observed) -> Result<Observed, Error> {
     let made = sealed(context, seen).await;
     made.map_err(|fault| identity_gone(context, &seen.name, fault))
@@ -192,8 +193,8 @@ pub(crate) async fn sealed(context: &Context<'_>, seen: &Observed) -> Result<Obs
     Ok(seen.clone().with_marks())
 }
 
-/// Marks the disks with the voters of the committed configuration; if no server reports it, with the existing servers, if no
-/// disk is marked yet.
+/// Marks the disks with the voters of the committed configuration. If no server reports one and no
+/// disk is marked yet, uses the existing servers.
 async fn mark(context: &Context<'_>, seen: &Observed) -> Result<(), Fault> {
     if !seen.is_ours() || seen.ensemble().is_some_and(Ensemble::is_ephemeral) {
         return Ok(());
@@ -216,7 +217,8 @@ async fn mark(context: &Context<'_>, seen: &Observed) -> Result<(), Fault> {
     context.cluster.mark_disks(&seen.name, &disk_mark).await
 }
 
-/// Without the identity the disks cannot be marked; `create` makes it again, if it may.
+/// The disks cannot be marked without the identity Secret. Suggests `create`, which recreates it
+/// where possible.
 fn identity_gone(context: &Context<'_>, name: &EnsembleName, fault: Fault) -> Error {
     let gone = fault.is_not_found();
     let error = Error::from(fault);
@@ -226,7 +228,7 @@ fn identity_gone(context: &Context<'_>, name: &EnsembleName, fault: Fault) -> Er
     error.hint(context.in_namespace(&format!("kubectl zk create {name}")))
 }
 
-/// How far each server is, as text that differs after a change.
+/// Returns a fingerprint of the servers' stages, used to detect progress.
 pub(crate) fn stages(seen: &Observed) -> String {
     let stage = |member: &Member| {
         let pod = member.pod.as_ref().map(|pod| (&pod.uid, pod.ready));

@@ -1,4 +1,4 @@
-//! What a refusal to change the members means for the user. Must not know what refused.
+//! Converts a planner's refusal into an error with recovery hints.
 
 pub(crate) mod create;
 
@@ -17,21 +17,21 @@ use crate::plan::disks;
 use crate::plan::members::addresses;
 use crate::plan::refusal::Refusal;
 
-/// What is being done.
+/// Describes an operation for error messages.
 pub(crate) struct Attempt<'a> {
-    /// As in "cannot WHAT ensemble zk".
+    /// Completes "cannot WHAT ensemble zk".
     pub(crate) what: &'a str,
-    /// What to do when a server cannot come up.
+    /// The hint shown when a server cannot start.
     pub(crate) stuck: String,
-    /// How to continue after an interruption.
+    /// The hint shown after an interruption.
     pub(crate) again: String,
 }
 
-/// How to continue after most interruptions.
+/// The default hint after an interruption.
 pub(crate) const RUN_AGAIN: &str = "run the same command again to continue";
 
 impl Attempt<'_> {
-    /// What deletes an ensemble and keeps its data.
+    /// Describes a deletion that retains the data.
     pub(crate) fn deletion() -> Self {
         Self {
             what: "delete",
@@ -40,7 +40,7 @@ impl Attempt<'_> {
         }
     }
 
-    /// What changes the list of members.
+    /// Describes a change of the member list.
     pub(crate) fn members() -> Self {
         Self {
             what: "change the members of",
@@ -50,14 +50,14 @@ impl Attempt<'_> {
     }
 }
 
-/// A refusal with what to type next.
+/// Builds the error for a refusal, with recovery hints.
 pub(crate) async fn refused(
     context: &Context<'_>,
     seen: &Observed,
     refusal: &Refusal,
     attempt: &Attempt<'_>,
 ) -> Error {
-    // A missing right is best reported by what needs it.
+    // The request that needs a missing permission gives the best error for it.
     if let Err(error) = may_ask(context, seen).await {
         return error;
     }
@@ -118,8 +118,8 @@ pub(crate) async fn refused(
     }
 }
 
-/// How to keep the data of disks that are being deleted: the others have it, and their servers rejoin; or new servers copy
-/// it first; or a backup copy.
+/// Adds hints on saving the data of disks that are being deleted: rejoin if the other servers have
+/// it all, otherwise add servers or take a backup first.
 fn with_ways_out(
     error: Error,
     seen: &Observed,
@@ -145,7 +145,7 @@ fn with_ways_out(
     grow.into_iter().chain(copies).fold(error, Error::hint)
 }
 
-/// The command that fixes what keeps a server from coming up.
+/// Returns the command that fixes a server's startup failure.
 fn fix(seen: &Observed, id: ServerId) -> Option<String> {
     let member = seen.members.get(&id)?;
     member.trouble(seen)?.fix

@@ -1,4 +1,5 @@
-//! An ensemble whose StatefulSets somebody labelled as another's: what finds its objects by labels must not decide about it.
+//! Detects StatefulSets that were relabelled as another ensemble's, which makes lookups by label
+//! unreliable.
 
 use crate::cluster::server::asking::Asking;
 use crate::engine::Context;
@@ -8,10 +9,7 @@ use crate::ensemble::intent::labels;
 use crate::error::Error;
 use crate::error::Kind;
 
-/// Nothing is said if it is not so. `verb` as in "cannot VERB ensemble zk".
-///
-/// # Errors
-/// It is so; a fault.
+/// Fails if the ensemble was relabelled. `verb` completes "cannot VERB ensemble zk".
 pub(crate) async fn refuse(
     context: &Context<'_>,
     name: &EnsembleName,

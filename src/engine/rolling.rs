@@ -1,5 +1,4 @@
-//! What the verbs that restart servers have in common: their flags, and the warning before an outage. Must not know why
-//! servers are restarted.
+//! Flags and warnings shared by the verbs that restart servers.
 
 use std::time::Duration;
 
@@ -42,12 +41,11 @@ pub(crate) struct Rolling {
 }
 
 impl Rolling {
-    /// Whether nothing is to be done.
     pub(crate) fn is_dry_run(&self) -> bool {
         self.dry_run != DryRun::None
     }
 
-    /// Shows the steps that would be done. `what` as in "ensemble/zk WHAT (dry run)".
+    /// Prints the steps of a dry run. `what` completes "ensemble/zk WHAT (dry run)".
     pub(crate) fn planned(
         &self,
         context: &Context<'_>,
@@ -61,7 +59,7 @@ impl Rolling {
     }
 }
 
-/// One voter or two have no majority without the one that is restarted.
+/// Warns that an ensemble with one or two voters loses its quorum during a restart.
 pub(crate) fn warn_of_outage(context: &Context<'_>, seen: &Observed, steps: &[Step]) {
     let voters = seen.committed().map_or(0, |list| list.voters().count());
     let restarts = |step: &Step| matches!(step, Step::Restart { serves: true, .. });
@@ -73,7 +71,7 @@ pub(crate) fn warn_of_outage(context: &Context<'_>, seen: &Observed, steps: &[St
     }
 }
 
-/// What others set in its objects stays; told of the findings that are `wanted`.
+/// Warns that external edits remain in effect, for the findings that match `wanted`.
 pub(crate) fn warn_of_others(
     context: &Context<'_>,
     seen: &Observed,

@@ -1,4 +1,4 @@
-//! A client's session with a server of an ensemble. Must not know what it is for.
+//! Opens ZooKeeper client sessions with an ensemble's servers.
 
 use std::time::Duration;
 
@@ -23,10 +23,7 @@ use crate::zookeeper::four_letter::ask::ask;
 use crate::zookeeper::four_letter::srvr::Srvr;
 use crate::zookeeper::four_letter::word::Word;
 
-/// Opens one.
-///
-/// # Errors
-/// Why not, in a few words.
+/// Opens a session. The error is a short description for the user.
 pub(crate) async fn open(server: Access<'_>) -> Result<Opened, String> {
     server.session().await.map_err(|no| match no {
         NoSession::Unreachable(unreachable) => unreachable.to_string(),
@@ -34,11 +31,12 @@ pub(crate) async fn open(server: Access<'_>) -> Result<Opened, String> {
     })
 }
 
-/// The stream's own failure says more than just a lost connection.
+/// Describes a session error. Prefers the stream's error, which is more specific than "connection
+/// lost".
 pub(crate) fn why(error: SessionError) -> String {
     match error {
         SessionError::ConnectionLost { source, .. } => match Unreachable::from(source) {
-            // What stands behind it are containerd's words about its own plumbing.
+            // Omit the cause, which only describes containerd's internals.
             Unreachable::Refused => Unreachable::Refused.to_string(),
             other => other.to_string(),
         },
@@ -46,11 +44,8 @@ pub(crate) fn why(error: SessionError) -> String {
     }
 }
 
-/// Refuses to write if one of several servers runs standalone: the write would reach only some of them. Servers that were not asked
-/// yet are asked now. `action` completes "cannot …".
-///
-/// # Errors
-/// One does.
+/// Refuses to write if one of several servers runs standalone, because the write would reach only
+/// some of them. Probes the servers that were not probed yet. `action` completes "cannot …".
 pub(crate) async fn refuse_standalone(
     context: &Context<'_>,
     seen: &Observed,
@@ -88,11 +83,8 @@ pub(crate) async fn refuse_standalone(
     Err(Error::new(Kind::Refused, text).hint(status))
 }
 
-/// A session with any server that serves, by its pod. Each request may take as long as `deadline`. With a password, it is the
-/// superuser's.
-///
-/// # Errors
-/// No server opens one: why the last did not.
+/// Opens a session with any serving pod, as the superuser if a password is given. `deadline`
+/// applies to each request. If all servers fail, the error has the last cause.
 pub(crate) async fn with_any(
     context: &Context<'_>,
     seen: &Observed,
@@ -105,7 +97,7 @@ pub(crate) async fn with_any(
     let pods = seen.members.values();
     let pods = pods.filter_map(|member| Some((member.id, member.pod.as_ref()?)));
     let mut pods: Vec<_> = pods.filter(|(_, pod)| !pod.deleting).collect();
-    // One that hangs is asked last: it costs the whole deadline.
+    // Try unready pods last, because a hung server costs the whole deadline.
     pods.sort_by_key(|(_, pod)| !pod.ready);
     for (id, pod) in pods {
         let mut server = Access::seen(&*dial, pod, deadline);

@@ -1,4 +1,4 @@
-//! Says why an ensemble does not come up, and what to type. Must not know how it is waited for.
+//! Explains why an ensemble fails to start, with recovery hints.
 
 use crate::cluster::Fault;
 use crate::engine::Context;
@@ -15,10 +15,10 @@ use crate::ensemble::observed::trouble::Trouble;
 use crate::error::Error;
 use crate::error::Kind;
 
-/// How much of a crashed server's log is shown.
+/// The number of lines shown from a crashed server's log.
 const LOG_LINES: i64 = 8;
 
-/// Why the quorum is not verified, with what is known of the server that is missing.
+/// Describes why the quorum is not verified, including any known trouble of the missing server.
 pub(crate) fn waits_for(seen: &Observed, why: &Unverified) -> String {
     let known = |member: &Member| {
         let looks = matches!(member.probe, Probe::NotServing);
@@ -37,7 +37,8 @@ pub(crate) fn waits_for(seen: &Observed, why: &Unverified) -> String {
     }
 }
 
-/// Why it cannot come up: the cause, the end of the log of what crashed, and what to type.
+/// Builds the error for servers that cannot start. Prints the log tail of the first one if it
+/// crashed.
 pub(crate) async fn stopped(
     context: &Context<'_>,
     seen: &Observed,
@@ -92,7 +93,7 @@ async fn log_of(context: &Context<'_>, seen: &Observed, id: ServerId) -> Option<
     }
 }
 
-/// What the deadline or a signal means here.
+/// Adds context and hints to a timeout or an interruption.
 pub(crate) fn explained(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -112,7 +113,7 @@ pub(crate) fn explained(
     }
 }
 
-/// Nothing was seen yet where the time was too short for a look.
+/// `last` is empty if the timeout expired before the first observation.
 fn late(name: &EnsembleName, last: &str) -> String {
     let late = format!("ensemble {name} has no verified quorum yet");
     if last.is_empty() {

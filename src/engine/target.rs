@@ -1,4 +1,4 @@
-//! The ensemble that a verb is about, found or refused in one voice. Must not know what is done with it.
+//! Finds the ensemble that a verb targets, with the same errors for all verbs.
 
 pub(crate) mod defaults;
 
@@ -24,10 +24,10 @@ use crate::plan::run::readable;
 use crate::rights::verb::Verb;
 use crate::ui::nearest;
 
-/// The ensemble, if it is the plugin's and all of it may be seen.
+/// Observes an ensemble that the plugin manages.
 ///
 /// # Errors
-/// There is none of the name, it was made by hand, or somebody relabelled its objects; a missing right; a fault.
+/// The ensemble does not exist, is unmanaged, was relabelled, or cannot be observed completely.
 pub(crate) async fn ours(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -63,8 +63,8 @@ pub(crate) async fn ours(
     }
 }
 
-/// The refusal of an ensemble that is not the plugin's, if a second look still finds it. The first may have seen the remains of one
-/// that went with its namespace between two lists.
+/// Returns `refusal` if a second observation still finds the unmanaged ensemble. The first may have
+/// seen the remains of one whose namespace was deleted between two list requests.
 pub(crate) async fn unless_gone(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -77,10 +77,7 @@ pub(crate) async fn unless_gone(
     }
 }
 
-/// The ensemble with its identity, whoever made it.
-///
-/// # Errors
-/// There is none of the name; a fault.
+/// Observes a managed or unmanaged ensemble, including its identity.
 pub(crate) async fn with_identity(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -107,10 +104,7 @@ pub(crate) async fn with_identity(
     Ok(Observed { identity, ..seen })
 }
 
-/// The ensemble with all that may be known of it, for those who show everything.
-///
-/// # Errors
-/// As [`with_identity`].
+/// Observes an ensemble with all diagnostics.
 pub(crate) async fn whole(context: &Context<'_>, name: &EnsembleName) -> Result<Observed, Error> {
     let asking = Asking {
         depth: Depth::Whole,
@@ -123,12 +117,13 @@ pub(crate) async fn whole(context: &Context<'_>, name: &EnsembleName) -> Result<
     Ok(inspected(context, Observed { backups, ..seen? }).await)
 }
 
-/// There is no such ensemble: which there are, and which might have been meant.
+/// Builds the "not found" error, suggesting a similar name or listing the existing ensembles.
 pub(crate) async fn not_found(context: &Context<'_>, name: &EnsembleName) -> Error {
     not_found_with(context, name, |_| true).await
 }
 
-/// The same for a verb that needs few rights: rights that it does not need are not reported as missing, only what they hide.
+/// Like `not_found`, but names only the missing permissions that `verb` needs. For the others, it
+/// says what they may hide.
 pub(crate) async fn not_found_by(context: &Context<'_>, name: &EnsembleName, verb: &Verb) -> Error {
     let needs = |right: &Right| {
         let mut needs = verb.needs.iter();
@@ -189,16 +184,13 @@ async fn not_found_with(
     }
 }
 
-/// That not everything could be seen, and which rights are missing.
 pub(crate) fn unseen(rights: Vec<Right>) -> String {
     let rights = listed(&each_once(rights));
     format!("not everything could be seen; these rights are missing: {rights}")
 }
 
-/// The servers with these ids, or all, that have a pod to speak to.
-///
-/// # Errors
-/// There is none, or not this one.
+/// Returns `ids`, or all servers with a pod if `ids` is empty. Fails if there are no pods or a
+/// requested server has none.
 pub(crate) fn with_pods(seen: &Observed, ids: &[ServerId]) -> Result<Vec<ServerId>, Error> {
     let name = &seen.name;
     let there = seen.members.values().filter(|it| it.pod.is_some());
@@ -215,7 +207,7 @@ pub(crate) fn with_pods(seen: &Observed, ids: &[ServerId]) -> Result<Vec<ServerI
     Ok(if ids.is_empty() { there } else { ids.to_vec() })
 }
 
-/// It existed, but is gone now.
+/// Builds the error for an ensemble that was deleted while the command ran.
 pub(crate) fn gone(context: &Context<'_>, name: &EnsembleName) -> Error {
     let text = format!("ensemble {name} is gone: someone deleted it, or the whole namespace");
     Error::new(Kind::Cluster, text).hint(context.in_namespace(&format!("kubectl zk create {name}")))

@@ -1,5 +1,5 @@
-//! Which command may change an ensemble: announces a change before its first step, unless another one is in the way, and
-//! writes to what it relies on. Must not know what is changed.
+//! Acquires the change lease, which decides which command may change an ensemble. A change is
+//! announced before its first step, and fences the objects that it relies on.
 
 pub(crate) mod passing;
 mod taken;
@@ -31,10 +31,10 @@ use crate::plan::turn;
 use crate::plan::turn::Turn;
 use crate::poll;
 
-/// Announces a change, once nothing else is in the way, and writes to what it relies on.
+/// Announces a change and fences the objects that it relies on.
 ///
 /// # Errors
-/// Another change is in the way; a fault; the ensemble is gone.
+/// A conflicting change is announced, the ensemble was deleted, or a request fails.
 pub(crate) async fn take<'a>(
     context: &'a Context<'a>,
     name: &'a EnsembleName,
@@ -43,17 +43,18 @@ pub(crate) async fn take<'a>(
     attempt: &Attempt<'_>,
 ) -> Result<Taken<'a>, Error> {
     let passing = Passing::default();
-    // Not by `until`: nothing has begun yet, and a signal ends it at once.
+    // Not `until`: nothing has started yet, so a signal may end the process immediately.
     let taken = poll::within(PATIENCE, || async {
         passing.tried(announce(context, name, aim, attempt).await?)
     });
     let taken = taken.await.map_err(|error| passing.instead_of(error))?;
     let Announced { change, before } = taken;
     let goes_on = before.as_ref().is_some_and(|it| it.id == change.id);
-    // What that left behind must stay announced.
+    // The state left by an unfinished seeding must stay covered by an announcement.
     let follows_seeding = before.as_ref().is_some_and(|it| it.aim.verb.seeds());
     let taken = Taken::new(context, name, change, goes_on || follows_seeding);
-    // A finished change has seen all its requests arrive: after it, only disks are written to, which costs least.
+    // A finished change has no requests in flight, so it is enough to fence the disks, which is
+    // cheapest.
     let relied = if before.is_some() && !goes_on {
         relied
     } else {
@@ -65,11 +66,12 @@ pub(crate) async fn take<'a>(
 
 struct Announced {
     change: Change,
-    /// What was announced before.
+    /// The previous announcement.
     before: Option<Change>,
 }
 
-/// One look, and one try. Nothing where someone else was quicker: what is announced now is looked at again.
+/// Observes and makes one attempt to announce. Returns `None` after losing a race, so that the
+/// caller retries.
 async fn announce(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -105,7 +107,7 @@ async fn announce(
     })
 }
 
-/// The servers are asked only where a change is announced: they tell how far it has come.
+/// Probes the servers only if a change is announced, to determine its progress.
 async fn look(context: &Context<'_>, name: &EnsembleName) -> Result<Option<Observed>, Fault> {
     let cluster = context.cluster;
     match cluster.observe(name, Asking::nobody()).await? {
@@ -114,17 +116,14 @@ async fn look(context: &Context<'_>, name: &EnsembleName) -> Result<Option<Obser
     }
 }
 
-/// The current disk of the server to be replaced.
+/// Returns the claim UID of the server to be replaced.
 fn disk(aim: &Aim, seen: &Observed) -> Option<String> {
     let id = aim.servers.first().filter(|_| aim.verb == Verb::Replace)?;
     let claim = seen.members.get(id)?.claim.as_ref()?;
     Some(claim.uid.clone())
 }
 
-/// A refusal of a change that must not be announced beside the current one, before anything is asked or done.
-///
-/// # Errors
-/// Another change is in the way.
+/// Fails if `aim` conflicts with the announced change. Runs before any prompt or write.
 pub(crate) async fn check(
     context: &Context<'_>,
     seen: &Observed,
@@ -140,10 +139,7 @@ pub(crate) async fn check(
     }
 }
 
-/// What to announce: what is announced already, driven by this command now, or a change of its own.
-///
-/// # Errors
-/// The system gives no random numbers.
+/// Builds the announcement: the existing one if this command resumes it, otherwise a new one.
 pub(crate) async fn change_for(
     context: &Context<'_>,
     aim: &Aim,
@@ -175,7 +171,7 @@ pub(crate) async fn change_for(
     })
 }
 
-/// What is in the way, and the commands that end it.
+/// Describes the conflicting change, with commands to finish or revert it.
 fn busy(context: &Context<'_>, seen: &Observed, why: &'static str) -> Refusal {
     let change = seen.change.clone().unwrap_or_else(Change::unreadable);
     let typed = |command: Option<String>| command.map(|it| context.in_namespace(&it));
@@ -188,7 +184,7 @@ fn busy(context: &Context<'_>, seen: &Observed, why: &'static str) -> Refusal {
     }
 }
 
-/// What a request means that was not sent any more, because another change is announced than it was for.
+/// Builds the error for a request that was not sent because the lease was preempted.
 pub(crate) async fn overtaken(context: &Context<'_>, name: &EnsembleName, what: &str) -> Error {
     let announced = match context.cluster.announced(name).await {
         Err(fault) if fault.is_not_found() => return gone(context, name),
@@ -201,7 +197,7 @@ pub(crate) async fn overtaken(context: &Context<'_>, name: &EnsembleName, what: 
     Error::new(Kind::Refused, text).hint(status)
 }
 
-/// What happened to a change that is no longer announced. Of two goals of `scale`, the later one wins.
+/// Describes how the lease was lost. Of two `scale` targets, the later one wins.
 pub(crate) fn taken_over(announced: Option<&Change>, now: i64) -> Refusal {
     match announced {
         Some(other) if other.aim.verb == Verb::Scale => Refusal::Superseded {

@@ -1,4 +1,5 @@
-//! `backup`: an exact copy of an ensemble's data, in one file. How the data comes is for `backup::capture`.
+//! `backup`: writes an exact copy of an ensemble's data to one file. `backup::capture` fetches the
+//! data.
 
 mod args;
 mod diff;
@@ -30,10 +31,11 @@ use crate::verbs::backup::prune::prune;
 pub use crate::verbs::backup::verb::VERB;
 use crate::view::backup::BackupView;
 
-/// Runs it.
+/// Takes or schedules a backup, or compares one with an ensemble.
 ///
 /// # Errors
-/// There is no such ensemble, none of its servers leads, the leader does not send its data, or the file cannot be written.
+/// The ensemble does not exist or has no leader, the leader does not send its data, or the file
+/// cannot be written.
 pub async fn run(context: &Context<'_>, args: BackupArgs) -> Result<Exit, Error> {
     if let Some((before, name, timeout)) =
         args.offline.as_ref().and_then(|it| it.against_ensemble())
@@ -72,7 +74,7 @@ async fn back_up(
     };
     let written = place.write(&mut backup, now).await?;
     say(context, &backup.manifest, written.map(|_| &place));
-    // A copy that may lack data is kept, unless another file has its name, but it is no success.
+    // A possibly incomplete backup is saved unless its name is taken, but the command fails.
     match disk {
         Some(summary) => summary.require_complete(ui)?,
         None => require_leaders_digest(&backup)?,
@@ -91,7 +93,7 @@ async fn back_up(
         record(context, name, &place, now, size).await;
     }
     match prune(ui, &place, &backup.manifest, args.keep).await {
-        // A job that fails is run again, and would make one more.
+        // A failed Job would be retried and take another backup.
         Err(error) if args.record && error.kind == Kind::Cluster => ui.error(&error, &[]),
         pruned => pruned?,
     }
@@ -121,7 +123,8 @@ fn not_replaced(place: &Place<'_>) -> Error {
     Error::new(Kind::Refused, text).hint("run the same command again, or name another file")
 }
 
-/// The backup is there, whether `status` learns of it or not.
+/// Records the backup for `status`. A failure is only a warning, because the backup itself
+/// succeeded.
 async fn record(
     context: &Context<'_>,
     name: &EnsembleName,

@@ -1,4 +1,4 @@
-//! `check`: everything that is looked at, and what is fine, too.
+//! `check`: reports the result of every health check, including those that pass.
 
 use clap::Args;
 
@@ -28,7 +28,7 @@ use crate::ui::render;
 use crate::view::check::CheckView;
 use crate::view::preflight::PreflightView;
 
-/// This verb.
+/// Examples and required permissions of `check`.
 pub const VERB: Verb = Verb {
     name: "check",
     group: Group::Look,
@@ -78,10 +78,10 @@ pub struct CheckArgs {
     fails: Fails,
 }
 
-/// Runs it. `before` looks at what would stop `create`.
+/// Checks an ensemble. With `--pre`, calls `before` to run the preflight checks of `create`.
 ///
 /// # Errors
-/// The pods cannot be listed, or there is no such ensemble.
+/// The pods cannot be listed, or the ensemble does not exist.
 pub async fn run(
     context: &Context<'_>,
     args: CheckArgs,

@@ -1,4 +1,4 @@
-//! `clone`: a new ensemble with the data and the settings of another. Must not know how an ensemble is created from a backup.
+//! `clone`: creates an ensemble with the data and settings of another.
 
 use std::time::Duration;
 
@@ -31,7 +31,7 @@ const FREE: &str = "whether the new name is free";
 const MADE: &str = "the new ensemble's objects";
 const FILLS: &str = "a pod that fills the first disk";
 
-/// This verb.
+/// Examples and required permissions of `clone`.
 pub const VERB: Verb = Verb {
     name: "clone",
     group: Group::Change,
@@ -111,14 +111,15 @@ pub(crate) struct CloneArgs {
     timeout: Duration,
 }
 
-/// What an ensemble is to be created from.
+/// The captured data from which the clone is created.
 pub(crate) struct Original {
     pub(crate) backup: Backup,
     pub(crate) allow_inexact: bool,
 }
 
 impl CloneArgs {
-    /// The way to the new ensemble. Server and credentials that flags name are meant for the original's context alone.
+    /// Returns the connection settings for the new ensemble. Server and credential flags apply only
+    /// to the source context.
     pub(crate) fn destination(&self, original: Connection) -> Connection {
         let namespace = self.to_namespace.clone().or(original.namespace.clone());
         match self.to_context.clone() {
@@ -137,10 +138,7 @@ impl CloneArgs {
     }
 }
 
-/// Runs it. `create` creates the new ensemble, in so much time.
-///
-/// # Errors
-/// Those of `backup` and of `create --from`.
+/// Captures the source ensemble and passes it to `create`, along with the timeout.
 pub(crate) async fn run(
     from: &Context<'_>,
     to: &Context<'_>,
@@ -155,7 +153,7 @@ pub(crate) async fn run(
         );
         return Err(error.hint("choose another name, or add --to-namespace or --to-context"));
     }
-    // Without them it would be another ensemble than was asked for.
+    // Fail if the source's settings cannot be fetched, because the clone would get different ones.
     from.cluster.intent(&args.name).await?;
     let original = Original {
         backup: copy(from, &args).await?,
@@ -178,7 +176,8 @@ async fn copy(context: &Context<'_>, args: &CloneArgs) -> Result<Backup, Error> 
     Ok(backup)
 }
 
-/// Typed as it is, a hint would reach the original's cluster, where an ensemble may have the same name.
+/// Adds `--context` to the hints. Otherwise they would target the source cluster, which may have an
+/// ensemble of the same name.
 fn in_context(error: Error, context: Option<&str>) -> Error {
     let mut error = error.with_role_for(&VERB);
     error.lacks = None;

@@ -1,6 +1,5 @@
-//! `completion`: installs and removes the link through which kubectl asks the plugin for candidates, and prints the shells'
-//! own scripts. Knows where kubectl looks; `link` knows how to create a link on this system, and `cli` what a script
-//! contains.
+//! `completion`: installs and removes the link through which kubectl requests completions. `cli`
+//! generates the shell scripts.
 
 pub(crate) mod link;
 
@@ -20,7 +19,7 @@ use crate::ui::Ui;
 use crate::verbs::completion::link::Found;
 use crate::verbs::completion::link::LINK;
 
-/// This verb.
+/// Examples of `completion`, which needs no permissions.
 pub const VERB: Verb = Verb {
     name: "completion",
     group: Group::Other,
@@ -71,10 +70,7 @@ pub(crate) struct Place {
     dir: Option<PathBuf>,
 }
 
-/// Installs the link.
-///
-/// # Errors
-/// Something else has its name, or the directory is not writable.
+/// Installs the link. Fails if an unrelated file has its name.
 pub(crate) fn install(ui: &Ui, place: Place) -> Result<Exit, Error> {
     let program = program()?;
     let dir = directory(place, &program)?;
@@ -105,10 +101,7 @@ pub(crate) fn install(ui: &Ui, place: Place) -> Result<Exit, Error> {
     Ok(Exit::Success)
 }
 
-/// Removes the link.
-///
-/// # Errors
-/// What has its name does not belong to the plugin, or cannot be removed.
+/// Removes the link. Fails if an unrelated file has its name.
 pub(crate) fn uninstall(ui: &Ui, place: Place) -> Result<Exit, Error> {
     let program = program()?;
     let dir = directory(place, &program)?;
@@ -125,7 +118,7 @@ pub(crate) fn uninstall(ui: &Ui, place: Place) -> Result<Exit, Error> {
     Ok(Exit::Success)
 }
 
-/// The running file, with links resolved.
+/// Returns the canonical path of the running executable.
 fn program() -> Result<PathBuf, Error> {
     let program = std::env::current_exe().and_then(std::fs::canonicalize);
     program.map_err(|error| {
@@ -133,8 +126,8 @@ fn program() -> Result<PathBuf, Error> {
     })
 }
 
-/// Where the link belongs: krew's `bin` for a plugin of krew's store, else where kubectl finds the plugin, else beside the
-/// program.
+/// Chooses the link's directory: `--dir`, krew's `bin` for a krew install, the plugin's directory
+/// in `PATH`, or the executable's directory, in that order.
 fn directory(place: Place, program: &Path) -> Result<PathBuf, Error> {
     let beside = program.parent().unwrap_or(Path::new("."));
     let krews = || krew(program).map(|root| root.join("bin"));

@@ -1,4 +1,5 @@
-//! `connection-string`: where the clients of an ensemble connect, in the format that their software expects.
+//! `connection-string`: prints an ensemble's client addresses in the format that the client
+//! software expects.
 
 mod addresses;
 mod chroot;
@@ -37,7 +38,7 @@ use crate::view::connection::objects;
 use crate::view::connection::software;
 use crate::view::connection::software::Software;
 
-/// This verb.
+/// Examples and required permissions of `connection-string`.
 pub const VERB: Verb = Verb {
     name: "connection-string",
     group: Group::Look,
@@ -154,19 +155,20 @@ enum Form {
     Secret,
 }
 
-/// The connection string, and what was observed while finding it.
+/// A connection string and the cluster state that it was derived from.
 struct Found {
     string: ConnectString,
     /// The Services behind the addresses, and their pods.
     services: Vec<ClientService>,
-    /// Whether the servers were asked, and what they said.
+    /// The observation, if the servers were probed.
     seen: Option<Observed>,
 }
 
-/// Runs it.
+/// Prints the connection string.
 ///
 /// # Errors
-/// No such ensemble, no address of the requested kind, or one that fails verification: then nothing is printed.
+/// The ensemble does not exist, has no address of the requested kind, or fails verification.
+/// Nothing is printed in these cases.
 pub async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Result<Exit, Error> {
     check(&args)?;
     let began = Instant::now();
@@ -226,7 +228,7 @@ fn check(args: &ConnectionStringArgs) -> Result<(), Error> {
     }
 }
 
-/// What goes to stdout, and notes on what the format cannot express.
+/// Returns the text for stdout, and notes on anything that the format cannot express.
 fn text(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
@@ -275,7 +277,7 @@ impl Form {
     }
 }
 
-/// A client that follows the servers' own list abandons the addresses that it was given.
+/// Warns that a client which tracks the member list stops using its configured addresses.
 fn warn_of_trackers(context: &Context<'_>, args: &ConnectionStringArgs, found: &Found) {
     let follows = !matches!(
         args.form,

@@ -104,7 +104,7 @@ pub struct CreateArgs {
 }
 
 impl CreateArgs {
-    /// The intent, with warnings about what is allowed but unwise.
+    /// Builds the desired state, and warns about settings that are valid but unwise.
     fn into_intent(self, ui: &Ui) -> Result<(Ensemble, Options), Error> {
         let Self {
             name,
@@ -151,10 +151,8 @@ impl CreateArgs {
     }
 }
 
-/// Runs it. `restore` puts a backup on the first disk, in so much time, and gives the ensemble that is meant, with its UUID.
-///
-/// # Errors
-/// A refusal, before anything is touched; a fault; a server that cannot come up; the deadline.
+/// Creates the ensemble. With `--from`, `restore` first writes the backup to the first disk and
+/// returns the desired state and its UUID.
 pub(crate) async fn run(
     context: &Context<'_>,
     mut args: CreateArgs,
@@ -190,7 +188,7 @@ pub(crate) async fn run(
     towards(context, ensemble, options).await
 }
 
-/// The same, once it is known what is desired.
+/// Creates or completes the ensemble for a known desired state.
 pub(crate) async fn towards(
     context: &Context<'_>,
     ensemble: Ensemble,
@@ -200,13 +198,13 @@ pub(crate) async fn towards(
         if let Some(exit) = Box::pin(attempt(context, &ensemble, &options)).await? {
             return Ok(exit);
         }
-        // The other command need not have made all that is missing.
+        // The other command may not have created all missing objects.
         Box::pin(finished_by_another(context, &ensemble.name)).await?;
         (options.discard_data, options.must_exist) = (false, true);
     }
 }
 
-/// Nothing where another command has ended its change before all objects were applied.
+/// Returns `None` if another command ended the change before all objects were applied.
 async fn attempt(
     context: &Context<'_>,
     ensemble: &Ensemble,
@@ -240,7 +238,8 @@ async fn attempt(
     taken.leaving_on_error(Box::pin(work)).await
 }
 
-/// Waits for the quorum and shows it. An existing one is verified at the first look.
+/// Waits for the quorum and prints the status. An existing quorum is verified by the first
+/// observation.
 async fn finish(
     context: &Context<'_>,
     found: &Preflight,

@@ -1,4 +1,4 @@
-//! `delete`: removes what carries the ensemble's labels, and keeps its data unless told otherwise.
+//! `delete`: deletes the objects with the ensemble's labels. Retains the data by default.
 
 mod removal;
 mod verb;
@@ -61,11 +61,11 @@ pub struct DeleteArgs {
     timeout: Duration,
 }
 
-/// Runs it.
+/// Deletes the ensemble after confirmation.
 ///
 /// # Errors
-/// There is no such ensemble, it is not ours, the answer is not yes; disks to be kept are being deleted; a fault; the
-/// deadline.
+/// The ensemble is missing or unmanaged, the user does not confirm, disks to be retained are being
+/// deleted, a request fails, or the timeout expires.
 pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error> {
     let name = &args.name;
     let seen = context.cluster.observe(name, Asking::default()).await?;
@@ -118,8 +118,8 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
     Ok(Exit::Success)
 }
 
-/// Announces it, secures what is kept, and removes the rest. Remains without an intent have no other change to conflict
-/// with.
+/// Acquires the lease, marks the retained disks and deletes the rest. Remains without an intent
+/// need no lease.
 async fn delete(
     context: &Context<'_>,
     args: &DeleteArgs,
@@ -147,7 +147,7 @@ async fn delete(
     taken.leaving_on_error(Box::pin(work)).await
 }
 
-/// Whether what is to be kept really stays.
+/// Fails if data that should be retained would be lost.
 async fn keeps(
     context: &Context<'_>,
     seen: &Observed,
@@ -160,9 +160,10 @@ async fn keeps(
     }
 }
 
-/// What is kept, and what to do with it; a warning if it is not kept because the namespace is being deleted.
+/// Explains how to reuse or delete the retained data. Warns if it is being deleted anyway, for
+/// example with the namespace.
 async fn say_kept(context: &Context<'_>, name: &EnsembleName, staying: &[Thing]) {
-    // Nothing is said about what cannot be seen.
+    // Print nothing if the objects cannot be listed.
     let Ok(there) = context.cluster.things(name).await else {
         return;
     };
@@ -186,7 +187,7 @@ async fn say_kept(context: &Context<'_>, name: &EnsembleName, staying: &[Thing])
     }
 }
 
-/// Nothing to delete: there never was such an ensemble, or only its data is left.
+/// Builds the error for an ensemble that does not exist, is third-party, or has only its data left.
 async fn nothing(context: &Context<'_>, name: &EnsembleName, things: &[Thing]) -> Error {
     if things.is_empty() {
         let other = context.cluster.observe_other(name, Asking::default());
@@ -213,7 +214,7 @@ async fn nothing(context: &Context<'_>, name: &EnsembleName, things: &[Thing]) -
     ))
 }
 
-/// Says what will be deleted, what is kept and how many clients are connected, and asks.
+/// Lists the objects to delete and retain and the number of clients, then prompts for confirmation.
 fn ask(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -244,7 +245,7 @@ fn ask(
     }
 }
 
-/// How many clients are connected, as far as the servers could be asked.
+/// Describes the number of connected clients, allowing for servers that could not be probed.
 fn clients(seen: Option<&Observed>) -> String {
     let Some(seen) = seen else {
         return "no".to_owned();
@@ -261,7 +262,6 @@ fn clients(seen: Option<&Observed>) -> String {
     }
 }
 
-/// The right that is missing to ask the servers.
 fn forbidden(seen: &Observed) -> Option<Right> {
     seen.members
         .values()
@@ -277,7 +277,8 @@ fn list(context: &Context<'_>, things: &[Thing]) {
     }
 }
 
-/// Before disks are left behind they are marked: `create` with them must never found another quorum.
+/// Marks the disks before retaining them, so that a later `create` never bootstraps a second quorum
+/// on them.
 async fn keep_safe(
     context: &Context<'_>,
     seen: Option<&Observed>,

@@ -1,4 +1,4 @@
-//! `diff`: the desired state of an ensemble, against its actual objects.
+//! `diff`: compares an ensemble's desired state with its actual objects.
 
 use clap::Args;
 
@@ -32,7 +32,7 @@ use crate::ui::Format;
 use crate::ui::render;
 use crate::view::diff::DiffView;
 
-/// This verb.
+/// Examples and required permissions of `diff`.
 pub const VERB: Verb = Verb {
     name: "diff",
     group: Group::Look,
@@ -81,10 +81,7 @@ pub struct DiffArgs {
     output: Format,
 }
 
-/// Runs it.
-///
-/// # Errors
-/// The ensemble does not exist; a flag is invalid; a fault.
+/// Prints the differences, and exits with a failure if there are any.
 pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
     let seen = ours(context, &args.name, "diff").await?;
     let Some(have) = seen.ensemble() else {
@@ -107,7 +104,8 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
     }
 }
 
-/// Who may not change the objects may not ask the API server what it would make of them either: then what is there tells.
+/// Compares by server-side dry run. That needs write permissions, so without them it falls back to
+/// reading the objects.
 async fn compare(context: &Context<'_>, desired: &Ensemble) -> Result<Vec<Compared>, Fault> {
     let asked = context.cluster.compare(desired, By::DryRun { force: true });
     match Box::pin(asked).await {

@@ -1,4 +1,4 @@
-//! `exec`: four-letter words, to one server or to all of them, without a shell, `nc` or Java in the pod.
+//! `exec`: sends four-letter words to servers, without needing a shell, `nc` or Java in the pod.
 
 use std::time::Duration;
 
@@ -33,10 +33,10 @@ use crate::view::answers::Said;
 use crate::zookeeper::four_letter::parse_json;
 use crate::zookeeper::four_letter::word::Word;
 
-/// How long a server may take: some words go through all its sessions or watches.
+/// The response timeout. Some words iterate over all sessions or watches.
 const SLOWEST: Duration = Duration::from_secs(5);
 
-/// This verb.
+/// Examples and required permissions of `exec`.
 pub const VERB: Verb = Verb {
     name: "exec",
     group: Group::Look,
@@ -82,18 +82,18 @@ pub struct ExecArgs {
     output: Format,
 }
 
-/// One server's answer to one word.
+/// One server's response to one word.
 struct Reply {
     id: ServerId,
     word: Word,
     answer: Result<Vec<u8>, Error>,
 }
 
-/// Runs it.
+/// Sends the words and prints the responses.
 ///
 /// # Errors
-/// No such ensemble or server, a word that resets something without `--id` or `--all`, or a server that does not answer; the
-/// others' answers are still shown.
+/// The ensemble or server does not exist, or a word that resets statistics lacks `--id` or `--all`.
+/// If a server does not respond, the other responses are still printed.
 pub async fn run(context: &Context<'_>, args: ExecArgs) -> Result<Exit, Error> {
     check(&args)?;
     let Some(seen) = context.cluster.observe_pods(&args.name).await? else {
@@ -149,7 +149,7 @@ fn confirm(context: &Context<'_>, args: &ExecArgs, servers: &[ServerId]) -> Resu
     }
 }
 
-/// Every word to every server at once; the answers in the order of words, then of servers.
+/// Sends all queries concurrently. Responses are ordered by word, then by server.
 async fn ask_all(
     context: &Context<'_>,
     seen: &Observed,
@@ -185,7 +185,7 @@ async fn ask_all(
     join_all(asked).await
 }
 
-/// A single answer byte by byte; several under a heading each.
+/// Prints a single response verbatim, or several with a heading each.
 fn show(context: &Context<'_>, replies: &[Reply]) -> Result<(), Error> {
     for reply in replies {
         let Ok(answer) = &reply.answer else {
@@ -222,7 +222,7 @@ fn show_parsed(context: &Context<'_>, args: &ExecArgs, replies: &[Reply]) -> Res
     Ok(context.ui.data(&text)?)
 }
 
-/// Parsed if the format of the word's answer is known, JSON if it is the AdminServer's, else text.
+/// Converts a response to JSON. A response in an unknown format becomes a string.
 fn parsed(word: Word, bytes: &[u8]) -> Value {
     if bytes.first() == Some(&b'{')
         && let Ok(value) = serde_json::from_slice(bytes)
@@ -232,7 +232,7 @@ fn parsed(word: Word, bytes: &[u8]) -> Value {
     parse_json(word, bytes).unwrap_or_else(|| Value::from(String::from_utf8_lossy(bytes)))
 }
 
-/// Says which servers did not answer; the last of them is the command's own error.
+/// Prints the failures, except for the last, which is returned as the command's error.
 fn report(context: &Context<'_>, replies: Vec<Reply>) -> Result<Exit, Error> {
     let mut errors: Vec<Error> = replies
         .into_iter()

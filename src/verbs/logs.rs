@@ -1,5 +1,4 @@
-//! `logs`: what the servers write, in the order in which they wrote it. What a line is, is for `line`; how one server's log is
-//! read, for `source`; how several become one, for `merged`.
+//! `logs`: prints the servers' logs, merged by time.
 
 mod line;
 mod merged;
@@ -39,10 +38,10 @@ use crate::verbs::logs::merged::Merged;
 use crate::verbs::logs::source::Source;
 use crate::view::log::LogLine;
 
-/// How long the lines of one server wait for older ones of another, where they are printed as they are written.
+/// With `--follow`, how long a line is held back in case another server has an older one.
 const PATIENCE: Duration = Duration::from_millis(200);
 
-/// This verb.
+/// Examples and required permissions of `logs`.
 pub const VERB: Verb = Verb {
     name: "logs",
     group: Group::Look,
@@ -109,10 +108,10 @@ pub struct LogsArgs {
     output: Format,
 }
 
-/// Runs it.
+/// Prints the merged logs.
 ///
 /// # Errors
-/// No such ensemble or server; a log that cannot be read, while the others are still shown.
+/// The ensemble or server does not exist. If a log cannot be read, the others are still printed.
 pub async fn run(context: &Context<'_>, args: LogsArgs) -> Result<Exit, Error> {
     if !matches!(args.output, Format::Table | Format::Json) {
         return Err(args.output.unfit("json").into());
@@ -156,7 +155,7 @@ fn wanted(args: &LogsArgs) -> Wanted {
     }
 }
 
-/// What has no level is not less than any.
+/// Lines without a level pass any level filter.
 fn is_wanted(args: &LogsArgs, line: &Line) -> bool {
     let severe = |level| line.level.is_none_or(|own| own <= level);
     args.level.is_none_or(severe) && args.grep.as_ref().is_none_or(|it| it.is_match(&line.text))
@@ -181,8 +180,8 @@ fn show(context: &Context<'_>, args: &LogsArgs, line: &Line, of_many: bool) -> R
     Ok(())
 }
 
-/// Which logs could not be read; the last of them is the command's own error. That some server has no previous container is
-/// none.
+/// Prints the read failures, except for the last, which is returned as the command's error. It is
+/// not an error if only some servers have a previous container.
 fn report(
     context: &Context<'_>,
     args: &LogsArgs,

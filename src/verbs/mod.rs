@@ -1,5 +1,4 @@
-//! Floor 9: the verbs, one file or folder each. Each looks, lets the floors below decide, shows or asks, and does. No verb names
-//! another.
+//! The verbs and their dispatch. Each verb has its own module, and no verb imports another.
 
 pub mod backup;
 pub mod check;
@@ -68,7 +67,7 @@ pub(crate) enum Command {
     Options,
 }
 
-/// `options`, which prints the flags of every verb.
+/// `options`, which prints the global flags.
 const OPTIONS: Verb = Verb {
     name: "options",
     group: Group::Other,
@@ -78,7 +77,7 @@ const OPTIONS: Verb = Verb {
     formats: &[],
 };
 
-/// Every verb, as the command line has them.
+/// All verbs, in command-line order.
 pub const ALL: &[&Verb] = &[
     &create::VERB,
     &status::VERB,
@@ -103,7 +102,7 @@ pub const ALL: &[&Verb] = &[
     &OPTIONS,
 ];
 
-/// What `backup` and `create` do for an ensemble whose data is replaced.
+/// The `backup` and `create` callbacks for an in-place restore.
 const FOR_RESTORE: Others = Others {
     back_up: |context, name, folder, timeout| {
         Box::pin(backup::run(
@@ -122,7 +121,7 @@ const FOR_RESTORE: Others = Others {
     needs: [restore::VERB.needs, create::VERB.needs],
 };
 
-/// What `restore` and `create` do for `clone`.
+/// Restores the captured data and creates the new ensemble for `clone`.
 async fn create_copy(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -144,7 +143,6 @@ async fn create_copy(
 }
 
 impl Command {
-    /// Which verb it is.
     pub(crate) fn verb(&self) -> &'static Verb {
         match self {
             Self::Create(_) => &create::VERB,
@@ -171,16 +169,14 @@ impl Command {
         }
     }
 
-    /// Runs it. `elsewhere` is where `clone` creates its copy.
-    ///
-    /// # Errors
-    /// The verb's own.
+    /// Runs the verb. `elsewhere` is the context in which `clone` creates its copy.
     pub(crate) fn run<'a>(
         self,
         context: &'a Context<'_>,
         elsewhere: &'a Context<'_>,
     ) -> LocalBoxFuture<'a, Result<Exit, Error>> {
-        // A future whose type is known is compiled again in every crate that awaits it: for minutes.
+        // A future of a concrete type is recompiled in every crate that awaits it, which takes
+        // minutes.
         Box::pin(self.running(context, elsewhere))
     }
 
@@ -221,7 +217,7 @@ impl Command {
             }
             Self::Delete(args) => delete::run(context, args).await,
             Self::ConnectionString(args) => connection_string::run(context, *args).await,
-            // `cli` answers these, which need no cluster, or not always.
+            // `cli` handles these verbs, because they can run without a cluster.
             Self::Rbac(_) | Self::Version(_) | Self::Completion(_) | Self::Options => {
                 Ok(Exit::Success)
             }
@@ -229,7 +225,7 @@ impl Command {
     }
 }
 
-/// A verb by its name.
+/// Looks up a verb by name.
 pub fn named(name: &str) -> Option<&'static Verb> {
     ALL.iter().copied().find(|verb| verb.name == name)
 }

@@ -1,4 +1,5 @@
-//! `rbac`: prints the Role that verbs need, and its binding. Contacts no cluster: it is for administrators.
+//! `rbac`: prints the Role that verbs need and its binding, for an administrator to apply. Does not
+//! contact the cluster.
 
 use clap::Args;
 use serde::Serialize;
@@ -24,7 +25,7 @@ use crate::ui::Format;
 use crate::ui::Ui;
 use crate::ui::nearest;
 
-/// This verb.
+/// Examples of `rbac`, which needs no permissions.
 pub const VERB: Verb = Verb {
     name: "rbac",
     group: Group::Other,
@@ -78,10 +79,11 @@ pub struct RbacArgs {
     output: Format,
 }
 
-/// Runs it. `namespace` gives the namespace to work in.
+/// Prints the Role and its binding. `namespace` resolves the target namespace.
 ///
 /// # Errors
-/// A verb that needs no right, an invalid subject or name, an unsupported format, a kubeconfig that cannot be read.
+/// The verbs need no permissions, the subject, name or format is invalid, or the kubeconfig cannot
+/// be read.
 pub fn run(
     ui: &Ui,
     args: RbacArgs,
@@ -113,7 +115,8 @@ pub fn run(
     Ok(Exit::Success)
 }
 
-/// The subject's kind and name. After KIND/NAME, the second word is a verb, and is added to the verbs.
+/// Parses `--for` into kind and name. A word after `KIND/NAME` is a verb, and is appended to
+/// `verbs`.
 fn split<'a>(
     words: &'a [String],
     verbs: &mut Vec<String>,
@@ -165,7 +168,7 @@ fn account(text: &str, here: &str) -> Result<Holder, Error> {
     })
 }
 
-/// A Role's name is a part of a path, and anything that may be one (apimachinery's `ValidatePathSegmentName`).
+/// Validates a Role name, which can be any path segment (apimachinery's `ValidatePathSegmentName`).
 fn role_name(name: String) -> Result<String, Error> {
     let bad = ["", ".", ".."].contains(&name.as_str()) || name.contains(['/', '%']);
     if bad {
@@ -178,7 +181,7 @@ fn role_name(name: String) -> Result<String, Error> {
     }
 }
 
-/// The verbs by name, of those that need rights.
+/// Resolves verb names, keeping the verbs that need permissions.
 fn needing(names: &[String], all: &[&'static Verb]) -> Result<Vec<&'static Verb>, Error> {
     let known = || all.iter().map(|verb| verb.name);
     let verbs = rights::verbs(names, all).map_err(|unknown| {

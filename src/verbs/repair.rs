@@ -1,5 +1,4 @@
-//! `repair`: fixes what no other verb fixes. Addresses in the member list that no longer match the Services; a lost quorum.
-//! Must not know how an ensemble starts again from one disk.
+//! `repair`: fixes a lost quorum, or member list addresses that no longer match the Services.
 
 use std::time::Duration;
 
@@ -42,7 +41,7 @@ use crate::rights::verb::Group;
 use crate::rights::verb::STEPS;
 use crate::ui::Format;
 
-/// This verb.
+/// Examples and required permissions of `repair`.
 pub const VERB: verb::Verb = verb::Verb {
     name: "repair",
     group: Group::Change,
@@ -126,7 +125,7 @@ pub struct RepairArgs {
 }
 
 impl RepairArgs {
-    /// What --quorum announces.
+    /// Returns the change that `--quorum` announces.
     pub(crate) fn giving_up(&self) -> Aim {
         Aim {
             servers: self.lost.iter().copied().collect(),
@@ -135,10 +134,7 @@ impl RepairArgs {
     }
 }
 
-/// Runs it with --addresses.
-///
-/// # Errors
-/// A refusal, before anything is touched; a fault; the deadline.
+/// Runs `repair --addresses`.
 pub async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error> {
     let first = ours(context, &args.name, "repair").await?;
     let announced = first.change.as_ref().map(|it| it.aim.verb);

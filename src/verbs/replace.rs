@@ -1,4 +1,5 @@
-//! `replace`: a server whose disk or node is gone comes back with an empty disk, and copies the data from the others.
+//! `replace`: restarts a server that lost its disk or node on an empty disk, so that it syncs from
+//! the others.
 
 use std::cell::Cell;
 
@@ -47,7 +48,7 @@ use crate::rights::verb;
 use crate::rights::verb::Group;
 use crate::rights::verb::STEPS;
 
-/// This verb.
+/// Examples and required permissions of `replace`.
 pub const VERB: verb::Verb = verb::Verb {
     name: "replace",
     group: Group::Change,
@@ -95,10 +96,7 @@ pub struct ReplaceArgs {
     how: Rolling,
 }
 
-/// Runs it.
-///
-/// # Errors
-/// A refusal, before anything is touched; a fault; a server that does not come back; the deadline.
+/// Replaces the server's disk after confirmation, and waits for the server to rejoin.
 pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error> {
     let first = ours(context, &args.name, "replace a server of").await?;
     let id = args.id;
@@ -154,7 +152,7 @@ fn made_since(seen: &Observed, id: ServerId, aim: &Aim) -> bool {
     matches!((disk, claim), (Some(disk), Some(claim)) if *disk != claim.uid)
 }
 
-/// Shows what was found, says what will be deleted, and asks.
+/// Prints the server's state and the planned steps, then prompts for confirmation.
 fn ask(
     context: &Context<'_>,
     args: &ReplaceArgs,
@@ -179,7 +177,7 @@ fn ask(
     }
 }
 
-/// What is known about the server, and which servers have all the data.
+/// Describes the server's state and lists the servers that have all the data.
 fn found(seen: &Observed, id: ServerId) -> String {
     let member = seen.members.get(&id);
     let trouble = member.and_then(|member| member.trouble(seen));
@@ -214,7 +212,8 @@ async fn finish(
     taken: &Taken<'_>,
     mut driven: Driven,
 ) -> Result<Exit, Error> {
-    // Ended without it, the next run would take the new disk for an old one that is to be emptied.
+    // Retry the marking: without the mark, the next run would mistake the new disk for an old one
+    // and delete it.
     let passing = Passing::default();
     let marked = poll::within(args.how.timeout, || async {
         passing.tried(quorum::sealed(context, &driven.seen).await.map(Some))

@@ -1,5 +1,4 @@
-//! `report`: what somebody far away needs to help with an ensemble, in one file. How an archive is written is for `archive`; what
-//! is left out of it, for `view::clean`.
+//! `report`: collects a redacted support bundle for an ensemble.
 
 mod archive;
 mod output;
@@ -49,7 +48,7 @@ use crate::view::check::CheckView;
 use crate::view::status::EnsembleStatus;
 use crate::zookeeper::four_letter::word::Word;
 
-/// What each server is asked: nothing that walks its data or names its clients' sessions.
+/// The words sent to each server. None of them walks the data tree.
 const WORDS: [Word; 6] = [
     Word::Srvr,
     Word::Mntr,
@@ -59,14 +58,13 @@ const WORDS: [Word; 6] = [
     Word::Wchs,
 ];
 
-/// How long a server may take for one of them.
 const SLOWEST: Duration = Duration::from_secs(5);
 
-/// How much there is of each log.
+/// Size limits for each log.
 const LINES: i64 = 20_000;
 const BYTES: i64 = 8 << 20;
 
-/// This verb.
+/// Examples and required permissions of `report`.
 pub const VERB: Verb = Verb {
     name: "report",
     group: Group::Look,
@@ -101,10 +99,10 @@ pub struct ReportArgs {
     file: Option<PathBuf>,
 }
 
-/// Runs it.
+/// Collects and writes the report.
 ///
 /// # Errors
-/// The pods cannot be listed, there is no such ensemble, or the file cannot be written.
+/// The pods cannot be listed, the ensemble does not exist, or the file cannot be written.
 pub async fn run(context: &Context<'_>, args: ReportArgs) -> Result<Exit, Error> {
     let seen = whole(context, &args.name).await?;
     let now = Timestamp::from_second(seen.now).unwrap_or_default();
@@ -137,7 +135,7 @@ pub async fn run(context: &Context<'_>, args: ReportArgs) -> Result<Exit, Error>
     Ok(Exit::Success)
 }
 
-/// What is collected, and what could not be.
+/// A report under construction, with the items that could not be collected.
 struct Report<'a> {
     context: &'a Context<'a>,
     seen: &'a Observed,
@@ -161,7 +159,7 @@ impl Report<'_> {
         self.archive.finished()
     }
 
-    /// What `status` and `check` say.
+    /// Adds the output of `status` and `check`.
     fn judgement(&mut self) -> io::Result<()> {
         let health = assess(self.seen);
         let check = CheckView::new(self.seen, &health.summary, &review(self.seen));
@@ -223,7 +221,7 @@ impl Report<'_> {
         Ok(())
     }
 
-    /// Those of the containers that run, and of those before them where there were any.
+    /// Adds the logs of the current and any previous containers.
     async fn logs(&mut self, pods: &[(ServerId, &Pod)]) -> io::Result<()> {
         for (id, pod) in pods {
             for previous in [false, true] {
@@ -256,7 +254,7 @@ impl Report<'_> {
         }
     }
 
-    /// What is not in it, for whoever reads it, and for whoever sends it.
+    /// Lists the omissions in `missing.txt` for the recipient, and as warnings for the sender.
     fn rest(&mut self) -> io::Result<()> {
         let mut missing = std::mem::take(&mut self.faults);
         if !self.missing.is_empty() {

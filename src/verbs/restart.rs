@@ -1,4 +1,4 @@
-//! `restart`: has servers started again, one at a time, the leader last, while the others serve on.
+//! `restart`: restarts the servers one at a time, the leader last.
 
 use std::collections::BTreeSet;
 
@@ -42,7 +42,7 @@ use crate::rights::verb;
 use crate::rights::verb::Group;
 use crate::rights::verb::STEPS;
 
-/// This verb.
+/// Examples and required permissions of `restart`.
 pub const VERB: verb::Verb = verb::Verb {
     name: "restart",
     group: Group::Change,
@@ -99,10 +99,7 @@ pub struct RestartArgs {
     how: Rolling,
 }
 
-/// Runs it.
-///
-/// # Errors
-/// A refusal, before anything is touched; a fault; a server that does not come back; the deadline.
+/// Performs the rolling restart. Stops at the first server that does not come back.
 pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error> {
     let first = ours(context, &args.name, "restart").await?;
     let ids: BTreeSet<ServerId> = args.id.iter().copied().collect();

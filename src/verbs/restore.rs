@@ -1,6 +1,8 @@
-//! `restore`: the data of a backup on the disk of a new ensemble's first server, as `delete` would have left it there: `create` goes
-//! on with it. How the data is sent is for `fill`; a part of it, for an ensemble that serves, is for `subtree`; all of it,
-//! for `in_place`.
+//! `restore`: restores a backup to a new ensemble, over an existing one (`in_place`), or in part
+//! (`subtree`).
+//!
+//! For a new ensemble, it leaves the data on the first server's disk as `delete` would have, and
+//! `create` continues from there.
 
 mod before;
 mod discard;
@@ -57,7 +59,7 @@ use crate::verbs::restore::whole::Unpacked;
 const FREE: &str = "whether the name is free";
 const SENDS: &str = "sends the data over a port-forward";
 
-/// This verb.
+/// Examples and required permissions of `restore`.
 pub const VERB: Verb = Verb {
     name: "restore",
     group: Group::Change,
@@ -158,10 +160,7 @@ pub(crate) struct RestoreArgs {
     timeout: Duration,
 }
 
-/// Runs it.
-///
-/// # Errors
-/// The file is damaged or no backup; a kept disk has the name; a refusal; a fault; the disk cannot be filled; the deadline.
+/// Selects the restore mode from the flags and from whether the ensemble exists.
 pub(crate) async fn run(
     context: &Context<'_>,
     args: RestoreArgs,
@@ -218,7 +217,7 @@ pub(crate) async fn run(
         &wished(&args, former),
         &explicit,
     )?;
-    // No server starts before `create`.
+    // Only a warning, because no server starts before `create`.
     if let Err(missing) = fit::require_references(context, &ensemble).await {
         context.ui.warning(&missing.message);
     }
@@ -235,7 +234,7 @@ pub(crate) async fn run(
     Ok(Exit::Success)
 }
 
-/// In place, only the data changes.
+/// Rejects flags for settings, because an in-place restore changes only the data.
 fn keeps_settings(args: &RestoreArgs) -> Result<(), Error> {
     let given = [
         args.default_settings,
@@ -252,7 +251,7 @@ fn keeps_settings(args: &RestoreArgs) -> Result<(), Error> {
         .hint("choose another name, or leave out the flags for settings"))
 }
 
-/// The former ensemble with the flags over it.
+/// Applies the flags to the settings from the backup.
 fn wished(args: &RestoreArgs, mut ensemble: Ensemble) -> Ensemble {
     if let Some(image) = &args.image {
         ensemble.image.clone_from(image);

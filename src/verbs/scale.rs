@@ -1,5 +1,4 @@
-//! `scale`: changes how many servers vote, and how many observe, by ZooKeeper's own reconfiguration. Longer than 300 lines with its
-//! flags, as it is one verb.
+//! `scale`: changes the number of voters and observers by dynamic reconfiguration.
 
 mod verb;
 
@@ -87,10 +86,7 @@ pub struct ScaleArgs {
     timeout: Duration,
 }
 
-/// Runs it.
-///
-/// # Errors
-/// A refusal, before anything is touched; a fault; a server that cannot come up; the deadline.
+/// Scales the ensemble. Prompts for confirmation before removing servers or disks.
 pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> {
     let first = ours(context, &args.name, "scale").await?;
     let goal = goal(&args, &first);
@@ -125,7 +121,7 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
         done(context, &args.output, &Driven::nothing(seen), "scaled")?;
         return Ok(Exit::Success);
     }
-    // The goal is written first: what somebody else manages, and would be refused later, is found before.
+    // The new size is written first, so detect conflicts with other field managers before that.
     let is_budget = |step: &Step| matches!(step, Step::Budget { .. });
     let budget = plan.steps.into_iter().find(is_budget);
     let tried = try_out(context, &args, &seen, &desired, budget.as_slice()).await;
@@ -179,7 +175,7 @@ async fn nothing_in_the_way(
     }
 }
 
-/// kubectl's precondition.
+/// Checks the `--current-replicas` precondition, as `kubectl scale` does.
 fn check_current(args: &ScaleArgs, seen: &Observed) -> Result<(), Error> {
     let now = seen.committed().map(|config| config.voters().count());
     match (args.current_replicas, now) {
@@ -212,7 +208,7 @@ async fn dry_run(
     Ok(Exit::Success)
 }
 
-/// Has the API server check what would be applied.
+/// Validates the steps' objects with a server-side dry run.
 async fn try_out(
     context: &Context<'_>,
     args: &ScaleArgs,
@@ -241,7 +237,7 @@ async fn try_out(
     Ok(())
 }
 
-/// Says what will be removed, and asks.
+/// Prints the steps and prompts for confirmation.
 fn ask(context: &Context<'_>, args: &ScaleArgs, steps: &[Step]) -> Result<(), Error> {
     for step in steps {
         context.ui.status(&format!("  {step}"));
@@ -279,7 +275,7 @@ async fn finish(
     Ok(Exit::Success)
 }
 
-/// Which disks were kept, and how to delete them.
+/// Explains how to delete the retained disks of removed servers.
 fn say_kept(context: &Context<'_>, Driven { seen, steps }: &Driven, goal: Goal) {
     let wanted = goal.roles();
     let kept = seen.disks.iter().filter(|id| !wanted.contains_key(id));
@@ -289,7 +285,8 @@ fn say_kept(context: &Context<'_>, Driven { seen, steps }: &Driven, goal: Goal) 
             0 => String::new(),
             some => format!(" --observers {some}"),
         };
-        // Never by the disks' names: typed when the servers are back, that would delete disks in use.
+        // Never suggest deleting the claims by name: run after scaling up again, that would delete
+        // disks in use.
         let scale = format!(
             "kubectl zk scale {} --replicas {}{observers} --delete-data",
             seen.name, goal.voters

@@ -1,4 +1,4 @@
-//! `status`: what the servers and Kubernetes say, judged.
+//! `status`: assesses and prints the health of one or all ensembles.
 
 mod wait;
 
@@ -41,7 +41,7 @@ use crate::verbs::status::wait::wait;
 use crate::view::status::EnsembleStatus;
 use crate::view::status_list::EnsembleList;
 
-/// This verb.
+/// Examples and required permissions of `status`.
 pub const VERB: Verb = Verb {
     name: "status",
     group: Group::Look,
@@ -72,7 +72,6 @@ pub const VERB: Verb = Verb {
     ],
 };
 
-/// The interval of a watch.
 const WATCH_PACE: Duration = Duration::from_secs(2);
 
 /// Show the health of ensembles: the verdict, the servers, the problems and how to fix them
@@ -132,10 +131,10 @@ pub struct StatusArgs {
     pub timeout: Duration,
 }
 
-/// Runs it.
+/// Prints the status once, or repeatedly with `--watch`.
 ///
 /// # Errors
-/// The pods cannot be listed, there is no such ensemble, or it is not in time what is waited for.
+/// The pods cannot be listed, the ensemble does not exist, or `--wait` times out.
 pub async fn run(context: &Context<'_>, args: StatusArgs) -> Result<Exit, Error> {
     if let (Some(name), Some(goal)) = (&args.name, args.wait) {
         wait(context, name, goal, Asking::default(), args.timeout).await?;
@@ -144,7 +143,7 @@ pub async fn run(context: &Context<'_>, args: StatusArgs) -> Result<Exit, Error>
         return show(context, &args).await;
     }
     let watch = async {
-        // What cannot be shown at all is an error; later on, what fails may pass.
+        // A failure of the first refresh is fatal. Later ones may be transient.
         show(context, &args).await?;
         loop {
             tokio::time::sleep(WATCH_PACE).await;
@@ -201,7 +200,7 @@ async fn one(
     Ok((head(context, args, &seen) + &text, vec![health]))
 }
 
-/// Which ensemble it is, and of what moment: for a person who has several screens open, or looks for a while.
+/// Returns a header with the ensemble's location and the time, for terminals and `--watch`.
 fn head(context: &Context<'_>, args: &StatusArgs, seen: &Observed) -> String {
     let looks = args.watch || context.ui.stdout_is_terminal();
     if !looks || args.no_headers || !args.output.is_for_people() {
@@ -262,7 +261,7 @@ async fn all(
     ))
 }
 
-/// What a table of ensembles does not show: that missing rights may hide ensembles or facts.
+/// Warns that missing permissions may hide ensembles or facts, which the table does not show.
 async fn say_unseen(
     context: &Context<'_>,
     args: &StatusArgs,
@@ -290,7 +289,7 @@ fn judge(seen: &Observed) -> (EnsembleStatus, Health) {
     (EnsembleStatus::new(seen, &health), health)
 }
 
-/// What only `mntr` reports is queried only if it is shown.
+/// Queries `mntr` only for formats that show its data.
 fn depth(format: &Format) -> Depth {
     match format {
         Format::Table | Format::Name => Depth::Brief,

@@ -1,4 +1,5 @@
-//! `update`: makes an ensemble another one than it was: the intent, its objects, and then the servers, one at a time.
+//! `update`: changes the desired state, applies the objects, and restarts the servers one at a
+//! time.
 
 mod args;
 mod ending;
@@ -49,21 +50,18 @@ pub(crate) use crate::verbs::update::args::UpdateArgs;
 pub use crate::verbs::update::verb::VERB;
 pub(crate) use crate::verbs::update::wished::wished;
 
-/// Runs it.
-///
-/// # Errors
-/// A refusal, before anything is touched; a fault; a server that does not come back; the deadline.
+/// Applies the update. Stops at the first server that does not come back.
 pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error> {
     let first = ours(context, &args.name, "update").await?;
     let desired = wished(context, &args, &first).await?;
     release::check(context, &first, &desired)?;
     advise(context, &first, &desired);
     if !args.force_conflicts {
-        // What was removed, it puts back.
+        // The update restores removed fields, so they need no warning.
         warn_of_others(context, &first, |it| it.id != REMOVED_FIELD.id);
     }
     let found = Box::pin(changes(context, &args, &first, &desired)).await?;
-    // Where no setting changes, --undo would undo the update before.
+    // If no setting changes, `--undo` would revert the previous update.
     let has_way_back = first.updating || !found.intent.is_empty();
     let changes = RefCell::new(found);
     let aim = aim(&args, &desired);
@@ -114,7 +112,8 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
     taken.leaving_on_error(Box::pin(work)).await
 }
 
-/// The same desired ensemble makes the same aim, no matter which command has it.
+/// Identifies the change by a hash of the desired state, so that equivalent commands announce the
+/// same change.
 fn aim(args: &UpdateArgs, desired: &Ensemble) -> Aim {
     let verb = if args.undo { Verb::Undo } else { Verb::Update };
     let text = serde_json::to_string(desired).unwrap_or_default();
@@ -125,8 +124,8 @@ fn aim(args: &UpdateArgs, desired: &Ensemble) -> Aim {
     }
 }
 
-/// What differs now that no other command changes it; compared with what was seen first, so that an intent changed by
-/// someone else is recognised.
+/// Recomputes the differences under the lease. Keeps the intent from the first observation, so that
+/// a concurrent change to it is detected.
 async fn look_again(
     context: &Context<'_>,
     args: &UpdateArgs,
@@ -141,7 +140,7 @@ async fn look_again(
     })
 }
 
-/// How to continue: running `--undo` again would undo the undo.
+/// Returns the hint for resuming. Running `--undo` again would revert the undo.
 fn again(context: &Context<'_>, args: &UpdateArgs) -> String {
     if args.undo {
         go_on(context, args)
@@ -159,12 +158,12 @@ fn by_name(context: &Context<'_>, args: &UpdateArgs) -> String {
     context.in_namespace(&format!("kubectl zk update {}", args.name))
 }
 
-/// As in "ensemble/zk WHAT".
+/// Completes "ensemble/zk WHAT".
 fn done_as(args: &UpdateArgs) -> &'static str {
     if args.undo { "rolled back" } else { "updated" }
 }
 
-/// Warnings about what is new and allowed, but unwise.
+/// Warns about new settings that are valid but unwise.
 fn advise(context: &Context<'_>, seen: &Observed, desired: &Ensemble) {
     let before = seen.ensemble().map(Ensemble::advice).unwrap_or_default();
     for advice in desired.advice().iter().filter(|it| !before.contains(it)) {
@@ -238,7 +237,7 @@ async fn disks(
     Ok((!small.is_empty()).then(|| (small, size.to_string())))
 }
 
-/// The API server's message about a class whose disks cannot grow (Kubernetes: `allowVolumeExpansion`).
+/// Adds a hint if the StorageClass does not allow resizing (Kubernetes: `allowVolumeExpansion`).
 fn no_growth(fault: Fault, size: &Quantity) -> Error {
     let fixed = fault.to_string().contains("must support resize");
     let error = Error::from(fault);
@@ -270,7 +269,8 @@ async fn finish(
     Ok(Exit::Success)
 }
 
-/// None where the same update, run beside this one, has ended the change: that one has removed them.
+/// Returns the deleted ConfigMaps, or none if a concurrent run of the same update has finished and
+/// deleted them.
 async fn remove_old_configs(
     context: &Context<'_>,
     desired: &Ensemble,

@@ -1,4 +1,4 @@
-//! `version`: the plugin's, and the API server's.
+//! `version`: prints the versions of the plugin and the API server.
 
 use clap::Args;
 use clap::ValueEnum;
@@ -15,7 +15,7 @@ use crate::ui::format::value;
 use crate::view::version::ClientVersion;
 use crate::view::version::VersionView;
 
-/// This verb.
+/// Examples of `version`, which needs no permissions.
 pub const VERB: Verb = Verb {
     name: "version",
     group: Group::Other,
@@ -51,10 +51,7 @@ enum Written {
     Yaml,
 }
 
-/// Runs it. Shows what is known, even if the server's version is not available.
-///
-/// # Errors
-/// The API server cannot be reached, or does not report its version.
+/// Prints the versions. If the API server's is unavailable, prints the others and then fails.
 pub async fn run(
     ui: &Ui,
     args: &VersionArgs,

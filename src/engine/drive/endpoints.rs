@@ -1,7 +1,9 @@
-//! Removes terminating pods from their Services. A server's own Service publishes pods that are not ready, so Kubernetes
-//! keeps the endpoint until after the pod's network is gone, and connections that arrive in between hang. Knows no plan.
+//! Removes terminating pods from their Services. A server's own Service publishes pods that are not
+//! ready, so Kubernetes keeps the endpoint until after the pod's network is gone, and connections
+//! that arrive in between hang.
 //!
-//! Only a pod whose deletion was accepted is removed: an interrupted command never leaves a running server out of its Services.
+//! Only a pod whose deletion was accepted is removed: an interrupted command never leaves a running
+//! server out of its Services.
 
 use crate::cluster::Fault;
 use crate::engine::Context;

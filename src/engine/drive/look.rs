@@ -1,4 +1,4 @@
-//! Looks for a drive: everything before anything is done, less while it waits. Must not know what is decided.
+//! Observes the ensemble for the driver: fully before a step, partially while waiting.
 
 use std::cell::RefCell;
 
@@ -16,7 +16,6 @@ use crate::error::Error;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 
-/// An ensemble that a drive looks at.
 pub(crate) struct Look<'a> {
     context: &'a Context<'a>,
     name: &'a EnsembleName,
@@ -32,13 +31,14 @@ impl<'a> Look<'a> {
         }
     }
 
-    /// Everything, asked as patiently as at a verb's first look; none while the API server is down, which is remembered.
+    /// Observes everything, with the default probe timeout. Records a transient API fault in
+    /// `memory` and returns `None` for it.
     pub(crate) async fn whole(&self, memory: &RefCell<Memory>) -> Result<Option<Observed>, Error> {
         let found = self.context.cluster.observe(self.name, Asking::default());
         self.there(memory, found.await)
     }
 
-    /// What comes next; none likewise.
+    /// Observes and runs the planner. Returns `None` after a transient API fault.
     pub(crate) async fn decided(
         &self,
         memory: &RefCell<Memory>,

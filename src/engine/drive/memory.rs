@@ -1,4 +1,4 @@
-//! What a drive keeps between two rounds, and shows while it waits. Must not know what comes next.
+//! The driver's state between iterations, and its progress display.
 
 use std::cell::RefCell;
 
@@ -14,28 +14,29 @@ use crate::plan::step::Step;
 use crate::ui::Line;
 use crate::ui::Progress;
 
-/// What is kept between two rounds; the world is the rest.
+/// State carried between iterations. Everything else is read from the cluster.
 #[derive(Default)]
 pub(crate) struct Memory {
     pub(crate) run: Run,
     pub(crate) steps: Vec<Step>,
-    /// How many steps were said: those whose answer was lost, too.
+    /// The number of steps printed, including those whose response was lost.
     said: usize,
-    /// A change of the list whose outcome is not known, and the version that the list had.
+    /// A reconfig with an unknown outcome, and the member list's version before it.
     pub(crate) pending: Option<(Step, Option<u64>)>,
     /// The step that was tried last.
     pub(crate) tried: Option<Step>,
     pub(crate) refused: Option<Instant>,
-    /// What was waited for last.
+    /// The most recent reason for waiting.
     pub(crate) last: String,
-    /// Missing rights that reduce what is shown.
+    /// Missing permissions that limit the observation.
     pub(crate) missing: Vec<Right>,
     /// Whether the user was told that terminating pods stay in their Services.
     pub(crate) warned_of_endpoints: bool,
 }
 
 impl Memory {
-    /// Takes note of a look. A list with a different version means that a change with unknown outcome was done.
+    /// Records an observation. A changed member list version means that the pending reconfig
+    /// succeeded.
     pub(crate) fn look(&mut self, seen: &Observed, began: Instant) {
         let elapsed = began.elapsed().as_secs();
         self.run
@@ -47,7 +48,8 @@ impl Memory {
         }
     }
 
-    /// `(2 of 5) `, of the step that comes next; nothing if it is the only one, or what follows cannot be foretold.
+    /// Returns the prefix for the next step, such as `(2 of 5) `. It is empty if there is only one
+    /// step or the total cannot be predicted.
     pub(crate) fn place(
         &mut self,
         seen: &Observed,
@@ -63,7 +65,8 @@ impl Memory {
         }
     }
 
-    /// From now on it is waited for what the step brings about, not for what it waited for itself.
+    /// Records a completed step. Replaces the reason for waiting, which described the step's
+    /// precondition.
     pub(crate) fn did(&mut self, step: Step) {
         self.pending = None;
         self.last = format!("the last step was to {step}");

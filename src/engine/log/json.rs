@@ -1,8 +1,8 @@
-//! The fields of a log line in JSON, as the layouts of Logback, Log4j and ECS write them. Pure.
+//! Parses JSON log lines in the Logback, Log4j and ECS layouts.
 
 use serde_json::Value;
 
-/// What the level's field is called.
+/// Known names of the level field.
 const LEVEL: [&str; 7] = [
     "level",
     "log.level",
@@ -13,10 +13,10 @@ const LEVEL: [&str; 7] = [
     "levelname",
 ];
 
-/// What the message's field is called.
+/// Known names of the message field.
 const MESSAGE: [&str; 4] = ["message", "msg", "formattedMessage", "@message"];
 
-/// The level of such a line in upper case, by ZooKeeper's name for it.
+/// Returns the line's level, normalised to ZooKeeper's upper-case names.
 pub(super) fn level(line: &str) -> Option<String> {
     let level = field(line, &LEVEL)?.trim().to_uppercase();
     Some(match level.as_str() {
@@ -26,7 +26,6 @@ pub(super) fn level(line: &str) -> Option<String> {
     })
 }
 
-/// The message of such a line.
 pub(super) fn message(line: &str) -> Option<String> {
     field(line, &MESSAGE)
 }

@@ -1,11 +1,12 @@
-//! How severe a line of a server's log is. Pure.
+//! Detects the severity level of a server's log line.
 
 use clap::ValueEnum;
 
 use crate::engine::log::json;
 use crate::ensemble::observed::trouble::said::OUT_OF_MEMORY;
 
-/// The words before the message, among which the level is: date, time, `[myid:1]`, a dash (the image's `logback.xml`).
+/// The number of leading words searched for the level. In the image's `logback.xml`, it follows the
+/// date, the time, `[myid:1]` and a dash.
 const WORDS_BEFORE: usize = 6;
 
 /// How severe a line is, the most severe first.
@@ -24,7 +25,7 @@ pub(crate) enum Level {
 }
 
 impl Level {
-    /// As ZooKeeper writes it.
+    /// Returns the name used in ZooKeeper's logs.
     pub(crate) fn as_str(self) -> &'static str {
         match self {
             Self::Error => "ERROR",
@@ -35,7 +36,7 @@ impl Level {
         }
     }
 
-    /// The level of a line that begins a message; none of one that goes on with it, as a stack trace does.
+    /// Parses the level of a line. Returns `None` for continuation lines, such as a stack trace.
     pub(crate) fn of(line: &str) -> Option<Self> {
         if let Some(level) = json::level(line) {
             let mut levels = Self::value_variants().iter().copied();

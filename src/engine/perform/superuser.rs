@@ -1,4 +1,4 @@
-//! What only the superuser may do, through a server that takes us for it. Must not know why it is done.
+//! Steps that require a superuser session: reconfig and the write barrier.
 
 use tokio::time::Instant;
 
@@ -38,8 +38,9 @@ pub(super) async fn barrier(
     through(context, seen, via, ask).await
 }
 
-/// Where a server does not know the password, another may: the one that is asked checks it, and the leader believes it. Servers
-/// learn a new one only when they restart.
+/// Sends a request through `via`, then through other voters while the password is rejected. Servers
+/// load a new password only on restart, and the leader trusts the check of the server that received
+/// the request.
 async fn through(
     context: &Context<'_>,
     seen: &Observed,
@@ -78,7 +79,8 @@ fn undone(context: &Context<'_>, seen: &Observed, via: ServerId, why: &Undone) -
         .hint(context.in_namespace(&relearns(seen)))
 }
 
-/// Has at least one server learn the password. `restart` refuses while addresses differ, which one server that knows it can mend.
+/// Returns a command that makes at least one server load the password. `restart` refuses while
+/// addresses have drifted, and one server with the password is enough to repair those.
 fn relearns(seen: &Observed) -> String {
     let differ = |list| !drifted(seen, list).is_empty();
     let leader = seen.leader().map(|(leader, _)| leader.id);

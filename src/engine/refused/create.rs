@@ -1,4 +1,4 @@
-//! What a refusal to create, ours or the API server's, means for the user.
+//! Errors and hints for a `create` that the planner or the API server refused.
 
 use crate::cluster::Fault;
 use crate::cluster::change::making::ApplyOptions;
@@ -12,10 +12,10 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::create::begin::Refusal;
 
-/// Shows of each disk the UUID of the ensemble that it saw founded.
+/// A command that prints the UUID of the ensemble in whose bootstrap each disk took part.
 const WHOSE: &str = "kubectl get pvc -o custom-columns='NAME:.metadata.name,ENSEMBLE:.metadata.annotations.kubectl-zk/founded'";
 
-/// A refusal with what to type next.
+/// Builds the error for a refusal, with recovery hints.
 pub(crate) fn refused(
     context: &Context<'_>,
     ensemble: &Ensemble,
@@ -57,7 +57,7 @@ pub(crate) fn refused(
         .fold(with_hints(context, error, name, refusal), Error::hint)
 }
 
-/// The way out that loses nothing.
+/// Returns the recovery hint that loses no data.
 fn keeping(context: &Context<'_>, name: &EnsembleName, refusal: &Refusal) -> Option<String> {
     Some(match refusal {
         Refusal::OtherSize { .. } => format!(
@@ -84,7 +84,7 @@ fn keeping(context: &Context<'_>, name: &EnsembleName, refusal: &Refusal) -> Opt
     })
 }
 
-/// Foreign objects are in the way of a verb.
+/// Builds the error for unrelated objects that block `verb`.
 pub(crate) fn in_the_way(
     context: &Context<'_>,
     verb: &str,
@@ -133,8 +133,8 @@ fn with_hints(context: &Context<'_>, error: Error, name: &EnsembleName, refusal:
     }
 }
 
-/// `Service zk-client` as kubectl accepts it: an ensemble's own objects are no longer recognised once their labels were
-/// changed.
+/// Converts `Service zk-client` to kubectl's `service/zk-client`. The user should inspect these
+/// objects, because the ensemble's own are not recognised after their labels change.
 fn typed(things: &[String]) -> String {
     let typed = things
         .iter()
@@ -142,7 +142,8 @@ fn typed(things: &[String]) -> String {
     typed.collect::<Vec<_>>().join(" ")
 }
 
-/// What exists when the API server did not create everything: a quota or a policy is in the way, or it could not be reached.
+/// Builds the error for a partial creation: a quota or policy rejected an object, or the API server
+/// was unreachable.
 pub(crate) fn half_made(
     context: &Context<'_>,
     preflight: &Preflight,
@@ -168,7 +169,8 @@ pub(crate) fn half_made(
     what_stays(context, &preflight.ensemble.name, founded, error)
 }
 
-/// What to do with the objects of an ensemble that did not come up. One that has data is never to be removed.
+/// Adds hints about the objects left by a failed creation. Never suggests deleting an ensemble that
+/// has data.
 pub(crate) fn what_stays(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -179,7 +181,7 @@ pub(crate) fn what_stays(
     if founded {
         return error.hint(format!("the disks are kept; {again}"));
     }
-    // There may have been a quorum that was not seen, so the disks are kept.
+    // A quorum may have formed unobserved, so the disks are retained.
     let delete = context.in_namespace(&format!("kubectl zk delete {name}"));
     error
         .hint(format!("what was created is kept; {again}"))
@@ -188,7 +190,7 @@ pub(crate) fn what_stays(
         ))
 }
 
-/// Which verb makes such a change.
+/// Returns a note on which verb changes `field`.
 fn verb_for(field: &str) -> &'static str {
     match field {
         "replicas" | "observers" => " (use `kubectl zk scale`)",

@@ -1,4 +1,4 @@
-//! Fits a new ensemble to the cluster that it is created in. Must not know how it is created.
+//! Applies cluster-specific defaults to a new ensemble.
 
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -7,7 +7,7 @@ use crate::ensemble::intent::defaults::Omitted;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
 
-/// The ensemble with the user that suits the namespace, unless `--run-as-user` was given.
+/// Sets the user id that suits the namespace, unless `--run-as-user` was given.
 ///
 /// # Errors
 /// API discovery fails. If it is forbidden, there is only a warning.
@@ -29,7 +29,7 @@ pub(crate) async fn fitted(
     Ok(ensemble)
 }
 
-/// The desired ensemble with the defaults of the one that has its name, if there is one.
+/// Fills omitted settings from the existing ensemble of the same name, if any.
 pub(crate) fn keeping(desired: &Ensemble, omitted: Omitted, there: &Intent) -> Ensemble {
     match there {
         Intent::Known(existing) => omitted.keeping(desired, existing),

@@ -1,5 +1,4 @@
-//! Faults of the API server that may pass, for a loop that tries again: the last one is why its time ran out. Must not know what
-//! is tried.
+//! Tracks transient API faults in a retry loop, so that a timeout can report its cause.
 
 use std::cell::RefCell;
 
@@ -7,15 +6,13 @@ use crate::cluster::Fault;
 use crate::error::Error;
 use crate::error::Kind;
 
-/// The fault of the last try, if it may pass.
+/// The fault of the last attempt, if it was transient.
 #[derive(Default)]
 pub(crate) struct Passing(RefCell<Option<Fault>>);
 
 impl Passing {
-    /// What a try means for the loop: nothing yet, after a fault that may pass.
-    ///
-    /// # Errors
-    /// Any other fault.
+    /// Records a transient fault and maps it to `None`, so that the loop retries. Other faults are
+    /// returned.
     pub(crate) fn tried<T>(&self, tried: Result<Option<T>, Fault>) -> Result<Option<T>, Error> {
         self.0.take();
         match tried {
@@ -25,12 +22,12 @@ impl Passing {
         Ok(None)
     }
 
-    /// The fault instead of a deadline that the user did not set.
+    /// Replaces an internal timeout, which the user did not set, with the recorded fault.
     pub(crate) fn instead_of(&self, error: Error) -> Error {
         self.cause_of(&error).map_or(error, Error::from)
     }
 
-    /// The deadline of `--timeout`, with the fault as its cause.
+    /// Attaches the recorded fault as the cause of an expired `--timeout`.
     pub(crate) fn behind(&self, error: Error) -> Error {
         let cause = self.cause_of(&error);
         cause.into_iter().fold(error, Error::caused_by)

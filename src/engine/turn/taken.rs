@@ -1,5 +1,4 @@
-//! A change that is announced, and a command's to drive: keeps the announcement alive, and clears it after the last step. Must
-//! not know how it was announced, nor what is changed.
+//! An acquired change lease: renews the announcement, and clears it after the last step.
 
 use std::cell::Cell;
 use std::cell::RefCell;
@@ -20,28 +19,29 @@ use crate::ensemble::change::SILENCE;
 use crate::error::Error;
 use crate::poll;
 
-/// How long it may take to announce a change, and to clear it.
+/// The timeout for acquiring or releasing the lease.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 
-/// How long it may take to record that a command ends: the user who ended it is waiting.
+/// The timeout for abandoning the lease. It is short because the user who interrupted the command
+/// is waiting.
 const FAREWELL: Duration = Duration::from_secs(3);
 
-/// After how many seconds a command says again that it drives its change.
+/// The renewal interval in seconds.
 const ALIVE: i64 = SILENCE / 4;
 
-/// A change that is announced, and this command's to drive.
+/// The lease on an announced change that this command drives.
 pub(crate) struct Taken<'a> {
     context: &'a Context<'a>,
     name: &'a EnsembleName,
     change: RefCell<Change>,
-    /// Whether anything was sent that may have changed something.
+    /// Whether a request that may have changed the ensemble was sent.
     begun: Cell<bool>,
-    /// When it was recorded last that a command drives it, in seconds since 1970.
+    /// The Unix time of the last renewal.
     told: Cell<i64>,
 }
 
 impl<'a> Taken<'a> {
-    /// One that is announced already.
+    /// Wraps a change that is already announced.
     pub(crate) fn new(
         context: &'a Context<'a>,
         name: &'a EnsembleName,
@@ -57,21 +57,17 @@ impl<'a> Taken<'a> {
         }
     }
 
-    /// Identifies it.
     pub(crate) fn id(&self) -> String {
         self.change.borrow().id.clone()
     }
 
-    /// As it was announced.
     pub(crate) fn change(&self) -> Change {
         self.change.borrow().clone()
     }
 
-    /// Announces this in its place, under a new id: whoever drives the same change is overtaken, and cannot write the old text
-    /// back.
-    ///
-    /// # Errors
-    /// Any fault; another change is announced.
+    /// Replaces the announcement with `next` under a new id. This preempts any other command that
+    /// drives the same change, so it cannot write the old announcement back. Fails if the lease was
+    /// lost.
     pub(crate) async fn becomes(&self, next: Change) -> Result<(), Error> {
         let (id, cluster) = (self.id(), self.context.cluster);
         let next = Change {
@@ -90,7 +86,7 @@ impl<'a> Taken<'a> {
         Ok(())
     }
 
-    /// By which requests are held to it.
+    /// Returns the token that makes requests conditional on this lease.
     pub(crate) fn held<'b>(&self, id: &'b str) -> Held<'b>
     where
         'a: 'b,
@@ -101,27 +97,25 @@ impl<'a> Taken<'a> {
         }
     }
 
-    /// Writes to what the change relies on.
-    ///
-    /// # Errors
-    /// A fault that does not pass.
+    /// Writes to the objects that the change relies on, so that delayed requests of an earlier
+    /// change conflict.
     pub(crate) async fn fence(&self, relied: Relied) -> Result<(), Error> {
         let (id, cluster) = (self.id(), self.context.cluster);
         patiently(|| async { cluster.fence(self.held(&id), relied).await.map(Some) }).await
     }
 
-    /// From now on something may have changed.
+    /// Records that the ensemble may be modified from now on.
     pub(crate) fn begins(&self) {
         self.begun.set(true);
     }
 
-    /// Whether what was seen is this change still.
+    /// Returns true if the observation still shows this announcement.
     pub(crate) fn is_in(&self, seen: &Observed) -> bool {
         let id = &self.change.borrow().id;
         seen.change.as_ref().is_some_and(|change| change.id == *id)
     }
 
-    /// The same for a user who may read the intent but not list it.
+    /// Like `is_held_in`, but also works for a user who may get the intent but not list it.
     pub(crate) async fn is_still_in(&self, seen: &Observed) -> bool {
         let unseen = |right: &Right| right.is("list", "configmaps");
         if !seen.missing_rights.iter().any(unseen) {
@@ -131,13 +125,14 @@ impl<'a> Taken<'a> {
         !self.context.cluster.has_ended(Some(self.held(&id))).await
     }
 
-    /// Whether it is known to be announced still, now.
+    /// Returns true if the API server confirms that the lease is still held.
     pub(crate) async fn is_held(&self) -> bool {
         let id = self.id();
         self.context.cluster.hold(self.held(&id)).await.is_ok()
     }
 
-    /// Records from time to time that a command drives it. It does no harm if that is lost: it only informs others.
+    /// Renews the lease if that is due. A lost renewal is harmless, because it only informs other
+    /// commands.
     pub(crate) async fn is_alive(&self, seen: &Observed) {
         let now = self.context.cluster.now();
         let due = |there: &Change| there.seen.max(self.told.get()) + ALIVE <= now;
@@ -145,7 +140,7 @@ impl<'a> Taken<'a> {
         let Some(there) = seen.change.as_ref().filter(|it| due(it)) else {
             return;
         };
-        // What was seen may be older than that.
+        // Later observations may not show this renewal yet.
         self.told.set(now);
         let change = Change {
             seen: now,
@@ -159,10 +154,7 @@ impl<'a> Taken<'a> {
             .await;
     }
 
-    /// Clears it: all that it was for is done.
-    ///
-    /// # Errors
-    /// A fault that does not pass.
+    /// Releases the lease and removes its announcement from `seen`.
     pub(crate) async fn end(&self, seen: &mut Observed) -> Result<(), Error> {
         self.ends().await?;
         if self.is_in(seen) {
@@ -171,18 +163,12 @@ impl<'a> Taken<'a> {
         Ok(())
     }
 
-    /// The same, without showing anything.
-    ///
-    /// # Errors
-    /// A fault that does not pass.
+    /// Clears the announcement of a completed change.
     pub(crate) async fn ends(&self) -> Result<(), Error> {
         patiently(|| self.replace(|_| None)).await
     }
 
-    /// Runs the change; if it fails, records that no command drives it any more.
-    ///
-    /// # Errors
-    /// Its own.
+    /// Runs `work`, and abandons the lease if it fails.
     pub(crate) async fn leaving_on_error<T>(
         &self,
         work: impl Future<Output = Result<T, Error>>,
@@ -194,7 +180,8 @@ impl<'a> Taken<'a> {
         result
     }
 
-    /// Says that this command ends before its change does; if no command can have done anything, takes it back.
+    /// Records that this command exits with its change unfinished. Withdraws the announcement if no
+    /// command can have modified anything.
     pub(crate) async fn leave(&self) {
         let left = |there: Change| {
             let stays = self.begun.get() || there.continued;
@@ -203,14 +190,15 @@ impl<'a> Taken<'a> {
                 ..there
             })
         };
-        // Later readers see no sign of life in any case.
+        // Best effort: other commands notice the missing renewals anyway.
         let farewell = poll::within(FAREWELL, || async {
             Ok::<_, Error>(self.replace(left).await.unwrap_or(Some(())))
         });
         drop(farewell.await);
     }
 
-    /// Replaces the announcement, if it is this change's still. Nothing where someone else was quicker.
+    /// Replaces the announcement if it still belongs to this lease. Returns `None` after a write
+    /// conflict.
     async fn replace(
         &self,
         by: impl FnOnce(Change) -> Option<Change>,
@@ -226,7 +214,7 @@ impl<'a> Taken<'a> {
     }
 }
 
-/// Tries until it is done, while the faults may pass.
+/// Repeats `attempt` until it succeeds, tolerating transient faults.
 async fn patiently<F>(attempt: impl Fn() -> F) -> Result<(), Error>
 where
     F: Future<Output = Result<Option<()>, Fault>>,

@@ -1,4 +1,4 @@
-//! The command line of `backup`. Must not know what is done with it.
+//! Command-line arguments of `backup`.
 
 use std::num::NonZeroU32;
 use std::path::Path;
@@ -24,7 +24,7 @@ use crate::flags::quantity;
 use crate::manifest::backup_job::Store;
 use crate::ui::Format;
 
-/// What ends a schedule.
+/// The `--schedule` value that removes the schedule.
 pub(super) const NONE: &str = "none";
 
 /// Copy all data of an ensemble into one file
@@ -190,7 +190,8 @@ pub(crate) struct Printing {
 }
 
 impl BackupArgs {
-    /// That of `backup NAME -o FOLDER`, before its data is replaced.
+    /// Returns the arguments for the safety backup that is taken before an ensemble's data is
+    /// replaced.
     pub(crate) fn of(name: &EnsembleName, folder: PathBuf, timeout: Duration) -> Self {
         Self {
             name: Some(name.clone()),
@@ -201,21 +202,21 @@ impl BackupArgs {
         }
     }
 
-    /// What is to be done without a cluster, if it is.
+    /// Returns the subcommand if it needs no cluster.
     pub(crate) fn offline(&self) -> Option<&Offline> {
         self.offline
             .as_ref()
             .filter(|it| it.against_ensemble().is_none())
     }
 
-    /// Where the user wants it.
+    /// Returns the output file or folder, if one was given.
     pub(super) fn place(&self) -> Option<&Path> {
         self.file.as_deref().or(self.folder.as_deref())
     }
 }
 
 impl Keep {
-    /// A flag that was given; none: all stay.
+    /// Returns the name of a retention flag that was given, or `None` if all backups are retained.
     pub(super) fn flag(self) -> Option<&'static str> {
         let count = self.count.map(|_| "--keep");
         count.or(self.days.map(|_| "--keep-days"))
@@ -223,7 +224,8 @@ impl Keep {
 }
 
 impl Offline {
-    /// The backup and the ensemble that `diff` compares, and its timeout, if it does: only then is a cluster needed.
+    /// Returns the backup, ensemble and timeout if `diff` compares with an ensemble. Only that case
+    /// needs a cluster.
     pub(crate) fn against_ensemble(&self) -> Option<(&Named, EnsembleName, Duration)> {
         let Self::Diff {
             before,

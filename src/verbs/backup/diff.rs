@@ -1,4 +1,5 @@
-//! `backup diff`: the nodes that two backups do not have alike. Keeps two numbers for each node, however large its data is.
+//! `backup diff`: lists the znodes that differ between two backups. Stores two hashes per znode,
+//! regardless of its size.
 
 use std::collections::BTreeMap;
 use std::collections::HashMap;
@@ -24,13 +25,10 @@ use crate::verbs::backup::args::Named;
 use crate::zookeeper::copy::tree::Part;
 use crate::zookeeper::message::record::Acl;
 
-/// The member list. It is no data: a restored ensemble has its own.
+/// The member list, which is ignored because a restored ensemble has its own.
 const MEMBERS: &str = "/zookeeper/config";
 
-/// The same as [`diff`], with a copy that is made now, for `verb`.
-///
-/// # Errors
-/// The backup cannot be read, or the copy not be made in time.
+/// Like [`diff`], but compares with a fresh capture of the ensemble.
 pub(super) async fn with_ensemble(
     context: &Context<'_>,
     before: &Named,
@@ -59,11 +57,8 @@ pub(super) async fn with_ensemble(
     )
 }
 
-/// Prints a line for each node that is new, gone, or has other data or another access list. As kubectl's `diff`, it fails where
-/// there is one.
-///
-/// # Errors
-/// One of them cannot be read.
+/// Prints a line for each znode that was added or removed, or whose data or ACL changed. Like
+/// `kubectl diff`, exits with a failure if there is a difference.
 pub(super) fn diff(ui: &Ui, before: &BackupSource, after: &BackupSource) -> Result<Exit, Error> {
     let old = Dataset::open(ui, before).map_err(|why| before.unreadable(why))?;
     let new = Dataset::open(ui, after).map_err(|why| after.unreadable(why))?;
@@ -97,7 +92,8 @@ pub(super) fn diff(ui: &Ui, before: &BackupSource, after: &BackupSource) -> Resu
     }
 }
 
-/// Every node that does not end with a session, but the member list; and a number for its data and its access list.
+/// Calls `node` with each znode's path and a hash of its data and ACL. Skips ephemeral znodes and
+/// the member list.
 fn nodes(
     source: &BackupSource,
     dataset: &Dataset<'_>,

@@ -1,4 +1,4 @@
-//! `verify` and `show` of a single transaction log of a server. Must not know trees.
+//! `backup verify` and `backup show` for a single transaction log.
 
 use std::io::BufReader;
 use std::io::Read;
@@ -32,7 +32,7 @@ impl<'a> Log<'a> {
         (format == Format::Log).then_some(Self { source, bytes })
     }
 
-    /// Checks the sum of each transaction, and that none is missing between two.
+    /// Verifies each transaction's checksum and checks for gaps between zxids.
     pub(super) fn verify(self, ui: &Ui) -> Result<(), Error> {
         let (name, mut count, mut ends, mut gap) = (self.source.name(), 0_u64, None, None);
         self.each(ui, |it| {
@@ -51,7 +51,7 @@ impl<'a> Log<'a> {
         ))?)
     }
 
-    /// A line for each change: the transaction, its time, its session, and what it did.
+    /// Prints the zxid, time, session and description of each operation.
     pub(super) fn show(self, ui: &Ui) -> Result<(), Error> {
         let mut shown = Ok(());
         self.each(ui, |it| {
@@ -79,7 +79,7 @@ impl<'a> Log<'a> {
         let text = format!("{name} may lack data: it {ending}");
         match ending {
             Ending::Complete => {}
-            // All that is reported about the transactions before such an end is true.
+            // The transactions before such an ending are still valid.
             Ending::Unpadded | Ending::Torn => ui.warning(&text),
             _ => return Err(Error::new(Kind::Refused, text).hint("copy it again")),
         }
@@ -94,7 +94,7 @@ fn lines(it: &Transaction) -> String {
     it.changes.iter().map(line).collect()
 }
 
-/// By ZooKeeper's names of the requests.
+/// Describes an operation using ZooKeeper's request names.
 fn words(change: &Change) -> String {
     match change {
         Change::Create { path, .. } => format!("create {path}"),

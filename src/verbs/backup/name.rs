@@ -1,21 +1,22 @@
-//! The name that a backup gets in a folder, by which it is known again there. Must not know what is in it.
+//! Generates and recognises the default file names of backups.
 
 use clap::ValueEnum as _;
 use jiff::Timestamp;
 
 use crate::backup::compression::Compression;
 
-/// `zk-backup-20261225-030000`.
+/// Returns a stem such as `zk-backup-20261225-030000`.
 pub(super) fn stem(ensemble: &str, now: Timestamp) -> String {
     format!("{ensemble}-backup-{}", now.strftime("%Y%m%d-%H%M%S"))
 }
 
-/// The same with six more digits: others may write to the same folder in the same second.
+/// Like `stem`, with microseconds, because other commands may write to the same folder in the same
+/// second.
 pub(super) fn shared_stem(ensemble: &str, now: Timestamp) -> String {
     format!("{}-{:06}", stem(ensemble, now), now.subsec_microsecond())
 }
 
-/// Whether a file has exactly such a name. One that somebody renamed is to stay.
+/// Returns true if `file` exactly matches a generated name. Renamed backups must not be pruned.
 pub(super) fn is_given(file: &str, ensemble: &str) -> bool {
     let rest = file.strip_prefix(&format!("{ensemble}-backup-"));
     let (time, extension) = rest.and_then(|it| it.split_once('.')).unwrap_or_default();

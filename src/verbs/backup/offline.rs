@@ -1,4 +1,4 @@
-//! What `backup` does without a cluster, and `verify` itself. Must not know how a backup is made.
+//! Dispatches the `backup` subcommands that need no cluster, and implements `verify`.
 
 use crate::backup::reader;
 use crate::backup::source::BackupSource;
@@ -22,10 +22,7 @@ use crate::verbs::backup::verb::VERB;
 use crate::zookeeper::copy::contents::Contents;
 use crate::zookeeper::copy::profiler::Profiler;
 
-/// Runs it. `namespace` gives the namespace to work in.
-///
-/// # Errors
-/// The file is damaged, or something else; there is no such node; a kubeconfig that cannot be read.
+/// Runs an offline subcommand. `namespace` is called only if the subcommand needs one.
 pub(crate) async fn offline(
     ui: &Ui,
     args: &BackupArgs,

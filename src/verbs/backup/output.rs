@@ -1,5 +1,5 @@
-//! Where a backup goes: to standard output, through a file that is no regular one, or to a file that gets its name only once it is
-//! whole, here or in a bucket. Must not know how the backup is made.
+//! Writes a backup to standard output, a device, a file or a bucket. A file gets its final name
+//! only when it is complete.
 
 use std::fs::File;
 use std::fs::OpenOptions;
@@ -32,35 +32,35 @@ use crate::verbs::backup::args::BackupArgs;
 use crate::verbs::backup::name;
 use crate::view::backup::BackupView;
 
-/// Where it shall go.
 pub(super) struct Place<'a> {
     ui: &'a Ui,
-    /// As messages call it.
+    /// The path or URL shown in messages.
     pub(super) path: PathBuf,
-    /// Where there is room for the data until it is written: for a file, its folder.
+    /// The directory for temporary files. For a local file, this is its parent.
     pub(super) room: PathBuf,
     pub(super) way: Way,
     compression: Compression,
-    /// In a folder, the name that it gets if another backup has the first: one of the same second, maybe of another namespace.
+    /// The name used in a folder if the first is taken by a backup from the same second, possibly
+    /// of another namespace.
     second_name: Option<String>,
 }
 
-/// How it gets there.
 pub(super) enum Way {
     Standard,
-    /// A device or a pipe stays what it is.
+    /// A device or pipe, which is written to and never replaced.
     Through,
     File,
     Bucket {
         bucket: Box<Bucket>,
-        /// As the user named it: a folder, or the file itself.
+        /// The address given by the user: a folder or the file itself.
         named: Address,
         file: Address,
     },
 }
 
 impl<'a> Place<'a> {
-    /// It must be possible to write there. In a folder, its name is that of the ensemble and the time.
+    /// Resolves the destination and checks that its temporary directory is writable. In a folder,
+    /// the file is named after the ensemble and the time.
     pub(super) async fn new(
         ui: &'a Ui,
         args: &BackupArgs,
@@ -119,7 +119,8 @@ impl<'a> Place<'a> {
         })
     }
 
-    /// Writes it, and gives the size of the file, if it is one. Nothing if it is not written, as the file that is there may be better.
+    /// Writes the backup and returns its size, which is 0 for a stream. Returns `None` rather than
+    /// replace an existing file that may be better.
     pub(super) async fn write(
         &mut self,
         backup: &mut Backup,
@@ -148,14 +149,15 @@ impl<'a> Place<'a> {
         Ok(Some(0))
     }
 
-    /// Gives a whole file its name; its size, if it has one then. Only a file that the user named is replaced.
+    /// Renames the complete file and returns its size, or `None` if the existing file stays. Only a
+    /// file that the user named is ever replaced.
     fn name(&mut self, file: NamedTempFile, made: &BackupView) -> io::Result<Option<u64>> {
         file.as_file().sync_all()?;
         let size = file.as_file().metadata()?.len();
         let Err(refused) = file.persist_noclobber(&self.path) else {
             return Ok(Some(size));
         };
-        // Some file systems refuse that also where the name is free.
+        // Some file systems reject `persist_noclobber` even if the name is free.
         match (self.path.try_exists()?, &self.second_name) {
             (true, Some(name)) => self.path.set_file_name(name),
             (true, None) if !replaces(made, self.existing()) => return Ok(None),
@@ -209,7 +211,8 @@ impl<'a> Place<'a> {
         stopped.map_or(Ok(Some(all)), |ended| Err(ended.into()))
     }
 
-    /// A reader that goes away has no backup: that is no success, as it is for other output.
+    /// Unlike for other output, a broken pipe is an error, because the reader has no complete
+    /// backup.
     fn lost(&self, error: io::Error) -> Error {
         if error.kind() != io::ErrorKind::BrokenPipe {
             return unwritten(&self.path, error);
@@ -219,8 +222,8 @@ impl<'a> Place<'a> {
     }
 }
 
-/// Whether it takes the place of a file, which may be a backup. One that may lack data replaces no file, and one that is not exact
-/// no good backup.
+/// Returns true if the new backup may overwrite an existing file. One that may lack data overwrites
+/// nothing, and an inexact one never overwrites a good backup.
 fn replaces(made: &BackupView, there: Option<BackupView>) -> bool {
     made.is_good() || made.verified != Some(false) && !there.is_some_and(|it| it.is_good())
 }

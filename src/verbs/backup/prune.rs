@@ -1,5 +1,5 @@
-//! `--keep` and `--keep-days`: deletes the oldest backups of an ensemble in a folder, here or in a bucket. What has another name than
-//! `backup` gives, or is of another ensemble by its manifest, is left alone.
+//! `--keep` and `--keep-days`: deletes an ensemble's oldest backups from a local or bucket folder.
+//! Ignores files without a generated name, and those whose manifest names another ensemble.
 
 use std::fs::File;
 use std::io;
@@ -22,10 +22,7 @@ use crate::verbs::backup::output::Place;
 use crate::verbs::backup::output::Way;
 use crate::view::backup::BackupView;
 
-/// Keeps the newest; `made` is the one that was just made, at `place`.
-///
-/// # Errors
-/// The folder cannot be read, or a file not be deleted.
+/// Deletes the backups that `keep` does not retain. `made` is the backup just written to `place`.
 pub(super) async fn prune(
     ui: &Ui,
     place: &Place<'_>,
@@ -42,7 +39,7 @@ pub(super) async fn prune(
     let work = async {
         let own = place.path.file_name().unwrap_or_default().to_string_lossy();
         let mut older = others(ui, place, made).await?;
-        // Two that are made at once must not delete each other.
+        // Concurrent backups must not delete each other.
         older.retain(|(name, it)| moment(name, it) < moment(&own, made));
         for name in going_after_verifying(ui, place, older, made, keep).await? {
             remove(place, &name).await?;
@@ -60,7 +57,8 @@ pub(super) async fn prune(
     }
 }
 
-/// Like [`going`], but a backup takes the place of another only after it was read to its end. A damaged one is left where it is.
+/// Like `expired`, but a backup displaces another only after it has been verified. Damaged backups
+/// are not deleted.
 async fn going_after_verifying(
     ui: &Ui,
     place: &Place<'_>,
@@ -113,13 +111,13 @@ fn rank(backups: &mut [(String, BackupView)]) {
     });
 }
 
-/// When it was taken; within a second, its name tells.
+/// Returns the sort key: the capture time, then the name to order backups within one second.
 fn moment<'a>(name: &'a str, backup: &'a BackupView) -> (&'a str, Option<&'a str>) {
     (&backup.taken_at, name.split('.').next())
 }
 
-/// The names of those that do not stay. The best count first, which are exact and lack nothing, and of these the newest. A new one
-/// that is not exact does not count: it takes the place of none that is.
+/// Returns the names of the backups to delete. Exact and complete backups are retained first,
+/// newest first. An inexact new backup never displaces a good one.
 fn going(mut others: Vec<(String, BackupView)>, made: &BackupView, keep: Keep) -> Vec<String> {
     rank(&mut others);
     let goes = |(before, (name, it)): (u32, (String, BackupView))| {
@@ -129,7 +127,7 @@ fn going(mut others: Vec<(String, BackupView)>, made: &BackupView, keep: Keep) -
     (0..).zip(others).filter_map(goes).collect()
 }
 
-/// Whether one stays that has so many newer ones. One of unknown age is young.
+/// Returns true if a backup with `newer` newer ones is retained. An unknown age counts as zero.
 fn keeps(keep: Keep, newer: u32, taken_at: &str, now: &str) -> bool {
     let seconds = |time: &str| time.parse().ok().map(Timestamp::as_second);
     let times = seconds(now).zip(seconds(taken_at));
@@ -140,7 +138,7 @@ fn keeps(keep: Keep, newer: u32, taken_at: &str, now: &str) -> bool {
             .is_some_and(|days| age <= i64::from(days.get()) * 24 * 60 * 60)
 }
 
-/// The other backups of the same ensemble, by their names.
+/// Lists the ensemble's other backups with their manifests.
 async fn others(
     ui: &Ui,
     place: &Place<'_>,
@@ -189,7 +187,7 @@ async fn remove(place: &Place<'_>, name: &str) -> Result<(), BucketError> {
         return bucket.remove(&named.join(name).key).await;
     }
     match std::fs::remove_file(place.room.join(name)) {
-        // Another job was quicker.
+        // Another job deleted it first.
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
         done => Ok(done?),
     }

@@ -1,4 +1,4 @@
-//! `backup --schedule`: has Kubernetes make backups at certain times, or no longer. Must not know how one is made.
+//! `backup --schedule`: creates, updates or deletes the CronJob that takes backups.
 
 use std::num::NonZeroU32;
 use std::time::Duration;
@@ -33,16 +33,12 @@ use crate::verbs::backup::args::Keep;
 use crate::verbs::backup::args::NONE;
 use crate::verbs::backup::args::Printing;
 
-/// How many backups are kept unless the user says otherwise.
 const KEPT: Option<NonZeroU32> = NonZeroU32::new(7);
 
-/// How long a dry run waits for a cluster that need not be there.
+/// How long a dry run waits for the cluster, which is optional.
 const DRY_RUN_PATIENCE: Duration = Duration::from_secs(5);
 
-/// Makes, changes or ends the schedule. Its jobs get the rights of `verb`.
-///
-/// # Errors
-/// A flag is missing; there is no such ensemble, claim or Secret; something else has the name; a fault.
+/// Creates, updates or deletes the schedule. Its jobs get the permissions of `verb`.
 pub(super) async fn run(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -71,10 +67,7 @@ pub(super) async fn run(
     done.map(|()| Exit::Success).map_err(for_an_administrator)
 }
 
-/// `backup schedule`: prints the objects. Contacts no cluster.
-///
-/// # Errors
-/// A format that does not fit.
+/// `backup schedule`: prints the objects without contacting a cluster.
 pub(super) fn print(
     ui: &Ui,
     args: &Printing,
@@ -183,7 +176,7 @@ async fn end(context: &Context<'_>, name: &EnsembleName) -> Result<(), Error> {
     Ok(())
 }
 
-/// The objects of the schedule that exist. What only has their name is never touched.
+/// Returns the schedule's existing objects. Fails if an unrelated object has one of their names.
 async fn scheduled(context: &Context<'_>, name: &EnsembleName) -> Result<Vec<Scheduled>, Error> {
     let objects = context.cluster.scheduled(name).await?;
     let Some(other) = objects.iter().find(|it| !it.is_ours) else {
@@ -195,7 +188,7 @@ async fn scheduled(context: &Context<'_>, name: &EnsembleName) -> Result<Vec<Sch
     Err(Error::new(Kind::Refused, text))
 }
 
-/// The flags of `backup` that the jobs get.
+/// Returns the `backup` flags that are passed to the jobs.
 fn passed_on(args: &BackupArgs) -> Result<Vec<String>, Error> {
     let (endpoint, flags) = (args.endpoint.url.as_ref(), &args.schedule);
     if matches!(flags.to, Some(Store::Claim(_)))
@@ -226,7 +219,7 @@ fn keeping(keep: Keep) -> Vec<String> {
     count.into_iter().chain(days).collect()
 }
 
-/// The CronJob last: its jobs need all the rest.
+/// Builds the schedule's objects. The CronJob is last because its jobs depend on the others.
 fn documents(
     schedule: &Schedule<'_>,
     settings: &Ensemble,
@@ -265,7 +258,7 @@ fn written(object: &impl Serialize) -> Result<Value, Error> {
     serde_json::to_value(object).map_err(failed)
 }
 
-/// No Role of `rbac` lets anyone create Roles.
+/// Suggests an administrator instead of `rbac`, whose Roles never allow creating Roles.
 fn for_an_administrator(mut error: Error) -> Error {
     match error.lacks.take() {
         Some(_) => error.hint(

@@ -1,4 +1,5 @@
-//! `backup show`: one node of a backup and what is below it. Keeps no more than that node and the names of its children.
+//! `backup show`: prints a znode of a backup and its subtree. Holds only that znode and its
+//! children's names in memory.
 
 use std::collections::HashMap;
 
@@ -22,21 +23,16 @@ use crate::zookeeper::copy::node::Node;
 use crate::zookeeper::copy::tree::Part;
 use crate::zookeeper::message::record::Acl;
 
-/// A list of more children than this is printed in pieces of this size.
+/// Longer child lists are printed in chunks of this size.
 const PAGE: usize = 10_000;
 
-/// The node that was asked for.
 struct Found {
     node: Node,
-    /// None if the file lacks it.
+    /// `None` if the ACL is missing from the file.
     acl: Option<Vec<Acl>>,
     manifest: Option<BackupView>,
 }
 
-/// Shows it.
-///
-/// # Errors
-/// The file is damaged, or has no such node.
 pub(super) fn show(ui: &Ui, file: &BackupSource, args: &ShowArgs) -> Result<(), Error> {
     let path = args.path.as_deref().unwrap_or_default();
     if args.tree {
@@ -103,7 +99,7 @@ fn tree(ui: &Ui, file: &BackupSource, path: &str) -> Result<(), Error> {
     Ok(shown?)
 }
 
-/// Goes through the node and all below it.
+/// Visits the znode at `path` and all its descendants.
 fn walk(
     ui: &Ui,
     file: &BackupSource,

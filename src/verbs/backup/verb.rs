@@ -1,4 +1,4 @@
-//! What `backup` is: its examples and its rights.
+//! Examples and required permissions of `backup`.
 
 use crate::rights::need::BY_HAND;
 use crate::rights::need::FORWARD;
@@ -7,7 +7,7 @@ use crate::rights::need::less;
 use crate::rights::verb::Group;
 use crate::rights::verb::Verb;
 
-/// This verb.
+/// Examples and required permissions of `backup`.
 pub const VERB: Verb = Verb {
     name: "backup",
     group: Group::Look,

@@ -1,31 +1,30 @@
-//! The link itself: how it is created and recognised on this system. Unix has symbolic links; on Windows, where they need a
-//! privilege, it is a copy of the program. Must not know where it belongs.
+//! Creates and recognises the completion link. It is a symbolic link on Unix, and a copy of the
+//! executable on Windows, where symbolic links need a privilege.
 
 use std::fs;
 use std::io;
 use std::path::Path;
 use std::path::PathBuf;
 
-/// The name of the link through which kubectl asks us (kubectl's `plugin_completion.go`).
+/// The executable name that kubectl runs for completions (kubectl's `plugin_completion.go`).
 pub(crate) const LINK: &str = "kubectl_complete-zk";
 
-/// What is at the place of the link.
+/// The current content of the link's path.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Found {
-    /// Nothing.
     Nothing,
-    /// The plugin's own, to this target; on Windows a copy, whose target is itself.
+    /// The plugin's link and its target. On Windows, the target is the copy itself.
     Ours(PathBuf),
-    /// Something else: what, in a few words.
+    /// An unrelated file, with a short description.
     Others(String),
 }
 
-/// Where a program of this name is in a directory.
+/// Returns the path of the executable `name` in `dir`.
 pub(crate) fn at(dir: &Path, name: &str) -> PathBuf {
     dir.join(format!("{name}{}", std::env::consts::EXE_SUFFIX))
 }
 
-/// Whether anything is there, even a dangling link.
+/// Returns true if the path exists, even as a dangling link.
 pub(crate) fn is_there(path: &Path) -> bool {
     fs::symlink_metadata(path).is_ok()
 }
@@ -38,19 +37,17 @@ pub(crate) fn is_same(one: &Path, other: &Path) -> bool {
     }
 }
 
-/// Removes it.
 pub(crate) fn remove(path: &Path) -> io::Result<()> {
     fs::remove_file(path)
 }
 
-/// Makes it.
 #[cfg(unix)]
 pub(crate) fn make(target: &Path, at: &Path) -> io::Result<()> {
     std::os::unix::fs::symlink(target, at)
 }
 
-/// What is there. A link to the running program belongs to the plugin, and so does one to any `kubectl-zk`: of another
-/// version, or dangling after its removal.
+/// Classifies the file at `at`. A link belongs to the plugin if it points to the running executable
+/// or to any `kubectl-zk`, even another version or a removed one.
 #[cfg(unix)]
 pub(crate) fn look(at: &Path, program: &Path) -> Found {
     let named = |target: &Path| target.file_name().is_some_and(|name| name == "kubectl-zk");
@@ -63,10 +60,9 @@ pub(crate) fn look(at: &Path, program: &Path) -> Found {
     }
 }
 
-/// Makes it.
 #[cfg(not(unix))]
 pub(crate) fn make(target: &Path, at: &Path) -> io::Result<()> {
-    // A name alone is one beside it.
+    // A bare file name is relative to the link's directory.
     let beside = at.with_file_name(target.file_name().unwrap_or_default());
     let from = if target.is_absolute() {
         target
@@ -76,7 +72,8 @@ pub(crate) fn make(target: &Path, at: &Path) -> io::Result<()> {
     fs::copy(from, at).map(|_| ())
 }
 
-/// What is there. A program that contains this name, as every version of the plugin does, belongs to the plugin.
+/// Classifies the file at `at`. An executable belongs to the plugin if it contains the link's name,
+/// as every version does.
 #[cfg(not(unix))]
 pub(crate) fn look(at: &Path, _: &Path) -> Found {
     let mark = LINK.as_bytes();

@@ -1,4 +1,4 @@
-//! The addresses inside the cluster: the Service of all servers, or each server's own.
+//! Resolves in-cluster addresses: the client Service, or each server's own Service.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +25,8 @@ use crate::verbs::connection_string::others;
 use crate::verbs::connection_string::others::service_of;
 use crate::verbs::connection_string::others::warn_of_standalone;
 
-/// `zk-client.NAMESPACE.svc:2181`. One request: no server is asked, as all of them may be down for a while.
+/// Resolves to `zk-client.NAMESPACE.svc:2181` with one request. Does not probe the servers, which
+/// may all be down temporarily.
 pub(crate) async fn of_all(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
@@ -41,7 +42,7 @@ pub(crate) async fn of_all(
     Ok(found(args, vec![route], vec![service], None))
 }
 
-/// Every member of the committed configuration by its own Service.
+/// Resolves each member of the committed configuration to its own Service.
 pub(crate) async fn of_servers(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
@@ -83,8 +84,8 @@ pub(crate) async fn of_servers(
     ))
 }
 
-/// Those of an ensemble that another tool made: no server has a Service of its own, but their list has a name for each. The
-/// port is that to which the Service of all leads.
+/// Resolves the servers of a third-party ensemble, which have no Services of their own. Uses the
+/// host names in the member list and the client Service's target port.
 async fn of_other(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
@@ -109,7 +110,7 @@ async fn of_other(
     Ok(found(args, routes, vec![service], Some(seen)))
 }
 
-/// What was found, with the requested chroot.
+/// Builds the result, adding the requested chroot.
 pub(crate) fn found(
     args: &ConnectionStringArgs,
     routes: Vec<Route>,
@@ -124,10 +125,8 @@ pub(crate) fn found(
     }
 }
 
-/// The Service that clients use. If nothing on it names its owner, the ensemble must exist.
-///
-/// # Errors
-/// There is no such ensemble, or it has no such Service.
+/// Returns the client Service. If the Service does not identify its ensemble, also checks that the
+/// ensemble exists.
 pub(crate) async fn client_service(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -166,10 +165,7 @@ fn no_service(context: &Context<'_>, name: &EnsembleName) -> Error {
     ))
 }
 
-/// The port that clients connect to.
-///
-/// # Errors
-/// The Service carries none.
+/// Returns the Service's client port.
 pub(crate) fn port_of(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -207,10 +203,7 @@ fn route(
     })
 }
 
-/// The ensemble, with what its servers say.
-///
-/// # Errors
-/// There is none.
+/// Observes a managed or unmanaged ensemble and probes its servers.
 pub(crate) async fn observe(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
@@ -246,7 +239,8 @@ fn listed(context: &Context<'_>, seen: &Observed) -> Result<Vec<ServerId>, Error
     }
 }
 
-/// Why no server reports it: `servers 1 and 2: unreachable; server 3: no pod`.
+/// Explains why no server reports the member list:
+/// `servers 1 and 2: unreachable; server 3: no pod`.
 fn silence(seen: &Observed) -> String {
     let mut stages: BTreeMap<String, Vec<ServerId>> = BTreeMap::new();
     for member in seen.members.values() {

@@ -1,4 +1,4 @@
-//! `--create-chroot`: creates the nodes of a chroot, and reads them back.
+//! `--create-chroot`: creates the znodes of a chroot and reads them back.
 
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Opened;
@@ -18,10 +18,7 @@ use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::CreateMode;
 use crate::zookeeper::message::record::Acl;
 
-/// Creates what is missing, through a serving server.
-///
-/// # Errors
-/// No server serves, or it refuses. What was created stays, and the same command continues.
+/// Creates the missing znodes. After a failure, those already created stay and a rerun continues.
 pub(crate) async fn create(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
@@ -49,7 +46,7 @@ pub(crate) async fn create(
     session::refuse_standalone(context, seen, &format!("create the node {path}")).await?;
     let mut session = connect(context, seen).await.map_err(failed)?;
     let made = make(&mut session, chroot).await;
-    // Whether the server heard the farewell changes nothing for us.
+    // A failure to close the session does not affect the result.
     let _ = session.close().await;
     context.ui.status(&match made.map_err(failed)? {
         0 => format!("the node {path} exists already"),
@@ -78,12 +75,13 @@ async fn connect(context: &Context<'_>, seen: &Observed) -> Result<Opened, Strin
     Err(last)
 }
 
-/// Creates the missing nodes, and reads the last one back; returns how many were created.
+/// Creates the missing znodes and reads the last one back. Returns the number created.
 async fn make(session: &mut Opened, chroot: &Chroot) -> Result<usize, String> {
     let mut made = 0;
     sync(session).await?;
     for node in chroot.nodes() {
-        // A server refuses to create below a node that may not be changed before it looks whether there is anything to do.
+        // On a create, the server checks the parent's ACL before it checks whether the znode
+        // exists.
         if session.exists(node).await.map_err(session::why)?.is_none() {
             made += usize::from(create_node(session, node).await?);
         }
@@ -100,7 +98,7 @@ async fn sync(session: &mut Opened) -> Result<(), String> {
     session.sync("/").await.map_err(session::why)
 }
 
-/// Whether we created it.
+/// Returns false if the znode already exists.
 async fn create_node(session: &mut Opened, node: &str) -> Result<bool, String> {
     let acl = [Acl::world(Acl::ALL)];
     match session

@@ -1,4 +1,4 @@
-//! The addresses outside the cluster: the load balancer's, or those of the nodes where servers are.
+//! Resolves external addresses: those of the load balancer, or of the nodes that run servers.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -20,20 +20,16 @@ use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Found;
 use crate::verbs::connection_string::addresses;
 
-/// The result of looking at the Service.
 enum Seen {
     /// Hosts and their port.
     Hosts(BTreeSet<String>, u16),
-    /// None yet, with the reason.
+    /// No address yet, for the given reason.
     Pending(String),
-    /// None, and there never will be: its type.
+    /// The Service is not exposed. Holds its type.
     Inside(String),
 }
 
-/// Looks, once or until there is an address.
-///
-/// # Errors
-/// The ensemble is not exposed, has no address yet, or the deadline passed.
+/// Resolves the external addresses, waiting for them with `--wait`.
 pub(crate) async fn find(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
@@ -73,7 +69,7 @@ async fn wait(
         let why = match look_again(context, args, service, port).await {
             Ok(Seen::Pending(why)) => why,
             Ok(seen) => return Ok(Some(seen)),
-            // The API server may be away for a moment: nothing was asked of it but to look.
+            // The API server may be briefly unavailable, and reads are safe to retry.
             Err(fault) if fault.may_pass() => fault.to_string(),
             Err(fault) => return Err(fault.into()),
         };

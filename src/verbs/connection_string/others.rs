@@ -1,4 +1,4 @@
-//! The servers of an ensemble that another tool made: their Service, their names by their own list, and their pods.
+//! Resolves the Service, host names and pods of a third-party ensemble.
 
 use crate::cluster::observe::client_services::ClientService;
 use crate::engine::Context;
@@ -13,11 +13,8 @@ use crate::error::Kind;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Found;
 
-/// The Service for clients. A headless one is taken if there is no other, but it does not hide one that is broken, unless only the
-/// servers' own names are wanted (`for_servers`).
-///
-/// # Errors
-/// There is none.
+/// Returns the client Service, or a headless one if there is no other. A broken client Service is
+/// an error, unless only the servers' own names are needed (`for_servers`).
 pub(crate) async fn service_of(
     context: &Context<'_>,
     seen: &Observed,
@@ -43,7 +40,7 @@ pub(crate) async fn service_of(
     })
 }
 
-/// One address for standalone servers sends each connection to other data.
+/// Warns about standalone servers behind one address, where each connection may see different data.
 pub(crate) fn warn_of_standalone(context: &Context<'_>, seen: &Observed) {
     let separate = seen.separate_servers();
     if !separate.is_empty() {
@@ -55,13 +52,13 @@ pub(crate) fn warn_of_standalone(context: &Context<'_>, seen: &Observed) {
     }
 }
 
-/// `zk-0.zk-hs.demo.svc`, with the cluster's domain where one is wanted.
+/// Returns a host such as `zk-0.zk-hs.demo.svc`, with the cluster domain if requested.
 pub(crate) fn host(args: &ConnectionStringArgs, seen: &Observed, id: ServerId) -> Option<String> {
     let list = seen.committed()?;
     let host = match list.servers.get(&id)?.host.as_str() {
         ITSELF => like_the_others(seen, id)?,
         host if host.contains(['.', ':']) => host.to_owned(),
-        // Before 3.5 no server tells a list: this one is of pods.
+        // Servers before 3.5 report no member list, so this one was derived from pods.
         _ if list.version.is_none() => return None,
         service => format!("{service}.{}.svc", seen.namespace),
     };
@@ -71,7 +68,8 @@ pub(crate) fn host(args: &ConnectionStringArgs, seen: &Observed, id: ServerId) -
     Some(domain.map_or_else(|| host.clone(), |domain| format!("{short}.svc.{domain}")))
 }
 
-/// A leader whose file calls it `0.0.0.0` gives that list to all. Where another server is named by its pod, this one is, too.
+/// Infers a server's host from a peer whose host starts with its pod name. A leader configured as
+/// `0.0.0.0` distributes that entry to all servers.
 fn like_the_others(seen: &Observed, id: ServerId) -> Option<String> {
     let pod = |id: &ServerId| Some(seen.members.get(id)?.pod.as_ref()?.name.as_str());
     let own = pod(&id)?;
@@ -82,7 +80,8 @@ fn like_the_others(seen: &Observed, id: ServerId) -> Option<String> {
     })
 }
 
-/// Whether a pod behind a route's Service is its server's: the Service of such an ensemble finds the others', too.
+/// Returns true if `pod` runs the route's server. A third-party ensemble's Service also selects the
+/// other servers' pods.
 pub(crate) fn is_its_pod(found: &Found, route: &Route, pod: &str) -> bool {
     let seen = found.seen.as_ref().filter(|seen| seen.maker.is_some());
     let Some((seen, id)) = seen.zip(route.server) else {

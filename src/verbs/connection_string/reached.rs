@@ -1,4 +1,4 @@
-//! Opens sessions, and says in few words why one could not be had.
+//! Opens a session with a Service endpoint and diagnoses failures.
 
 use crate::cluster::Cluster;
 use crate::cluster::observe::client_services::Endpoint;
@@ -10,10 +10,7 @@ use crate::engine::session::open;
 use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::observed::Probe;
 
-/// Opens one with the server in a pod.
-///
-/// # Errors
-/// Why not, as `status` judges it.
+/// Opens a session with the endpoint's pod. The error has the same diagnosis as `status`.
 pub(crate) async fn behind(cluster: &Cluster, endpoint: &Endpoint) -> Result<Opened, String> {
     let dial = cluster.dial(&cluster.namespace);
     let server = Access::pod(&*dial, &endpoint.pod, cluster.deadline()).at(endpoint.port);

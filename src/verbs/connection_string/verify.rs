@@ -1,7 +1,7 @@
-//! `--verify`: opens a session through every address, from where that can be done.
+//! `--verify`: opens a session through every address.
 //!
-//! What answers inside the cluster is reached by port-forward to the pods behind the address; what answers outside, by TCP
-//! from this machine.
+//! In-cluster addresses are tested by port-forward to their pods, and external ones by TCP from
+//! this machine.
 
 use std::cell::RefCell;
 use std::time::Duration;
@@ -31,11 +31,8 @@ struct Check {
     result: Result<(), String>,
 }
 
-/// Verifies every address, and reports the results on stderr. With `--wait`, it tries for `patience`: an address may exist
-/// before it answers.
-///
-/// # Errors
-/// A session could not be opened, or the chroot is not there.
+/// Verifies every address and the chroot, and reports the results on stderr. With `--wait`, retries
+/// for `patience`, because an address may exist before it accepts connections.
 pub(crate) async fn verify(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
@@ -99,7 +96,7 @@ async fn all(
     Ok(checks)
 }
 
-/// Which addresses failed, and why; nothing was printed.
+/// Builds the error that lists the failed addresses.
 fn unverified(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
@@ -154,7 +151,8 @@ async fn directly(context: &Context<'_>, found: &Found, route: &Route) -> Check 
     }
 }
 
-/// Through each pod behind the Service: the ready ones, as clients are only sent to those, or the server's own.
+/// Tests the route's own server, or else each ready pod of the Service, since only those receive
+/// clients.
 async fn by_forward(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
@@ -180,7 +178,7 @@ async fn by_forward(
     }
     let mut endpoints = match behind {
         Ok(endpoints) => endpoints,
-        // The API server may be away for a moment.
+        // The API server may be briefly unavailable.
         Err(fault) if args.wait && fault.may_pass() => return none(fault.to_string()),
         Err(fault) => return Err(fault.into()),
     };
@@ -203,19 +201,20 @@ async fn by_forward(
     Ok(join_all(checks).await)
 }
 
-/// A session can be opened only with a quorum; the chroot must exist, as no client creates it.
+/// Checks that the session opened, which proves a quorum, and that the chroot exists, since clients
+/// do not create it.
 async fn look(opened: Result<Opened, String>, found: &Found) -> Result<(), String> {
     let mut session = opened?;
     let missing = match found.string.chroot.path() {
         Some(path) => {
-            // A follower may not have heard yet of a node that was just made.
+            // A follower may not have applied a recent create yet.
             session.sync("/").await.map_err(session::why)?;
             let there = session.exists(path).await.map_err(session::why)?;
             there.is_none().then_some(path)
         }
         None => None,
     };
-    // Whether the server heard the farewell changes nothing for us.
+    // A failure to close the session does not affect the result.
     let _ = session.close().await;
     match missing {
         Some(path) => Err(format!(

@@ -1,4 +1,5 @@
-//! `--dry-run=server`: says no where Kubernetes would take the objects and never make a pod of them.
+//! `--dry-run=server`: detects cases in which Kubernetes would accept the objects but never run
+//! their pods.
 
 use crate::cluster::Fault;
 use crate::cluster::observe::preflight::Preflight;
@@ -9,11 +10,12 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::create::room;
 
-/// Has the API server judge the first server's pod, and its disk, unless disks are there already. Whoever may not ask is told so.
+/// Submits the first server's pod as a dry run, and its claim unless disks exist. A missing
+/// permission is only a warning.
 ///
 /// # Errors
-/// It would refuse one: a quota, a limit, the namespace's security standard, an admission webhook. There is no node or no volume
-/// for a server.
+/// A quota, limit range, Pod Security Standard or admission webhook would reject one of them, or a
+/// server would have no node or volume.
 pub(crate) async fn admitted(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
     let Some(set) = found.objects.stateful_sets.first() else {
         return Ok(());
@@ -29,7 +31,7 @@ pub(crate) async fn admitted(context: &Context<'_>, found: &Preflight) -> Result
     has_nodes(context, &found.ensemble).await
 }
 
-/// Volumes that somebody made by hand need no StorageClass, only its name.
+/// Manually created volumes need only a class name, not a StorageClass object.
 async fn has_volumes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
     let Storage::Claim { class, .. } = &ensemble.storage else {
         return Ok(());
@@ -62,10 +64,7 @@ async fn has_nodes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Err
     }
 }
 
-/// Holds all servers together against the quotas.
-///
-/// # Errors
-/// One of them is too small.
+/// Checks the servers' combined requirements against the resource quotas.
 pub(super) async fn within_quotas(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
     let (sets, new_disks) = (
         &found.objects.stateful_sets,

@@ -1,4 +1,4 @@
-//! Whether `create` may go on with what was begun, after other commands had their turn. Must not know what is made then.
+//! Checks whether `create` may resume after other commands have held the change lease.
 
 use crate::cluster::observe::preflight::Preflight;
 use crate::cluster::server::asking::Asking;
@@ -10,10 +10,8 @@ use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::verbs::create::options::Options;
 
-/// Whether a `create` that is no longer announced may begin again: the ensemble is founded, and nothing else is under way.
-///
-/// # Errors
-/// Another change is announced, or the ensemble is gone; a fault.
+/// Allows a `create` that lost its lease to restart only if the ensemble is sealed and no change is
+/// announced.
 pub(super) async fn finished_by_another(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -24,10 +22,7 @@ pub(super) async fn finished_by_another(
     }
 }
 
-/// A run that only finishes what was begun does not bring back what was deleted since.
-///
-/// # Errors
-/// The ensemble is gone, or is being deleted.
+/// Prevents a resumed run from recreating an ensemble that has been or is being deleted.
 pub(super) async fn still_exists(
     context: &Context<'_>,
     found: &Preflight,

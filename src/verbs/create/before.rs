@@ -1,4 +1,4 @@
-//! What would stop `create`, found out without creating anything: for `check --pre`.
+//! `check --pre`: finds obstacles to `create` without creating anything.
 
 use std::collections::BTreeSet;
 
@@ -35,20 +35,17 @@ use crate::view::check::CheckResult;
 use crate::view::check::CheckedView;
 use crate::view::preflight::PreflightView;
 
-/// How many rights are asked about at once.
+/// The number of concurrent access reviews.
 const AT_ONCE: usize = 8;
 
-/// An ensemble that may be created, and what is there already, where that may be seen.
+/// The desired ensemble, and its existing objects if the user may read them.
 struct Before<'a> {
     context: &'a Context<'a>,
     ensemble: &'a Ensemble,
     found: Option<&'a Preflight>,
 }
 
-/// Looks at everything that `create` needs.
-///
-/// # Errors
-/// The flags make no sense, or the API server is away.
+/// Runs all preflight checks. Fails only on invalid flags or an API fault.
 pub(crate) async fn look(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -113,7 +110,7 @@ impl Before<'_> {
         CheckedView::before(id, CheckResult::Critical, what, Some(role))
     }
 
-    /// What `create` decides itself before it creates anything.
+    /// Runs the checks that `create` itself performs before it creates anything.
     async fn name(&self, hidden: Option<Fault>) -> CheckedView {
         let (id, fine) = ("name", "the name is free, or the ensemble's own");
         let Some(found) = self.found else {
@@ -131,7 +128,8 @@ impl Before<'_> {
         }
     }
 
-    /// What exists was accepted, and counts against a quota already.
+    /// Checks admission. Skipped for an existing ensemble, which was admitted and already counts
+    /// against quotas.
     async fn admitted(&self) -> Vec<CheckedView> {
         let (pod, disk) = (
             "Kubernetes accepts a server's pod",
@@ -168,7 +166,7 @@ impl Before<'_> {
         }
     }
 
-    /// Volumes that somebody made by hand need no StorageClass, only its name.
+    /// Manually created volumes need only a class name, not a StorageClass object.
     async fn class(&self) -> CheckedView {
         let (id, fine) = ("storage-class", "the disks have a StorageClass");
         if let Some(why) = self.has_no_new_disks() {
@@ -192,7 +190,7 @@ impl Before<'_> {
         CheckedView::before(id, CheckResult::Warning, what, Some(fix))
     }
 
-    /// What runs on the nodes is not looked at, and an autoscaler may add some.
+    /// Only warns, because an autoscaler may add nodes. Ignores the nodes' current workloads.
     async fn nodes(&self) -> CheckedView {
         let (id, fine) = ("nodes", "there are nodes for all servers");
         let nodes = match self.context.cluster.nodes().await {
@@ -214,7 +212,7 @@ impl Before<'_> {
         CheckedView::before(id, CheckResult::Warning, what, Some(fix))
     }
 
-    /// Not every cluster's network heeds policies.
+    /// Only warns, because not every cluster enforces network policies.
     async fn network(&self) -> CheckedView {
         let (id, fine) = (
             "network",
@@ -260,7 +258,7 @@ impl Before<'_> {
     }
 }
 
-/// What an answer of Kubernetes means. Only a refusal would stop `create`.
+/// Converts an API response to a check result. Only a rejection would block `create`.
 fn judged(id: &'static str, fine: &str, answer: Result<(), Fault>) -> CheckedView {
     let unknown = |why: String| {
         let why = format!("{fine}: {why}");
@@ -271,7 +269,7 @@ fn judged(id: &'static str, fine: &str, answer: Result<(), Fault>) -> CheckedVie
         Err(Fault::Forbidden(denied)) if denied.right.is_named() => {
             unknown(format!("this right is missing: {}", denied.right))
         }
-        // An earlier one is being deleted.
+        // "Already exists" means that an earlier object is still being deleted.
         Err(fault) if fault.may_pass() || fault.is_already_exists() => unknown(fault.to_string()),
         Err(fault) => stops(id, fault.into()),
     }

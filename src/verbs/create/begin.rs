@@ -1,4 +1,5 @@
-//! How `create` begins: looks at what is there, lets `plan::begin` decide, and takes the name.
+//! The first phase of `create`: reads the existing objects, consults the planner, and reserves the
+//! name.
 
 use std::cell::RefCell;
 
@@ -37,22 +38,22 @@ use crate::verbs::create::options::Options;
 use crate::verbs::create::restored::has_the_backup;
 use crate::verbs::create::restored::keeps_its_settings;
 
-/// How often to look again because someone else was quicker.
+/// The number of attempts when racing with other commands.
 const TRIES: usize = 5;
 
-/// How `create` begins.
+/// The result of the first phase of `create`.
 pub(crate) struct Settled<'a> {
-    /// What was decided.
+    /// The planner's decision.
     pub(crate) begin: Begin,
-    /// What exists, and what is desired.
+    /// The existing and the desired objects.
     pub(crate) found: Preflight,
-    /// What was created already: the intent.
+    /// The intent, if this phase created it.
     pub(crate) made: Vec<Made>,
-    /// The announced change; none if nothing needs to change.
+    /// The change lease, or `None` in a dry run.
     pub(crate) taken: Option<Taken<'a>>,
 }
 
-/// Looks, decides, and takes the name; looks again if someone else was quicker.
+/// Observes, plans and reserves the name. Retries after losing a race.
 pub(crate) async fn settle<'a>(
     context: &'a Context<'a>,
     desired: &'a Ensemble,
@@ -131,7 +132,7 @@ pub(super) async fn decided(context: &Context<'_>, found: &Preflight) -> Result<
     Err(refused(context, &found.ensemble, exists(found), refusal))
 }
 
-/// Whether another change is in the way.
+/// Fails if the announced change conflicts with `create`.
 pub(super) fn turn(
     context: &Context<'_>,
     desired: &Ensemble,
@@ -165,7 +166,7 @@ pub(super) fn turn(
     }
 }
 
-/// Announces it with the intent, or on the existing one. Nothing if someone else was quicker.
+/// Announces the change in a new or the existing intent. Returns `None` after losing a race.
 async fn take(
     context: &Context<'_>,
     found: &Preflight,
@@ -191,7 +192,8 @@ async fn take(
     }
 }
 
-/// Only the API server can judge what the owner adds to the pods: it does so before anything is made.
+/// Validates a custom pod template with a server-side dry run before anything is created. Only the
+/// API server can validate it.
 async fn try_out(
     context: &Context<'_>,
     found: &Preflight,
@@ -211,8 +213,9 @@ async fn try_out(
     }
 }
 
-/// Writes to the existing objects, if another change may be unfinished or has left disks, and looks again: decisions rest on
-/// what is seen afterwards. Nothing if it relies on nothing.
+/// Fences the existing objects if another change may be unfinished or has left disks, then observes
+/// again, because decisions must rest on the state after the fence. Returns `None` if the first
+/// decision stands.
 async fn relied_on(
     context: &Context<'_>,
     taken: &Taken<'_>,
@@ -242,7 +245,7 @@ async fn relied_on(
     }
 }
 
-/// Looks at the existing objects, once none of them is being deleted any more.
+/// Reads the existing objects, waiting until none of them is terminating.
 async fn preflight(
     context: &Context<'_>,
     desired: &Ensemble,
@@ -268,7 +271,7 @@ async fn preflight(
         }
         Ok(None)
     };
-    // Not by `until`: once signals are handled, no question can be asked any more.
+    // Not `until`: the user cannot be prompted once signal handlers are installed.
     let result = poll::within(options.timeout, look).await;
     result.map_err(|error: Error| match (error.kind, going.borrow().first()) {
         (Kind::Deadline, Some(thing)) => {

@@ -1,4 +1,4 @@
-//! Data that a deleted ensemble left, and throwing it away.
+//! `--discard-data`: deletes the retained data of a deleted ensemble.
 
 use std::time::Duration;
 
@@ -14,13 +14,14 @@ use crate::error::Kind;
 use crate::flags::common::DryRun;
 use crate::poll;
 
-/// How long disks may take to go.
+/// The timeout for deleting the disks.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// Throws away the remains of a deleted ensemble, after asking. Says whether there were any.
+/// Deletes the remains of a deleted ensemble after confirmation. Returns true if any were deleted.
 ///
 /// # Errors
-/// The ensemble is not deleted; there is no terminal to ask on, or the answer is no; a fault; disks that stay.
+/// The ensemble still exists, the user does not confirm, a request fails, or the disks are not
+/// deleted in time.
 pub async fn discard(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -56,13 +57,13 @@ pub async fn discard(
     if !context.ui.confirm(&question)? {
         return Err(Error::new(Kind::Refused, "nothing was changed"));
     }
-    // While the question stood, someone may have taken the data back.
+    // Another command may have reused the data while the prompt was open.
     idle(context, name).await?;
     for thing in &things {
         context.cluster.remove(thing, false).await?;
     }
     let gone = poll::until(PATIENCE, || async {
-        // Another `create` may have made new ones meanwhile.
+        // Compare UIDs, because another `create` may have created new objects meanwhile.
         let is_old = |it: &Thing| things.iter().any(|old| old.uid == it.uid);
         let left = context.cluster.things(name).await?;
         Ok::<_, Error>((!left.iter().any(is_old)).then_some(true))
@@ -86,7 +87,7 @@ fn not_gone(context: &Context<'_>, name: &EnsembleName, error: Error) -> Error {
         .hint("then run the same command again")
 }
 
-/// What is left of the ensemble, none of it in use.
+/// Returns the ensemble's remaining objects. Fails if they are in use.
 async fn idle(context: &Context<'_>, name: &EnsembleName) -> Result<Vec<Thing>, Error> {
     let things = context.cluster.things(name).await?;
     let lives =

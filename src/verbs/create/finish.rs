@@ -1,4 +1,5 @@
-//! `create`'s last part: members that the intent has and the servers' list has not yet, such as observers; or no waiting at all.
+//! The last phase of `create`: adds members that are not in the member list yet, such as observers,
+//! or exits early for `--no-wait`.
 
 use std::time::Duration;
 
@@ -21,8 +22,7 @@ use crate::plan::run::Run;
 use crate::plan::step::Next;
 use crate::ui::Format;
 
-/// Continues towards the intent where the members do not match it yet, if nothing is lost by it: this is how `create`
-/// finishes.
+/// Scales the member list to the desired state, unless a step would remove something.
 pub(crate) async fn complete(
     context: &Context<'_>,
     taken: &Taken<'_>,
@@ -61,7 +61,7 @@ pub(crate) async fn complete(
     quorum::seal(context, &driven.seen).await
 }
 
-/// Does not wait: running it again continues.
+/// Exits without waiting for the quorum. A rerun continues the bootstrap.
 pub(super) async fn stop(
     context: &Context<'_>,
     found: &Preflight,

@@ -1,4 +1,4 @@
-//! What became of the objects, in one line. Must not know which they are.
+//! Prints a one-line summary of the applied objects.
 
 use crate::cluster::change::making::Change;
 use crate::cluster::change::making::Made;

@@ -1,4 +1,4 @@
-//! Applies the objects of an ensemble whose name is taken. Must not know how the quorum is waited for.
+//! Applies an ensemble's objects after its name is reserved.
 
 use k8s_openapi::api::core::v1::Secret;
 
@@ -16,8 +16,8 @@ use crate::verbs::create::begin::Settled;
 use crate::verbs::create::made::say_made;
 use crate::verbs::create::options::Options;
 
-/// Creates everything that is missing, and reports the result for each object. Gives the time when all was there that a
-/// server needs, in seconds since 1970; none where its change is no longer announced.
+/// Creates the missing objects and prints the result. Returns the Unix time at which the servers'
+/// dependencies existed, or `None` if the lease was lost.
 pub(super) async fn make(
     context: &Context<'_>,
     settled: &Settled<'_>,
@@ -45,7 +45,8 @@ pub(super) async fn make(
     Ok(Some(since))
 }
 
-/// All but the intent, in the order of their dependencies; and when the servers' turn came.
+/// Applies everything but the intent in dependency order. Also returns the time just before the
+/// StatefulSets were applied.
 async fn make_rest(
     cluster: &Cluster,
     found: &Preflight,
@@ -67,7 +68,7 @@ async fn make_rest(
     }
     let since = cluster.now();
     made.extend(cluster.apply_servers(objects, versions, making).await?);
-    // A StatefulSet that arrived late may have replaced the template of an update.
+    // A delayed StatefulSet write may have overwritten the template of an `update`.
     let next = made.last().map_or(making, |last| making.after(last));
     cluster.hold_before(next).await?;
     Ok((made, since))

@@ -14,7 +14,7 @@ pub(crate) struct Options {
     pub(crate) omitted: Omitted,
     /// The UUID of the data to start with: of a restored backup, or of the old data after `restore --undo`.
     pub(crate) restored: Option<String>,
-    /// It finishes what was begun: an ensemble that someone has deleted meanwhile stays deleted.
+    /// Set when resuming, so that an ensemble deleted in the meantime is not recreated.
     pub(crate) must_exist: bool,
     pub(crate) discard_data: bool,
     pub(crate) dry_run: DryRun,
@@ -26,7 +26,7 @@ pub(crate) struct Options {
 }
 
 impl Options {
-    /// Those of `create NAME`.
+    /// Returns the options for resuming with a plain `create NAME`.
     pub(crate) fn continuing(restored: Option<String>, timeout: Duration) -> Self {
         Self {
             says_nothing: true,

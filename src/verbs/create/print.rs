@@ -1,4 +1,4 @@
-//! `--dry-run=client`: the objects as text. Needs no cluster, and must not write to one.
+//! `--dry-run=client`: prints the manifests. Needs no cluster, and must not write to one.
 
 use std::time::Duration;
 
@@ -12,14 +12,14 @@ use crate::manifest;
 use crate::ui::Ui;
 use crate::verbs::create::CreateArgs;
 
-/// How long a cluster is waited for that need not be there.
+/// How long to wait for the cluster, which is optional.
 const PATIENCE: Duration = Duration::from_secs(5);
 
-/// Prints the manifests: `--dry-run=client`. With only a name, those of the existing ensemble, if `reach` leads to a cluster
-/// that has one.
+/// Prints the manifests for `--dry-run=client`. If only a name is given and `reach` connects to a
+/// cluster with that ensemble, prints the existing ensemble's manifests.
 ///
 /// # Errors
-/// The flags are invalid, or the output cannot be printed.
+/// The flags are invalid, or the output cannot be written.
 pub async fn print(
     ui: &Ui,
     args: CreateArgs,

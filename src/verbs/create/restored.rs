@@ -1,4 +1,4 @@
-//! What `create` makes sure of where a backup was restored to the first disk. Must not know what is in the backup.
+//! Safety checks of `create` for a first disk that holds a restored backup.
 
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
@@ -8,7 +8,8 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::verbs::create::options::Options;
 
-/// Without the disk that was filled, an empty ensemble would be founded, and pass for the backup.
+/// Fails if the restored disk is missing. Otherwise an empty ensemble would be bootstrapped and
+/// mistaken for the backup.
 pub(super) fn has_the_backup(
     context: &Context<'_>,
     found: &Preflight,
@@ -24,7 +25,8 @@ pub(super) fn has_the_backup(
     Err(replaced().hint("run the same command again"))
 }
 
-/// The same of an ensemble that another command has finished: it may be a new one of the same name.
+/// Checks the UUID of an ensemble that another command finished, which may be a new one of the same
+/// name.
 pub(super) async fn still_has_the_backup(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -45,7 +47,8 @@ fn replaced() -> Error {
     Error::new(Kind::Refused, text)
 }
 
-/// Flags describe a whole ensemble: they would drop the settings that came with the backup, which the disk remembers.
+/// Refuses flags that would drop the backup's settings, which are recorded on the disk. Flags
+/// describe a whole ensemble, not a patch.
 pub(super) fn keeps_its_settings(
     context: &Context<'_>,
     found: &Preflight,

@@ -1,4 +1,4 @@
-//! What `create` is: its name, its examples, and what it asks of the API server, in the order in which it does.
+//! Examples and required permissions of `create`.
 
 use crate::rights::need::ASKS;
 use crate::rights::need::BUDGETS;
@@ -11,7 +11,7 @@ use crate::rights::need::less;
 use crate::rights::verb::Group;
 use crate::rights::verb::Verb;
 
-/// This verb.
+/// Examples and required permissions of `create`. Permissions are listed in request order.
 pub const VERB: Verb = Verb {
     name: "create",
     group: Group::Change,

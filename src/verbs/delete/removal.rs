@@ -1,5 +1,5 @@
-//! How an ensemble's objects are deleted: servers first, the rest when their pods are gone, the intent last; also what
-//! someone creates meanwhile. Must not know what the user was asked.
+//! Deletes an ensemble's objects in order: the servers, the rest once the pods are gone, and the
+//! intent last. Includes objects that are created concurrently.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -16,10 +16,11 @@ use crate::error::Kind;
 use crate::poll;
 use crate::verbs::delete::DeleteArgs;
 
-/// The stages of the removal. Each begins when everything of the one before is gone.
+/// The stages of a deletion. Each starts when all objects of the previous one are gone.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Stage {
-    /// Servers whose disks are gone with their pods: until then, the others must get all writes.
+    /// Servers whose disks disappear with their pods. They stop first so that the others receive
+    /// all writes.
     Going,
     /// The servers, and their pods.
     Servers,
@@ -29,10 +30,7 @@ enum Stage {
     Intent,
 }
 
-/// Removes it all, stage by stage.
-///
-/// # Errors
-/// Another change is announced; a fault; the deadline.
+/// Runs all stages. Fails if the lease is preempted.
 pub(super) async fn run(
     context: &Context<'_>,
     args: &DeleteArgs,
@@ -52,10 +50,10 @@ pub(super) async fn run(
     Ok(())
 }
 
-/// What is left of a stage, as far as that could be seen.
+/// The names of a stage's remaining objects, or the fault that prevented listing them.
 type Left = Result<Vec<String>, Fault>;
 
-/// Removes what is there of a stage, each as it was seen; gives what is left.
+/// Deletes a stage's objects at their observed versions, and returns those that remain.
 async fn sweep(
     context: &Context<'_>,
     args: &DeleteArgs,
@@ -71,7 +69,7 @@ async fn sweep(
     }
     for thing in things.iter().filter(|thing| !thing.going) {
         match remove(context, thing).await {
-            // Looked at again in the next round.
+            // The next sweep retries it.
             Err(fault) if fault.is_stale() => {}
             removed => removed?,
         }
@@ -87,7 +85,8 @@ async fn remove(context: &Context<'_>, thing: &Thing) -> Result<(), Fault> {
     }
 }
 
-/// Nothing more is removed once another change is announced; nor, for remains without an intent, once there is one.
+/// Fails if the lease was preempted or, when deleting remains without an intent, if an intent has
+/// appeared.
 async fn still_ours(
     context: &Context<'_>,
     args: &DeleteArgs,
@@ -108,7 +107,7 @@ async fn still_ours(
     }
 }
 
-/// What is left of a stage; for the servers, also their pods.
+/// Lists a stage's remaining objects, including the pods of servers.
 async fn left(
     context: &Context<'_>,
     args: &DeleteArgs,
@@ -127,7 +126,6 @@ async fn left(
     Ok(left)
 }
 
-/// What exists of a stage.
 async fn found(
     context: &Context<'_>,
     args: &DeleteArgs,
@@ -150,7 +148,7 @@ async fn found(
     Ok(things)
 }
 
-/// Waits until nothing is left; says what is left if that takes too long.
+/// Waits until no objects remain. The timeout error names those that do.
 async fn await_gone(
     context: &Context<'_>,
     args: &DeleteArgs,
@@ -159,7 +157,7 @@ async fn await_gone(
     let last = RefCell::new(Ok(Vec::new()));
     let gone = || async {
         match look().await? {
-            // The API server may be away for a moment: nothing is asked of it but to look.
+            // The API server may be briefly unavailable, and reads are safe to retry.
             Err(fault) if fault.may_pass() => drop(last.replace(Err(fault))),
             seen => drop(last.replace(Ok(seen.map_err(Error::from)?))),
         }

@@ -1,4 +1,4 @@
-//! What `delete` is: its name, its examples, and what it asks of the API server, in the order in which it does.
+//! Examples and required permissions of `delete`.
 
 use crate::rights::need::ANNOUNCED;
 use crate::rights::need::ANNOUNCES;
@@ -13,7 +13,7 @@ use crate::rights::verb::Group;
 use crate::rights::verb::STEPS;
 use crate::rights::verb::Verb;
 
-/// This verb.
+/// Examples and required permissions of `delete`. Permissions are listed in request order.
 pub const VERB: Verb = Verb {
     name: "delete",
     group: Group::Change,

@@ -1,4 +1,4 @@
-//! Several logs as one, in the order of time. It holds one line of each. Must not know what is in a line.
+//! Merges several log streams by time, buffering one line of each.
 
 use std::future::poll_fn;
 use std::task::Context;
@@ -11,10 +11,9 @@ use tokio::time::timeout;
 
 use crate::verbs::logs::line::Line;
 
-/// The logs.
 pub(super) struct Merged<S> {
     logs: Vec<One<S>>,
-    /// How long the next line of a log is waited for, if others have one; none: as long as it takes.
+    /// How long to wait for a stream's next line while others have one. `None` waits indefinitely.
     patience: Option<Duration>,
 }
 
@@ -24,14 +23,13 @@ struct One<S> {
     state: State,
 }
 
-/// Whether there may be an older line in it than those that are there.
+/// Whether the merge must wait for a stream.
 #[derive(PartialEq)]
 enum State {
-    /// There may.
+    /// The stream may yield a line older than the buffered ones.
     Speaks,
-    /// It has not said anything for so long that the others go on without it.
+    /// The stream timed out, and the merge continues without it.
     Quiet,
-    /// It has no more.
     Ended,
 }
 
@@ -48,7 +46,7 @@ impl<S: Stream<Item = Line> + Unpin> Merged<S> {
         }
     }
 
-    /// The oldest line; none after the end of all logs.
+    /// Returns the oldest line, or `None` when all streams have ended.
     pub(super) async fn next(&mut self) -> Option<Line> {
         self.look().await;
         let there = self.logs.iter_mut().filter(|log| log.next.is_some());
@@ -58,7 +56,7 @@ impl<S: Stream<Item = Line> + Unpin> Merged<S> {
             .take()
     }
 
-    /// Until the oldest line is known, as far as anybody waits for it.
+    /// Waits until every active stream has buffered a line or timed out.
     async fn look(&mut self) {
         let patience = self.patience.unwrap_or(Duration::MAX);
         while timeout(patience, poll_fn(|told| self.poll(told)))
@@ -109,7 +107,8 @@ mod tests {
     use tokio::time::Instant;
     use tokio::time::sleep_until;
 
-    /// A server that writes at these times, in milliseconds, each line so late.
+    /// Simulates a server that logs at `times`, with each line delayed by `late`, all in
+    /// milliseconds.
     fn log(server: &str, times: &[u64], late: u64) -> impl Stream<Item = Line> + use<> {
         let (began, server) = (Instant::now(), server.parse().unwrap());
         let line = move |at: u64| async move {
@@ -126,7 +125,7 @@ mod tests {
         stream::iter(times.to_vec()).then(line)
     }
 
-    /// The times of all lines as they come, and when the last came.
+    /// Returns the lines' timestamps in output order, and the arrival time of the last line.
     async fn merged(logs: Vec<(&str, &[u64], u64)>, patience: Option<u64>) -> (Vec<u64>, u128) {
         let began = Instant::now();
         let logs = logs
@@ -150,7 +149,7 @@ mod tests {
         assert_eq!(merged(logs, None).await.0, [1, 2, 3, 4, 5, 6]);
     }
 
-    /// One that is quiet is waited for once, and again after it has said something.
+    /// The merge waits once for a quiet stream, and again only after that stream yields a line.
     #[tokio::test(start_paused = true)]
     async fn those_that_write_go_on_without_one_that_is_quiet() {
         let busy: Vec<u64> = (1..1000).collect();

@@ -1,5 +1,4 @@
-//! The log of one server. Where it is followed, it goes on with the next container and the next pod. Must not know the other
-//! servers.
+//! Streams one server's log. With `--follow`, it continues across container restarts and new pods.
 
 use std::cell::RefCell;
 use std::time::Duration;
@@ -24,31 +23,30 @@ use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
 use crate::verbs::logs::line::Line;
 
-/// How long after its end a log is looked for again, at first and at most.
+/// The initial and the maximum delay before reopening a log.
 const PAUSE: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(10)];
 
-/// How long a log may say nothing. Then it has no end, or, where it is followed, its pod is looked for: a node that is gone
-/// does not say so.
+/// How long a log may be silent before the read fails. With `--follow`, the pod is looked up again
+/// instead, because a lost node does not close the stream.
 const SILENCE: Duration = Duration::from_secs(30);
 
-/// A server's log.
 pub(super) struct Source<'a> {
     context: &'a Context<'a>,
     name: EnsembleName,
     id: ServerId,
-    /// What it is read from; none while it is not known which pod that is.
+    /// The pod to read from, if it is currently known.
     pod: Option<Pod>,
-    /// The pod that the times below are of.
+    /// The UID of the pod that the timestamps below refer to.
     uid: String,
     wanted: Wanted,
     log: Option<Log>,
-    /// Since when it is read from this pod.
+    /// When this pod's log was first opened.
     since: Option<Instant>,
-    /// When the last line was written.
+    /// The timestamp of the last line.
     last: Option<Timestamp>,
-    /// The message that was begun last: its level, and when.
+    /// The level and start time of the current message.
     message: Option<(Level, Timestamp)>,
-    /// What was read of this pod before the log was opened again.
+    /// Lines up to this timestamp were read before the log was reopened, and are skipped.
     read: Option<Timestamp>,
     pause: Duration,
 }
@@ -77,7 +75,8 @@ impl<'a> Source<'a> {
         }
     }
 
-    /// Opens it, if it can be opened now: what is there of several logs is then put in order.
+    /// With `--follow`, tries to open the log up front, so that the existing lines of several logs
+    /// are merged in order.
     pub(super) async fn opened(mut self) -> Self {
         if self.wanted.follow && self.pod.is_some() {
             self.log = self.try_open().await.ok();
@@ -85,7 +84,8 @@ impl<'a> Source<'a> {
         self
     }
 
-    /// Its lines. Why it cannot be read is added to `faults`; where it is followed, it is said at once, as the others go on.
+    /// Returns the stream of lines. A read failure is added to `faults`. With `--follow`, it is
+    /// also printed immediately, because the other logs continue.
     pub(super) fn lines(
         self,
         faults: &'a RefCell<Vec<(ServerId, Fault)>>,
@@ -138,7 +138,7 @@ impl<'a> Source<'a> {
         }
     }
 
-    /// A container that has not run yet is waited for, where its log is followed.
+    /// With `--follow`, waits for a container that has not started yet.
     async fn open(&mut self) -> Result<(), Fault> {
         if self.pod.is_none() {
             return self.wait().await;
@@ -172,8 +172,8 @@ impl<'a> Source<'a> {
         self.again().await
     }
 
-    /// Where it goes on: in the same pod after what was read, or in another one from its beginning. Nothing is opened before it is
-    /// known which.
+    /// Looks up the pod before the log is reopened. Reading resumes after the last line in the same
+    /// pod, or starts at the beginning in a new one.
     async fn again(&mut self) -> Result<(), Fault> {
         (self.log, self.message) = (None, None);
         let seen = match self.context.cluster.observe_pods(&self.name).await {
@@ -191,7 +191,8 @@ impl<'a> Source<'a> {
         Ok(())
     }
 
-    /// After the last line, or from when it was opened first, if there was none. One that never was is wanted as before.
+    /// Resumes after the last line, or from the first open if there was no line. A log that was
+    /// never opened keeps its original options.
     fn go_on(&mut self) {
         if let Some(since) = self.since {
             let unread = Since::Ago(since.elapsed());
@@ -209,7 +210,7 @@ impl<'a> Source<'a> {
     }
 }
 
-/// Whether it will not be otherwise in a moment.
+/// Returns true if retrying cannot help.
 fn is_final(fault: &Fault) -> bool {
     fault.is_forbidden() || matches!(fault, Fault::Unauthorized)
 }

@@ -1,4 +1,4 @@
-//! A gzipped tar archive, made in memory, in which every text is free of secrets. Must not know what the texts are about.
+//! Builds a gzipped tar archive in memory, redacting secrets from every entry.
 
 use std::io;
 
@@ -12,12 +12,11 @@ use tar::Header;
 use crate::ui::format::value;
 use crate::view::clean;
 
-/// The archive.
 pub(super) struct Archive {
     builder: Builder<GzEncoder<Vec<u8>>>,
-    /// The folder in which all files are.
+    /// The top-level folder of all entries.
     folder: String,
-    /// When they were written, in seconds since 1970.
+    /// The entries' modification time, in Unix seconds.
     time: u64,
 }
 
@@ -30,7 +29,6 @@ impl Archive {
         }
     }
 
-    /// Adds a text.
     pub(super) fn text(&mut self, path: &str, text: &str) -> io::Result<()> {
         self.add(path, &clean::text(text))
     }
@@ -56,7 +54,6 @@ impl Archive {
         self.builder.append_data(&mut header, path, text.as_bytes())
     }
 
-    /// Its bytes.
     pub(super) fn finished(self) -> io::Result<Vec<u8>> {
         self.builder.into_inner()?.finish()
     }

@@ -1,4 +1,4 @@
-//! Writes the file of a report as safely as that of a backup, and never in its place.
+//! Writes the report file atomically, and never over a backup.
 
 use std::fs::File;
 use std::io;
@@ -18,7 +18,7 @@ use crate::error::Kind;
 use crate::flags::file::unwritten;
 use crate::ui::Ui;
 
-/// Returns the file and how it is written. In a folder, it gets this name.
+/// Resolves the output path and its kind. `name` is the file name to use in a folder.
 pub(super) fn destination(ui: &Ui, named: PathBuf, name: &str) -> Result<(PathBuf, Target), Error> {
     output_file::check_local(&named)?;
     let path = if output_file::is_folder(&named) {
@@ -41,7 +41,8 @@ pub(super) fn destination(ui: &Ui, named: PathBuf, name: &str) -> Result<(PathBu
     Ok((path, target))
 }
 
-/// Any archive that is not a report counts, as even a damaged backup may be the last copy.
+/// Treats any archive other than a report as data, because even a damaged backup may be the last
+/// copy.
 fn may_hold_data(file: &File) -> bool {
     match decompress(file) {
         Ok((Format::Tar, content)) => {

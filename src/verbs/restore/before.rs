@@ -1,4 +1,4 @@
-//! What must be so before all servers are stopped: no reason against it, every right, and the owner's word. Changes nothing.
+//! Checks and confirmation before all servers are stopped. Changes nothing.
 
 use std::path::Path;
 
@@ -33,14 +33,14 @@ use crate::view::backup::BackupView;
 use crate::zookeeper::vote;
 use crate::zookeeper::vote::Vote;
 
-/// The rights beyond those of `create` and `restore`.
+/// Permissions needed in addition to those of `create` and `restore`.
 const MORE: &[Need] = &[
     fails(SETS, "delete", "stops the servers"),
     fails(DISKS, "delete", "the old disks"),
     fails("secrets", "patch", "the new UUID"),
 ];
 
-/// The planner's refusal, with what to type.
+/// Converts the planner's refusal, if any, into an error with hints.
 pub(super) fn may_begin(
     context: &Context<'_>,
     refusal: Option<Refusal>,
@@ -80,7 +80,8 @@ pub(super) fn may_begin(
         .fold(error, Error::hint))
 }
 
-/// Whoever stops the servers must be able to start them again, and to keep copies here.
+/// Checks that the user can save copies to `folder` and start the servers again after stopping
+/// them.
 pub(super) async fn can_finish(
     context: &Context<'_>,
     ensemble: &Ensemble,
@@ -117,7 +118,7 @@ pub(super) async fn can_finish(
     Box::pin(can_start(context, ensemble)).await
 }
 
-/// What would stop `create`, or the pods that work on the disks.
+/// Checks for anything that would block `create` or the helper pods.
 async fn can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
     let preflight = context
         .cluster
@@ -145,7 +146,7 @@ async fn can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Err
         applied => applied?,
     };
     match context.cluster.admit(restore::swapping(ensemble, "")).await {
-        // The servers give their part of a quota back.
+        // Stopping the servers frees their share of the quota.
         Err(fault) if fault.is_already_exists() || fault.to_string().contains("exceeded quota") => {
             Ok(())
         }
@@ -153,7 +154,7 @@ async fn can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Err
     }
 }
 
-/// What a restore costs.
+/// Describes the consequences of a restore for the confirmation prompt.
 pub(super) async fn of_backup(
     context: &Context<'_>,
     seen: &Observed,
@@ -191,7 +192,8 @@ pub(super) async fn of_backup(
     )
 }
 
-/// What it costs to continue after the point of no return. Nothing tells whether servers have run since.
+/// Describes the consequences of resuming after the point of no return. There is no way to tell
+/// whether servers have run since.
 pub(super) fn of_going_on(backs_up: bool) -> String {
     format!(
         "an earlier run was interrupted after the new data had arrived\n{}\nIF SERVERS HAVE RUN WITH THEIR OLD DATA SINCE, WHAT WAS WRITTEN TO THEM IS LOST.",
@@ -207,7 +209,7 @@ fn first(backs_up: bool) -> &'static str {
     }
 }
 
-/// What a repair costs.
+/// Describes the consequences of `repair --quorum`.
 pub(super) async fn of_quorum(context: &Context<'_>, seen: &Observed, aim: &Aim) -> String {
     let left = &seen.disks - &aim.servers;
     let far = join_all(left.iter().map(|id| how_far(context, seen, *id)))
@@ -227,13 +229,14 @@ pub(super) async fn of_quorum(context: &Context<'_>, seen: &Observed, aim: &Aim)
     )
 }
 
-/// By its log. Only its disk decides, and that can be read only once it has stopped.
+/// Describes a server's last transaction according to its log. Only the disk is authoritative, but
+/// it cannot be read until the server has stopped.
 async fn how_far(context: &Context<'_>, seen: &Observed, id: ServerId) -> String {
     let looking = seen
         .members
         .get(&id)
         .filter(|it| matches!(it.probe, Probe::NotServing));
-    // A server that reaches no other votes once, and then only logs that it reaches none.
+    // An isolated server logs its vote once, followed only by connection failures.
     let vote = async {
         last_in(context, looking?.pod.as_ref()?, |last, line| {
             vote::after(last, id, line)
@@ -241,7 +244,7 @@ async fn how_far(context: &Context<'_>, seen: &Observed, id: ServerId) -> String
         .await
     };
     match vote.await {
-        // A leader votes with the first number of its epoch, which no transaction has.
+        // A leader votes with the first zxid of its epoch, which belongs to no transaction.
         Some(Vote { epoch, zxid }) if zxid.counter() == 0 => {
             format!("server {id} is at epoch {epoch}, before its first transaction, by its log\n")
         }
@@ -254,7 +257,7 @@ async fn how_far(context: &Context<'_>, seen: &Observed, id: ServerId) -> String
     }
 }
 
-/// Has the ensemble's name typed; --yes alone is not enough.
+/// Requires the user to type the ensemble's name. `--yes` alone is not enough.
 pub(super) fn ask(
     context: &Context<'_>,
     seen: &Observed,

@@ -1,4 +1,5 @@
-//! `restore --discard`: frees the room that the data from before a restore takes on the first disk. Must not touch what a server uses.
+//! `restore --discard`: deletes the pre-restore data from the first disk. Must not touch data that
+//! a server uses.
 
 use crate::cluster::Fault;
 use crate::engine::Context;
@@ -12,10 +13,7 @@ use crate::error::Exit;
 use crate::error::Kind;
 use crate::ui::format::age::size;
 
-/// Asks, and deletes it.
-///
-/// # Errors
-/// The ensemble does not serve with its new data; the answer is not yes; a fault.
+/// Deletes the old data after confirmation. Fails unless server 1 is serving the new data.
 pub(super) async fn run(context: &Context<'_>, name: &EnsembleName) -> Result<Exit, Error> {
     let seen = ours(context, name, "discard the old data of").await?;
     let (cluster, pod) = (context.cluster, first(context, &seen)?);
@@ -34,7 +32,7 @@ pub(super) async fn run(context: &Context<'_>, name: &EnsembleName) -> Result<Ex
     if !context.ui.confirm(&question)? {
         return Err(Error::new(Kind::Refused, "nothing was deleted"));
     }
-    // A restore since the question would have put other data aside.
+    // A restore during the prompt would have set different data aside.
     let now = ours(context, name, "discard the old data of").await?;
     if first(context, &now)?.uid != pod.uid || 0 < cluster.put_aside(pod, true).await? {
         let error = Error::new(Kind::Cluster, "the old data is still there");
@@ -46,7 +44,7 @@ pub(super) async fn run(context: &Context<'_>, name: &EnsembleName) -> Result<Ex
     Ok(Exit::Success)
 }
 
-/// The pod of server 1. The old data stays until the new is known to serve.
+/// Returns the pod of server 1. Fails until the new data is known to be served.
 fn first<'a>(context: &Context<'_>, seen: &'a Observed) -> Result<&'a Pod, Error> {
     let serves = seen
         .members
@@ -65,7 +63,7 @@ fn first<'a>(context: &Context<'_>, seen: &'a Observed) -> Result<&'a Pod, Error
     Err(Error::new(Kind::Refused, text).hint(status))
 }
 
-/// No Role of `rbac` has `pods/exec`.
+/// Omits the `rbac` hint, because none of its Roles grants `pods/exec`.
 fn without_role(fault: Fault) -> Error {
     if !fault.is_forbidden() {
         return fault.into();

@@ -1,5 +1,4 @@
-//! The disk that is filled: made where nothing else has the ensemble's name, or taken over from a run that was cut off. Must not
-//! know what is written to it.
+//! Creates the claim that a backup is restored to, or takes over the claim of an interrupted run.
 
 use crate::cluster::change::restore::Prepared;
 use crate::engine::Context;
@@ -11,7 +10,8 @@ use crate::poll;
 use crate::verbs::restore::fill::Fill;
 use crate::verbs::restore::fill::again;
 
-/// Makes the disk, where nothing else has the ensemble's name, or takes over that of an earlier run; gives its name.
+/// Creates or takes over the first claim and returns its name. Fails if any other object has the
+/// ensemble's name.
 pub(super) async fn disk(fill: &Fill<'_>, uuid: &str) -> Result<String, Error> {
     let (context, name) = (fill.context, &fill.ensemble.name);
     let Some(claim) = restore::claim(fill.ensemble, uuid) else {
@@ -31,7 +31,7 @@ pub(super) async fn disk(fill: &Fill<'_>, uuid: &str) -> Result<String, Error> {
     let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
     match prepared {
         Prepared::Disk | Prepared::Changes => {
-            // A `create` that began meanwhile sees the disk, or is seen here.
+            // A concurrent `create` either sees the disk or is detected here.
             is_free(context, name, &disk).await?;
             Ok(disk)
         }
@@ -64,7 +64,7 @@ pub(super) async fn disk(fill: &Fill<'_>, uuid: &str) -> Result<String, Error> {
     }
 }
 
-/// Whether nothing but the disk has the ensemble's name.
+/// Fails if the ensemble has any object other than `disk`.
 pub(super) async fn is_free(
     context: &Context<'_>,
     name: &EnsembleName,

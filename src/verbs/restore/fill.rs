@@ -37,35 +37,35 @@ use crate::ui::Line;
 use crate::ui::Progress;
 use crate::ui::format::age::bytes;
 
-/// What the scheduler says of a pod whose claim has no volume, also where its StorageClass does not exist.
+/// The scheduler's message for a pod with an unbound claim, including one whose StorageClass does
+/// not exist.
 const UNBOUND: &str = "unbound immediate PersistentVolumeClaims";
 
-/// How much is sent at once.
 const PIECE: usize = 64 << 10;
 
-/// How long the way to the pod may take: a connection that is given up costs more than to wait for it.
+/// The minimum timeout for connecting to the pod. Abandoning a connection costs more than waiting
+/// for it.
 const SLOW: Duration = Duration::from_secs(15);
 
-/// Within how long a pod usually starts, or ends once it has all data.
+/// The time within which a pod usually starts, or exits after receiving all data.
 const SOON: Duration = Duration::from_secs(4);
 
-/// After how much is said how far it is.
+/// The number of bytes between progress updates.
 const OFTEN: u64 = 16 << 20;
 
-/// What gives a run the right to work on the disks.
+/// The basis on which a run owns the disks.
 #[derive(Clone, Copy)]
 pub(super) enum Ownership<'a> {
-    /// The ensemble exists, and this change is announced.
+    /// The ensemble exists, and the run holds its change lease.
     Change(&'a Taken<'a>),
     /// The ensemble does not exist yet, and its first claim is marked with this UUID.
     Claim(&'a str),
 }
 
-/// A disk that is filled.
+/// Runs helper pods on an ensemble's disks.
 pub(super) struct Fill<'a> {
     pub(super) context: &'a Context<'a>,
     pub(super) ensemble: &'a Ensemble,
-    /// When it must be done.
     until: Instant,
     ownership: Ownership<'a>,
     /// The uid of the last pod that this run created.
@@ -88,7 +88,8 @@ impl<'a> Fill<'a> {
         }
     }
 
-    /// Fails if another command has taken over. This run's pod is then deleted, as it would keep a disk from that command.
+    /// Fails if another command has taken over. This run's pod is then deleted, because it would
+    /// block that command's access to a disk.
     pub(super) async fn check_ownership(&self) -> Result<(), Error> {
         let (cluster, name) = (self.context.cluster, &self.ensemble.name);
         let error = match self.ownership {
@@ -140,7 +141,7 @@ impl<'a> Fill<'a> {
             sent = tokio::time::timeout_at(self.until, sent) => sent,
             ended = poll::signal() => return Err(again(ended.into())),
         };
-        // Why it could not be sent, the pod knows better.
+        // Discard the send error, because the pod reports a more specific cause.
         let broken = !matches!(sent, Ok(Ok(())));
         tokio::select! {
             biased;
@@ -151,7 +152,7 @@ impl<'a> Fill<'a> {
         self.remove(&pod).await
     }
 
-    /// Puts the data of this UUID in the place of the old.
+    /// Replaces the old data with the staged data of this UUID.
     pub(super) async fn swap(&self, uuid: &str) -> Result<(), Error> {
         let pod = self.begin(restore::swapping(self.ensemble, uuid)).await?;
         self.succeeds(&pod, false, &self.telling(ServerId::any(1)))
@@ -159,7 +160,7 @@ impl<'a> Fill<'a> {
         self.remove(&pod).await
     }
 
-    /// Copies a server's data, if that is of this UUID, as a gzipped tar archive.
+    /// Downloads a server's data as a gzipped tar archive, provided that it has this UUID.
     pub(super) async fn read(
         &self,
         id: ServerId,
@@ -176,14 +177,14 @@ impl<'a> Fill<'a> {
         self.end().await
     }
 
-    /// Makes the pod, after one that an earlier run left is gone; gives its uid.
+    /// Deletes any leftover helper pod, creates a new one and returns its UID.
     async fn begin(&self, pod: Option<Pod>) -> Result<String, Error> {
         let (cluster, name) = (self.context.cluster, &self.ensemble.name);
         let pod = pod.ok_or_else(|| self.failed("the ensemble has no server"))?;
         let made = loop {
             self.end().await?;
             match cluster.begin_filling(&pod).await {
-                // Another run created its pod in between. Whichever run owns the disks goes on.
+                // Another run created its pod in between. The run that owns the disks continues.
                 Err(fault)
                     if fault.is_already_exists() && cluster.helper_pod(name).await?.is_some() => {}
                 made => break made,
@@ -213,7 +214,8 @@ impl<'a> Fill<'a> {
         }
     }
 
-    /// Waits until the pod listens. A port-forward goes by name, so ownership is checked once the connection is open.
+    /// Waits until the pod listens. A port-forward addresses a pod by name, so ownership is checked
+    /// once the connection is open.
     async fn open(
         &self,
         uid: &str,
@@ -244,7 +246,7 @@ impl<'a> Fill<'a> {
         Ok(stream)
     }
 
-    /// Fails if the StorageClass of this server's claim does not exist, as no volume will come then.
+    /// Fails if the claim's StorageClass does not exist, because no volume would be provisioned.
     async fn has_storage_class(&self, id: ServerId) -> Result<(), Error> {
         let claim = self.ensemble.name.claim(id);
         let Some(why) = self.context.cluster.missing_storage_class(&claim).await else {
@@ -261,7 +263,6 @@ impl<'a> Fill<'a> {
             )))
     }
 
-    /// Waits until the pod has succeeded.
     async fn succeeds(&self, uid: &str, broken: bool, say: &dyn Fn(String)) -> Result<(), Error> {
         let (pace, began) = (Pace::default(), Instant::now());
         let end = || async {
@@ -281,7 +282,7 @@ impl<'a> Fill<'a> {
         poll::until_at(&pace, self.left(), end).await.map_err(again)
     }
 
-    /// A pod that has done its work needs no time to stop.
+    /// Deletes a finished pod without a grace period.
     async fn remove(&self, uid: &str) -> Result<(), Error> {
         let removed = || async {
             self.context
@@ -293,7 +294,7 @@ impl<'a> Fill<'a> {
         poll::until(self.left(), removed).await.map_err(again)
     }
 
-    /// Has the pod go, and waits until it is gone: only then can another one have the disk.
+    /// Deletes the helper pod and waits until it is gone, so that another pod can mount the disk.
     pub(super) async fn end(&self) -> Result<(), Error> {
         let gone = || async {
             let gone = self.delete_pod().await?;
@@ -318,7 +319,6 @@ impl<'a> Fill<'a> {
         Ok(false)
     }
 
-    /// How much time is left.
     pub(super) fn left(&self) -> Duration {
         self.until.saturating_duration_since(Instant::now())
     }
@@ -328,7 +328,7 @@ impl<'a> Fill<'a> {
         filler.ok_or_else(|| self.failed("someone deleted it, or restores to this disk, too"))
     }
 
-    /// A connection to whoever writes to the disk, once it listens.
+    /// Connects to the helper pod. Returns `None` if it is not listening yet.
     async fn stream(&self) -> Result<Option<Box<dyn Stream>>, Error> {
         let cluster = self.context.cluster;
         let dial = cluster.dial(&cluster.namespace);
@@ -368,13 +368,13 @@ fn hurry(pace: &Pace, began: Instant) {
     }
 }
 
-/// Whether this word comes next.
+/// Returns true if the next bytes on the stream are `word`.
 async fn says(stream: &mut Box<dyn Stream>, word: &[u8]) -> bool {
     let mut heard = vec![0; word.len()];
     stream.read_exact(&mut heard).await.is_ok() && heard == word
 }
 
-/// The size in 20 digits, and so many bytes.
+/// Receives a file, framed as a 20-digit length followed by the content.
 async fn copied(stream: &mut Box<dyn Stream>, copy: &mut File) -> io::Result<()> {
     let (mut size, mut piece) = ([0; 20], vec![0; PIECE]);
     stream.read_exact(&mut size).await?;
@@ -389,13 +389,13 @@ async fn copied(stream: &mut Box<dyn Stream>, copy: &mut File) -> io::Result<()>
     copy.sync_all()
 }
 
-/// Another run has the disk now, or nobody.
+/// Builds the error for a claim that another run has taken over or that is being deleted.
 pub(super) fn taken_over(claim: &str) -> Error {
     let text = format!("disk {claim} is not restored: someone restores to it again, or deletes it");
     Error::new(Kind::Refused, text)
 }
 
-/// What an earlier run made is found; where a right is missing, that is said with it.
+/// Suggests a rerun, which resumes the work. An error for a missing permission gets its own hint.
 pub(super) fn again(error: Error) -> Error {
     match error.lacks {
         Some(_) => error,

@@ -1,4 +1,5 @@
-//! Acts on the comparison of `plan::fit`: a new ensemble gets the settings that its data needs, and an existing one is refused.
+//! Checks that an ensemble's settings suit the restored data. A new ensemble's settings are raised,
+//! and an unsuitable existing ensemble is refused.
 
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -102,8 +103,8 @@ pub(super) fn update_command(
     context.in_namespace(&format!("kubectl zk update {} {flags}", ensemble.name))
 }
 
-/// Refuses if the first disk has no room beside its present data. Without `pods/exec`, only the helper pod can tell, after the
-/// servers have stopped.
+/// Refuses if the first disk lacks space for both the old and the new data. Without `pods/exec`,
+/// only the helper pod can detect that, after the servers have stopped.
 pub(super) async fn require_free_space(
     context: &Context<'_>,
     data: &DataProfile,
@@ -172,7 +173,7 @@ pub(super) async fn require_references(
     Err(hints.fold(Error::new(Kind::Refused, text), Error::hint))
 }
 
-/// Says what replacing all data means for the applications that use it.
+/// Warns about the effects of a full restore on the applications found in the data.
 pub(super) fn warn_of_applications(ui: &Ui, data: &DataProfile) {
     for application in &data.applications {
         ui.warning(&application.after_full_restore());

@@ -1,4 +1,4 @@
-//! The first half of `create --from` and of `clone`: the first disk, with the data. Must not know how servers are started.
+//! Restores data to the first disk for `create --from` and `clone`.
 
 use std::path::Path;
 use std::time::Duration;
@@ -21,10 +21,7 @@ use crate::verbs::restore::fit;
 use crate::verbs::restore::fit::Explicit;
 use crate::verbs::restore::whole::Unpacked;
 
-/// The first half of `create --from`, unless an earlier run has done it. Gives the ensemble that is meant, and the UUID on its disk.
-///
-/// # Errors
-/// Those of `restore`; a flag that makes no sense.
+/// Reads the backup of `create --from` and passes it to `restore_first_disk`.
 pub(crate) async fn from_file(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -44,17 +41,15 @@ pub(crate) async fn from_file(
     let given = BackupSource::new(ui, file, &reading.endpoint).await?;
     let unpacked = Unpacked::new(ui, &given, reading.allow_inexact)?;
     let restored = Box::pin(first_disk(context, name, unpacked, desired, timeout)).await;
-    // The Role of `create` would not help.
+    // Suggest the Role of `restore`, because that of `create` would not help.
     restored.map_err(|error| Error {
         lacks: None,
         ..error.with_role_for(&VERB)
     })
 }
 
-/// The same, once the data is read.
-///
-/// # Errors
-/// The same.
+/// Writes the data to the first disk, unless an earlier run did. Returns the desired state and the
+/// UUID on the disk.
 pub(crate) async fn first_disk(
     context: &Context<'_>,
     name: &EnsembleName,

@@ -1,5 +1,5 @@
-//! An ensemble that exists gets other data: that of a backup, or the newest that its servers have left. Knows the order of asking,
-//! announcing and starting; must not know the steps, nor other verbs.
+//! Replaces an existing ensemble's data with a backup or the newest surviving disk. Orders the
+//! confirmation, the change lease, the seeding and the restart.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -37,41 +37,41 @@ use crate::verbs::restore::seeding::Seeding;
 use crate::verbs::restore::seeding::hand_over;
 use crate::verbs::restore::whole::Unpacked;
 
-/// How long it may take to tidy up: whoever ended the command is waiting.
+/// The cleanup timeout. It is short because the user who interrupted the command is waiting.
 const FAREWELL: Duration = Duration::from_secs(3);
 
 type Done<'a> = LocalBoxFuture<'a, Result<Exit, Error>>;
 
-/// What other verbs do for it.
+/// Callbacks into other verbs.
 pub(crate) struct Others {
     /// Backs the ensemble up to a folder.
     pub(crate) back_up:
         for<'a> fn(&'a Context<'a>, &'a EnsembleName, PathBuf, Duration) -> Done<'a>,
-    /// Starts its servers; with a UUID, only from a disk that has it.
+    /// Starts the servers. If a UUID is given, the disk must have it.
     pub(crate) start:
         for<'a> fn(&'a Context<'a>, &'a EnsembleName, Option<String>, Duration) -> Done<'a>,
-    /// The rights to fill a disk, and to start servers.
+    /// The permissions for filling a disk and for starting servers.
     pub(crate) needs: [&'static [Need]; 2],
 }
 
-/// Such a change.
+/// An in-place restore or quorum repair.
 pub(crate) struct InPlace<'a> {
     pub(crate) context: &'a Context<'a>,
     pub(crate) name: &'a EnsembleName,
     pub(crate) flags: &'a Replacing,
     pub(crate) timeout: Duration,
-    /// Whether an ensemble that serves is backed up first.
+    /// Whether to back up a serving ensemble first.
     pub(crate) backs_up: bool,
     pub(crate) others: &'a Others,
 }
 
 impl InPlace<'_> {
-    /// With the newest data on the disks that are not given up.
+    /// Restarts the ensemble from the newest disk that is not listed in `--lost`.
     pub(crate) async fn repair(&self, aim: Aim) -> Result<Exit, Error> {
         Box::pin(self.run(aim, None, "repair")).await
     }
 
-    /// With the data of a backup.
+    /// Replaces the ensemble's data with a backup.
     pub(super) async fn restore(&self, backup: Unpacked) -> Result<Exit, Error> {
         let aim = Aim {
             desired: Some(backup.file.sha256.clone()),
@@ -97,7 +97,7 @@ impl InPlace<'_> {
             return self.start_with_new_data(uuid).await;
         }
         turn::check(context, &seen, &aim, &attempt).await?;
-        // It asks each time: the servers may have served since.
+        // Prompt even when resuming, because the servers may have served clients since.
         let seeded = seen
             .change
             .as_ref()
@@ -159,7 +159,8 @@ impl InPlace<'_> {
             return seeded;
         };
         let tidy_up = async {
-            // A pod that waits would keep its disk from the server. The next run removes it, too.
+            // A leftover helper pod would block the server's disk. If this fails, the next run
+            // deletes it.
             drop(fill.delete_pod().await);
             let id = taken.id();
             self.context.cluster.has_ended(Some(taken.held(&id))).await
@@ -179,7 +180,7 @@ impl InPlace<'_> {
         if error.kind != Kind::Refused {
             error = error.hint(RUN_AGAIN);
         }
-        // After another command has taken over, --undo would give up that command's work.
+        // After a preemption, `--undo` would discard the other command's work.
         if change.seeded.is_some() || is_overtaken {
             return error;
         }
@@ -193,7 +194,7 @@ impl InPlace<'_> {
         error.hint(format!("or start the servers with their old data: {undo}"))
     }
 
-    /// Refuses, or asks and takes a backup.
+    /// Runs the preflight checks, prompts, and takes the safety backup.
     async fn prepare(
         &self,
         aim: &Aim,
@@ -244,7 +245,7 @@ impl InPlace<'_> {
         Ok(())
     }
 
-    /// Starts the servers with the data that they had.
+    /// Starts the servers with their old data.
     pub(super) async fn undo(&self) -> Result<Exit, Error> {
         let (context, name) = (self.context, self.name);
         let seen = ours(context, name, "restore").await?;
@@ -255,7 +256,7 @@ impl InPlace<'_> {
             )
             .hint(context.in_namespace(hint))
         };
-        // An earlier run has handed over.
+        // An earlier run has already handed over to `create`.
         if seen
             .change
             .as_ref()
@@ -279,11 +280,11 @@ impl InPlace<'_> {
             );
             return Err(refused("its data is already being replaced", &finish));
         }
-        // Another restore may end before the servers are started: its data has another UUID.
+        // Pin the UUID, because another restore may finish before the servers are started.
         let old = context.cluster.found(name).await?.site().uuid();
         let taken = Taken::new(context, name, change, true);
         if context.cluster.helper_pod(name).await?.is_some() {
-            // The restore may still be running. It loses its turn before it loses its pod.
+            // The restore may still be running. Preempt its lease before deleting its pod.
             taken.becomes(taken.change()).await?;
             self.fill(&seen, &taken)?.end().await?;
         }

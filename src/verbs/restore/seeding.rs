@@ -1,4 +1,4 @@
-//! Does what `plan::seed` decides, until `create` can start the servers. Must not know the flags, nor what was asked.
+//! Performs the steps of `plan::seed` until `create` can start the servers.
 
 use std::path::Path;
 use std::time::Duration;
@@ -25,13 +25,13 @@ use crate::verbs::restore::survivors::by_hand;
 use crate::verbs::restore::survivors::newest;
 use crate::verbs::restore::whole::Unpacked;
 
-/// How long after a look that found nothing new the next one is.
+/// The delay before repeating an unchanged step.
 const AGAIN: Duration = Duration::from_millis(500);
 
-/// How often the announcement is looked at, to keep it alive.
+/// The interval at which the lease is checked for renewal.
 const ALIVE: Duration = Duration::from_secs(15);
 
-/// One run.
+/// The state of one seeding run.
 pub(super) struct Seeding<'a> {
     pub(super) fill: &'a Fill<'a>,
     pub(super) taken: &'a Taken<'a>,
@@ -44,7 +44,7 @@ pub(super) struct Seeding<'a> {
 }
 
 impl Seeding<'_> {
-    /// Gives the new UUID.
+    /// Seeds the first disk and returns the new UUID.
     pub(super) async fn run(mut self) -> Result<String, Error> {
         let (fill, taken, left) = (self.fill, self.taken, self.fill.left());
         tokio::select! {
@@ -58,9 +58,9 @@ impl Seeding<'_> {
 
     async fn steps(&mut self) -> Result<String, Error> {
         let (context, ensemble) = (self.fill.context, self.fill.ensemble);
-        // Of two runs of the same command, the later one goes on.
+        // Preempt any earlier run of the same command.
         self.taken.becomes(self.taken.change()).await?;
-        // Servers with empty disks must join, and found nothing.
+        // Seal first, so that servers with empty disks join instead of bootstrapping.
         context
             .cluster
             .seal(ensemble, ApplyOptions::default())
@@ -128,7 +128,7 @@ impl Seeding<'_> {
         Ok(())
     }
 
-    /// Sending removes what an earlier run sent: the announcement says so first.
+    /// Sending deletes the data that an earlier run staged, so the announcement is updated first.
     async fn send(&self, disk: String, mut change: Change) -> Result<Data, Error> {
         let Some(source) = &self.source else {
             return Ok(Data::Unread);
@@ -141,7 +141,7 @@ impl Seeding<'_> {
     }
 }
 
-/// From now on it is a `create` that is not finished.
+/// Turns the announcement into that of an unfinished `create`.
 pub(super) async fn hand_over(taken: &Taken<'_>) -> Result<(), Error> {
     taken
         .becomes(Change {
@@ -166,7 +166,7 @@ async fn stay_alive<T>(fill: &Fill<'_>, taken: &Taken<'_>) -> T {
     }
 }
 
-/// The next look decides again.
+/// Ignores a write conflict, because the next observation replans.
 fn unless_stale(done: Result<(), Fault>) -> Result<(), Fault> {
     done.or_else(|fault| if fault.is_stale() { Ok(()) } else { Err(fault) })
 }

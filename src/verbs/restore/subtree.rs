@@ -1,5 +1,4 @@
-//! `restore --path`: a node of a backup, and all below it, in an ensemble that serves. What is there already is for `there`; which
-//! requests make the rest is decided in `zookeeper::copy::subtree`.
+//! `restore --path`: restores a znode and its descendants into a running ensemble.
 
 use std::time::Duration;
 
@@ -37,19 +36,16 @@ use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::batch::Batch;
 
-/// How many bytes are sent at once, unless a single node has more: servers take no more than 1 MiB by default.
+/// The batch size in bytes, unless a single znode is larger. Servers accept at most 1 MiB by
+/// default.
 const LARGEST: usize = 256 << 10;
 
-/// How long one request may take.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// How many numbers of sequential nodes are made up for at most: more take minutes, and room on the servers' disks.
+/// The largest gap in a sequential znode counter that is filled. A larger one takes minutes and
+/// uses space on the servers' disks.
 const MOST: u32 = 1_000_000;
 
-/// Restores the node.
-///
-/// # Errors
-/// The backup is damaged, or has no such node; there is no such ensemble, or none of its servers serves; a server refuses a node.
 pub(super) async fn run(
     context: &Context<'_>,
     args: &RestoreArgs,
@@ -69,7 +65,7 @@ pub(super) async fn run(
     let ephemeral = look.ephemeral.take();
     drop(look);
     has_parent(context, args, &mut session, &wanted[0], there[0]).await?;
-    // It would not live as long as somebody thinks.
+    // The session would expire while the user considers the prompt.
     let _ = session.close().await;
     if let Some(path) = ephemeral {
         let text = format!(
@@ -84,7 +80,7 @@ pub(super) async fn run(
     let work = async {
         let mut session = open(context, args).await?;
         make(context, &mut session, &deeds).await?;
-        // Whether the server heard the farewell changes nothing for us.
+        // A failure to close the session does not affect the result.
         let _ = session.close().await;
         Ok::<_, Error>(())
     };
@@ -108,7 +104,7 @@ fn count(there: &[There], is: impl Fn(&There) -> bool) -> usize {
     there.iter().filter(|it| is(it)).count()
 }
 
-/// The nodes as they are to be.
+/// Reads the znodes to restore from the backup, mapped to their destination paths.
 fn picked(
     context: &Context<'_>,
     args: &RestoreArgs,
@@ -182,7 +178,8 @@ async fn require_max_buffer(
     fit::require(context, &data, &ensemble, Severity::Unusable)
 }
 
-/// A session; that of the superuser where the password may be read, as access lists may keep all others out.
+/// Opens a session, as the superuser if the password is readable, because ACLs may exclude everyone
+/// else.
 async fn open(context: &Context<'_>, args: &RestoreArgs) -> Result<Opened, Error> {
     let seen = context.cluster.observe_pods(&args.name).await?;
     let Some(seen) = seen else {
@@ -200,7 +197,7 @@ async fn open(context: &Context<'_>, args: &RestoreArgs) -> Result<Opened, Error
     session::with_any(context, &seen, password.as_ref(), PATIENCE).await
 }
 
-/// With `--to`, the node above must be there: nobody said what it is.
+/// With `--to`, the parent znode must already exist, because the backup does not define it.
 async fn has_parent(
     context: &Context<'_>,
     args: &RestoreArgs,
@@ -242,7 +239,7 @@ fn ask(context: &Context<'_>, args: &RestoreArgs, others: usize) -> Result<(), E
     }
 }
 
-/// Without the numbers that would take too long: whose they are is said.
+/// Drops, with a warning, the sequence counter adjustments that would take too long.
 fn feasible<'a>(context: &Context<'_>, mut deeds: Vec<Deed<'a>>) -> Vec<Deed<'a>> {
     deeds.retain(|deed| {
         let times = deed.times();
@@ -258,7 +255,7 @@ fn feasible<'a>(context: &Context<'_>, mut deeds: Vec<Deed<'a>>) -> Vec<Deed<'a>
     deeds
 }
 
-/// Sends as many requests together as a server takes.
+/// Sends the operations in batches that fit the server's request limit.
 async fn make(
     context: &Context<'_>,
     session: &mut Opened,
@@ -282,7 +279,7 @@ async fn make(
     send(session, &batch, &paths).await
 }
 
-/// `paths` has the node of each request.
+/// `paths` holds the znode path of each request in the batch.
 async fn send(session: &mut Opened, batch: &Batch, paths: &[&str]) -> Result<(), Error> {
     if paths.is_empty() {
         return Ok(());
@@ -308,7 +305,7 @@ async fn send(session: &mut Opened, batch: &Batch, paths: &[&str]) -> Result<(),
     }
 }
 
-/// A server refuses this node, and all that were sent with it.
+/// Builds the error for a rejected znode, which fails its whole batch.
 fn refused(path: &str, code: Code) -> Error {
     let text = format!("cannot restore node {path}; what was restored before stays");
     let error = Error::new(Kind::Cluster, text).caused_by(SessionError::from(code));

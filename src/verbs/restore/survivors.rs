@@ -1,4 +1,4 @@
-//! The newest data on the disks of stopped servers. A copy of each stays in a folder. Must not know what becomes of it.
+//! Selects the newest data from the disks of stopped servers, and saves a local copy of each disk.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -26,7 +26,7 @@ use crate::verbs::restore::fill::Fill;
 use crate::verbs::restore::fit;
 use crate::verbs::restore::whole::Unpacked;
 
-/// What a server has.
+/// The data read from one server's disk.
 pub(super) struct Survivor {
     id: ServerId,
     pub(super) epoch: u32,
@@ -60,7 +60,8 @@ impl Survivor {
     }
 }
 
-/// By epoch and then by transaction, as an election decides (ZooKeeper: `FastLeaderElection.totalOrderPredicate`).
+/// Returns the newest data by epoch and then zxid, as an election would (ZooKeeper:
+/// `FastLeaderElection.totalOrderPredicate`).
 pub(super) async fn newest(
     fill: &Fill<'_>,
     ids: &BTreeSet<ServerId>,
@@ -125,7 +126,7 @@ pub(super) async fn newest(
     Ok(newest)
 }
 
-/// Only the owner can say which data is right.
+/// Builds the error for cases in which only the user can decide which data is correct.
 pub(super) fn by_hand(fill: &Fill<'_>, why: &str) -> Error {
     let restore = fill.context.in_namespace(&format!(
         "kubectl zk restore {} --from FILE",

@@ -1,5 +1,5 @@
-//! What is there of the nodes that are to be restored. Asks for lists of children, not for each node: over a port-forward, a question
-//! takes longer than its answer.
+//! Determines which of the znodes to be restored already exist. Lists children instead of querying
+//! each znode, because round trips dominate over a port-forward.
 
 use std::collections::HashMap;
 use std::collections::HashSet;
@@ -12,18 +12,17 @@ use crate::zookeeper::copy::subtree::children;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 
-/// Whoever looks.
 pub(super) struct Look<'a, 'b> {
     pub(super) session: &'a mut Opened,
     pub(super) progress: Progress<'b>,
-    /// Whether the data counts, too.
+    /// Whether to compare the data as well.
     pub(super) with_data: bool,
-    /// The first node that would be overwritten, and ends with a client's session.
+    /// The first ephemeral znode that would be overwritten.
     pub(super) ephemeral: Option<String>,
 }
 
 impl Look<'_, '_> {
-    /// What there is for each node; those above came before it.
+    /// Returns the current state of each znode. Parents must precede their children in `wanted`.
     pub(super) async fn at(&mut self, wanted: &[Wanted]) -> Result<Vec<There>, SessionError> {
         self.session.sync("/").await?;
         let mut lists: HashMap<&str, HashSet<String>> = HashMap::new();
@@ -48,7 +47,8 @@ impl Look<'_, '_> {
         Ok(all)
     }
 
-    /// Its children are needed for those below it, and for the number of the next sequential one.
+    /// Reads one znode's state. Its child list is needed for its descendants and for its sequence
+    /// counter.
     async fn node<'n>(
         &mut self,
         node: &'n Wanted,

@@ -1,4 +1,4 @@
-//! How many nodes an ensemble has below each top-level node, for whoever is about to replace them. Must not know the backup.
+//! Counts the znodes under each top-level znode, for the confirmation prompt of a restore.
 
 use crate::cluster::server::access::Opened;
 use crate::engine::Context;
@@ -8,17 +8,17 @@ use crate::ensemble::text::count;
 use crate::ui::terminal::escape;
 use crate::zookeeper::error::SessionError;
 
-/// How many are named: for each, a server goes through all its nodes.
+/// The number of top-level znodes listed. Each count makes the server scan all its znodes.
 const NAMED: usize = 20;
 
-/// A line for each; none where no server tells.
+/// Returns one line per top-level znode, or an empty string if no server responds.
 pub(super) async fn of(context: &Context<'_>, seen: &Observed) -> String {
     let deadline = context.cluster.deadline();
     let Ok(mut session) = session::with_any(context, seen, None, deadline).await else {
         return String::new();
     };
     let lines = lines(&mut session).await;
-    // If it fails, the session ends by itself.
+    // If closing fails, the session expires.
     let _ = session.close().await;
     lines.unwrap_or_default()
 }
@@ -35,7 +35,7 @@ async fn lines(session: &mut Opened) -> Result<String, SessionError> {
     Ok(lines.concat())
 }
 
-/// An access list may hide it, and servers before ZooKeeper 3.6 do not count.
+/// The count is unknown if an ACL denies it or the server is older than ZooKeeper 3.6.
 async fn line(session: &mut Opened, path: &str) -> Result<String, SessionError> {
     let nodes = match session.descendants(path).await {
         Ok(below) => count(i64::from(below) + 1, "node"),

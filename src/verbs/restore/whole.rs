@@ -1,4 +1,4 @@
-//! All data of a backup, from its file to the first disk of a new ensemble. Must not know the flags, nor what comes then.
+//! Prepares a full backup as a snapshot and writes it to an ensemble's first disk.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -44,7 +44,7 @@ pub(crate) struct Unpacked {
     digest: u64,
     snapshot: File,
     pub(super) file: FileView,
-    /// By what a later run knows that the first disk has this data.
+    /// Identifies this data, so that a later run recognises a disk that already has it.
     pub(super) mark: String,
 }
 
@@ -57,7 +57,8 @@ impl Unpacked {
         Ok(unpacked)
     }
 
-    /// The same of a copy that was just made. Another run makes another file of the same nodes, so its mark is their digest.
+    /// Like `new`, for a fresh capture. The mark is the tree's digest, because each capture of the
+    /// same znodes yields a different file.
     pub(crate) fn of(ui: &Ui, copy: Backup, allow_inexact: bool) -> Result<Self, Error> {
         let from = BackupSource::at(copy.manifest.name.as_ref());
         let unpacked =
@@ -101,7 +102,8 @@ impl Unpacked {
         })
     }
 
-    /// As the former ensemble was; but clients of that one are not to reach it by the same names and addresses.
+    /// Returns the settings stored in the backup. Drops the exposure and annotations, so that the
+    /// original's clients do not reach the new ensemble under the same names and addresses.
     pub(super) fn former(&self, ui: &Ui, name: &EnsembleName) -> Result<Ensemble, Error> {
         let Some(known) = self.manifest.ensemble.clone() else {
             ui.warning("the settings of the former ensemble are not in the backup: those of `create` are taken");
@@ -122,7 +124,7 @@ impl Unpacked {
         })
     }
 
-    /// Sends it to the first disk, or `beside` the data there, as [`Filling`] has it.
+    /// Sends the snapshot to the first disk. With `beside`, it is staged next to the existing data.
     pub(super) async fn send(
         &self,
         fill: &Fill<'_>,
@@ -140,7 +142,7 @@ impl Unpacked {
         Box::pin(fill.run(&filling, &self.snapshot)).await
     }
 
-    /// Makes the disk, fills it, and marks it. Gives the new ensemble's UUID.
+    /// Creates, fills and marks the first disk. Returns the new ensemble's UUID.
     pub(super) async fn write(
         self,
         context: &Context<'_>,
@@ -151,7 +153,7 @@ impl Unpacked {
         let fill = Fill::new(context, ensemble, Ownership::Claim(&uuid), timeout);
         let claim = disk(&fill, &uuid).await?;
         self.send(&fill, &uuid, None).await?;
-        // A `create` that began before the disk was there did not see it.
+        // A `create` that started before the disk existed has not seen it.
         is_free(context, &ensemble.name, &claim).await?;
         let mark = || async {
             let marked = context

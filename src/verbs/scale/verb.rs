@@ -1,4 +1,4 @@
-//! What `scale` is: its name, its examples, and what it asks of the API server, in the order in which it does.
+//! Examples and required permissions of `scale`.
 
 use crate::rights::need::ASKS;
 use crate::rights::need::BUDGETS;
@@ -13,7 +13,7 @@ use crate::rights::verb::Group;
 use crate::rights::verb::STEPS;
 use crate::rights::verb::Verb;
 
-/// This verb.
+/// Examples and required permissions of `scale`. Permissions are listed in request order.
 pub const VERB: Verb = Verb {
     name: "scale",
     group: Group::Change,

@@ -1,5 +1,4 @@
-//! `status --wait`: looks until an ensemble is as it is to be. Changes nothing: for scripts, after `create --no-wait`, or after
-//! what others do.
+//! `status --wait`: polls until an ensemble reaches a condition. Changes nothing.
 
 use std::cell::RefCell;
 use std::time::Duration;
@@ -38,7 +37,7 @@ pub enum Goal {
 }
 
 impl Goal {
-    /// Whether it is reached, and how the ensemble is.
+    /// Returns whether the goal is reached, and the health summary.
     fn judge(self, seen: &Observed) -> (bool, Summary) {
         let summary = health::assess(seen).summary;
         let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
@@ -54,7 +53,7 @@ impl Goal {
         (is_reached && summary.leaders < 2, summary)
     }
 
-    /// As a sentence about the ensemble continues.
+    /// Completes "ensemble zk …" for a goal that was not reached.
     fn missed(self) -> &'static str {
         match self {
             Self::Healthy => "is not healthy",
@@ -64,10 +63,7 @@ impl Goal {
     }
 }
 
-/// Returns when it is reached.
-///
-/// # Errors
-/// The deadline, with what was seen last; that there is no such ensemble; a fault that does not pass; a signal.
+/// Waits until the goal is reached. The timeout error describes the last observation.
 pub(super) async fn wait(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -102,7 +98,7 @@ pub(super) async fn wait(
             let one = std::slice::from_mut(&mut seen);
             context.cluster.add_guarded(one, None).await;
             context.cluster.add_stalled(one).await;
-            // Waiting does not make a backup.
+            // Ignore backup findings, which waiting cannot fix.
             seen.backups = Fact::Unknown;
             next = summed(&seen);
         }

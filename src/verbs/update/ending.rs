@@ -1,5 +1,4 @@
-//! How an update ends: only if no one else has changed what it rolled out, and with a record that it is done. Must not know
-//! what was updated.
+//! Records an update as complete, unless its intent or StatefulSets were changed concurrently.
 
 use std::cell::RefCell;
 
@@ -18,10 +17,8 @@ use crate::poll;
 use crate::verbs::update::args::UpdateArgs;
 use crate::verbs::update::go_on;
 
-/// Records that all servers run the desired intent, which must not have changed in the meantime.
-///
-/// # Errors
-/// Someone else has changed the intent or the StatefulSets; a fault; the deadline.
+/// Records that all servers run the desired state. Fails if the intent or the StatefulSets have
+/// changed in the meantime.
 pub(super) async fn end(
     context: &Context<'_>,
     args: &UpdateArgs,
@@ -55,7 +52,7 @@ pub(super) async fn end(
     Ok(())
 }
 
-/// The current state, which must still be as desired.
+/// Observes again, and fails if the intent no longer matches `desired`.
 async fn look(
     context: &Context<'_>,
     args: &UpdateArgs,

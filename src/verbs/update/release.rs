@@ -1,4 +1,4 @@
-//! What is known about `ZooKeeper`'s releases, for updates from one to another. Must not know how servers are restarted.
+//! Checks an update from one ZooKeeper version to another.
 
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -7,10 +7,7 @@ use crate::ensemble::Version;
 use crate::error::Error;
 use crate::flags::parse::check_release;
 
-/// Whether servers may change from the release they run to that of the image, with a warning if that is unwise.
-///
-/// # Errors
-/// The release is too old.
+/// Rejects a version that is too old. Warns about downgrades and versions with known data loss.
 pub(crate) fn check(
     context: &Context<'_>,
     seen: &Observed,

@@ -1,5 +1,4 @@
-//! The desired ensemble after an update: the flags over the current intent, or the previous intent. Must not know how it is
-//! carried out.
+//! Computes the desired state of an update.
 
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
@@ -12,7 +11,7 @@ use crate::flags::merge::disk;
 use crate::flags::merge::over;
 use crate::verbs::update::args::UpdateArgs;
 
-/// The desired state: the flags over the current intent, or the previous intent.
+/// Applies the flags to the current intent, or returns the previous intent for `--undo`.
 pub(crate) async fn wished(
     context: &Context<'_>,
     args: &UpdateArgs,
@@ -28,8 +27,8 @@ pub(crate) async fn wished(
     over(have, args.change.clone(), &args.unset)
 }
 
-/// The intent before the last update, with as many servers as now, and disks that do not shrink: a size that no disk has
-/// reached yet is reverted, too.
+/// Returns the previous intent with the current number of servers. Disks cannot shrink, so their
+/// size is reverted only if none has grown yet.
 async fn before(
     context: &Context<'_>,
     args: &UpdateArgs,
