@@ -1,4 +1,4 @@
-//! Floor 10: the command line: the flags that every verb has, the verbs, and their dispatch. Decides nothing.
+//! The command line: global flags, argument parsing and dispatch to the verbs.
 
 mod arguments;
 mod complete;
@@ -40,7 +40,7 @@ use crate::verbs::create;
 use crate::verbs::rbac;
 use crate::verbs::version;
 
-/// Runs a command line; gives how the process ends.
+/// Runs a command line and returns the exit status.
 pub fn main(arguments: impl IntoIterator<Item = OsString>) -> Exit {
     let arguments: Vec<OsString> = arguments.into_iter().collect();
     if let Some(question) = Question::of(&arguments) {
@@ -55,7 +55,7 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> Exit {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build();
-    // It needs no cluster, so nobody is asked to log in to one.
+    // A client-side dry run works without a cluster, so it must not prompt for a login.
     let prints = matches!(&cli.command, Command::Create(it) if it.dry_run == DryRun::Client);
     let reach = async |connection| {
         if prints {
@@ -73,7 +73,7 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> Exit {
     }
 }
 
-/// What a shell is offered for a command line, the program's name first, if it asks for that.
+/// Returns the completion output if `arguments` (program name first) is a completion request.
 pub async fn offered(
     arguments: &[OsString],
     reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
@@ -81,13 +81,13 @@ pub async fn offered(
     Some(Question::of(arguments)?.text(reach).await)
 }
 
-/// The whole command line, for documentation and completion.
+/// Returns the complete command definition, for documentation and completion.
 pub fn command() -> clap::Command {
     with_help(Cli::command())
 }
 
 impl Stop {
-    /// Shows it.
+    /// Prints the text or the error, and returns the exit status.
     pub fn show(self, ui: &Ui) -> Exit {
         match self {
             Self::Mistake(error) => failed(ui, &error),
@@ -100,7 +100,7 @@ impl Stop {
 }
 
 impl Cli {
-    /// What the user wants of the terminal.
+    /// Returns the terminal options set by the global flags.
     pub fn ui_options(&self) -> UiOptions {
         UiOptions {
             color: self.globals.color,
@@ -109,14 +109,14 @@ impl Cli {
         }
     }
 
-    /// Runs the verb and shows its error, if there is one. `reach` makes the way to the cluster, where one is needed: tests
-    /// put a cluster in memory there.
+    /// Runs the verb and prints its error, if any. `reach` connects to the cluster when the verb
+    /// needs one; tests pass an in-memory cluster.
     pub async fn run(
         self,
         ui: &Ui,
         reach: impl AsyncFn(Connection) -> Result<Cluster, Error>,
     ) -> Exit {
-        // On the heap: a verb's future is large.
+        // The verb's future is boxed because it is large.
         let verb = self.command.verb();
         match Box::pin(self.dispatch(ui, reach)).await {
             Ok(exit) => exit,
@@ -171,20 +171,20 @@ impl Cli {
         };
         let (context, elsewhere) = (&Context { ui, cluster }, &Context { ui, cluster: other });
         let result = command.run(context, elsewhere).await;
-        // What was said before a failure may explain it.
+        // Warnings are printed on failure too, since they may explain it.
         context.pass_on_warnings();
         elsewhere.pass_on_warnings();
         result
     }
 }
 
-/// The cluster that flags, kubeconfig and environment lead to.
+/// Connects to the cluster selected by the flags, the kubeconfig and the environment.
 async fn reach(connection: Connection) -> Result<Cluster, Error> {
     let env = Env::from_process();
     Ok(Cluster::new(connect(&connection, &env).await?))
 }
 
-/// Like [`reach`], but without prompts: no credential plugin gets the terminal.
+/// Connects without prompting: credential plugins get no terminal.
 async fn reach_alone(connection: Connection) -> Result<Cluster, Error> {
     let env = Env::from_process().without_a_terminal();
     Ok(Cluster::new(connect(&connection, &env).await?))

@@ -25,63 +25,63 @@ use crate::ui::RenderError;
 use crate::ui::SortError;
 use crate::ui::UiError;
 
-/// How the process ends; see the module's table.
+/// The exit status of the process; see the module's table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exit {
-    /// Done.
+    /// The command succeeded.
     Success = 0,
-    /// An error, or refused.
+    /// The command failed or was refused.
     Failure = 1,
-    /// The command line makes no sense.
+    /// The command line is invalid.
     Usage = 2,
-    /// Looked, and not healthy.
+    /// The ensemble was observed and is unhealthy.
     Unhealthy = 3,
     /// The deadline passed.
     Deadline = 124,
     /// Ctrl-C.
     Interrupted = 130,
-    /// TERM.
+    /// SIGTERM.
     Terminated = 143,
 }
 
-/// What kind of failure it is. It decides the exit code, and nothing else.
+/// The category of a failure, which determines the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// It would not be safe, so nothing was done.
+    /// The operation would be unsafe, so nothing was done.
     Refused,
-    /// The command line makes no sense.
+    /// The command line is invalid.
     Usage,
-    /// What was named does not exist.
+    /// The named object does not exist.
     NotFound,
-    /// Looked, and not healthy.
+    /// The ensemble was observed and is unhealthy.
     Unhealthy,
     /// The deadline passed.
     Deadline,
     /// Ctrl-C.
     Interrupted,
-    /// TERM.
+    /// SIGTERM.
     Terminated,
-    /// The API server or a server of the ensemble answered with an error, or not at all.
+    /// The API server or a ZooKeeper server returned an error or did not respond.
     Cluster,
-    /// The reader of stdout went away (`… | head`): no failure at all, and nothing is to be shown.
+    /// The reader closed stdout (`… | head`). This is not a failure, and nothing is printed.
     BrokenPipe,
-    /// A fault of this program or of the machine it runs on.
+    /// A fault in this program or on the local machine.
     Internal,
 }
 
-/// Why a command failed, and what to type next. Shown by `Ui::error`.
+/// A command's failure, with hints. Printed by `Ui::error`.
 #[derive(Debug, thiserror::Error)]
 #[error("{message}")]
 pub struct Error {
-    /// What kind of failure it is.
+    /// The category of the failure.
     pub kind: Kind,
     /// One line: lower case, no full stop; or one of kubectl's own forms (`Error from server (NotFound): …`).
     pub message: String,
-    /// What made it fail.
+    /// The underlying cause.
     pub source: Option<Box<dyn std::error::Error + Send + Sync>>,
-    /// What to type next, one line each.
+    /// Suggested next steps, one line each.
     pub hints: Vec<String>,
-    /// The refusal for want of a right, where it was one.
+    /// The denial, if a missing permission caused the failure.
     pub lacks: Option<Box<Denied>>,
 }
 
@@ -97,14 +97,13 @@ impl Error {
         }
     }
 
-    /// Adds what to type next.
+    /// Adds a hint.
     #[must_use]
     pub fn hint(mut self, text: impl Into<String>) -> Self {
         self.hints.push(text.into());
         self
     }
 
-    /// Says what made it fail.
     #[must_use]
     pub(crate) fn caused_by(
         mut self,
@@ -114,14 +113,14 @@ impl Error {
         self
     }
 
-    /// Says which right was missing.
+    /// Records the missing permission.
     #[must_use]
     pub fn lacking(mut self, denied: &Denied) -> Self {
         self.lacks = denied.right.is_named().then(|| Box::new(denied.clone()));
         self
     }
 
-    /// Where a right was missing, how to have all that a verb of the plugin needs.
+    /// If a permission was missing, adds a hint on granting all permissions that the verb needs.
     #[must_use]
     pub(crate) fn with_role_for(self, verb: &Verb) -> Self {
         let Some(role) = self
@@ -143,7 +142,7 @@ impl Error {
         }
     }
 
-    /// How the process ends after it.
+    /// Returns the exit status for this error.
     pub fn exit(&self) -> Exit {
         self.kind.into()
     }

@@ -1,7 +1,7 @@
-//! Floor 3: the loop. Look, decide, act, look again, until it is done, or the deadline or a signal ends it.
+//! The polling loop: repeats a step until it completes, the deadline passes or a signal arrives.
 //!
-//! Knows nothing about what is waited for: that is up to the step. Nothing is kept between two rounds, so running the same
-//! command again continues where this one stopped.
+//! The step defines the condition to wait for. No progress is stored between rounds, so rerunning a
+//! command resumes where it stopped.
 
 mod ended;
 
@@ -19,25 +19,27 @@ use tokio::time::Instant;
 pub use crate::poll::ended::Ended;
 pub use crate::poll::ended::signal;
 
-/// How long after the first look the next one is. Shorter makes the API server work, longer makes people wait.
+/// The initial polling interval, a trade-off between API server load and responsiveness.
 const FIRST: Duration = Duration::from_millis(150);
 
-/// The longest that it becomes while nothing changes.
+/// The maximum interval, reached while nothing changes.
 const LONGEST: Duration = Duration::from_secs(1);
 
-/// How long it is after a step that brings its own end about.
+/// The interval after a step that takes effect immediately.
 const AT_ONCE: Duration = Duration::from_millis(5);
 
-/// The longest that it becomes while something is about to happen that no news tell of, and for how long that is expected.
+/// The maximum interval while expecting a change that no watch reports, and how long that limit
+/// applies.
 const NEAR: (Duration, Duration) = (Duration::from_millis(250), Duration::from_secs(10));
 
-/// How long it is at least, whatever the news, while the end is seconds away.
+/// The minimum interval, regardless of notifications, while completion is seconds away.
 const FAR: Duration = Duration::from_millis(600);
 
-/// Tells that something may have changed; it ends where nobody can tell.
+/// Notifications that something may have changed. The stream ends if watching is not possible.
 pub(crate) type News = BoxStream<'static, ()>;
 
-/// How long after one look the next one is: longer each time, and short again after a change. News of a change end the wait.
+/// The polling interval. It grows with each round and resets after a change. A change notification
+/// ends the wait early.
 pub struct Pace {
     next: Cell<Duration>,
     seen: RefCell<String>,
@@ -61,7 +63,7 @@ impl Default for Pace {
 }
 
 impl Pace {
-    /// The pace of one who is told of changes: between them it looks less often.
+    /// Wakes on notifications, and polls less often between them.
     pub(crate) fn told_by(news: News) -> Self {
         Self {
             news: RefCell::new(Some(news)),
@@ -69,17 +71,17 @@ impl Pace {
         }
     }
 
-    /// Keeps the next wait short: the end is near.
+    /// Keeps the next wait short, because completion is near.
     pub(crate) fn hurry(&self) {
         self.next.set(FIRST);
     }
 
-    /// There is nothing to wait for: something was done, and the next look shows it.
+    /// Polls again almost at once, after an action that the next observation will show.
     pub(crate) fn go_on(&self) {
         self.next.set(AT_ONCE);
     }
 
-    /// Keeps the next wait from growing long, unless nothing has changed for a while.
+    /// Caps the next wait, unless nothing has changed for a while.
     pub(crate) fn expect(&self) {
         let (longest, patience) = NEAR;
         if self.changed.get().elapsed() < patience {
@@ -87,12 +89,12 @@ impl Pace {
         }
     }
 
-    /// Lets news gather during the next wait: the end is seconds away.
+    /// Batches notifications during the next wait, because completion is seconds away.
     pub(crate) fn relax(&self) {
         self.far.set(true);
     }
 
-    /// What was seen, as text that differs after a change.
+    /// Records a fingerprint of the observed state, and resets the interval if it changed.
     pub(crate) fn saw(&self, now: String) {
         if self.seen.replace(now) != *self.seen.borrow() {
             self.next.set(FIRST);
@@ -100,7 +102,7 @@ impl Pace {
         }
     }
 
-    /// Whether news could have come during the last wait, and none did.
+    /// Whether the watch was active during the last wait and reported nothing.
     pub(crate) fn is_quiet(&self) -> bool {
         self.quiet.get()
     }
@@ -121,7 +123,7 @@ impl Pace {
         self.news.replace(news);
     }
 
-    /// Waits for news, at most so long; gives who tells them, if more may come.
+    /// Waits up to `longest` for a notification. Returns the stream unless it has ended.
     async fn listen(&self, longest: Duration) -> Option<News> {
         let mut news = self.news.take()?;
         if let Ok(told) = tokio::time::timeout(longest, news.next()).await {
@@ -131,7 +133,7 @@ impl Pace {
         Some(news)
     }
 
-    /// What has come meanwhile is heard: one look is for all of it.
+    /// Drains pending notifications, since one observation covers them all.
     fn heard(&self, mut news: News) -> Option<News> {
         while let Some(told) = news.next().now_or_never() {
             self.quiet.set(false);
@@ -141,10 +143,10 @@ impl Pace {
     }
 }
 
-/// Runs `step` until it gives a value, at most for `timeout`, or until a signal comes.
+/// Runs `step` until it returns a value.
 ///
 /// # Errors
-/// The step's own, or why the loop ended.
+/// The step fails, `timeout` passes, or a signal arrives.
 pub async fn until<T, E, F>(timeout: Duration, step: impl FnMut() -> F) -> Result<T, E>
 where
     F: Future<Output = Result<Option<T>, E>>,
@@ -153,10 +155,7 @@ where
     until_at(&Pace::default(), timeout, step).await
 }
 
-/// The same at a pace that the step resets by what it saw.
-///
-/// # Errors
-/// The step's own, or why the loop ended.
+/// Like `until`, with an interval that the step can adjust through `pace`.
 pub(crate) async fn until_at<T, E, F>(
     pace: &Pace,
     timeout: Duration,
@@ -173,10 +172,10 @@ where
     }
 }
 
-/// The same, but a signal ends it at once: signals are not handled.
+/// Like `until`, but installs no signal handlers.
 ///
 /// # Errors
-/// The step's own, or that the deadline passed.
+/// The step fails, or `timeout` passes.
 pub async fn within<T, E, F>(timeout: Duration, step: impl FnMut() -> F) -> Result<T, E>
 where
     F: Future<Output = Result<Option<T>, E>>,

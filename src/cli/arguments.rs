@@ -1,4 +1,4 @@
-//! The command line as it is read. Runs nothing.
+//! Parses the command line.
 
 use std::ffi::OsString;
 
@@ -30,20 +30,20 @@ pub struct Cli {
     pub(crate) command: Command,
 }
 
-/// Why there is nothing to run.
+/// The reason why parsing produced no command to run.
 #[derive(Debug)]
 pub enum Stop {
-    /// Help or the version was asked for: this text.
+    /// The help or version text that was requested.
     Told(String),
-    /// The command line makes no sense.
+    /// The command line is invalid.
     Mistake(Error),
 }
 
 impl Cli {
-    /// Reads a command line, the program's name first. `help VERB` is `VERB --help`.
+    /// Parses a command line, program name first. `help VERB` is the same as `VERB --help`.
     ///
     /// # Errors
-    /// There is nothing to run.
+    /// The command line is invalid, or requests help or the version.
     pub fn read(arguments: impl IntoIterator<Item = impl Into<OsString>>) -> Result<Self, Stop> {
         let mut words: Vec<OsString> = arguments.into_iter().map(Into::into).collect();
         if words.get(1).is_some_and(|word| word == "help") {

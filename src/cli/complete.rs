@@ -1,10 +1,9 @@
-//! Tab completion for `kubectl zk`: kubectl's completion protocol (cobra's `__complete`).
+//! Tab completion for `kubectl zk`, using kubectl's protocol (cobra's `__complete`).
 //!
-//! kubectl runs `kubectl_complete-zk` with the words after `zk`, the last of which is at the cursor. Each line is a
-//! candidate, `VALUE<TAB>MEANING`; the last one, `:N`, says whether the shell also offers files. It never fails, never takes
-//! longer than [`DEADLINE`], and prints nothing to stderr, which is the user's line.
-//!
-//! Knows the protocol. Must not know what stands at the cursor (`cursor`), nor which values there are (`values`).
+//! kubectl runs `kubectl_complete-zk` with the words after `zk`; the last word is at the cursor.
+//! Each output line is a candidate, `VALUE<TAB>DESCRIPTION`. The final line, `:N`, tells the shell
+//! whether to offer files too. Completion never fails, never takes longer than [`DEADLINE`], and
+//! never writes to stderr, which would garble the user's prompt.
 
 pub(crate) mod candidates;
 mod cursor;
@@ -41,7 +40,7 @@ use crate::ui::UiOptions;
 use crate::ui::terminal::escape;
 use crate::verbs::completion::link::LINK;
 
-/// How long the cluster may take: a shell that hangs is worse than one that offers nothing.
+/// The timeout for cluster lookups. A hanging shell is worse than missing candidates.
 const DEADLINE: Duration = Duration::from_millis(1500);
 
 /// cobra's `ShellCompDirective`s: whether files are also offered, and whether a space follows.
@@ -50,15 +49,15 @@ const NO_SPACE: u8 = 2;
 const NO_FILES: u8 = 4;
 const DIRECTORIES: u8 = 16;
 
-/// What is asked by a command line that asks for candidates.
+/// A completion request from a shell.
 pub(crate) struct Question {
     words: Vec<String>,
     described: bool,
 }
 
 impl Question {
-    /// Whether a command line, the program's name first, asks for candidates: by the name of the link, or by `__complete`,
-    /// as programs made with cobra are asked.
+    /// Recognises a completion request in `arguments` (program name first): the program was invoked
+    /// through the completion link, or with cobra's `__complete`.
     pub(crate) fn of(arguments: &[OsString]) -> Option<Self> {
         let (program, rest) = arguments.split_first()?;
         let called = Path::new(program).file_stem()?;
@@ -75,7 +74,7 @@ impl Question {
         })
     }
 
-    /// Answers on stdout. It ends well, whatever happens: there may be nothing to offer.
+    /// Prints the candidates to stdout. Always succeeds, if necessary without candidates.
     pub(crate) fn answer(
         &self,
         reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
@@ -87,14 +86,14 @@ impl Question {
             return Exit::Success;
         };
         let answer = runtime.block_on(self.text(reach));
-        // A look-up of a name may hang on: it is not waited for.
+        // Do not wait for a DNS lookup that is still blocked.
         runtime.shutdown_background();
-        // The reader may be gone.
+        // The reader may have closed the pipe.
         let _ = Ui::new(UiOptions::default()).data(&answer);
         Exit::Success
     }
 
-    /// The lines of the answer. Behind a `jsonpath=` comes no space.
+    /// Renders the response. No space is appended to a candidate such as `jsonpath=`.
     pub(crate) async fn text(
         &self,
         reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
@@ -147,7 +146,8 @@ impl Question {
     }
 }
 
-/// What the kubeconfig or the cluster has, as the flags typed so far say which; nothing where that takes too long.
+/// Looks up candidates in the kubeconfig or cluster selected by the flags typed so far. Returns
+/// none on timeout.
 async fn ask(
     typed: &Typed<'_>,
     wanted: Wanted,
@@ -159,21 +159,21 @@ async fn ask(
     let name = typed.value("name");
     let name = name.and_then(|name| any_ensemble(name).ok());
     let asked = candidates::of(wanted, name, connection, reach);
-    // On the heap: a connection's future is large.
+    // Boxed because the connection future is large.
     tokio::time::timeout(DEADLINE, Box::pin(asked))
         .await
         .unwrap_or_default()
 }
 
-/// The connection that the flags before the cursor speak of, whatever else is wrong with the line; none if they make no
-/// sense themselves.
+/// Parses the connection flags before the cursor, ignoring the rest of the line. Returns `None` if
+/// they are invalid.
 fn connection(typed: &Typed<'_>) -> Option<Connection> {
     let reader =
         Globals::augment_args(Command::new("flags").no_binary_name(true)).args_override_self(true);
     let global = typed.given.iter().filter(|(arg, _)| arg.is_global_set());
     let flags = global.filter_map(|(arg, value)| {
         let long = arg.get_long()?;
-        // A switch may have a value: `--insecure-skip-tls-verify=false`.
+        // A boolean flag may have a value: `--insecure-skip-tls-verify=false`.
         Some(if arg.get_action().takes_values() || !value.is_empty() {
             format!("--{long}={value}")
         } else {
@@ -185,7 +185,7 @@ fn connection(typed: &Typed<'_>) -> Option<Connection> {
     Some(Globals::from_arg_matches(&matches).ok()?.connection())
 }
 
-/// A candidate's line. What comes from the cluster sends nothing to the terminal but text.
+/// Formats a candidate. Control characters are escaped, since the text may come from the cluster.
 fn line(candidate: &Candidate, described: bool) -> String {
     let value = escape::cell(&candidate.value);
     if candidate.meaning.is_empty() || !described {
@@ -207,7 +207,7 @@ fn verbs(program: &Command) -> Vec<Candidate> {
         .collect()
 }
 
-/// The flags that may still be given. Letters are offered where nothing but the hyphen is typed.
+/// Returns the flags that can still be given. Short flags are offered only after a lone hyphen.
 fn flags(typed: &Typed<'_>, word: &str) -> Vec<Candidate> {
     let again = |arg: &Arg| matches!(arg.get_action(), ArgAction::Append);
     let open = |arg: &Arg| {

@@ -1,13 +1,13 @@
-//! Examples of each verb, for its `--help`. The pages of `docs/commands` have more, with what is said to them.
+//! Renders the examples in each verb's `--help`. `docs/commands` has more, with their output.
 
 use crate::verbs;
 
-/// The examples of a verb: a line of what for, and a line to type.
+/// Returns a verb's examples as pairs of description and command line.
 pub(crate) fn of(verb: &str) -> &'static [(&'static str, &'static str)] {
     verbs::named(verb).map_or(&[], |verb| verb.examples)
 }
 
-/// The same as a paragraph of a help text; empty where there is none.
+/// Renders a verb's examples as a help section; empty if it has none.
 pub(crate) fn paragraph(verb: &str) -> String {
     let lines = of(verb)
         .iter()
@@ -28,7 +28,7 @@ mod tests {
 
     use crate::cli::arguments::Cli;
 
-    /// Each verb has some, and each is a command line that makes sense.
+    /// Every verb has examples, and each of them parses.
     #[test]
     fn every_example_is_understood() {
         for verb in Cli::command().get_subcommands() {

@@ -1,4 +1,4 @@
-//! The flags of every verb, and the connection that they describe.
+//! The global flags and their conversion to connection settings.
 
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -11,7 +11,7 @@ use crate::flags::parse::namespace;
 use crate::flags::parse::patience;
 use crate::ui::ColorChoice;
 
-/// kubectl's flags without a value, which may have one.
+/// kubectl's boolean flags, which accept an optional `=true` or `=false`.
 const SWITCHES: [&str; 2] = ["--insecure-skip-tls-verify", "--disable-compression"];
 
 /// Flags of every verb: kubectl's, at any place.
@@ -109,9 +109,9 @@ pub(crate) struct Globals {
 }
 
 impl Globals {
-    /// How to reach the cluster.
+    /// Returns the settings for connecting to the cluster.
     pub(crate) fn connection(self) -> Connection {
-        // Destructured without `..`: a new flag must find its place here.
+        // Destructured without `..`, so that a new flag must be handled here.
         let Self {
             kubeconfig,
             context,
@@ -179,7 +179,7 @@ fn level(text: &str) -> Result<u8, String> {
         .map_err(|_| "the level must be a number from 0 to 10".to_owned())
 }
 
-/// Takes `--disable-compression=false` and its like for what they mean: kubectl's switches may have a value.
+/// Rewrites `--flag=true` to `--flag` and drops `--flag=false`, for kubectl's boolean flags.
 pub(crate) fn switches(
     arguments: impl IntoIterator<Item = OsString>,
 ) -> impl Iterator<Item = OsString> {
@@ -195,7 +195,7 @@ pub(crate) fn switches(
     })
 }
 
-/// `0` is no limit; without a unit it is seconds, as for kubectl.
+/// As in kubectl, a bare number is in seconds, and `0` means no limit.
 fn request_timeout(text: &str) -> Result<Duration, String> {
     if let Ok(seconds) = text.parse() {
         return Ok(Duration::from_secs(seconds));

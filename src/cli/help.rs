@@ -1,4 +1,4 @@
-//! The help texts: what clap's own do not do as kubectl's. Knows the verbs' names alone; `examples` has what is typed.
+//! Adapts clap's help output to kubectl's conventions.
 
 use clap::Arg;
 use clap::ArgAction;
@@ -8,7 +8,7 @@ use crate::cli::examples::paragraph;
 use crate::rights::verb::Group;
 use crate::verbs;
 
-/// The heads of the help, in their order.
+/// The headings of the verb list, in order.
 const GROUPS: [(&str, Group); 3] = [
     ("Create, change and delete ensembles", Group::Change),
     ("Inspect and use ensembles", Group::Look),
@@ -28,10 +28,10 @@ Examples:
 
 const OPTIONS: &str = "Use \"kubectl zk options\" for flags that every verb accepts.";
 
-/// Verbs with flags of `create` where flags that are not given change nothing.
+/// Verbs that share flags with `create`, but keep the current value when a flag is omitted.
 const STAYS: [&str; 2] = ["update", "diff"];
 
-/// The command line with its help texts: `-h` and `--help` are the same; only `options` lists the flags of every verb.
+/// Adds the help texts. `-h` and `--help` are identical, and only `options` lists the global flags.
 pub(crate) fn with_help(command: Command) -> Command {
     let verbs = listed(&command);
     command
@@ -60,13 +60,13 @@ pub(crate) fn with_help(command: Command) -> Command {
         ))
 }
 
-/// The command line with the real `-h, --help` and nothing hidden, for completion.
+/// Adds `-h, --help` without hiding the global flags, for completion.
 pub(crate) fn with_help_flags(command: Command) -> Command {
     with_help_flag(command)
         .mut_subcommands(|verb| with_help_flag(verb.mut_subcommands(with_help_flag)))
 }
 
-/// What a verb is divided into.
+/// Gives one command or subcommand the help flag and the pointer to `options`.
 fn with_help_flag(part: Command) -> Command {
     part.disable_help_flag(true)
         .arg(help_flag())
@@ -74,7 +74,7 @@ fn with_help_flag(part: Command) -> Command {
         .after_help(OPTIONS)
 }
 
-/// `Size of each server's disk` of `Size of each server's disk; 8Gi if not given`.
+/// Strips a trailing default, such as `; 8Gi if not given`, from a flag's help.
 fn without_default(flag: Arg) -> Arg {
     let help = flag.get_help().map(ToString::to_string);
     let ends = |it: &str| it.ends_with(" if not given");
@@ -85,7 +85,8 @@ fn without_default(flag: Arg) -> Arg {
     }
 }
 
-/// What begins with a hyphen behind such a flag is its value, and the value's own error says what is wrong with it.
+/// Numeric flags accept values that start with a hyphen, so that their parser can report what is
+/// wrong with the value.
 fn takes_a_number(flag: &Arg) -> bool {
     let names = flag.get_value_names().unwrap_or_default();
     names
@@ -93,7 +94,7 @@ fn takes_a_number(flag: &Arg) -> bool {
         .any(|name| ["N", "SIZE", "CPU", "DURATION", "UID|none"].contains(&name.as_str()))
 }
 
-/// `-h` and `--help` say the same.
+/// `-h` and `--help` print the same text.
 fn help_flag() -> Arg {
     Arg::new("help")
         .short('h')
@@ -102,7 +103,7 @@ fn help_flag() -> Arg {
         .help("Print help")
 }
 
-/// What `options` prints.
+/// Renders the output of the `options` verb.
 pub(crate) fn options(command: &Command) -> String {
     let flags = command.get_arguments().filter(|flag| flag.is_global_set());
     Command::new("options")
@@ -113,7 +114,7 @@ pub(crate) fn options(command: &Command) -> String {
         .to_string()
 }
 
-/// A line for each verb, in groups.
+/// Renders the grouped list of verbs.
 fn listed(command: &Command) -> String {
     let groups = GROUPS.iter().map(|(title, of)| {
         let verbs = group(command, *of).into_iter();
@@ -123,7 +124,7 @@ fn listed(command: &Command) -> String {
     groups.collect()
 }
 
-/// The verbs under a head.
+/// Returns the visible verbs of a group, in display order.
 fn group(command: &Command, of: Group) -> Vec<&Command> {
     let place = |verb: &Command| {
         let known = verbs::named(verb.get_name()).filter(|known| known.group == of)?;
@@ -141,7 +142,7 @@ fn line(command: &Command, verb: &Command) -> String {
     format!("  {:width$}   {}\n", verb.get_name(), brief(verb))
 }
 
-/// The first clause of what a verb does.
+/// Returns the first clause of a verb's description.
 pub(crate) fn brief(verb: &Command) -> String {
     let about = verb.get_about().map(ToString::to_string);
     let about = about.unwrap_or_default();

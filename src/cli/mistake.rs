@@ -1,5 +1,4 @@
-//! What is wrong with a command line, in the words of kubectl (cobra and pflag). Knows clap's errors; must not know any
-//! verb.
+//! Translates clap's errors into the wording of kubectl (cobra and pflag).
 
 use std::error::Error as _;
 
@@ -13,14 +12,14 @@ use crate::ui::FormatError;
 use crate::ui::nearest;
 use crate::verbs::ALL;
 
-/// What other tools call a verb: it is not taken for a slip.
+/// Other tools' names for our verbs. They take precedence over spelling suggestions.
 const SAME: [(&str, &str); 3] = [
     ("remove", "delete"),
     ("rm", "delete"),
     ("upgrade", "update"),
 ];
 
-/// Flags that people look for where they are not, and what has them.
+/// Flags that users try on the wrong verb, each with a hint.
 const ELSEWHERE: [(&str, &str); 5] = [
     (
         "--replicas",
@@ -37,7 +36,7 @@ const ELSEWHERE: [(&str, &str); 5] = [
 
 const CHOSEN_ONCE: &str = "it is fixed at creation: create another ensemble under a different name";
 
-/// The error of a command line that makes no sense; `verb` is its verb, if it has one.
+/// Converts a clap error to a usage error with a hint. `verb` is the verb that was typed, if any.
 pub(crate) fn mistake(error: &clap::Error, verb: Option<&str>) -> Error {
     let told = Error::new(Kind::Usage, message(error));
     if let Some(other) = elsewhere(error) {
@@ -58,7 +57,6 @@ pub(crate) fn mistake(error: &clap::Error, verb: Option<&str>) -> Error {
     }
 }
 
-/// The command that shows more.
 fn help(verb: Option<&str>) -> String {
     match verb {
         Some(verb) => format!("kubectl zk {verb} --help"),
@@ -152,7 +150,7 @@ fn missing(arguments: &[String]) -> String {
     }
 }
 
-/// What has an unknown flag that others have.
+/// Returns the hint for an unknown flag that belongs to another verb.
 fn elsewhere(error: &clap::Error) -> Option<&'static str> {
     let argument = first(error, ContextKind::InvalidArg);
     let is_unknown = error.kind() == ErrorKind::UnknownArgument;
@@ -162,7 +160,7 @@ fn elsewhere(error: &clap::Error) -> Option<&'static str> {
         .map(|(_, what)| *what)
 }
 
-/// What was probably meant.
+/// Returns the flag or value that the user probably meant.
 fn meant(error: &clap::Error) -> Option<String> {
     let format = error
         .source()
@@ -182,7 +180,8 @@ fn meant(error: &clap::Error) -> Option<String> {
     }
 }
 
-/// `--selector` of `--selector <LABELS>`, `NAME` of `[NAME]` and of `<NAME>...`.
+/// Strips clap's notation: `--selector <LABELS>` becomes `--selector`; `[NAME]` and `<NAME>...`
+/// become `NAME`.
 fn bare(argument: &str) -> &str {
     if argument.starts_with('-') {
         argument.split([' ', '=', '[']).next().unwrap_or_default()

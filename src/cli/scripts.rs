@@ -1,4 +1,5 @@
-//! The shells' own scripts, for typing `kubectl-zk` instead of `kubectl zk`: clap's, for the whole command line.
+//! Generates clap's shell completion scripts, for users who type `kubectl-zk` instead of
+//! `kubectl zk`.
 
 use clap::CommandFactory as _;
 use clap_complete::Shell;
@@ -12,7 +13,7 @@ use crate::verbs::completion;
 use crate::verbs::completion::CompletionArgs;
 use crate::verbs::completion::What;
 
-/// Runs `completion`: what is to be printed is known here, what is to be put up is not.
+/// Runs `completion`: prints a script, or delegates installing and uninstalling to the verb.
 pub(crate) fn run(ui: &Ui, args: CompletionArgs) -> Result<Exit, Error> {
     let shell = match args.what {
         What::Install(place) => return completion::install(ui, place),
@@ -31,7 +32,7 @@ fn script(shell: Shell) -> String {
     let mut program = with_help_flags(Cli::command());
     clap_complete::generate(shell, &mut program, "kubectl-zk", &mut script);
     let script = String::from_utf8_lossy(&script);
-    // clap_complete 4.6 takes the hyphen of the name for a verb of its own in some places of bash's script, and not in
-    // others, so that it offers nothing after a verb (clap-rs/clap#6421).
+    // clap_complete 4.6 treats the hyphen in the name as a subcommand separator in only some parts
+    // of the bash script, which breaks completion after a verb (clap-rs/clap#6421).
     script.replace("kubectl__subcmd__zk", "kubectl__zk")
 }

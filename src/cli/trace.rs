@@ -1,6 +1,7 @@
-//! `-v`: what is traced, in klog's levels. Knows the crates that trace; must not know what they say.
+//! Maps the klog levels of `-v` to tracing filters.
 
-/// What is traced at one of klog's levels: from 6 on requests. An object's text never is: it may be a Secret's.
+/// Returns the tracing filter for a klog level. Requests are logged from level 6. Bodies are never
+/// logged, because they may contain a Secret.
 pub fn traced(level: u8) -> Option<&'static str> {
     match level {
         0..6 => None,
@@ -9,7 +10,7 @@ pub fn traced(level: u8) -> Option<&'static str> {
     }
 }
 
-/// Traces to stderr from here on.
+/// Installs a subscriber that logs to stderr.
 pub(crate) fn trace(level: u8, color: bool) {
     let Some(filter) = traced(level) else {
         return;
@@ -19,6 +20,6 @@ pub(crate) fn trace(level: u8, color: bool) {
         .with_writer(std::io::stderr)
         .with_ansi(color)
         .finish();
-    // It can only fail because there is one already.
+    // This fails only if a subscriber is already installed.
     let _ = tracing::subscriber::set_global_default(subscriber);
 }

@@ -1,11 +1,12 @@
-//! Floor 2: the API server and the pods behind it.
+//! Access to the API server and the pods behind it.
 //!
-//! The only module that names `kube` and opens connections. It knows how to reach a cluster as kubectl does (flags,
-//! kubeconfig, credentials, proxies), how to look at ensembles, and how to make and remove their objects. It must not know
-//! what an ensemble needs next, and it prints nothing.
+//! This is the only module that uses `kube` and opens connections. It connects as kubectl does
+//! (flags, kubeconfig, credentials, proxies), observes ensembles, and creates and deletes their
+//! objects. It does no planning and prints nothing.
 //!
-//! Six rooms, each of which uses only those before it: `fault` (what can go wrong), `access` (the way to the API server),
-//! `bucket` (the way to S3), `server` (the way to a ZooKeeper server), `observe` (looking), `change` (doing).
+//! Each submodule uses only those listed before it: `fault` (errors), `access` (the API client),
+//! `bucket` (S3), `server` (connections to ZooKeeper servers), `observe` (reads), `change`
+//! (writes).
 
 pub mod access;
 pub(crate) mod bucket;
@@ -42,7 +43,7 @@ use serde_json::Value;
 use crate::cluster::server::asking::Asking;
 use crate::cluster::server::multiplexing::Multiplexing;
 
-/// A kind of object that lives in a namespace and is known at compile time.
+/// A statically typed, namespaced Kubernetes resource.
 pub(crate) trait Object:
     Resource<DynamicType = (), Scope = NamespaceResourceScope>
     + Serialize
@@ -64,26 +65,26 @@ impl<K> Object for K where
 /// A cluster, and the namespace to work in.
 #[derive(Clone)]
 pub struct Cluster {
-    /// The API server.
+    /// The API client.
     pub client: Client,
     /// The namespace.
     pub namespace: String,
-    /// The kubeconfig's context; empty where none was used.
+    /// The kubeconfig context; empty if none was used.
     pub context: String,
     /// The API server's warnings.
     pub warnings: Warnings,
-    /// How long its servers may take.
+    /// The timeout for responses from ZooKeeper servers.
     pub patience: Patience,
-    /// The port of the AdminServers, if the user names it (`--admin-port`).
+    /// The AdminServer port given with `--admin-port`.
     admin_port: Option<u16>,
     dialer: Dialer,
 }
 
-/// Makes the seam for a namespace: port-forwards in production, servers in memory in tests.
+/// Creates the `Dial` for a namespace: port-forwards in production, in-memory servers in tests.
 pub(crate) type Dialer = Arc<dyn Fn(&str) -> Arc<dyn Dial> + Send + Sync>;
 
 impl Cluster {
-    /// The cluster at the end of this connection.
+    /// Creates a handle that reaches servers through port-forwards.
     pub fn new(connected: Connected) -> Self {
         let (client, multiplexing) = (connected.client.clone(), Multiplexing::default());
         let forward = move |namespace: &str| -> Arc<dyn Dial> {
@@ -96,7 +97,7 @@ impl Cluster {
         Self::with_dialer(connected, Arc::new(forward))
     }
 
-    /// The same, with another way to the servers.
+    /// Creates a handle that reaches servers through `dialer`.
     pub fn with_dialer(connected: Connected, dialer: Dialer) -> Self {
         Self {
             client: connected.client,
@@ -109,44 +110,39 @@ impl Cluster {
         }
     }
 
-    /// The same, with as much patience with its servers.
     #[must_use]
     pub(crate) fn with_patience(self, patience: Patience) -> Self {
         Self { patience, ..self }
     }
 
-    /// The same, with the AdminServers at this port, if one is given.
     #[must_use]
     pub(crate) fn with_admin_port(self, admin_port: Option<u16>) -> Self {
         Self { admin_port, ..self }
     }
 
-    /// What the API server says of its version.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns the API server's `/version` document.
     pub async fn version(&self) -> Result<Value, Fault> {
         let request = Request::get("/version").body(Vec::new());
         let request = request.map_err(|error| Fault::Answer(error.to_string()))?;
         Ok(self.client.request(request).await?)
     }
 
-    /// The way to the servers of a namespace.
+    /// Returns the dialer for the pods of a namespace.
     pub fn dial(&self, namespace: &str) -> Arc<dyn Dial> {
         (self.dialer)(namespace)
     }
 
-    /// How long a server may take to answer a question.
+    /// Returns the timeout for a query to a ZooKeeper server.
     pub fn deadline(&self) -> Duration {
         self.patience.of(Asking::default().deadline)
     }
 
-    /// What time it is, in seconds since 1970.
+    /// Returns the current Unix time in seconds.
     pub fn now(&self) -> i64 {
         crate::cluster::observe::assemble::now()
     }
 
-    /// The objects of a kind in the namespace.
+    /// Returns the API for a resource in the current namespace.
     pub(crate) fn api<K: Object>(&self) -> Api<K> {
         Api::namespaced(self.client.clone(), &self.namespace)
     }

@@ -1,11 +1,11 @@
-//! What ends a wait from outside: its deadline, or a signal. Must not know what is waited for.
+//! Cancellation of a wait by its deadline or by a signal.
 
 use std::time::Duration;
 
 #[cfg(unix)]
 use futures::FutureExt as _;
 
-/// Why the loop ended before it was done.
+/// The reason why a wait was cancelled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Ended {
     /// The deadline passed.
@@ -14,12 +14,12 @@ pub enum Ended {
     /// Ctrl-C.
     #[error("interrupted")]
     Interrupted,
-    /// TERM.
+    /// SIGTERM.
     #[error("terminated")]
     Terminated,
 }
 
-/// Waits for a signal that wants us to end.
+/// Waits for SIGINT or SIGTERM.
 #[cfg(unix)]
 pub async fn signal() -> Ended {
     let Some([mut interrupt, mut terminate]) = listeners() else {
@@ -32,12 +32,12 @@ pub async fn signal() -> Ended {
         _ = interrupt.recv() => Ended::Interrupted,
         _ = terminate.recv() => Ended::Terminated,
     };
-    // It is heard now.
+    // Consume the signal, so that the next wait does not see it again.
     missed();
     ended
 }
 
-/// Waits for a signal that wants us to end.
+/// Waits for Ctrl-C.
 #[cfg(not(unix))]
 pub async fn signal() -> Ended {
     drop(tokio::signal::ctrl_c().await);
@@ -52,7 +52,8 @@ fn listeners() -> Option<[tokio::signal::unix::Signal; 2]> {
     Some([interrupt.ok()?, terminate.ok()?])
 }
 
-/// A signal that came between two waits. After the first wait, it no longer ends the process by itself.
+/// Takes a signal that arrived between two waits. After the first wait, signals no longer terminate
+/// the process by default.
 #[cfg(unix)]
 fn missed() -> Option<Ended> {
     static KEPT: std::sync::Mutex<Option<[tokio::signal::unix::Signal; 2]>> =

@@ -1,4 +1,4 @@
-//! The pace and the deadline, by a clock that stands still.
+//! Tests of the polling interval and the deadline, with a paused clock.
 
 use super::*;
 
@@ -13,7 +13,7 @@ async fn looks_until_it_is_done() {
     assert_eq!((done, looks.get()), (Ok(7), 4));
 }
 
-/// When each of so many looks is, in milliseconds, where every one of `changes` sees something new.
+/// Returns the times of `count` polls in milliseconds. The polls in `changes` see a new state.
 async fn looks(count: usize, changes: &[usize]) -> Vec<u128> {
     let (pace, began) = (Pace::default(), Instant::now());
     let (looks, seen) = (RefCell::new(Vec::new()), Cell::new(0));
@@ -38,7 +38,7 @@ async fn it_looks_less_often_until_something_changes() {
     assert_eq!(changed[19] - changed[18], 150);
 }
 
-/// How long each of so many waits is, in milliseconds, where the pace is told something before it.
+/// Returns the lengths of `count` waits in milliseconds, calling `tell` before each.
 async fn waits(count: usize, tell: impl Fn(&Pace, usize)) -> Vec<u128> {
     let (pace, mut waits) = (
         Pace::told_by(futures::stream::pending().boxed()),
@@ -80,7 +80,8 @@ async fn what_is_expected_is_looked_for_often_but_not_for_ever() {
     assert_eq!(waits[40..], [250, 500, 1000, 1000]);
 }
 
-/// When each look is, in milliseconds, where news come at these times, and then end if `ends`.
+/// Returns the poll times in milliseconds, with notifications at `times`. With `ends`, the stream
+/// then ends.
 async fn told(count: usize, times: &'static [u64], ends: bool) -> Vec<u128> {
     let began = Instant::now();
     let tell = move |at: &u64| tokio::time::sleep_until(began + Duration::from_millis(*at));

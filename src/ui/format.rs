@@ -1,6 +1,6 @@
-//! The formats of `-o`, as kubectl names them. Knows their names; must not know how they look.
+//! Parses the output formats of `-o`, using kubectl's names.
 //!
-//! Go templates are left out: they need Go.
+//! Go templates are not supported, since they require Go.
 
 pub mod age;
 pub(crate) mod custom_columns;
@@ -27,17 +27,17 @@ use crate::ui::format::jsonpath::JsonPathError;
 use crate::ui::format::jsonpath::Template;
 use crate::ui::format::nearest::nearest;
 
-/// All of them.
+/// The names of all supported formats.
 const ALLOWED: &str =
     "custom-columns,custom-columns-file,json,jsonpath,jsonpath-file,name,table,wide,yaml";
 
-/// What `-o` asks for.
+/// An output format.
 #[derive(Clone, Debug, Default)]
 pub enum Format {
-    /// For people: nothing, or `table`.
+    /// `table`, the human-readable default.
     #[default]
     Table,
-    /// For people with room: `wide`.
+    /// `wide`, a table with more columns.
     Wide,
     /// `json`.
     Json,
@@ -47,45 +47,46 @@ pub enum Format {
     Name,
     /// `jsonpath=TEMPLATE`, or `jsonpath-file=FILE` with the template in it.
     JsonPath(Template),
-    /// `custom-columns=HEAD:PATH,…`, or `custom-columns-file=FILE` with a line of heads and a line of paths.
+    /// `custom-columns=HEADER:PATH,…`, or `custom-columns-file=FILE` with a line of headers and a
+    /// line of paths.
     CustomColumns(CustomColumns),
 }
 
-/// Why a text is no format. The texts are kubectl's.
+/// An invalid output format. The messages match kubectl's.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FormatError {
-    /// Not one of ours.
+    /// An unsupported format.
     #[error(
         "unable to match a printer suitable for the output format {format:?}, \
          allowed formats are: {allowed}"
     )]
     NoPrinter {
-        /// What was asked for.
+        /// The requested format.
         format: String,
-        /// What may be.
+        /// The supported formats.
         allowed: &'static str,
     },
-    /// `jsonpath` alone.
+    /// `jsonpath` without a template.
     #[error("template format specified but no template given")]
     NoTemplate,
     /// A file that cannot be read.
     #[error("error reading {0}, {1}")]
     File(String, String),
-    /// A template that makes no sense.
+    /// An invalid template.
     #[error(transparent)]
     JsonPath(#[from] JsonPathError),
-    /// Columns that make no sense.
+    /// Invalid custom columns.
     #[error(transparent)]
     Columns(#[from] ColumnsError),
 }
 
 impl Format {
-    /// Whether it is for people, so that there may be more words around it.
+    /// Whether the output is meant for people, and so may include additional text.
     pub(crate) fn is_for_people(&self) -> bool {
         matches!(self, Self::Table | Self::Wide)
     }
 
-    /// Why this format does not fit what is shown: these formats do.
+    /// Returns the error for using this format where only `allowed` are supported.
     pub(crate) fn unfit(&self, allowed: &'static str) -> FormatError {
         let format = match self {
             Self::Table => "table",

@@ -1,7 +1,8 @@
-//! The terminal: the only module that prints. Data goes to stdout, everything else to stderr. Knows streams, colours and
-//! shapes of text; must not know clusters, commands or what the data means.
+//! Terminal output. This is the only module that prints: data goes to stdout, and everything else
+//! to stderr.
 //!
-//! Reading order: `terminal` ([`Ui`]), `format` (those of `-o`, and `format::render`), `terminal::progress`; `terminal::escape` guards them all.
+//! Start with `terminal` ([`Ui`]), then `format` (the `-o` formats and `format::render`) and
+//! `terminal::progress`. All of them sanitise text with `terminal::escape`.
 
 pub mod format;
 pub mod terminal;

@@ -1,4 +1,4 @@
-//! [`Ui`]: what is printed on which stream. Knows the user's options; must not know shapes of data.
+//! [`Ui`] writes data, messages and prompts to the appropriate streams.
 
 pub(crate) mod capture;
 pub(crate) mod color;
@@ -23,18 +23,18 @@ use crate::ui::terminal::console::Console;
 use crate::ui::terminal::console::Stream;
 use crate::ui::terminal::screen::Screen;
 
-/// What the user wants of the terminal.
+/// The user's terminal options.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct UiOptions {
     /// `--color`.
     pub color: ColorChoice,
     /// `--quiet`: no status and no progress. Warnings, hints, errors and prompts stay.
     pub quiet: bool,
-    /// `--yes`: every question is answered.
+    /// `--yes`: confirms every prompt.
     pub yes: bool,
 }
 
-/// The terminal. Every method takes it shared: a `Progress` may live beside it.
+/// The terminal. All methods take `&self`, so that it can be used while a `Progress` borrows it.
 #[derive(Debug)]
 pub struct Ui {
     pub(crate) options: UiOptions,
@@ -45,37 +45,37 @@ pub struct Ui {
 /// Why stdout could not be written.
 #[derive(Debug, thiserror::Error)]
 pub enum UiError {
-    /// The reader went away, as in `… | head`: the end, but no failure.
+    /// The reader closed the pipe, as in `… | head`. The command ends without failing.
     #[error("the reader of the output went away")]
     BrokenPipe,
-    /// Anything else: a full disk.
+    /// Any other error, such as a full disk.
     #[error("cannot write the output: {0}")]
     Write(#[source] io::Error),
 }
 
-/// Why a question has no answer.
+/// A failure to prompt the user.
 #[derive(Debug, thiserror::Error)]
 pub enum PromptError {
     /// There is no terminal to ask on.
     #[error("cannot ask for confirmation without a terminal; pass --yes to go ahead")]
     NotATerminal,
-    /// stdin is broken.
+    /// Reading stdin failed.
     #[error("cannot read the answer: {0}")]
     Read(#[source] io::Error),
 }
 
 impl Ui {
-    /// The process's own streams.
+    /// Uses the process's standard streams.
     pub fn new(options: UiOptions) -> Self {
         Self::with(options, Environment::of_process(), Console::process())
     }
 
-    /// Streams in memory, for tests: no terminal, no options.
+    /// Uses in-memory streams and default options, for tests.
     pub fn capture() -> (Self, Capture) {
         Self::capture_with(UiOptions::default())
     }
 
-    /// Streams in memory, with options.
+    /// Uses in-memory streams and the given options.
     pub fn capture_with(options: UiOptions) -> (Self, Capture) {
         let capture = Capture::default();
         let console = Console::Memory(capture.clone());
@@ -99,7 +99,8 @@ impl Ui {
         self.write(text.as_bytes())
     }
 
-    /// Writes what a server said to stdout: verbatim, but on a terminal control characters are shown, not sent.
+    /// Writes a server's response to stdout verbatim, except that control characters are escaped on
+    /// a terminal.
     pub fn bytes(&self, bytes: &[u8]) -> Result<(), UiError> {
         if self.stdout_is_terminal() {
             self.data(&escape::text(&String::from_utf8_lossy(bytes)))
@@ -108,7 +109,8 @@ impl Ui {
         }
     }
 
-    /// Writes a line to stdout, after words that say whose it is, in the colour of that number. Control characters are shown.
+    /// Writes an escaped line to stdout after the prefix `whose`. `number` selects the prefix's
+    /// colour.
     pub(crate) fn line_of(&self, number: usize, whose: &str, text: &str) -> Result<(), UiError> {
         let whose = voice::whose(number, whose, self.stdout_color());
         self.data(&format!("{whose}{}\n", escape::text(text)))
@@ -126,7 +128,7 @@ impl Ui {
             })
     }
 
-    /// Says on stderr what is going on; nothing when quiet.
+    /// Prints a status message to stderr, unless `--quiet` is set.
     pub fn status(&self, text: &str) {
         if !self.options.quiet {
             self.say("", text);
@@ -138,12 +140,12 @@ impl Ui {
         self.say("Warning:", text);
     }
 
-    /// Says on stderr what to type next: `hint: …`.
+    /// Prints a suggested next step to stderr: `hint: …`.
     pub fn hint(&self, text: &str) {
         self.say("hint:", text);
     }
 
-    /// Shows an error with its causes in kubectl's voice, then its hints.
+    /// Prints an error and its causes in kubectl's style, followed by the hints.
     pub fn error(&self, error: &dyn Error, hints: &[String]) {
         let chain = voice::chain(error);
         let own = voice::is_kubectls_own(&chain);
@@ -153,9 +155,9 @@ impl Ui {
         }
     }
 
-    /// Asks on stderr and reads the answer from stdin; only `y` and `yes` mean yes.
+    /// Prompts on stderr and reads the answer from stdin; only `y` and `yes` confirm.
     ///
-    /// It blocks: ask before anything listens to signals.
+    /// This blocks, so call it before installing signal handlers.
     pub fn confirm(&self, question: &str) -> Result<bool, PromptError> {
         if self.options.yes {
             return Ok(true);
@@ -166,7 +168,7 @@ impl Ui {
         Ok(matches!(answer.to_lowercase().as_str(), "y" | "yes"))
     }
 
-    /// The same for any answer; none without a terminal, or with `--yes`.
+    /// Prompts for a line of text. Returns `None` without a terminal, or with `--yes`.
     pub(crate) fn ask(&self, question: &str) -> Result<Option<String>, PromptError> {
         let prompt = format!("{} ", self.fitted("", question).trim_end());
         let mut screen = self.screen();
@@ -182,12 +184,10 @@ impl Ui {
         Ok(Some(answer.trim().to_owned()))
     }
 
-    /// Whether a person reads stdout.
     pub(crate) fn stdout_is_terminal(&self) -> bool {
         self.screen().console.is_terminal(Stream::Out)
     }
 
-    /// Whether a person reads stderr.
     pub(crate) fn stderr_is_terminal(&self) -> bool {
         self.screen().console.is_terminal(Stream::Err)
     }
@@ -198,12 +198,12 @@ impl Ui {
             .allows(self.options.color, self.stdout_is_terminal())
     }
 
-    /// The terminal's width in columns; 80 where there is none.
+    /// The terminal width in columns, or 80 without a terminal.
     pub fn width(&self) -> usize {
         self.screen().console.width()
     }
 
-    /// What is written on stdout.
+    /// Returns the table style for stdout.
     pub(crate) fn paper(&self) -> Paper {
         let width = self.stdout_is_terminal().then(|| self.width());
         Paper {
@@ -223,12 +223,12 @@ impl Ui {
         self.stderr_is_terminal() && !self.environment.dumb
     }
 
-    /// Draws a live block in the place of the one before it.
+    /// Replaces the progress block.
     pub(crate) fn redraw(&self, lines: &[String]) {
         self.screen().draw(lines);
     }
 
-    /// Leaves a live block where it stands.
+    /// Leaves the progress block on screen permanently.
     pub(crate) fn settle(&self) {
         self.screen().settle();
     }
@@ -245,7 +245,7 @@ impl Ui {
         screen.console.write_err(&line);
     }
 
-    /// Escaped, each line ended, and on a terminal none too long.
+    /// Escapes a message, ends each line with a newline, and wraps it on a terminal.
     fn fitted(&self, label: &str, text: &str) -> String {
         let width = self.stderr_is_terminal().then(|| self.width());
         let labels = std::iter::once(label).chain(std::iter::repeat(""));

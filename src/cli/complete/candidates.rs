@@ -1,5 +1,5 @@
-//! What the kubeconfig and the cluster have of a thing that is being typed. Whatever fails, fails silently: there is
-//! nothing to offer then. Knows the rules of nothing; changes nothing.
+//! Looks up completion candidates in the kubeconfig and the cluster. A failed lookup silently
+//! yields no candidates.
 
 use std::time::Duration;
 
@@ -17,20 +17,18 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::Member;
 use crate::error::Error;
 
-/// How long ensembles of other tools are looked for: those of the plugin do not wait longer for them.
+/// The timeout for finding third-party ensembles, so that they do not hold up the managed ones.
 const SOON: Duration = Duration::from_millis(500);
 
-/// Something that may be typed.
+/// A completion candidate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Candidate {
-    /// The word.
     pub(crate) value: String,
-    /// What it means, in a few words; may be empty.
+    /// A short description; may be empty.
     pub(crate) meaning: String,
 }
 
 impl Candidate {
-    /// A word and its meaning.
     pub(crate) fn new(value: impl Into<String>, meaning: impl Into<String>) -> Self {
         Self {
             value: value.into(),
@@ -39,18 +37,16 @@ impl Candidate {
     }
 }
 
-/// Of what there may be candidates.
+/// The kind of name to complete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Wanted {
     /// Ensembles of the namespace.
     Ensembles,
-    /// The same, and those that other tools made.
+    /// Ensembles of the namespace, including third-party ones.
     AnyEnsembles,
-    /// Servers of the ensemble that was named, by id.
+    /// Server ids of the ensemble named on the command line.
     Servers,
-    /// Namespaces.
     Namespaces,
-    /// Storage classes.
     StorageClasses,
     /// The kubeconfig's contexts.
     Contexts,
@@ -60,7 +56,7 @@ pub(crate) enum Wanted {
     Users,
 }
 
-/// The candidates, by name; none where they cannot be had.
+/// Returns the candidates of a kind, or none if the lookup fails.
 pub(crate) async fn of(
     wanted: Wanted,
     name: Option<EnsembleName>,
@@ -76,7 +72,6 @@ pub(crate) async fn of(
     }
 }
 
-/// What the kubeconfig names.
 fn configured(wanted: Wanted, connection: &Connection) -> Vec<Candidate> {
     let loaded = kubeconfig::load(connection, &Env::from_process());
     let Ok(Some(kubeconfig)) = loaded else {
@@ -102,7 +97,6 @@ fn configured(wanted: Wanted, connection: &Connection) -> Vec<Candidate> {
     }
 }
 
-/// What the cluster has.
 async fn there(
     wanted: Wanted,
     name: Option<EnsembleName>,
@@ -138,7 +132,7 @@ async fn any_ensembles(cluster: &Cluster) -> Result<Vec<Candidate>, Error> {
     Ok(all)
 }
 
-/// An ensemble, and how many of its pods are ready: whether a server has none is not asked.
+/// Describes an ensemble by its ready pods. Servers without a pod are not counted.
 fn ensemble(seen: &Observed) -> Candidate {
     let pods = seen.members.values().filter(|member| member.pod.is_some());
     let ready = seen.members.values().filter(|member| is_ready(member));

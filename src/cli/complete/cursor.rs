@@ -1,6 +1,6 @@
-//! What is at the cursor of a command line that is being typed: which verb, which flag, which value.
+//! Determines whether the cursor of a partial command line is at a verb, a flag or a value.
 //!
-//! Knows how clap's arguments are laid out; must not know any verb by name, nor what values there are. Pure.
+//! Works on clap's argument definitions alone, without special cases for any verb.
 
 use clap::Arg;
 use clap::ArgAction;
@@ -8,11 +8,10 @@ use clap::Command;
 
 /// The command line up to the cursor.
 pub(crate) struct Typed<'a> {
-    /// The verb's command; the whole program's before one is typed.
+    /// The verb's command, or the root command if no verb has been typed.
     pub(crate) command: &'a Command,
-    /// What is being typed now.
     pub(crate) at: At<'a>,
-    /// The arguments that were given before, each with its value; a switch with an empty one.
+    /// The preceding arguments with their values. A bare boolean flag has an empty value.
     pub(crate) given: Vec<(&'a Arg, String)>,
 }
 
@@ -25,28 +24,27 @@ impl Typed<'_> {
     }
 }
 
-/// What is being typed.
+/// The kind of word at the cursor.
 #[derive(Debug)]
 pub(crate) enum At<'a> {
-    /// A verb.
     Verb,
-    /// A flag.
     Flag,
     /// A value of this argument.
     Value {
         /// The flag, or the positional argument.
         arg: &'a Arg,
-        /// What of the word belongs to the value already.
+        /// The part of the value typed so far.
         typed: String,
-        /// What a candidate begins with besides the value: `-o` of `-ojson`. Nothing after `=`: the shells' scripts of
-        /// kubectl (cobra) put that part there themselves.
+        /// Text to prepend to each candidate, such as the `-o` of `-ojson`. Empty after `=`,
+        /// because kubectl's (cobra's) shell scripts add that part themselves.
         prefix: String,
     },
-    /// Something of which nothing is known.
+    /// A word that belongs to no argument.
     Unknown,
 }
 
-/// Reads the words behind the program's name, of which the last stands at the cursor. The command is a built one.
+/// Parses the words after the program name; the last one is at the cursor. `root` must have been
+/// built.
 pub(crate) fn read<'a>(root: &'a Command, words: &[String]) -> Typed<'a> {
     let (last, before) = match words.split_last() {
         Some((last, before)) => (last.as_str(), before),
@@ -61,10 +59,10 @@ pub(crate) fn read<'a>(root: &'a Command, words: &[String]) -> Typed<'a> {
     Typed { command, at, given }
 }
 
-/// Where a reader is.
+/// The parser state between two words.
 struct Walk<'a> {
     command: &'a Command,
-    /// The flag whose values come next, and how many of them there were.
+    /// The flag that expects values, and the number it has received.
     pending: Option<(&'a Arg, usize)>,
     positionals: usize,
     only_values: bool,
@@ -92,14 +90,15 @@ impl<'a> Walk<'a> {
         } else if self.is_flag(word) {
             self.pass_flag(word);
         } else if self.command.has_subcommands() {
-            // `help VERB` is about the verb.
+            // Unknown words are skipped, so `help VERB` selects the verb.
             self.command = self.command.find_subcommand(word).unwrap_or(self.command);
         } else {
             self.pass_positional(word);
         }
     }
 
-    /// The flag of which a word is a value. A flag that may have more values has no more when another flag comes.
+    /// Returns the pending flag if `word` is one of its values. Another flag ends its optional
+    /// values.
     fn expected(&mut self, word: &str) -> Option<(&'a Arg, usize)> {
         let (arg, had) = self.pending.take()?;
         let enough = values(arg).0 <= had;
@@ -128,7 +127,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// What the word at the cursor is.
+    /// Classifies the word at the cursor.
     fn at(&mut self, word: &str) -> At<'a> {
         if let Some((arg, _)) = self.expected(word) {
             return value(arg, word, "");
@@ -156,7 +155,8 @@ impl<'a> Walk<'a> {
         self.command.get_positionals().nth(self.positionals)
     }
 
-    /// The flag of a word, and what follows it in the same word: what a candidate must begin with, and the value so far.
+    /// Returns the flag in `word` and, if a value is attached, the candidate prefix and the value
+    /// so far.
     fn flag<'w>(&self, word: &'w str) -> Option<(&'a Arg, Option<(&'w str, &'w str)>)> {
         if let Some(long) = word.strip_prefix("--") {
             let (name, typed) = match long.split_once('=') {
@@ -170,7 +170,8 @@ impl<'a> Walk<'a> {
         self.short(word)
     }
 
-    /// As [`Walk::flag`], of `-n`, `-nNAME`, `-n=NAME` and `-qn NAME`: the first that takes a value, else the last.
+    /// Parses `-n`, `-nNAME`, `-n=NAME` or `-qn NAME`. Returns the first flag that takes a value,
+    /// or else the last flag.
     fn short<'w>(&self, word: &'w str) -> Option<(&'a Arg, Option<(&'w str, &'w str)>)> {
         let mut found = None;
         for (at, letter) in word.char_indices().skip(1) {
@@ -198,17 +199,16 @@ fn value<'a>(arg: &'a Arg, typed: &str, prefix: &str) -> At<'a> {
     }
 }
 
-/// Whether a flag has values at all.
 fn takes_value(arg: &Arg) -> bool {
     0 < values(arg).1
 }
 
-/// Whether a flag's value stands in the next word: not that of `--dry-run`, which has one behind `=` alone.
+/// Whether the flag takes its value from the next word. `--dry-run`, for example, requires `=`.
 fn takes_next_word(arg: &Arg) -> bool {
     0 < values(arg).0 && !arg.is_require_equals_set()
 }
 
-/// How many values an argument has each time it is given, at least and at most.
+/// Returns the minimum and maximum number of values per occurrence.
 fn values(arg: &Arg) -> (usize, usize) {
     let many = matches!(arg.get_action(), ArgAction::Append) && arg.is_positional();
     match arg.get_num_args() {

@@ -1,4 +1,4 @@
-//! Which values an argument may have, or where to get them. Knows the arguments of all verbs by name; asks nothing itself.
+//! Maps each argument of each verb to its possible values, or to a source for them.
 
 use clap::Arg;
 use clap::ValueHint;
@@ -11,19 +11,19 @@ use crate::verbs;
 use crate::verbs::ALL;
 use crate::zookeeper::four_letter::word::Word;
 
-/// What is offered for an argument.
+/// The source of an argument's completion candidates.
 pub(crate) enum Offer {
-    /// Files: the shell itself knows them.
+    /// Files, completed by the shell.
     Files,
-    /// Directories, likewise.
+    /// Directories, completed by the shell.
     Directories,
-    /// These.
+    /// A fixed list.
     These(Vec<Candidate>),
-    /// What the kubeconfig or the cluster has of this.
+    /// A lookup in the kubeconfig or the cluster.
     Ask(Wanted),
 }
 
-/// What is offered for an argument of a verb; `again` if it has a value already.
+/// Returns the candidate source for a verb's argument. `again` means that it already has a value.
 pub(crate) fn of(verb: &str, arg: &Arg, again: bool) -> Offer {
     let possible = arg.get_possible_values();
     if !possible.is_empty() {
@@ -58,7 +58,8 @@ pub(crate) fn of(verb: &str, arg: &Arg, again: bool) -> Offer {
     }
 }
 
-/// Verbs that change nothing work with ensembles of other tools, too; but those have no intent that `diff` could compare.
+/// Read-only verbs and `clone` also accept third-party ensembles. `diff` does not, since they have
+/// no desired state to compare.
 fn ensembles(verb: &str) -> Wanted {
     let only_looks = |verb: &Verb| !verb.changes() && verb.name != "diff" || verb.name == "clone";
     if verbs::named(verb).is_some_and(only_looks) {
@@ -94,7 +95,7 @@ fn sizes() -> Vec<Candidate> {
     .collect()
 }
 
-/// The formats of `-o` that a verb has.
+/// The `-o` formats that a verb supports.
 fn formats(verb: &str) -> Vec<Candidate> {
     bare(verbs::named(verb).map_or(&[], |verb| verb.formats))
 }
@@ -114,7 +115,7 @@ mod tests {
 
     use crate::cli::arguments::Cli;
 
-    /// Every format that is offered is one that the verb's help names.
+    /// The verb's help lists every format that is offered.
     #[test]
     fn formats_are_those_of_the_help() {
         for verb in Cli::command().get_subcommands() {

@@ -1,5 +1,6 @@
-//! Looks at one ensemble again and again, for who waits: at its pods when they may have changed, at its other objects and its
-//! servers now and then. What a change is decided from is a whole look; must not know what is decided.
+//! Observes one ensemble repeatedly during a wait. Pods are listed when they may have changed;
+//! other objects and server responses are cached for a while. A decision to act is always based on
+//! a full observation.
 
 mod answers;
 
@@ -21,13 +22,13 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed;
 use crate::ensemble::observed::Probe;
 
-/// How old the lists of the other objects may be.
+/// The maximum age of the cached lists other than pods.
 const LISTS: Duration = Duration::from_secs(8);
 
-/// How old the list of pods may be while a watch tells of no change: a watch may be dead.
+/// The maximum age of the pod list while the watch is quiet, in case the watch is dead.
 const PODS: Duration = Duration::from_secs(2);
 
-/// An ensemble that is looked at again and again.
+/// Observes an ensemble repeatedly, caching results between rounds.
 pub struct Again<'a> {
     cluster: &'a Cluster,
     name: &'a EnsembleName,
@@ -35,17 +36,17 @@ pub struct Again<'a> {
     last: RefCell<Option<Last>>,
 }
 
-/// What was decided, and the look that it was decided from.
+/// A decision and the observation that it is based on.
 pub struct Decided<T> {
-    /// What was seen.
+    /// The observation.
     pub seen: Observed,
-    /// When the look began.
+    /// The time at which the observation began.
     pub looked: Instant,
-    /// What comes next.
+    /// The decision.
     pub next: T,
 }
 
-/// What was seen last.
+/// The lists and responses from earlier rounds.
 struct Last {
     lists: Lists,
     listed: Instant,
@@ -54,7 +55,7 @@ struct Last {
 }
 
 impl<'a> Again<'a> {
-    /// Nothing was seen yet.
+    /// Creates a poller with an empty cache.
     pub fn new(cluster: &'a Cluster, name: &'a EnsembleName, asking: Asking) -> Self {
         Self {
             cluster,
@@ -64,9 +65,12 @@ impl<'a> Again<'a> {
         }
     }
 
-    /// What is decided from a look: a whole one, unless it is to wait for what shows in a pod or a server's answer. What is done
-    /// then makes it old, unless it shows there, too. None if no object speaks of the ensemble. It `is_quiet`
-    /// where a watch has told of no change of a pod since the last look.
+    /// Observes the ensemble and applies `decide`. Returns `None` if the ensemble has no objects.
+    ///
+    /// An incremental observation suffices if the decision `waits` for a change in a pod or a
+    /// server's response. Any other decision is made from a full observation and clears the cache,
+    /// unless its effect also `shows` in pods or responses. `is_quiet` means that a watch has
+    /// reported no pod change since the last observation.
     ///
     /// # Errors
     /// The pods cannot be listed, or the API server fails.
@@ -117,7 +121,8 @@ impl<'a> Again<'a> {
         }
     }
 
-    /// What may have changed, with what is known of the rest; none if that is not enough.
+    /// Refreshes the data that may have changed and takes the rest from the cache. Returns `None`
+    /// if a full observation is needed.
     async fn light(&self, is_quiet: bool) -> Result<Option<Observed>, Fault> {
         let Some(mut last) = self.last.take().filter(|it| it.listed.elapsed() < LISTS) else {
             return Ok(None);
@@ -134,8 +139,9 @@ impl<'a> Again<'a> {
         Ok(self.joined(lists, &probes).await)
     }
 
-    /// Asks those that are due, and the others only if one of these plays another part than before. A server that is being stopped
-    /// will not serve again, and is slow to say so. False where the last one has begun to serve: a whole look is due then.
+    /// Probes the servers that are due, and the others only if one of those changed its role or
+    /// member list. Terminating servers are skipped: they will not serve again and respond slowly.
+    /// Returns false when the last server has started serving, which calls for a full observation.
     async fn ask(&self, pods: &[Kept<Pod>], answers: &mut Answers) -> bool {
         answers.keep(&pods.iter().map(facts).collect::<Vec<_>>());
         let (now, before) = (Instant::now(), answers.clone());

@@ -1,4 +1,5 @@
-//! From Kubernetes' lists and the servers' answers to one ensemble. Pure, but for the clock.
+//! Assembles the observation of one ensemble from object lists and probe results. Pure, except for
+//! reading the clock.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -30,7 +31,8 @@ use crate::manifest::addresses;
 use crate::manifest::backup_job;
 use crate::manifest::config_map;
 
-/// The ensembles that the lists speak of: by the instance label, or made by hand, by the prefix of their peer Services.
+/// Returns the namespace and name of each ensemble in the lists. The name is the instance label or,
+/// for a manually created ensemble, the prefix of its peer Services.
 pub(crate) fn names(listed: &Lists) -> BTreeSet<(String, String)> {
     let sets = listed.stateful_sets.iter().map(|set| &set.about);
     let pods = listed.pods.iter().map(|pod| &pod.about);
@@ -43,7 +45,7 @@ pub(crate) fn names(listed: &Lists) -> BTreeSet<(String, String)> {
     known.chain(by_hand::names(listed)).collect()
 }
 
-/// One ensemble's part of the lists.
+/// Builds the observation of one ensemble.
 pub(crate) fn join_one(
     listed: &Lists,
     namespace: &str,
@@ -126,20 +128,21 @@ pub(crate) fn join_one(
     seen
 }
 
-/// Whether this intent's own update is unfinished.
+/// Whether the intent ConfigMap is marked with an unfinished update.
 pub(crate) fn is_updating(intent: &ConfigMap) -> bool {
     let annotations = intent.metadata.annotations.as_ref();
     annotations.is_some_and(|all| all.contains_key(labels::UPDATING))
 }
 
-/// The change that this intent announces. One that cannot be read is a change all the same.
+/// Returns the announcement on the intent ConfigMap. An unparsable one still counts as a change in
+/// progress.
 pub(crate) fn change(intent: &ConfigMap) -> Option<Change> {
     let annotations = intent.metadata.annotations.as_ref()?;
     let text = annotations.get(labels::CHANGE)?;
     Some(serde_json::from_str(text).unwrap_or_else(|_| Change::unreadable()))
 }
 
-/// The servers that have such an object.
+/// Returns the ids of the servers that have one of these objects.
 fn ids_of<T>(objects: &[Kept<T>], of_it: &dyn Fn(&About) -> bool) -> BTreeSet<ServerId> {
     let ours = objects.iter().filter(|object| of_it(&object.about));
     ours.filter_map(|object| object.about.server).collect()
@@ -153,7 +156,7 @@ fn add_objects(seen: &mut Observed, listed: &Lists, of_it: &dyn Fn(&About) -> bo
         }
     }
     for claim in listed.claims.iter().filter(|claim| of_it(&claim.about)) {
-        // A disk alone makes no server: it may be kept from a deleted ensemble.
+        // A claim alone does not imply a server: it may be retained from a deleted ensemble.
         let member = claim.about.server.and_then(|id| seen.members.get_mut(&id));
         if let Some(member) = member {
             member.claim = Some(claim.fact.facts.clone());
@@ -168,7 +171,7 @@ fn add_objects(seen: &mut Observed, listed: &Lists, of_it: &dyn Fn(&About) -> bo
     }
 }
 
-/// Members by the Services of an ensemble made by hand.
+/// Adds a member for each peer Service of a manually created ensemble.
 fn add_by_hand(seen: &mut Observed, listed: &Lists) {
     let found: Vec<_> = by_hand::services(seen, listed).collect();
     for (id, service) in found {
@@ -196,7 +199,7 @@ fn add_pods(
             continue;
         };
         let facts = &pod.fact.facts;
-        // Such as a copy by `kubectl debug`: a finding names it.
+        // Skip pods such as a `kubectl debug` copy. A finding reports them.
         if seen.is_ours() && !facts.name.starts_with(&format!("{prefix}server-")) {
             continue;
         }
@@ -205,7 +208,7 @@ fn add_pods(
         let rank = |pod: &observed::Pod| (pod.name == own, rank(pod, &prefix));
         let probe = probes.get(&facts.uid);
         let member = member(seen, id);
-        // A second pod with the same id is an old one being deleted, or a mistake: the live one counts.
+        // A second pod with the same id is either terminating or a mistake. Prefer the live one.
         if member
             .pod
             .as_ref()
@@ -217,8 +220,8 @@ fn add_pods(
     }
 }
 
-/// Of two pods of one id, how much the one is the server: the greater, the more. Where a Service made by hand finds pods
-/// of two ensembles, the name is the best guess (and a finding says so).
+/// Ranks pods with the same id; the highest is taken as the server. If a manually created Service
+/// selects pods of two ensembles, the name is the best guess, and a finding reports it.
 fn rank(pod: &observed::Pod, prefix: &str) -> [bool; 5] {
     let named = pod.name.starts_with(prefix);
     [
@@ -230,7 +233,7 @@ fn rank(pod: &observed::Pod, prefix: &str) -> [bool; 5] {
     ]
 }
 
-/// Members that only the servers' own list names.
+/// Adds the servers that appear only in the committed member list.
 fn add_listed(seen: &mut Observed) {
     let listed: Vec<ServerId> = seen
         .committed()
@@ -252,7 +255,7 @@ fn note_age(seen: &mut Observed, about: &About) {
     };
 }
 
-/// The intent of a ConfigMap.
+/// Parses the desired state from the intent ConfigMap.
 pub(crate) fn intent(map: Option<&ConfigMap>) -> Intent {
     let Some(map) = map else {
         return Intent::Absent;
@@ -270,7 +273,7 @@ pub(crate) fn intent(map: Option<&ConfigMap>) -> Intent {
     }
 }
 
-/// Seconds since 1970.
+/// Returns the current Unix time in seconds.
 pub(crate) fn now() -> i64 {
     let since = SystemTime::now()
         .duration_since(SystemTime::UNIX_EPOCH)

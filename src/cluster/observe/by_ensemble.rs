@@ -1,4 +1,5 @@
-//! The lists, dealt out to the ensembles they speak of: joining one then need not look at the objects of all. Pure.
+//! Partitions the object lists by ensemble, so that assembling one ensemble does not scan the
+//! objects of all.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -7,20 +8,20 @@ use crate::cluster::observe::by_hand;
 use crate::cluster::observe::kept::About;
 use crate::cluster::observe::lists::Lists;
 
-/// The objects of every ensemble.
+/// The object lists, partitioned by ensemble.
 pub(crate) struct Parts {
-    /// By namespace and instance label; without that label, under an empty one.
+    /// Keyed by namespace and instance label. A missing label is the empty string.
     labelled: BTreeMap<(String, String), Lists>,
-    /// All objects of namespaces with an ensemble made by hand: no label distinguishes its objects from others.
+    /// All objects of each namespace with a manually created ensemble, whose objects have no
+    /// distinguishing label.
     whole: BTreeMap<String, Lists>,
-    /// Those ensembles.
+    /// The namespaces and names of manually created ensembles.
     by_hand: BTreeSet<(String, String)>,
-    /// What is known of an ensemble without objects.
+    /// The lists for an ensemble without objects.
     nothing: Lists,
 }
 
 impl Parts {
-    /// Deals them out.
     pub(crate) fn of(listed: Lists) -> Self {
         let mut parts = Self {
             labelled: BTreeMap::new(),
@@ -33,7 +34,7 @@ impl Parts {
         parts
     }
 
-    /// All that says something of this ensemble, once.
+    /// Takes the objects relevant to an ensemble. Call it once per ensemble.
     pub(crate) fn take(&mut self, namespace: &str, name: &str) -> Lists {
         let key = (namespace.to_owned(), name.to_owned());
         let part = if self.by_hand.contains(&key) {
@@ -104,7 +105,7 @@ impl Parts {
 }
 
 impl Lists {
-    /// The same without any object: what could be seen, and what not.
+    /// Returns empty lists that preserve which kinds could be listed.
     fn nothing(&self) -> Self {
         Self {
             config_maps: self.config_maps.as_ref().map(|_| Vec::new()),
@@ -152,7 +153,8 @@ mod tests {
         names.map(|it| it.name.as_str()).collect()
     }
 
-    /// To each its own; to one made by hand, all of its namespace: its Services may find any pod there.
+    /// A manually created ensemble gets its whole namespace, since its Services may select any pod
+    /// there.
     #[test]
     fn every_ensemble_has_all_that_speaks_of_it() {
         let pods = vec![
@@ -178,7 +180,7 @@ mod tests {
         );
         let nothing = parts.take("a", "none");
         assert!(names(&nothing).is_empty());
-        // What cannot be seen is not the same as what does not exist.
+        // A forbidden list differs from an empty one.
         assert!(nothing.budgets.is_some() && nothing.config_maps.is_none());
     }
 }

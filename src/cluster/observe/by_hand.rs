@@ -1,5 +1,6 @@
-//! Ensembles made by hand by the convention: recognised by the names of their peer Services, and a server's pod by that
-//! Service's selector, as two ensembles may give their pods the same labels. Pure.
+//! Recognises manually created ensembles that follow the naming convention. The names of the peer
+//! Services identify the ensemble. Their selectors identify the servers' pods, because two
+//! ensembles may use the same pod labels.
 
 use crate::cluster::observe::kept::About;
 use crate::cluster::observe::kept::Kept;
@@ -11,7 +12,7 @@ use crate::ensemble::PeerService;
 use crate::ensemble::ServerId;
 use crate::manifest::services;
 
-/// The namespaces and names of those that the Services speak of.
+/// Returns the namespace and ensemble name of each peer Service without an instance label.
 pub(crate) fn names(listed: &Lists) -> impl Iterator<Item = (String, String)> {
     let services = listed.services.iter();
     let services = services.filter(|service| service.about.instance.is_none());
@@ -49,7 +50,7 @@ pub(crate) fn peer(service: &Kept<Service>, listed: &Lists) -> PeerService {
     }
 }
 
-/// The election Service's port, if the peer Service of the same server has it not.
+/// Returns the election Service's port if the same server's peer Service lacks it.
 fn lacks(peer: &Kept<Service>, listed: &Lists) -> Option<i32> {
     let name = peer.about.name.replace("-peer-", "-election-");
     let mut services = listed.services.iter();
@@ -59,7 +60,8 @@ fn lacks(peer: &Kept<Service>, listed: &Lists) -> Option<i32> {
     (!peer.fact.ports.contains(&wanted)).then_some(wanted)
 }
 
-/// Which of the ensemble's servers a pod is. One with the label of an instance is that instance's.
+/// Returns the id of the server that a pod runs. A pod with an instance label belongs to that
+/// instance and is ignored.
 pub(crate) fn server(seen: &Observed, pod: &Kept<Pod>) -> Option<ServerId> {
     if !is_by_hand_in(&pod.about, &seen.namespace) {
         return None;
@@ -81,7 +83,7 @@ pub(crate) fn server(seen: &Observed, pod: &Kept<Pod>) -> Option<ServerId> {
     found.map(|member| member.id)
 }
 
-/// Whether a pod is one to connect to: it has not ended, and is not about to.
+/// Whether a pod has neither terminated nor been marked for deletion.
 fn lives(pod: &Pod) -> bool {
     !pod.facts.deleting && !pod.facts.has_ended()
 }

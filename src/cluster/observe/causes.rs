@@ -1,5 +1,5 @@
-//! Asks for what is only looked at where something is missing: the events of what does not come up, and nodes that are
-//! silent. Knows where Kubernetes tells a cause; what may not be seen is left out.
+//! Finds out why a server is not up, from events and node conditions. These are fetched only when
+//! something is wrong, and skipped without permission.
 
 mod exceptions;
 mod references;
@@ -31,22 +31,23 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::trouble::transient;
 
-/// What says whether a node comes for a pod: of the cluster autoscaler, and of Karpenter.
+/// The event reasons with which the cluster autoscaler and Karpenter report whether they add a node
+/// for a pod.
 const SCALING: [&str; 3] = ["TriggeredScaleUp", "NotTriggerScaleUp", "Nominated"];
 
-/// For so many seconds nothing is said against a volume that is not there: whoever provides it has just been asked.
+/// The provisioner's grace period, in seconds, before a missing volume is reported.
 const NEW: i64 = 2;
 
-/// Kubernetes' well-known label of a node.
+/// Kubernetes' well-known zone label for nodes.
 const ZONE: &str = "topology.kubernetes.io/zone";
 
 impl Cluster {
-    /// Adds to each server that does not serve what is known of the cause.
+    /// Adds the known causes to each server that is not serving.
     pub(crate) async fn explain(&self, seen: &mut Observed) {
         let namespace = seen.namespace.clone();
         let has_disks = !seen.ensemble().is_none_or(Ensemble::is_ephemeral);
         for member in seen.members.values_mut() {
-            // Also between two starts of its container, the pod has the volume.
+            // The pod keeps its volume between container restarts.
             let runs = |pod: &Pod| pod.phase == "Running" && !pod.deleting;
             if has_disks && member.claim.is_none() && member.pod.as_ref().is_some_and(runs) {
                 member.claim = self
@@ -67,7 +68,8 @@ impl Cluster {
         Box::pin(self.explain_references(seen)).await;
     }
 
-    /// Only the last word of its controller counts, once that has seen the newest template.
+    /// Records why a StatefulSet cannot create its pod. Only the latest event counts, and only once
+    /// the controller has observed the current template.
     async fn explain_workload(&self, namespace: &str, workload: &mut Workload) {
         if workload.revision.is_none() {
             return;
@@ -79,7 +81,7 @@ impl Cluster {
             .and_then(|event| event.message);
     }
 
-    /// Whether its pod is there, without these labels.
+    /// Whether the StatefulSet's pod exists but lacks some of these labels.
     async fn lost_labels(&self, namespace: &str, workload: &Workload, labels: &Labels) -> bool {
         let pods: Api<core::v1::Pod> = Api::namespaced(self.client.clone(), namespace);
         let named = format!("metadata.name={}-0", workload.name);
@@ -95,7 +97,8 @@ impl Cluster {
         found.iter().filter(|it| stays(it)).any(|pod| !has(pod))
     }
 
-    /// A claim that is not found by its labels, if it is not found by its name either.
+    /// Looks up by name a claim that was not found by its labels. Returns a placeholder if it does
+    /// not exist.
     async fn gone_claim(&self, namespace: &str, name: String) -> Option<Claim> {
         let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
         let named = ListParams::default().fields(&format!("metadata.name={name}"));
@@ -103,7 +106,8 @@ impl Cluster {
         found.is_empty().then(|| Claim::gone(name))
     }
 
-    /// The last warning about a pending claim. Any later event shows that a StorageClass which was missing exists by now.
+    /// Records the latest warning about a pending claim. Any later event shows that a missing
+    /// StorageClass has since been created.
     async fn explain_claim(&self, namespace: &str, claim: &mut Claim) {
         if claim.phase != "Pending" {
             return;
@@ -133,7 +137,8 @@ impl Cluster {
         claim.reason = last.and_then(|event| event.message);
     }
 
-    /// The event that says that the StorageClass of a pending claim does not exist. None if it cannot be asked.
+    /// Returns the event message that reports a pending claim's StorageClass as missing. `None` if
+    /// there is none or the lookup fails.
     pub(crate) async fn missing_storage_class(&self, claim: &str) -> Option<String> {
         let found = self.api::<PersistentVolumeClaim>().get(claim).await.ok()?;
         let mut claim = facts::claim(&found);
@@ -141,8 +146,8 @@ impl Cluster {
         claim.reason.filter(|it| transient::is_without_class(it))
     }
 
-    /// What the events add to the status of a container that has not started: the error behind a back-off, a volume that cannot be
-    /// mounted, or a pull in progress.
+    /// Returns an event message that explains why a container has not started: the error behind a
+    /// back-off, a mount failure, or a pull in progress.
     async fn start_event(&self, namespace: &str, pod: &Pod, now: i64) -> Option<String> {
         let about = ("Pod", &*pod.name, &*pod.uid);
         let own = pod.waiting.iter().map(|(_, message)| message);
@@ -163,7 +168,8 @@ impl Cluster {
         last.message.filter(|_| tells)
     }
 
-    /// A pod that only begins is nothing that its node would explain.
+    /// Adds events and node trouble to a member's pod. The node is not checked while the pod is
+    /// still within its normal startup time.
     async fn explain_pod(&self, namespace: &str, member: &mut Member, now: i64) {
         let silent = member.probe.silence().is_some();
         let Some(pod) = &mut member.pod else {
@@ -182,7 +188,7 @@ impl Cluster {
         }
     }
 
-    /// The zone of each server whose node is in one; unknown without the right to get nodes.
+    /// Returns the zone of each server whose node has one. Unknown without permission to get nodes.
     pub async fn zones(&self, seen: &Observed) -> Fact<BTreeMap<ServerId, String>> {
         let (nodes, mut zones) = (Api::<Node>::all(self.client.clone()), BTreeMap::new());
         let members = seen.members.values();
@@ -195,7 +201,8 @@ impl Cluster {
         Fact::Known(zones)
     }
 
-    /// The last event of a pod, if that is a warning that its status does not tell as well.
+    /// Returns the pod's latest event, if it is a warning that the pod status does not already
+    /// show.
     pub(crate) async fn last_warning(&self, pod: &Pod) -> Option<String> {
         let is_news = |it: &Event| {
             !matches!(
@@ -210,7 +217,8 @@ impl Cluster {
         Some(format!("event {}: {}", last.reason?, last.message?))
     }
 
-    /// The only pod of the namespace that runs at this address.
+    /// Returns the running pod with this IP, if it is the only one in the namespace and does not
+    /// use the host network.
     pub(crate) async fn pod_at(&self, address: IpAddr) -> Option<String> {
         let there =
             ListParams::default().fields(&format!("status.podIP={address},status.phase=Running"));
@@ -224,7 +232,7 @@ impl Cluster {
             .filter(|_| pod.spec.is_some_and(|it| it.host_network != Some(true)))
     }
 
-    /// Whether an autoscaler said last that it adds a node for a pod.
+    /// Whether the latest autoscaler event reports that a node is being added for the pod.
     async fn grows(&self, namespace: &str, pod: &Pod) -> bool {
         let of_scaling = |event: &Event| {
             let reason = event.reason.as_deref().unwrap_or_default();
@@ -245,7 +253,7 @@ impl Cluster {
     }
 }
 
-/// Whether its pod waits for a node, and did not just begin to.
+/// Whether the member's pod is still unscheduled after the grace period.
 pub(crate) fn is_unplaced(member: &Member, now: i64) -> bool {
     let pod = member.pod.as_ref().filter(|pod| pod.node.is_none());
     pod.is_some_and(|pod| pod.created.is_none_or(|created| created + NEW < now))

@@ -1,4 +1,4 @@
-//! The Services that clients use, and the pods behind them. Knows which of a Service's ports is the clients'; decides nothing.
+//! Finds the Services that clients use, their client ports, and the pods behind them.
 
 mod others;
 
@@ -21,18 +21,17 @@ use crate::ensemble::ServerId;
 use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::intent::labels;
 
-/// A Service by which clients reach servers.
+/// A Service through which clients reach servers.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ClientService {
-    /// Its name.
     pub name: String,
-    /// Whether its labels or its selector say that it is this ensemble's, or one's that was made by hand.
+    /// Whether its instance label names this ensemble or, without that label, its selector follows
+    /// the convention.
     pub is_known: bool,
-    /// Whether the plugin made it, and changes it.
+    /// Whether the plugin manages the Service.
     pub is_ours: bool,
-    /// The port that clients connect to; none: it carries no such port.
+    /// The client port, if the Service has one.
     pub port: Option<u16>,
-    /// How it is reached from outside the cluster.
     pub exposure: Exposure,
     target: Option<IntOrString>,
     selector: BTreeMap<String, String>,
@@ -41,35 +40,31 @@ pub(crate) struct ClientService {
 /// How a Service is reached from outside the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Exposure {
-    /// Not at all; Kubernetes' word for its type.
+    /// Not exposed. Holds the Service type.
     Inside(String),
-    /// At this port of the nodes.
+    /// Through this node port.
     Nodes(Option<u16>),
-    /// At these hosts, none of them known yet where it is pending.
+    /// Through these hosts; empty while the load balancer is pending.
     LoadBalancer(Vec<String>),
 }
 
 /// A pod behind a Service.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Endpoint {
-    /// Its name.
     pub pod: String,
-    /// Whether Kubernetes sends clients to it.
+    /// Whether the pod is ready, and so receives client traffic.
     pub ready: bool,
-    /// The address of its node.
+    /// The IP of the pod's node.
     pub host_ip: Option<String>,
-    /// The port that its server listens at for clients.
+    /// The server's client port in the pod.
     pub port: u16,
-    /// The Secrets that it mounts: with one, it may speak TLS there.
+    /// The Secrets that the pod mounts. If there are any, the port may use TLS.
     pub secrets: Vec<String>,
 }
 
 impl Cluster {
-    /// The Service that clients of an ensemble use. One request, a list, as who looks at ensembles may list Services; no server
-    /// is asked.
-    ///
-    /// # Errors
-    /// Any fault but that it is not there.
+    /// Returns an ensemble's client Service, if it exists. Uses one list request, because users who
+    /// observe ensembles have permission to list Services.
     pub(crate) async fn client_service(
         &self,
         name: &EnsembleName,
@@ -77,10 +72,7 @@ impl Cluster {
         self.service_called(&name.client_service(), name).await
     }
 
-    /// The same, where it has another name.
-    ///
-    /// # Errors
-    /// Any fault but that it is not there.
+    /// Returns the Service named `service` as the ensemble's client Service, if it exists.
     pub(crate) async fn service_called(
         &self,
         service: &str,
@@ -92,10 +84,7 @@ impl Cluster {
         Ok(found.first().map(service))
     }
 
-    /// The Services of the servers, each of one, by the server's id.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns the ensemble's peer Services by server id.
     pub(crate) async fn peer_services(
         &self,
         name: &EnsembleName,
@@ -112,10 +101,7 @@ impl Cluster {
         Ok(found.collect())
     }
 
-    /// The pods that a Service selects and that are not going away, by name.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns the non-terminating pods that a Service selects, sorted by name.
     pub(crate) async fn endpoints(&self, service: &ClientService) -> Result<Vec<Endpoint>, Fault> {
         if service.selector.is_empty() {
             return Ok(Vec::new());
@@ -133,14 +119,14 @@ impl Cluster {
 }
 
 impl Exposure {
-    /// Whether it answers inside the cluster only.
+    /// Whether the Service is reachable only inside the cluster.
     pub(crate) fn is_inside(&self) -> bool {
         matches!(self, Self::Inside(_))
     }
 }
 
 impl ClientService {
-    /// `only_clients`: a single port is the clients', whatever it is called.
+    /// With `only_clients`, a sole port is taken as the client port regardless of its name.
     fn new(service: &Service, name: &EnsembleName, only_clients: bool) -> Self {
         let spec = service.spec.clone().unwrap_or_default();
         let ports = spec.ports.unwrap_or_default();
@@ -191,7 +177,8 @@ impl ClientService {
     }
 }
 
-/// Which port is the clients': the one called so, else the one at 2181, else one with a name that speaks of clients.
+/// Picks the client port: the one named `client`, else 2181, else a non-TLS port with `client` in
+/// its name.
 fn client_port(ports: &[ServicePort], only_clients: bool) -> Option<&ServicePort> {
     let tcp = |port: &ServicePort| port.protocol.as_deref().is_none_or(|it| it == "TCP");
     let ports: Vec<&ServicePort> = ports.iter().filter(|it| tcp(it)).collect();
@@ -231,7 +218,7 @@ fn balancer_hosts(service: &Service) -> Vec<String> {
     hosts
 }
 
-/// The number of a container's port by its name.
+/// Resolves a named container port.
 fn named(containers: &[Container], name: &str) -> Option<u16> {
     let ports = containers
         .iter()

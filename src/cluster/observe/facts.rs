@@ -1,4 +1,4 @@
-//! From Kubernetes' objects to facts about a server. Pure: what is not in the object is not known here.
+//! Extracts facts about a server from Kubernetes objects, without further requests.
 
 pub(crate) mod applied;
 pub(crate) mod containers;
@@ -29,15 +29,15 @@ use kube::Resource;
 use kube::ResourceExt as _;
 use std::collections::BTreeMap;
 
-/// The label of the template that a pod was made from.
+/// The label that holds the revision of a pod's template.
 const REVISION: &str = "controller-revision-hash";
 
-/// The convention's `server: N`.
+/// Parses the convention's `server: N` label.
 pub(crate) fn server_id(metadata: &ObjectMeta) -> Option<ServerId> {
     label(metadata, labels::SERVER)?.parse().ok()
 }
 
-/// The ids that an annotation lists, `4,5`.
+/// Parses an annotation that lists server ids, such as `4,5`.
 pub(crate) fn ids(metadata: &ObjectMeta, annotation: &str) -> BTreeSet<ServerId> {
     let annotations = metadata.annotations.as_ref();
     let list = annotations.and_then(|all| all.get(annotation));
@@ -45,7 +45,7 @@ pub(crate) fn ids(metadata: &ObjectMeta, annotation: &str) -> BTreeSet<ServerId>
     ids.filter_map(|id| id.parse().ok()).collect()
 }
 
-/// How many pods a disruption budget keeps.
+/// Returns a disruption budget's `minAvailable`, or 0 if that is not an integer.
 pub(crate) fn keeps(budget: &PodDisruptionBudget) -> i32 {
     let least = budget
         .spec
@@ -57,19 +57,18 @@ pub(crate) fn keeps(budget: &PodDisruptionBudget) -> i32 {
     }
 }
 
-/// A label's value.
 pub(crate) fn label<'a>(metadata: &'a ObjectMeta, key: &str) -> Option<&'a str> {
     metadata.labels.as_ref()?.get(key).map(String::as_str)
 }
 
-/// Whether an object is this ensemble's, and the plugin's.
+/// Whether the plugin manages the object as part of this ensemble.
 pub(crate) fn is_ours(metadata: &ObjectMeta, name: &EnsembleName) -> bool {
     label(metadata, labels::INSTANCE) == Some(name.as_str())
         && label(metadata, labels::MANAGED_BY) == Some(labels::MANAGER)
 }
 
-/// A different value after an apply that has changed something. If the API server counts changes of the spec (`generation`),
-/// status updates do not matter.
+/// Returns a value that changes whenever an apply modifies the object. For objects with a
+/// `generation`, status updates do not affect it.
 pub(crate) fn version(metadata: &ObjectMeta) -> String {
     let (labels, annotations) = (&metadata.labels, &metadata.annotations);
     let uid = metadata.uid.as_deref().unwrap_or_default();
@@ -82,7 +81,7 @@ pub(crate) fn version(metadata: &ObjectMeta) -> String {
     }
 }
 
-/// When an object was made, in seconds since 1970.
+/// Returns the creation time in Unix seconds.
 pub(crate) fn created(metadata: &ObjectMeta) -> Option<i64> {
     metadata
         .creation_timestamp
@@ -90,7 +89,6 @@ pub(crate) fn created(metadata: &ObjectMeta) -> Option<i64> {
         .map(|time| time.0.as_second())
 }
 
-/// A pod's facts.
 pub(crate) fn pod(pod: &Pod) -> observed::Pod {
     let (no_spec, no_status) = Default::default();
     let spec = pod.spec.as_ref().unwrap_or(&no_spec);
@@ -161,7 +159,8 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
             .and_then(|state| state.running.as_ref()?.started_at.as_ref())
             .map(|time| time.0.as_second()),
         was_started: state.is_some_and(|state| state.started == Some(true)),
-        // A node that is away says nothing new of its containers; the pod's condition is then written by others.
+        // Uses the container status: on an unreachable node it stays unchanged, while the control
+        // plane rewrites the pod's condition.
         fails_probe: state.is_some_and(|state| state.started == Some(true) && !state.ready),
         restarts: state.map_or(0, |state| state.restart_count),
         last_end: state.and_then(last_end),
@@ -172,7 +171,8 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
     }
 }
 
-/// The controller of a pod. For a `ReplicaSet`, its Deployment, whose name it has, followed by the template's hash.
+/// Returns an object's controller as `kind/name`. A `ReplicaSet` is resolved to its Deployment by
+/// stripping the template hash from its name.
 pub(crate) fn owner(metadata: &ObjectMeta) -> Option<String> {
     let owner = controller(metadata)?;
     let hash = label(metadata, "pod-template-hash").unwrap_or_default();
@@ -191,7 +191,8 @@ fn controller(metadata: &ObjectMeta) -> Option<&OwnerReference> {
     owners.iter().find(|owner| owner.controller == Some(true))
 }
 
-/// Why a node is not ready; none if it is (`Ready` is `Unknown` where the kubelet is not heard of).
+/// Returns why a node is not ready, if it is not. `Ready` is `Unknown` when the kubelet has stopped
+/// reporting.
 pub(crate) fn node_trouble(node: &Node) -> Option<String> {
     let conditions = node.status.as_ref()?.conditions.as_ref()?;
     let ready = conditions
@@ -210,7 +211,7 @@ fn waiting(state: &ContainerState) -> Option<(String, String)> {
     ))
 }
 
-/// How the container ended last: now, or before it was started again.
+/// Returns the container's latest termination, from its current or previous state.
 fn last_end(status: &ContainerStatus) -> Option<End> {
     let ended = |state: &Option<ContainerState>| state.as_ref()?.terminated.clone();
     let end = ended(&status.state).or_else(|| ended(&status.last_state))?;
@@ -221,7 +222,6 @@ fn last_end(status: &ContainerStatus) -> Option<End> {
     })
 }
 
-/// A disk's facts.
 pub(crate) fn claim(claim: &PersistentVolumeClaim) -> observed::Claim {
     let storage = |amounts: &Option<std::collections::BTreeMap<String, _>>| {
         amounts
@@ -250,22 +250,22 @@ pub(crate) fn claim(claim: &PersistentVolumeClaim) -> observed::Claim {
     }
 }
 
-/// The prefix and the id of a peer Service's name: `zk` and 1 of `zk-peer-1`.
+/// Splits a peer Service's name into prefix and id: `zk-peer-1` gives `zk` and 1.
 pub(crate) fn peer_service(service: &Service) -> Option<(&str, ServerId)> {
     let (prefix, id) = service.metadata.name.as_deref()?.rsplit_once("-peer-")?;
     Some((prefix, id.parse().ok()?))
 }
 
-/// A Service's address, if it has one.
+/// Returns the cluster IP, unless the Service is headless or has none.
 pub(crate) fn cluster_ip(service: &Service) -> Option<String> {
     let address = service.spec.as_ref()?.cluster_ip.clone()?;
     (!address.is_empty() && address != "None").then_some(address)
 }
 
-/// What tells apart the versions of the objects that were there before, by `kind/name`.
+/// The versions of the objects that existed before an apply, by `kind/name`.
 pub(crate) type Versions = BTreeMap<String, String>;
 
-/// `service/zk-client`, `statefulset.apps/zk-server-1`: as `-o name` says it.
+/// Names an object as `-o name` does: `service/zk-client`, `statefulset.apps/zk-server-1`.
 pub(crate) fn described<K: Resource<DynamicType = ()>>(object: &K) -> String {
     let kind = K::kind(&()).to_lowercase();
     match K::group(&()) {

@@ -1,5 +1,5 @@
-//! What others set in the objects of an ensemble that pods and clients depend on: its StatefulSets, Services,
-//! configuration and disruption budget; and pods that pose as its servers. Pure.
+//! Collects drift: external edits to an ensemble's StatefulSets, Services, ConfigMaps and
+//! disruption budget, and pods that pose as its servers.
 
 use crate::cluster::observe::kept::About;
 use crate::cluster::observe::kept::Budget;
@@ -11,7 +11,6 @@ use crate::ensemble::observed::Foreign;
 use crate::ensemble::observed::Stranger;
 use crate::manifest::services::selects;
 
-/// The fields that others set.
 pub(crate) fn of(listed: &Lists, of_it: &dyn Fn(&About) -> bool) -> Vec<Foreign> {
     let sets = listed.stateful_sets.iter().map(|set| &set.about);
     let services = listed.services.iter().map(|service| &service.about);
@@ -22,7 +21,8 @@ pub(crate) fn of(listed: &Lists, of_it: &dyn Fn(&About) -> bool) -> Vec<Foreign>
     ours.flat_map(|about| about.foreign.clone()).collect()
 }
 
-/// The pods with the labels of an ensemble of ours that no StatefulSet of its servers would make, with what makes them.
+/// Returns the pods, with their owners, that have a managed ensemble's labels but are not named
+/// after its StatefulSets.
 pub(crate) fn strangers(
     listed: &Lists,
     name: &EnsembleName,
@@ -39,7 +39,7 @@ pub(crate) fn strangers(
     strange.map(stranger).collect()
 }
 
-/// Whether somebody gave a disruption budget other labels to select by, which a server's pod does not have.
+/// Whether the disruption budget's selector was edited so that it misses a server's pod.
 pub(crate) fn strays(
     budget: &Budget,
     listed: &Lists,

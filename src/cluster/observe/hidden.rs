@@ -1,4 +1,4 @@
-//! What may not be seen. Knows how to find out by asking for it; what is missing for want of a right is for others to say.
+//! Finds out which permissions the user lacks, by access reviews and trial requests.
 
 mod evictions;
 mod guarded;
@@ -19,23 +19,18 @@ use crate::cluster::observe::lists::Scope;
 use crate::ensemble::Observed;
 use crate::ensemble::Right;
 
-/// For so many seconds nothing is late that was only just asked for.
+/// The age, in seconds, below which an ensemble is not expected to have its pods and volumes.
 const YOUNG: i64 = 3;
 
 impl Cluster {
-    /// The rights that are missing to find all ensembles of the scope: `list services`.
-    ///
-    /// # Errors
-    /// Any fault but a missing right.
+    /// Returns the missing permissions needed to find all ensembles in the scope, such as
+    /// `list services`.
     pub(crate) async fn unseen(&self, scope: &Scope) -> Result<Vec<Right>, Fault> {
         Ok(scope.rest(&self.client).await?.missing_rights)
     }
 
-    /// Whether the user has a right in the namespace: `create`, on `pods/log` in the core group, which is empty; to the object of this
-    /// name, as a Role may give it to some alone.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Checks whether the user has a permission in the namespace, such as `create` on
+    /// `("", "pods/log")`. `name` names one object, since a Role may be restricted to some.
     pub async fn may(
         &self,
         right: &str,
@@ -66,7 +61,8 @@ impl Cluster {
         Ok(answer.status.is_some_and(|status| status.allowed))
     }
 
-    /// Events tell why a server has no pod, or its disk no volume. Where one is without a cause they may be forbidden.
+    /// If a missing pod or pending claim has no known cause, checks whether listing events is
+    /// forbidden, and records the missing permission.
     pub(crate) async fn note_events(&self, seen: &mut Observed) {
         let without_cause = seen.members.values().any(|member| {
             let workload = member.workload.as_ref().filter(|_| member.pod.is_none());

@@ -1,6 +1,6 @@
-//! What is kept of a Kubernetes object: the facts that are looked at. An object becomes them as soon as it is read, before the
-//! next one is: the objects of a thousand ensembles would need a hundred times the memory. Must not know what the facts mean
-//! together.
+//! Compact summaries of Kubernetes objects. Each object is summarised during deserialisation,
+//! before the next is read: the full objects of a thousand ensembles would need a hundred times the
+//! memory.
 
 use std::collections::BTreeSet;
 use std::fmt::Debug;
@@ -37,92 +37,83 @@ use crate::manifest::backup_job;
 use crate::manifest::config_map;
 use crate::manifest::services;
 
-/// The texts of ConfigMaps that are looked at.
+/// The ConfigMap keys that a summary retains.
 const TEXTS: [&str; 3] = [config_map::INTENT, addresses::ADDRESSES, backup_job::LAST];
 
-/// An object of the kind that `T` is kept of.
+/// The summary of one object.
 #[derive(Clone, Debug)]
 pub(crate) struct Kept<T> {
-    /// Whose it is.
     pub about: About,
-    /// What it says.
+    /// The part specific to the object's kind.
     pub fact: T,
 }
 
-/// What the metadata of any object say.
+/// The metadata common to all summaries.
 #[derive(Clone, Debug)]
 pub(crate) struct About {
-    /// Its namespace.
     pub namespace: String,
-    /// Its name.
     pub name: String,
-    /// The ensemble that its label names; none: it was made by hand.
+    /// The ensemble named by the instance label; `None` for a manually created object.
     pub instance: Option<String>,
-    /// What that label says, where somebody changed it: nothing if it is gone.
+    /// The instance label's actual value if it was edited; empty if it was removed.
     pub relabelled: Option<String>,
-    /// The server that its label names.
+    /// The value of the server label.
     pub server: Option<ServerId>,
-    /// When it was made, in seconds since 1970.
+    /// The creation time in Unix seconds.
     pub created: Option<i64>,
-    /// The fields that others set.
+    /// The fields set by other managers.
     pub foreign: Vec<Foreign>,
 }
 
-/// What is kept of the objects of a kind.
+/// The kind-specific part of a summary.
 pub(crate) trait Fact: Clone + Debug {
-    /// That kind.
+    /// The resource that is summarised.
     type Object: Resource<DynamicType = ()> + DeserializeOwned + Clone;
 
-    /// What an object says.
+    /// Summarises an object.
     fn of(object: &Self::Object) -> Self;
 
-    /// What others set in it outside of a specification.
+    /// Returns an external edit outside the spec, if there is one.
     fn edited(_: &Self::Object) -> Option<Foreign> {
         None
     }
 }
 
-/// A pod.
 #[derive(Clone, Debug)]
 pub(crate) struct Pod {
-    /// Services select it by them.
+    /// Needed to evaluate Service selectors.
     pub labels: Labels,
-    /// All else.
     pub facts: observed::Pod,
 }
 
 /// A server's disk.
 #[derive(Clone, Debug)]
 pub(crate) struct Claim {
-    /// Whether it remembers the intent of its ensemble.
+    /// Whether the claim is annotated with its ensemble's desired state.
     pub remembers: bool,
-    /// All else.
     pub facts: observed::Claim,
 }
 
-/// A Service.
 #[derive(Clone, Debug)]
 pub(crate) struct Service {
-    /// Its address, if it has one.
+    /// The cluster IP.
     pub address: Option<String>,
-    /// The ensemble and the server, if it has the name of a peer Service.
+    /// The ensemble and server id, if the Service is named like a peer Service.
     pub peer: Option<(String, ServerId)>,
-    /// The labels of the pods that it leads to.
     pub selector: Labels,
-    /// Its ports,
     pub ports: Vec<i32>,
-    /// and those that lead where the convention has it.
+    /// The ports whose target follows the convention.
     pub direct: BTreeSet<i32>,
-    /// Whether it leads to ready pods only.
+    /// Whether the Service routes only to ready pods.
     pub needs_ready: bool,
 }
 
 /// A disruption budget.
 #[derive(Clone, Debug)]
 pub(crate) struct Budget {
-    /// How many pods it keeps.
+    /// The value of `minAvailable`.
     pub keeps: i32,
-    /// The labels that it selects by; none where it has expressions, too.
+    /// The selector's labels; `None` if it also has expressions.
     pub selector: Option<Labels>,
 }
 
@@ -186,7 +177,8 @@ impl Fact for Claim {
     }
 }
 
-/// Of its metadata, those that the intent's ConfigMap speaks by.
+/// Of the metadata, retains only the namespace and the annotations, in which the intent ConfigMap
+/// stores state.
 impl Fact for ConfigMap {
     type Object = Self;
 
@@ -256,8 +248,8 @@ impl Fact for Budget {
     }
 }
 
-/// The number of a port that leads where the convention has it: to the same number, which a container names `client`, `peer`
-/// or `election`.
+/// Returns the port's number if it targets the same container port, by number or by the
+/// convention's name (`client`, `peer` or `election`).
 fn direct(port: &ServicePort) -> Option<i32> {
     let named = [services::CLIENT, services::PEER, services::ELECTION];
     let leads = match &port.target_port {

@@ -1,4 +1,4 @@
-//! Kubernetes' objects of the ensembles of a namespace, as lists. Knows which to ask for; not what they mean together.
+//! Lists the Kubernetes objects and events of ensembles, with pagination.
 
 pub mod documents;
 
@@ -25,19 +25,19 @@ use crate::ensemble::Right;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Workload;
 
-/// How many objects come with one answer (kubectl's `--chunk-size`).
+/// The default page size (kubectl's `--chunk-size`).
 pub(crate) const CHUNK: u32 = 500;
 
-/// Which ensembles, and where.
+/// Selects the ensembles to list.
 #[derive(Clone, Debug)]
 pub(crate) struct Scope {
-    /// The namespace; none: all of them.
+    /// The namespace, or `None` for all namespaces.
     pub namespace: Option<String>,
-    /// One ensemble by its instance label.
+    /// Restricts the scope to one instance label.
     pub instance: Option<String>,
-    /// A further label selector.
+    /// An additional label selector.
     pub selector: Option<String>,
-    /// How many objects come with one answer; 0 for all.
+    /// The page size; 0 disables pagination.
     pub chunk: u32,
 }
 
@@ -52,39 +52,32 @@ impl Default for Scope {
     }
 }
 
-/// The lists. What may not be seen is empty, and its right is in `missing_rights`.
+/// The objects in a scope: those that the plugin manages, unless noted otherwise. A forbidden list
+/// is empty or `None`, and its permission is in `missing_rights`.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Lists {
-    /// By the convention's label.
+    /// All pods with the convention's label.
     pub pods: Vec<Kept<kept::Pod>>,
-    /// The plugin's.
     pub config_maps: Option<Vec<Kept<ConfigMap>>>,
-    /// The plugin's.
     pub stateful_sets: Vec<Kept<Workload>>,
-    /// The plugin's.
     pub claims: Vec<Kept<kept::Claim>>,
-    /// The plugin's, or all where ensembles made by hand are looked for.
+    /// Includes unmanaged Services when searching for manually created ensembles.
     pub services: Vec<Kept<kept::Service>>,
-    /// The plugin's.
     pub budgets: Option<Vec<Kept<kept::Budget>>>,
-    /// What was forbidden: `list statefulsets.apps`.
+    /// The missing permissions, such as `list statefulsets.apps`.
     pub missing_rights: Vec<Right>,
 }
 
 impl Scope {
-    /// The pods, first: their servers can be asked while the rest is fetched.
-    ///
-    /// # Errors
-    /// Any fault: without pods there is nothing to say.
+    /// Lists the pods. They come first, so that servers can be probed while the rest is fetched. A
+    /// missing permission is an error here, since nothing can be observed without pods.
     pub(crate) async fn pods(&self, client: &Client) -> Result<Vec<Kept<kept::Pod>>, Fault> {
         let convention = format!("{}={}", labels::NAME, labels::POD);
         facts(&self.api(client), &self.labelled(&convention)).await
     }
 
-    /// The other lists, one after another over one connection.
-    ///
-    /// # Errors
-    /// Any fault but a missing right.
+    /// Lists all other kinds, sequentially over one connection. A missing permission is recorded,
+    /// not returned as an error.
     pub(crate) async fn rest(&self, client: &Client) -> Result<Lists, Fault> {
         let ours = self.labelled(&format!("{}={}", labels::MANAGED_BY, labels::MANAGER));
         let mut listed = Lists::default();
@@ -121,10 +114,7 @@ impl Scope {
         Ok(listed)
     }
 
-    /// The objects of a kind with these labels; none where they may not be seen.
-    ///
-    /// # Errors
-    /// Any fault but a missing right.
+    /// Lists the objects with these labels. Empty if listing is forbidden.
     pub(crate) async fn with_labels<T: Fact>(
         &self,
         client: &Client,
@@ -138,7 +128,7 @@ impl Scope {
         Ok(found.unwrap_or_default())
     }
 
-    /// All objects of a kind; none if they cannot be listed, whatever the reason.
+    /// Lists all objects of a kind. Returns `None` on any error.
     pub(crate) async fn all<T: Fact>(&self, client: &Client) -> Option<Vec<Kept<T>>>
     where
         T::Object: Resource<Scope = k8s_openapi::NamespaceResourceScope>,
@@ -146,10 +136,7 @@ impl Scope {
         facts(&self.api(client), &self.params()).await.ok()
     }
 
-    /// Asks for every list again, to have the fault of the first that may not be seen.
-    ///
-    /// # Errors
-    /// Any fault, a missing right above all.
+    /// Repeats every list request except for pods, to obtain the error of the first forbidden one.
     pub(crate) async fn whole(&self, client: &Client) -> Result<(), Fault> {
         let ours = self.labelled(&format!("{}={}", labels::MANAGED_BY, labels::MANAGER));
         list::<ConfigMap>(&self.api(client), &ours).await?;
@@ -185,7 +172,7 @@ impl Scope {
     }
 }
 
-/// All objects of a list, however many answers that takes. A list that became too old is restarted.
+/// Fetches all pages of a list. Starts over if the continue token expires.
 pub(crate) async fn list<K>(api: &Api<K>, params: &ListParams) -> Result<Vec<K>, Fault>
 where
     K: Resource + Clone + DeserializeOwned,
@@ -193,7 +180,7 @@ where
     read(api, params).await
 }
 
-/// The same, of which only the facts are kept.
+/// Like `list`, but retains only a summary of each object.
 pub(crate) async fn facts<T: Fact>(
     api: &Api<T::Object>,
     params: &ListParams,
@@ -236,7 +223,7 @@ where
     Ok(api.clone().into_client().request(request).await?)
 }
 
-/// A forbidden list is no list, and its right is noted.
+/// Turns a forbidden list into `None` and records the missing permission.
 fn allowed<T>(
     missing: &mut Vec<Right>,
     resource: &str,
@@ -251,10 +238,11 @@ fn allowed<T>(
     }
 }
 
-/// What events are about: the kind, the name and the uid of an object. An earlier one of that name had another uid.
+/// The kind, name and UID of an event's object. The UID distinguishes it from earlier objects with
+/// the same name.
 pub(crate) type Subject<'a> = (&'a str, &'a str, &'a str);
 
-/// The newest of the wanted events about an object. None where events may not be seen.
+/// Returns the newest matching event about an object. `None` if there is none or listing fails.
 pub(crate) async fn last_event(
     client: &Client,
     namespace: &str,
@@ -269,7 +257,7 @@ pub(crate) async fn last_event(
     found.into_iter().filter(of_it).max_by_key(time_of)
 }
 
-/// The events about every object that had this name. None where events may not be seen.
+/// Returns the events of every object that has had this name. `None` if listing fails.
 pub(crate) async fn events(
     client: &Client,
     namespace: &str,
@@ -282,7 +270,7 @@ pub(crate) async fn events(
     found.ok()
 }
 
-/// When it happened last.
+/// Returns the time of an event's last occurrence.
 pub(crate) fn time_of(event: &Event) -> Option<jiff::Timestamp> {
     let last = event.last_timestamp.as_ref().map(|time| time.0);
     last.or(event.event_time.as_ref().map(|time| time.0))

@@ -1,4 +1,4 @@
-//! The log of a container: its end, or line by line as it is written.
+//! Reads container logs, as a tail or as a stream of lines.
 
 use std::mem::take;
 use std::pin::Pin;
@@ -24,49 +24,49 @@ pub struct Container<'a> {
     pub name: &'a str,
 }
 
-/// How much of a log is wanted.
+/// Limits on how much of a log is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tail {
-    /// At most so many lines, the last ones.
+    /// The maximum number of lines, counted from the end.
     pub lines: i64,
-    /// At most so many bytes of these.
+    /// The maximum number of bytes of those lines.
     pub bytes: i64,
-    /// Not older than so many seconds; however old if none.
+    /// The maximum age in seconds, if any.
     pub since: Option<i64>,
-    /// Of the container that ran before this one, not of this one.
+    /// Whether to read the previous container instance.
     pub previous: bool,
 }
 
-/// Which lines are wanted.
+/// Options for streaming a log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Wanted {
-    /// Also those that are yet to be written.
+    /// Whether to keep streaming new lines.
     pub follow: bool,
-    /// Of the container that ran before this one, not of this one.
+    /// Whether to read the previous container instance.
     pub previous: bool,
-    /// At most so many of those that are there, the last ones.
+    /// The maximum number of existing lines, counted from the end.
     pub tail: Option<i64>,
-    /// Not older than this.
     pub since: Option<Since>,
 }
 
-/// From when on.
+/// The start of a log stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Since {
-    /// So long before now, by the node's clock.
+    /// This long ago, by the node's clock.
     Ago(Duration),
-    /// The second of this time, by the node's clock.
+    /// This time, truncated to seconds, by the node's clock.
     Time(Timestamp),
 }
 
 /// A log that is read line by line.
 pub struct Log {
     text: Pin<Box<dyn AsyncBufRead + Send>>,
-    /// What of the next line has come.
+    /// The part of the next line received so far.
     part: Vec<u8>,
 }
 
-/// The last lines of a container's log. Without a previous container, that one's log is an error.
+/// Returns the last lines of a container's log. Fails if `previous` is set and there is no previous
+/// instance.
 pub async fn tail(pods: &Api<Pod>, container: Container<'_>, tail: Tail) -> Result<String, Fault> {
     let params = LogParams {
         container: Some(container.name.to_owned()),
@@ -80,18 +80,13 @@ pub async fn tail(pods: &Api<Pod>, container: Container<'_>, tail: Tail) -> Resu
 }
 
 impl Cluster {
-    /// The last lines of a container's log, as [`tail`] has them.
-    ///
-    /// # Errors
-    /// Any fault; without a previous container, that one's log is an error.
+    /// Calls [`tail`] in the current namespace.
     pub async fn log(&self, container: Container<'_>, wanted: Tail) -> Result<String, Fault> {
         tail(&self.api(), container, wanted).await
     }
 
-    /// A container's log.
-    ///
-    /// # Errors
-    /// Any fault; a container that has not run yet, or has no previous one.
+    /// Opens a log stream. Fails if the container has not run yet, or the requested previous
+    /// instance does not exist.
     pub(crate) async fn open_log(
         &self,
         container: Container<'_>,
@@ -108,7 +103,7 @@ impl Cluster {
             previous: wanted.previous,
             tail_lines: wanted.tail,
             since_seconds: ago.map(seconds),
-            // kube rounds to a full second, and must not round up.
+            // Truncate first, because kube rounds to whole seconds and might round up.
             since_time: time.and_then(|time| Timestamp::from_second(time.as_second()).ok()),
             timestamps: true,
             ..LogParams::default()
@@ -123,7 +118,7 @@ impl Cluster {
 }
 
 impl Log {
-    /// The next line and when it was written; none at the log's end. If it is not waited for, nothing of it is lost.
+    /// Returns the next line with its timestamp, or `None` at the end of the log. Cancel safe.
     ///
     /// # Errors
     /// The connection broke.
@@ -142,13 +137,14 @@ impl Log {
     }
 }
 
-/// Full seconds, rather one more than one less, and never none.
+/// Rounds up to whole seconds, at least one.
 fn seconds(time: Duration) -> i64 {
     let seconds = time.as_millis().div_ceil(1000).max(1);
     i64::try_from(seconds).unwrap_or(i64::MAX)
 }
 
-/// `2026-12-18T21:13:04.1Z text`, as the kubelet writes it; what it says itself has no time, and is left out.
+/// Parses the kubelet's `2026-12-18T21:13:04.1Z text` format. The kubelet's own messages have no
+/// timestamp and are dropped.
 fn dated(line: &str) -> Option<(Timestamp, String)> {
     let (time, text) = line.trim_end_matches(['\n', '\r']).split_once(' ')?;
     Some((time.parse().ok()?, text.to_owned()))

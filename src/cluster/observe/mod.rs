@@ -1,4 +1,5 @@
-//! Looks at ensembles: Kubernetes' lists and the servers' own answers, joined per server into [`Observed`].
+//! Observes ensembles: joins Kubernetes objects and server responses, per server, into
+//! [`Observed`].
 
 pub mod again;
 pub(crate) mod assemble;
@@ -50,14 +51,14 @@ use crate::ensemble::Right;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::right::each_once;
 
-/// How long after two leaders were seen the servers are asked again: a hand-off takes about 150 ms.
+/// The delay before probing again after seeing two leaders. A hand-off takes about 150 ms.
 const SECOND_LOOK: Duration = Duration::from_millis(400);
 
-/// How many ensembles in which something is missing are looked at more closely at once.
+/// The maximum number of ensembles diagnosed concurrently.
 const CLOSER: usize = 16;
 
 impl Cluster {
-    /// One ensemble; none if no object speaks of it.
+    /// Observes one ensemble. Returns `None` if it has no objects.
     ///
     /// # Errors
     /// The pods cannot be listed, or the API server fails.
@@ -70,10 +71,8 @@ impl Cluster {
         self.observe_with(name, pods, asking).await
     }
 
-    /// The same, or else the one that another tool made. Without a pod of the plugin's, that is the likelier, and looked for first.
-    ///
-    /// # Errors
-    /// The pods cannot be listed, or the API server fails.
+    /// Like `observe`, but also finds third-party ensembles. If no managed pod exists, a
+    /// third-party ensemble is more likely and is tried first.
     pub(crate) async fn observe_any(
         &self,
         name: &EnsembleName,
@@ -106,7 +105,7 @@ impl Cluster {
         if found.as_ref().is_some_and(|seen| !seen.lacks_objects()) {
             return Ok(found);
         }
-        // One made by hand, or one whose labels somebody changed.
+        // The ensemble may be manually created, or its labels may have been edited.
         let all = Scope {
             instance: None,
             ..ours
@@ -115,10 +114,7 @@ impl Cluster {
         Ok(whole.await?.pop().or(found))
     }
 
-    /// Why not all of an ensemble is to be seen.
-    ///
-    /// # Errors
-    /// The first list that is forbidden, or any other fault.
+    /// Returns the error that prevents a complete observation, such as the first forbidden list.
     pub(crate) async fn see_whole(&self, name: &EnsembleName) -> Result<(), Fault> {
         self.of(name).whole(&self.client).await
     }
@@ -131,10 +127,7 @@ impl Cluster {
         }
     }
 
-    /// Every ensemble of the scope, by namespace and name.
-    ///
-    /// # Errors
-    /// The pods cannot be listed, or the API server fails.
+    /// Observes every ensemble in the scope, sorted by namespace and name.
     pub(crate) async fn observe_all(
         &self,
         scope: &Scope,
@@ -152,8 +145,8 @@ impl Cluster {
         self.look(&whole, asking, wanted).await
     }
 
-    /// The ensembles of which an object has the scope's labels, if it has any: not all of an ensemble's objects need have
-    /// them, so what is to be seen of it is listed without.
+    /// Returns the ensembles with an object that matches the scope's selector, if it has one. Their
+    /// other objects need not match, so the caller lists again without the selector.
     async fn chosen(&self, scope: &Scope) -> Result<Option<BTreeSet<(String, String)>>, Fault> {
         if scope.selector.is_none() {
             return Ok(None);
@@ -173,7 +166,7 @@ impl Cluster {
         Ok(self.told_of(listed, &probes, asking, wanted).await)
     }
 
-    /// All lists, and what the servers in the pods say meanwhile.
+    /// Fetches all lists while probing the servers.
     async fn listed(
         &self,
         scope: &Scope,
@@ -195,7 +188,7 @@ impl Cluster {
         Ok((listed, probes))
     }
 
-    /// What the lists and the servers' answers say together, and what is asked for where something is missing.
+    /// Assembles ensembles from lists and probe results, then looks up the causes of any problems.
     async fn told_of(
         &self,
         mut listed: Lists,
@@ -225,7 +218,7 @@ impl Cluster {
         ensembles
     }
 
-    /// The pods; how long the API server takes for them is how slow it is.
+    /// Lists the pods, and records the time taken as the API server's latency.
     pub(crate) async fn pods(&self, scope: &Scope) -> Result<Vec<Kept<Pod>>, Fault> {
         let began = Instant::now();
         let mut pods = scope.pods(&self.client).await?;
@@ -249,7 +242,7 @@ impl Cluster {
         Asking { deadline, ..asking }
     }
 
-    /// Two leaders are believed only when they are seen twice.
+    /// Probes again if there appear to be two leaders. They count only when seen twice.
     async fn look_again(&self, seen: &mut Observed, asking: Asking) {
         if seen.leaders().len() < 2 {
             return;
@@ -268,7 +261,7 @@ impl Cluster {
     }
 }
 
-/// The rights that probes lacked.
+/// Returns the permissions that the probes lacked.
 fn forbidden(probes: &BTreeMap<String, Probe>) -> Vec<Right> {
     let right = |probe: &Probe| match probe {
         Probe::Forbidden(right) => Some(right.clone()),

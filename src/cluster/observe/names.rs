@@ -1,5 +1,4 @@
-//! What there is in a cluster: ensembles, namespaces, storage classes, nodes, each by one request. Knows how to ask quickly; must
-//! not know the caller.
+//! Cheap listings of a cluster's ensembles, namespaces, storage classes, volumes and nodes.
 
 use std::collections::BTreeMap;
 
@@ -24,15 +23,13 @@ use crate::ensemble::Observed;
 use crate::plan::create::room::Node;
 use crate::plan::create::room::Taint;
 
-/// What makes a storage class the default (Kubernetes: "Change the default StorageClass").
+/// The annotation that marks the default storage class (Kubernetes: "Change the default
+/// StorageClass").
 const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
 
 impl Cluster {
-    /// The ensembles of the namespace that have pods, by one request; by one more where a pod was made by hand, as their
-    /// Services name those ensembles. Their servers are not asked.
-    ///
-    /// # Errors
-    /// Any fault, a missing right among them.
+    /// Returns the namespace's ensembles that have pods, without probing servers. Takes one
+    /// request, plus one if a pod was created manually, since Services name those ensembles.
     pub async fn ensembles(&self) -> Result<Vec<Observed>, Fault> {
         let scope = Scope {
             namespace: Some(self.namespace.clone()),
@@ -57,10 +54,7 @@ impl Cluster {
         Ok(named.collect())
     }
 
-    /// The names of all namespaces: the first 500.
-    ///
-    /// # Errors
-    /// Any fault, a missing right among them.
+    /// Returns the names of the first 500 namespaces.
     pub async fn namespaces(&self) -> Result<Vec<String>, Fault> {
         let namespaces: Api<Namespace> = Api::all(self.client.clone());
         let params = ListParams::default().limit(CHUNK);
@@ -68,10 +62,7 @@ impl Cluster {
         Ok(listed.iter().map(ResourceExt::name_any).collect())
     }
 
-    /// The storage classes, and which of them is the default.
-    ///
-    /// # Errors
-    /// Any fault, a missing right among them.
+    /// Returns each storage class's name and whether it is the default.
     pub(crate) async fn storage_classes(&self) -> Result<Vec<(String, bool)>, Fault> {
         let classes: Api<StorageClass> = Api::all(self.client.clone());
         let params = ListParams::default().limit(CHUNK);
@@ -83,10 +74,7 @@ impl Cluster {
         Ok(listed.iter().map(class).collect())
     }
 
-    /// How many volumes of this class, or of none, wait for a claim.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Counts the available persistent volumes of a class; `None` counts those without a class.
     pub(crate) async fn free_volumes(&self, class: Option<&str>) -> Result<usize, Fault> {
         let kind = ApiResource::erase::<v1::PersistentVolume>(&());
         let api = Api::<DynamicObject>::all_with(self.client.clone(), &kind);
@@ -102,10 +90,7 @@ impl Cluster {
             .count())
     }
 
-    /// The nodes of the cluster.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Lists the nodes of the cluster.
     pub async fn nodes(&self) -> Result<Vec<Node>, Fault> {
         let nodes = Api::<v1::Node>::all(self.client.clone());
         let all = list(&nodes, &ListParams::default()).await?;

@@ -1,4 +1,4 @@
-//! News of an ensemble's pods: that something may have changed, never what. Must not know who waits for it, nor why.
+//! Watches an ensemble's pods. Signals that something may have changed, without details.
 
 use std::time::Duration;
 
@@ -16,15 +16,16 @@ use crate::cluster::Cluster;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 
-/// How long after its end a watch is opened again: the API server ends each within five minutes.
+/// The delay before reopening a watch. The API server ends each within five minutes.
 const AGAIN: Duration = Duration::from_secs(1);
 
-/// From what the API server has in memory: a change may come twice, none is missed.
+/// The resource version that starts a watch from the API server's cache. A change may be repeated,
+/// but none is missed.
 const FROM_MEMORY: &str = "0";
 
 impl Cluster {
-    /// Tells when a pod of the ensemble was made, changed or deleted. Ends where that may not be watched, or the API server
-    /// does not answer: no other right is needed to work without.
+    /// Yields whenever a pod of the ensemble is created, modified or deleted. Ends if the watch is
+    /// forbidden or cannot be opened, so the watch permission is optional.
     pub(crate) fn news(&self, name: &EnsembleName) -> BoxStream<'static, ()> {
         let (key, pod, instance) = (labels::NAME, labels::POD, labels::INSTANCE);
         let params = WatchParams::default().labels(&format!("{key}={pod},{instance}={name}"));
@@ -32,7 +33,7 @@ impl Cluster {
     }
 }
 
-/// One watch after another.
+/// Reopens the watch whenever it ends.
 fn told(pods: Api<Pod>, params: WatchParams) -> BoxStream<'static, ()> {
     let open = move |again: Option<Duration>| watched(pods.clone(), params.clone(), again);
     stream::unfold(None, open).flatten().boxed()
@@ -76,7 +77,8 @@ mod tests {
         json!({"kind": "Status", "status": "Failure", "message": "", "reason": "", "code": code})
     }
 
-    /// After how many seconds news come, until they end, where the API server answers one watch after another with these.
+    /// Returns the second at which each notification arrives, given the responses to successive
+    /// watch requests.
     async fn seconds(answers: Vec<(u16, Vec<Value>)>) -> Vec<u64> {
         let mut answers = answers.into_iter();
         let server = tower::service_fn(move |_: http::Request<Body>| {

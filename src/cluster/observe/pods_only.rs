@@ -1,4 +1,5 @@
-//! An ensemble by its pods alone: the least to ask for where servers are only to be spoken to, and nothing is decided.
+//! A minimal observation from pods alone, for verbs that only connect to servers and do no
+//! planning.
 
 use std::collections::BTreeMap;
 
@@ -23,11 +24,9 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::Intent;
 
 impl Cluster {
-    /// An ensemble's servers and their pods, by one request; by two more at once if it was made by hand, and by
-    /// more if another tool made it. Of an ensemble without pods, all that [`Cluster::observe`] tells; none if no object speaks of it.
-    ///
-    /// # Errors
-    /// The pods cannot be listed, or the API server fails.
+    /// Observes an ensemble's servers and pods. Takes one request, two more in parallel for a
+    /// manually created ensemble, and more for a third-party one. Falls back to
+    /// [`Cluster::observe`] if there are no pods. Returns `None` if there are no objects.
     pub(crate) async fn observe_pods(
         &self,
         name: &EnsembleName,
@@ -54,10 +53,7 @@ impl Cluster {
         }
     }
 
-    /// How an ensemble is meant to be, and the uid of the object that says so, by one request.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns the desired state and the UID of its ConfigMap, in one request.
     pub async fn intent(&self, name: &EnsembleName) -> Result<(Intent, Option<String>), Fault> {
         let map: Option<ConfigMap> = self.get(&name.intent()).await?;
         let ours = map.filter(|map| facts::is_ours(&map.metadata, name));
@@ -82,7 +78,7 @@ impl Cluster {
         (names(&listed).contains(&key) && is_there).then_some(seen)
     }
 
-    /// All of the namespace; none where they may not be seen.
+    /// Lists the namespace's Services. Empty if listing is forbidden.
     pub(crate) async fn services(&self) -> Result<Vec<Kept<Service>>, Fault> {
         match lists::facts(&self.api(), &ListParams::default()).await {
             Err(fault) if fault.is_forbidden() => Ok(Vec::new()),

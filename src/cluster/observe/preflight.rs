@@ -1,5 +1,4 @@
-//! Looks at the objects with the names that an ensemble would use. Knows which ensemble an object belongs to; decides
-//! nothing.
+//! Finds the existing objects with names that an ensemble would use, and determines who owns them.
 
 mod openshift;
 pub mod policies;
@@ -44,22 +43,21 @@ use crate::manifest::services;
 pub(crate) struct Preflight {
     /// The desired ensemble.
     pub ensemble: Ensemble,
-    /// Its objects.
+    /// The desired objects.
     pub objects: Objects,
-    /// What is there.
     pub existing: Existing,
-    /// The versions of what is this ensemble's.
+    /// The versions of the ensemble's existing objects.
     pub versions: Versions,
-    /// What is being deleted: until it is gone, nothing can take its place.
+    /// Terminating objects, which cannot be recreated until they are gone.
     pub going: Vec<String>,
 }
 
 impl Cluster {
-    /// Looks at every name that the ensemble would take, at the kept disks and at the Services of others. `desired` says which
-    /// ensemble that is, once the intent is known of the one that has this name.
+    /// Checks every name that the ensemble would use, its retained disks, and unrelated Services.
+    /// `desired` derives the ensemble from the stored desired state.
     ///
     /// # Errors
-    /// Any fault, a missing right too: without having looked nothing may be made.
+    /// Any fault, including a missing permission: nothing may be created unchecked.
     pub(crate) async fn preflight(
         &self,
         name: &EnsembleName,
@@ -107,12 +105,13 @@ impl Cluster {
         finder.note_all(policy.iter());
         finder.note_all(wanted(&all_services, &objects.services));
         finder.note_all(wanted(&sets, &objects.stateful_sets));
-        // A StatefulSet of just this name may be another tool's ensemble: whoever asks for it must not get this one.
+        // A StatefulSet with exactly this name may be a third-party ensemble, which the new one
+        // must not shadow.
         let another = |set: &StatefulSet| ours.is_none() && set.name_any() == name.as_str();
         finder.note_all(sets.iter().filter(|it| another(it)));
         finder.note_all(claims.iter().copied());
 
-        // Who has an ensemble beside a release of its name must still be able to change it.
+        // An existing ensemble must remain changeable beside a Helm release with the same name.
         let others = if ours.is_some() { &[] } else { &sets[..] };
         let existing = Existing {
             intent: known,
@@ -146,7 +145,7 @@ impl Cluster {
     }
 }
 
-/// Tells ours from others'.
+/// Separates the ensemble's objects from unrelated ones.
 struct Finder<'a> {
     name: &'a EnsembleName,
     strangers: Vec<Stranger>,
@@ -184,7 +183,7 @@ impl Finder<'_> {
     }
 }
 
-/// Those that are there of those that are wanted.
+/// Returns the existing objects that have the name of a desired one.
 fn wanted<'a, K: Resource>(there: &'a [K], objects: &'a [K]) -> impl Iterator<Item = &'a K> {
     there.iter().filter(|object| {
         objects
@@ -193,8 +192,8 @@ fn wanted<'a, K: Resource>(there: &'a [K], objects: &'a [K]) -> impl Iterator<It
     })
 }
 
-/// Whether the file of addresses is known to be another ensemble's: its intent, or with its label. One that lost its labels is
-/// still ours.
+/// Whether the addresses ConfigMap belongs to another ensemble: it holds an intent or has another
+/// instance label. One that lost its labels is still ours.
 pub(crate) fn is_anothers(map: &ConfigMap, name: &EnsembleName) -> bool {
     let of = facts::label(&map.metadata, labels::INSTANCE);
     let mut data = map.data.iter();
@@ -210,8 +209,9 @@ fn is_disk_of(claim: &PersistentVolumeClaim, name: &EnsembleName) -> bool {
     id.is_some()
 }
 
-/// Services of others that would select our pods. One that names this ensemble by its instance label is meant to, unless it
-/// leads to another tool's pods already: a Helm release may have the ensemble's name.
+/// Returns the unrelated Services that would select our pods. Selecting by instance label counts as
+/// deliberate, unless the Service already selects third-party pods: a Helm release may have the
+/// ensemble's name.
 fn rivals(
     all: &[Service],
     sets: &[StatefulSet],
@@ -229,7 +229,7 @@ fn rivals(
             any_of(&ours) && (!selector.contains_key(labels::INSTANCE) || any_of(&others))
         })
     };
-    // A foreign object with one of our names is reported.
+    // A Service with one of our names is already reported as a name conflict.
     let named = |service: &Service| {
         objects
             .services
@@ -245,7 +245,6 @@ fn rivals(
         .collect()
 }
 
-/// The labels of its pods.
 fn of_pods(set: &StatefulSet) -> Option<&labels::Labels> {
     let template = &set.spec.as_ref()?.template;
     template.metadata.as_ref()?.labels.as_ref()
@@ -264,7 +263,7 @@ pub(crate) fn known_identity(secret: &Secret) -> Identity {
     }
 }
 
-/// The ensemble that was deleted, as its disks remember it.
+/// Recovers a deleted ensemble's desired state from its retained disks.
 fn kept_intent(claims: &[&PersistentVolumeClaim]) -> Option<Ensemble> {
     let remembered = |claim: &PersistentVolumeClaim| {
         let text = claim.annotations().get(labels::INTENT)?;
@@ -284,7 +283,7 @@ fn kept(claim: &PersistentVolumeClaim) -> KeptDisk {
     KeptDisk {
         founded: claim.annotations().get(labels::FOUNDED).cloned(),
         voters: facts::ids(&claim.metadata, labels::VOTERS),
-        // One that a server uses for good is filled.
+        // A disk marked as bootstrapped is in permanent use, so it no longer counts as restoring.
         restored: claim.annotations().contains_key(labels::RESTORED),
         restoring: has(labels::RESTORING) && !has(labels::FOUNDED),
     }

@@ -1,4 +1,4 @@
-//! Asks many servers, some at a time. Knows how kind to be to the API server, and when a node has been waited for enough.
+//! Probes many servers with bounded concurrency, and gives up on unresponsive nodes.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,14 +15,15 @@ use crate::cluster::server::asking::Depth;
 use crate::cluster::server::probe;
 use crate::ensemble::observed::Probe;
 
-/// How many servers are asked at once. Each costs the API server one to three forwarded ports, and as many connections.
+/// The maximum number of concurrent probes. Each costs the API server one to three forwarded ports,
+/// and as many connections.
 const AT_ONCE: usize = 64;
 
-/// After so many servers of one node let their whole deadline pass, and none there answered, the others on it are not
-/// asked: 333 on a frozen node would take `AT_ONCE` at a time 18 s, and tell nothing new.
+/// After this many timeouts on a node without any response, its other servers are skipped. Probing
+/// 333 servers on a frozen node would take 18 s and reveal nothing new.
 const SILENT_ENOUGH: usize = 3;
 
-/// One server to ask.
+/// A server to probe.
 struct Target {
     uid: String,
     pod: String,
@@ -30,14 +31,14 @@ struct Target {
     dial: Arc<dyn Dial>,
 }
 
-/// What the servers of a node did so far.
+/// The probe outcomes on one node so far.
 #[derive(Default)]
 struct Node {
     answers: bool,
     silent: usize,
 }
 
-/// What the servers in these pods say, by the pods' uids. Those that do not run are not asked.
+/// Probes the running pods and returns the results by pod UID.
 pub(crate) async fn probe_all(
     pods: &[Kept<Pod>],
     dial: impl Fn(&str) -> Arc<dyn Dial>,
@@ -66,7 +67,7 @@ pub(crate) async fn probe_all(
     }
 }
 
-/// Those that run, in turns of their nodes: one node's many servers do not keep the others waiting.
+/// Returns the running pods, interleaved by node so that one node's servers do not delay the rest.
 fn targets(pods: &[Kept<Pod>], dial: impl Fn(&str) -> Arc<dyn Dial>, depth: Depth) -> Vec<Target> {
     let mut counts = BTreeMap::<String, usize>::new();
     let mut targets: Vec<(usize, Target)> = Vec::new();
@@ -94,7 +95,7 @@ fn targets(pods: &[Kept<Pod>], dial: impl Fn(&str) -> Arc<dyn Dial>, depth: Dept
     targets.into_iter().map(|(_, target)| target).collect()
 }
 
-/// What it says, and whether that came before its deadline, which begins now.
+/// Probes a server and reports whether it finished within the timeout, which starts now.
 async fn ask(target: Target, asking: Asking) -> (Target, Probe, bool) {
     let began = Instant::now();
     let probe = probe::probe(&*target.dial, &target.pod, asking.depth, asking.deadline).await;
@@ -107,7 +108,7 @@ impl Node {
         self.silent += usize::from(!in_time);
     }
 
-    /// What is said of a server that is not asked any more.
+    /// Returns the result to report for skipped servers, once the node is considered unresponsive.
     fn given_up(&self, asking: Asking) -> Option<Probe> {
         let Self { answers, silent } = self;
         (!answers && SILENT_ENOUGH <= *silent).then(|| {
@@ -132,7 +133,7 @@ mod tests {
     use crate::cluster::Unreachable;
     use crate::cluster::server::stream::Stream;
 
-    /// Refuses at once, but for the pods of node `frozen`: those say nothing.
+    /// Refuses connections immediately, except for pods on node `frozen`, which hang.
     #[derive(Default)]
     struct Ways {
         open: Mutex<(usize, usize)>,
@@ -189,7 +190,7 @@ mod tests {
         assert_eq!((probes.len(), most), (1000, AT_ONCE));
     }
 
-    /// A third of all servers is on a node that says nothing.
+    /// A third of all servers are on an unresponsive node.
     #[tokio::test(start_paused = true)]
     async fn a_frozen_node_costs_its_deadline_once() {
         let began = Instant::now();
@@ -204,7 +205,7 @@ mod tests {
         assert!((333 - AT_ONCE..333).contains(&spared), "{spared}");
     }
 
-    /// Next to a server that answers, each hanging server is still asked.
+    /// Once one server on a node responds, its hanging servers are all still probed.
     #[test]
     fn a_node_that_answers_is_not_given_up() {
         let mut node = Node::default();

@@ -1,5 +1,5 @@
-//! Objects of an ensemble whose instance label somebody changed, as tools that deploy do: whose they are is told by what cannot
-//! change, the selectors of its StatefulSets, and by the objects' names. Pure.
+//! Attributes objects to their ensemble after the instance label was overwritten, as deployment
+//! tools do. Relies on the immutable StatefulSet selectors and on object names.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -9,7 +9,7 @@ use crate::cluster::observe::kept::Kept;
 use crate::cluster::observe::lists::Lists;
 use crate::ensemble::observed::Relabelled;
 
-/// What follows an ensemble's name in the names of its objects.
+/// The suffixes that follow an ensemble's name in its object names.
 const PARTS: [&str; 8] = [
     "-server-",
     "-peer-",
@@ -21,10 +21,10 @@ const PARTS: [&str; 8] = [
     "-identity",
 ];
 
-/// By namespace and by what the label says now, the ensembles that such objects are of.
+/// Maps a namespace and current label value to the ensembles that were relabelled to it.
 type Moved = BTreeMap<(String, Option<String>), BTreeSet<String>>;
 
-/// The lists, in which every object is its own ensemble's again.
+/// Returns the lists with every object attributed to its original ensemble.
 pub(crate) fn restored(mut listed: Lists) -> Lists {
     let moved = moved(&listed);
     if !moved.is_empty() {
@@ -37,7 +37,7 @@ pub(crate) fn restored(mut listed: Lists) -> Lists {
     listed
 }
 
-/// The objects of one ensemble that have another's label.
+/// Returns the ensemble's objects whose instance label was changed.
 pub(crate) fn of(listed: &Lists, of_it: &dyn Fn(&About) -> bool) -> Vec<Relabelled> {
     let sets = told("statefulset", &listed.stateful_sets, of_it);
     let services = told("service", &listed.services, of_it);
@@ -76,7 +76,8 @@ fn restore<'a, T: 'a>(objects: impl IntoIterator<Item = &'a mut Kept<T>>, moved:
     }
 }
 
-/// `zk`, `zk-peer-1`, `data-zk-server-1-0`: of the ensemble `zk`.
+/// Whether an object is named after the ensemble, as `zk`, `zk-peer-1` and `data-zk-server-1-0` are
+/// after `zk`.
 fn is_named_for(object: &str, ensemble: &str) -> bool {
     let object = object.strip_prefix("data-").unwrap_or(object);
     let rest = object.strip_prefix(ensemble);
@@ -117,7 +118,7 @@ mod tests {
         serde_json::from_value(json!({"metadata": metadata, "spec": spec})).unwrap()
     }
 
-    /// A StatefulSet whose selector says whose it is.
+    /// A StatefulSet whose selector names the ensemble `own`.
     fn set<K: DeserializeOwned>(name: &str, label: &str, own: &str) -> K {
         let selector = json!({"matchLabels": {INSTANCE: own}});
         object(

@@ -1,4 +1,4 @@
-//! An ensemble's Services, and the servers whose pods each selects. Pure: what there ought to be is for `health` to say.
+//! Determines which servers each of an ensemble's Services selects.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Route;
 use crate::manifest::services;
 
-/// Those of the ensemble whose objects these are, by name.
+/// Returns the ensemble's routes by Service name.
 pub(crate) fn of(listed: &Lists, of_it: &dyn Fn(&About) -> bool) -> Fact<BTreeMap<String, Route>> {
     if listed
         .missing_rights

@@ -1,6 +1,5 @@
-//! The only way to reach a ZooKeeper server: its place, ports, deadline and user. Four-letter words, the AdminServer and
-//! sessions all use it, so only this file knows ports and what surrounds a stream. It must not know ensembles, nor what is
-//! asked.
+//! The single entry point for connecting to a ZooKeeper server: address, ports, TLS, timeout and
+//! login. Four-letter words, AdminServer commands and sessions all use it.
 
 use std::time::Duration;
 
@@ -21,16 +20,16 @@ use crate::zookeeper::error::SessionError;
 use crate::zookeeper::session::ConnectOptions;
 use crate::zookeeper::session::Session;
 
-/// Where a leader sends its data to followers and observers; nobody else listens there.
+/// The quorum port, where a leader accepts followers and observers. Only the leader listens on it.
 const PEER_PORT: u16 = 2888;
 
-/// The user that may do everything (ZooKeeper: `DigestAuthenticationProvider.superDigest`).
+/// The user with all permissions (ZooKeeper: `DigestAuthenticationProvider.superDigest`).
 const SUPERUSER: &str = "super";
 
 /// A session over a port-forward or TCP.
 pub(crate) type Opened = Session<Box<dyn Stream>>;
 
-/// A server, and how it is reached.
+/// The settings for connecting to one server.
 #[derive(Clone, Copy)]
 pub(crate) struct Access<'a> {
     dial: &'a dyn Dial,
@@ -46,23 +45,23 @@ pub(crate) struct Access<'a> {
 enum Place<'a> {
     /// A pod, over a port-forward.
     Pod(&'a str),
-    /// A host, from this machine.
+    /// A host, dialled directly from this machine.
     Host(&'a str),
 }
 
-/// Why there is no session.
+/// A failure to open a session.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum NoSession {
     /// The server could not be reached.
     #[error("{0}")]
     Unreachable(Unreachable),
-    /// The server did not open one.
+    /// The server did not establish the session.
     #[error("{0}")]
     Session(SessionError),
 }
 
 impl<'a> Access<'a> {
-    /// The server in a pod, which has its ports where the convention has them.
+    /// Targets a pod that uses the convention's ports.
     pub(crate) fn pod(dial: &'a dyn Dial, pod: &'a str, deadline: Duration) -> Self {
         Self {
             dial,
@@ -75,7 +74,7 @@ impl<'a> Access<'a> {
         }
     }
 
-    /// The server in a pod that was looked at.
+    /// Targets a pod with its observed ports and TLS settings.
     pub(crate) fn seen(dial: &'a dyn Dial, pod: &'a Pod, deadline: Duration) -> Self {
         let port = pod.client_port.unwrap_or(CLIENT_PORT);
         Self::pod(dial, &pod.name, deadline)
@@ -84,7 +83,7 @@ impl<'a> Access<'a> {
             .by(pod.tls.as_ref())
     }
 
-    /// A server outside the cluster, or an address that leads to one.
+    /// Targets a server outside the cluster, or an external address of a server.
     pub(crate) fn host(dial: &'a dyn Dial, host: &'a str, deadline: Duration) -> Self {
         Self {
             place: Place::Host(host),
@@ -92,7 +91,6 @@ impl<'a> Access<'a> {
         }
     }
 
-    /// With another port for clients.
     pub(crate) fn at(self, client_port: u16) -> Self {
         Self {
             client_port,
@@ -100,7 +98,7 @@ impl<'a> Access<'a> {
         }
     }
 
-    /// With the AdminServer at this port, if one is known.
+    /// Overrides the AdminServer port, if one is given.
     pub(crate) fn with_admin_port(self, port: Option<u16>) -> Self {
         Self {
             admin_port: port.unwrap_or(self.admin_port),
@@ -108,7 +106,7 @@ impl<'a> Access<'a> {
         }
     }
 
-    /// Where the AdminServer is expected, on the pod's loopback address.
+    /// The AdminServer's expected port on the pod's loopback address.
     pub(crate) fn admin_port(&self) -> u16 {
         self.admin_port
     }
@@ -125,12 +123,13 @@ impl<'a> Access<'a> {
         }
     }
 
-    /// With TLS where the server in a pod serves clients, or without.
+    /// Sets whether a pod's client port uses TLS.
     pub(crate) fn by(self, tls: Option<&'a Tls>) -> Self {
         Self { tls, ..self }
     }
 
-    /// As the superuser, in sessions. Servers take any password; a wrong one shows at the first request.
+    /// Authenticates sessions as the superuser. Servers accept any password; a wrong one fails only
+    /// at the first request.
     pub(crate) fn as_superuser(self, password: &'a SecretString) -> Self {
         Self {
             password: Some(password),
@@ -138,47 +137,48 @@ impl<'a> Access<'a> {
         }
     }
 
-    /// Who asks an AdminServer: the superuser, or else any user, which is enough while the root is open to all.
+    /// Returns AdminServer credentials: the superuser's, or else an arbitrary user's, which suffice
+    /// while the root znode is open to all.
     pub(crate) fn admin_user(password: Option<&SecretString>) -> SecretString {
         let known = |it: &SecretString| format!("{SUPERUSER}:{}", it.expose_secret());
         password.map_or("anyone:anyone".to_owned(), known).into()
     }
 
-    /// How long each step may take.
+    /// The timeout for each step.
     pub(crate) fn deadline(&self) -> Duration {
         self.deadline
     }
 
-    /// A stream to where clients are served.
+    /// Opens a stream to the client port.
     pub(crate) async fn client(&self) -> Result<Box<dyn Stream>, Unreachable> {
         self.streams([self.client_port])
             .await
             .map(|[stream]| stream)
     }
 
-    /// Several of them, which cost little more than one.
+    /// Opens several streams to the client port, at little more than the cost of one.
     pub(crate) async fn clients<const N: usize>(
         &self,
     ) -> Result<[Box<dyn Stream>; N], Unreachable> {
         self.streams([self.client_port; N]).await
     }
 
-    /// A stream to where a leader takes followers and observers.
+    /// Opens a stream to the leader's quorum port.
     pub(crate) async fn leader(&self) -> Result<Box<dyn Stream>, Unreachable> {
         self.streams([PEER_PORT]).await.map(|[stream]| stream)
     }
 
-    /// A stream to the AdminServer.
+    /// Opens a stream to the AdminServer.
     pub(crate) async fn admin(&self) -> Result<Box<dyn Stream>, Unreachable> {
         self.streams([self.admin_port]).await.map(|[stream]| stream)
     }
 
-    /// Several of them.
+    /// Opens several streams to the AdminServer.
     pub(crate) async fn admins<const N: usize>(&self) -> Result<[Box<dyn Stream>; N], Unreachable> {
         self.streams([self.admin_port; N]).await
     }
 
-    /// Three to where clients are served, and one to the AdminServer.
+    /// Opens three streams to the client port and one to the AdminServer.
     pub(crate) async fn clients_and_admin(&self) -> Result<[Box<dyn Stream>; 4], Unreachable> {
         let client = self.client_port;
         self.streams([client, client, client, self.admin_port])
@@ -220,7 +220,7 @@ impl<'a> Access<'a> {
         Ok(secured.map_err(|_| Unreachable::TimedOut)??)
     }
 
-    /// A session.
+    /// Opens a session, and authenticates it if a password is set.
     pub(crate) async fn session(&self) -> Result<Opened, NoSession> {
         let stream = self.client().await.map_err(NoSession::Unreachable)?;
         let options = ConnectOptions {

@@ -1,4 +1,4 @@
-//! What a server's AdminServer tells of its clients, its clock and its properties. Must not know what of it is wrong.
+//! Queries a server's AdminServer for its clients, clock and system properties.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -21,20 +21,21 @@ use crate::ensemble::zxid::hexadecimal;
 use crate::zookeeper::admin::command;
 use crate::zookeeper::admin::dated;
 
-/// The connections by port: that of TLS has a list, and a limit, of its own.
+/// The connection lists. The TLS port has its own list and its own limit.
 const CONNECTIONS: [&str; 2] = ["connections", "secure_connections"];
 
-/// The commands that list paths by session, and where in their answers (ZooKeeper: `Commands`).
+/// The commands that list paths by session, each with its response field (ZooKeeper: `Commands`).
 const WATCHES: [&str; 2] = ["watches", "session_id_to_watched_paths"];
 const EPHEMERALS: [&str; 2] = ["dump", "session_id_to_ephemeral_paths"];
 
-/// From so many on they are not listed: the server copies them under a lock that writes need.
+/// Paths are not listed at or above this count, because the server copies them under a lock that
+/// blocks writes.
 const LISTED: u64 = 50_000;
 
-/// The time in an answer that took longer is too old.
+/// The date in a slower response is too stale to measure clock skew.
 const FRESH: Duration = Duration::from_secs(3);
 
-/// Nothing where it does not answer.
+/// Returns `None` if the AdminServer does not respond.
 pub(crate) async fn report(
     server: &Access<'_>,
     said: &Answer,
@@ -94,7 +95,8 @@ async fn digests(server: &Access<'_>) -> Option<BTreeMap<Zxid, i64>> {
     told["digests"].as_array()?.iter().map(digest).collect()
 }
 
-/// Clients ping after a third of their timeout. The times are by a clock of the server's own, so the latest stands for now.
+/// Returns the addresses of clients that have stopped pinging. Clients ping after a third of their
+/// timeout. Times come from the server's own clock, so the latest one stands in for now.
 fn silent(connections: &Value) -> Vec<String> {
     let all = CONNECTIONS
         .iter()
@@ -110,7 +112,7 @@ fn silent(connections: &Value) -> Vec<String> {
     silent.collect()
 }
 
-/// What a list of paths by session shows.
+/// The summary of a list of paths by session.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Listing {
     /// The session whose paths take the most bytes.
@@ -121,7 +123,8 @@ struct Listing {
     unlisted: u64,
 }
 
-/// Lists them by session if there are any, and few enough to do no harm. Their number says nothing about their size.
+/// Lists paths by session, if there are any and few enough to be safe. The count alone does not
+/// reveal their size.
 async fn share(server: &Access<'_>, all: Option<u64>, [name, field]: [&str; 2]) -> Listing {
     let all = all.unwrap_or(0);
     let listed = async { largest(&told(server, name).await?[field], all) };
@@ -136,7 +139,7 @@ async fn share(server: &Access<'_>, all: Option<u64>, [name, field]: [&str; 2]) 
     }
 }
 
-/// Watches of children are among `all`, and in no list.
+/// Child watches are counted in `all`, but appear in no list.
 fn largest(by_session: &Value, all: u64) -> Option<Listing> {
     let mut listing = Listing {
         unlisted: all,
@@ -155,7 +158,7 @@ fn largest(by_session: &Value, all: u64) -> Option<Listing> {
     Some(listing)
 }
 
-/// The `jute.maxbuffer` that a server runs with; nothing where it does not answer.
+/// Returns the server's effective `jute.maxbuffer`, or `None` if it does not respond.
 pub(crate) async fn running_max_buffer(server: &Access<'_>) -> Option<u32> {
     let all = told(server, "system_properties").await?;
     all.get("java.version")?;
@@ -163,10 +166,11 @@ pub(crate) async fn running_max_buffer(server: &Access<'_>) -> Option<u32> {
     Some(set.unwrap_or(max_buffer::DEFAULT))
 }
 
-/// Nothing where it does not answer. The answer may hold passwords: nothing else of it is kept.
+/// Returns the security-related system properties, or `None` if the server does not respond. The
+/// rest of the response may hold passwords and is discarded.
 ///
-/// A key of zoo.cfg that `QuorumPeerConfig` does not know becomes such a property. Without an address `JettyAdminServer` listens at
-/// all of them.
+/// A zoo.cfg key unknown to `QuorumPeerConfig` becomes a system property. Without an address,
+/// `JettyAdminServer` listens on all interfaces.
 pub(crate) async fn properties(server: &Access<'_>) -> Option<Properties> {
     let all = told(server, "system_properties").await?;
     all.get("java.version")?;

@@ -1,18 +1,18 @@
-//! How servers are asked: how much, and how long they may take. Must not know the words.
+//! The depth and timeout of server probes.
 
 use std::time::Duration;
 
-/// How to ask the servers.
+/// Options for probing servers.
 #[derive(Clone, Copy, Debug)]
 pub struct Asking {
-    /// How much.
+    /// The amount of detail to query.
     pub depth: Depth,
-    /// How long each may take.
+    /// The timeout for each server.
     pub deadline: Duration,
 }
 
 impl Asking {
-    /// No server is asked.
+    /// Returns options that disable probing.
     pub fn nobody() -> Self {
         Self {
             depth: Depth::Nothing,
@@ -30,17 +30,17 @@ impl Default for Asking {
     }
 }
 
-/// How much is asked.
+/// The amount of detail that a probe queries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Depth {
-    /// Nothing: Kubernetes' facts alone.
+    /// No probe; only Kubernetes objects are read.
     Nothing,
-    /// As the next, but a leader that refuses `conf` is not asked for its list by a session.
+    /// Like `Brief`, but opens no session to read the member list of a leader that refuses `conf`.
     Sparing,
-    /// `srvr` and `conf` of all, `mntr` of the leader: it is the dear one.
+    /// `srvr` and `conf` from every server, and the expensive `mntr` only from the leader.
     Brief,
-    /// `mntr` and `dirs` of all.
+    /// Also `mntr` and `dirs` from every server.
     Full,
-    /// The same, and all of `mntr`, of which the rest comes late.
+    /// Like `Full`, but waits for the end of the `mntr` response, which arrives late.
     Whole,
 }

@@ -1,7 +1,8 @@
-//! Several byte streams over one WebSocket, as Kubernetes forwards ports: channel `2i` carries the bytes of stream `i`,
-//! channel `2i + 1` what the kubelet says when it cannot serve it, and the first message of each is the port's number
-//! (`k8s.io/kubelet/pkg/cri/streaming/portforward/websocket.go`). kube's own forwarder takes each port once.
-//! Must not know pods, nor what is said over the streams.
+//! Multiplexes byte streams over one WebSocket, using Kubernetes' port-forward protocol. Channel
+//! `2i` carries the data of stream `i`, and channel `2i + 1` the kubelet's errors for it. The first
+//! message on each channel is the port number
+//! (`k8s.io/kubelet/pkg/cri/streaming/portforward/websocket.go`). kube's own forwarder cannot open
+//! a port twice.
 
 use std::io;
 use std::pin::Pin;
@@ -30,25 +31,28 @@ use tokio_util::io::ReaderStream;
 use crate::cluster::fault::connection::broken;
 use crate::cluster::server::multiplexing::Multiplexing;
 
-/// What a kubelet says of a server that closes unanswered, as one does whose connections are used up (containerd 2).
+/// The kubelet's errors when a server closes without responding, as it does at its connection limit
+/// (containerd 2).
 const CLOSED: [&str; 2] = ["connection reset by peer", "broken pipe"];
 
-/// What the container runtime says when a proxy gives two streams one request id (`k8s.io/cri-streaming`, `httpstream.go`).
+/// The container runtime's error when a proxy gives two streams the same request id
+/// (`k8s.io/cri-streaming`, `httpstream.go`).
 const DUPLICATE: &str = "stream already assigned";
 
-/// How much of an answer waits for its reader. The streams share one socket: a reader that is slow holds up the others.
+/// The buffer size per stream. The streams share one socket, so a slow reader blocks the others.
 const BUFFER: usize = 1 << 20;
 
-/// The most bytes in one message. The API server, the kubelet and the container runtime each pay for every message.
+/// The maximum message size. The API server, the kubelet and the container runtime each have a cost
+/// per message.
 const MESSAGE: usize = 64 << 10;
 
-/// One of the streams: its bytes, and what the kubelet says when it cannot serve it.
+/// A forwarded stream and its error channel.
 pub(crate) struct Forwarded {
     stream: DuplexStream,
     failure: Option<oneshot::Receiver<String>>,
 }
 
-/// A stream for each port. They live until all are dropped, and the socket is closed then.
+/// Opens one stream per port. The socket is closed when all of them are dropped.
 pub(crate) fn open<S>(
     socket: WebSocketStream<S>,
     ports: &[u16],
@@ -79,16 +83,16 @@ where
     near
 }
 
-/// What arrives for one stream.
+/// The receiving side of one stream.
 struct Channel {
     port: u16,
     write: WriteHalf<DuplexStream>,
     said: Option<oneshot::Sender<String>>,
-    /// Whether the port's number has come, on the channel of bytes and on that of failures.
+    /// Whether the port number has arrived, on the data channel and on the error channel.
     begun: [bool; 2],
 }
 
-/// The messages of one stream's bytes.
+/// Frames a stream's outgoing bytes as messages.
 fn outgoing(index: usize, read: ReadHalf<DuplexStream>) -> BoxStream<'static, Vec<u8>> {
     let bytes = ReaderStream::with_capacity(read, MESSAGE)
         .take_while(|read| std::future::ready(read.is_ok()));
@@ -97,7 +101,7 @@ fn outgoing(index: usize, read: ReadHalf<DuplexStream>) -> BoxStream<'static, Ve
     bytes.map(message).boxed()
 }
 
-/// Carries bytes both ways until one side is done with all of them.
+/// Relays data in both directions until the socket closes or all streams have ended.
 async fn carry<S>(
     mut socket: WebSocketStream<S>,
     mut channels: Vec<Channel>,
@@ -124,11 +128,11 @@ async fn carry<S>(
             },
         }
     }
-    // Nobody is left who could do anything about a failure.
+    // No stream is left to report an error to.
     let _ = socket.close(None).await;
 }
 
-/// Not everybody on the way says farewell.
+/// Some intermediaries close the connection without a closing handshake.
 fn is_end(error: &tungstenite::Error) -> bool {
     let tungstenite::Error::Protocol(why) = error else {
         return false;
@@ -136,10 +140,10 @@ fn is_end(error: &tungstenite::Error) -> bool {
     *why == ProtocolError::ResetWithoutClosingHandshake
 }
 
-/// An answer that ends here is not whole.
+/// Fails all streams, so that a truncated response is not taken as complete.
 fn broke(channels: &mut [Channel], error: &tungstenite::Error) {
     for said in channels.iter_mut().filter_map(|it| it.said.take()) {
-        // Whoever read it may have heard enough.
+        // The reader may already have been dropped.
         let _ = said.send(format!(
             "the connection to the API server broke: {}",
             broken(error)
@@ -159,12 +163,12 @@ async fn arrived(channels: &mut [Channel], message: &[u8], multiplexing: &Multip
         return;
     }
     if side == 0 {
-        // Whoever reads it may have heard enough.
+        // The reader may already have been dropped.
         let _ = channel.write.write_all(bytes).await;
         return;
     }
     let (text, port) = (String::from_utf8_lossy(bytes), channel.port);
-    // The runtime tells only one of the streams to that port; the others would stay silent.
+    // The runtime reports this on only one of the streams to that port; the others would hang.
     let is_duplicate = text.contains(DUPLICATE);
     if is_duplicate {
         multiplexing.turn_off();
@@ -177,7 +181,7 @@ async fn arrived(channels: &mut [Channel], message: &[u8], multiplexing: &Multip
 }
 
 impl Forwarded {
-    /// The kubelet's error, if one has come.
+    /// Returns the kubelet's error, if one has arrived.
     fn failed(&mut self, cx: &mut Context<'_>) -> Option<io::Error> {
         let Poll::Ready(said) = Pin::new(self.failure.as_mut()?).poll(cx) else {
             return None;
@@ -207,7 +211,7 @@ impl AsyncWrite for Forwarded {
         cx: &mut Context<'_>,
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
-        // Where the other end is gone already, the next read says why: a failure, or the end.
+        // If the other end has closed, the next read reports the error or EOF.
         match Pin::new(&mut self.get_mut().stream).poll_write(cx, bytes) {
             Poll::Ready(Err(error)) if error.kind() == io::ErrorKind::BrokenPipe => {
                 Poll::Ready(Ok(bytes.len()))
@@ -228,7 +232,7 @@ impl AsyncWrite for Forwarded {
 fn failure(said: &str) -> io::Error {
     let kind = match said {
         said if said.contains("refused") => io::ErrorKind::ConnectionRefused,
-        // The server had closed before the kubelet wrote, or while it did.
+        // The server closed the connection before or during the kubelet's write.
         said if CLOSED.iter().any(|words| said.contains(words)) => io::ErrorKind::ConnectionReset,
         _ => io::ErrorKind::ConnectionAborted,
     };

@@ -1,8 +1,7 @@
-//! The one seam of the project: byte streams to a port of a pod.
+//! The abstraction for opening byte streams to a pod's ports.
 //!
-//! In production it is a port-forward; tests put an in-memory duplex here. What is
-//! said over the stream is for `zookeeper` to know. The end of an answer must be
-//! read from the answer: the end of the *stream* comes a second late (containerd).
+//! Production uses port-forwards; tests use in-memory streams. Callers must detect the end of a
+//! response from its content, because EOF arrives a second late (containerd).
 
 use std::time::Duration;
 
@@ -15,11 +14,11 @@ use crate::cluster::server::tcp;
 
 /// Opens streams to the pods of one namespace.
 pub trait Dial: Send + Sync {
-    /// Opens one stream to each of these ports at once, in their order, or says by the deadline why not. A port may be named
-    /// several times. Over a port-forward several cost little more than one.
+    /// Opens one stream per port, in the order given, within `deadline`. A port may be repeated.
+    /// Over a port-forward, several streams cost little more than one.
     ///
-    /// That nothing listens at a port shows only at the first read, as an `io::Error` that [`Unreachable::from`] turns into
-    /// [`Unreachable::Refused`].
+    /// A closed port is detected only at the first read, as an `io::Error` that
+    /// [`Unreachable::from`] turns into [`Unreachable::Refused`].
     fn dial<'a>(
         &'a self,
         pod: &'a str,
@@ -27,12 +26,12 @@ pub trait Dial: Send + Sync {
         deadline: Duration,
     ) -> BoxFuture<'a, Result<Vec<Box<dyn Stream>>, Unreachable>>;
 
-    /// Whether the streams of one call share a connection, if they can.
+    /// Returns the multiplexing state, if the streams of one call can share a connection.
     fn multiplexing(&self) -> Option<&Multiplexing> {
         None
     }
 
-    /// Opens one stream to an address outside the cluster, from this machine, or says by the deadline why not.
+    /// Opens a stream from this machine to an address outside the cluster, within `deadline`.
     fn dial_address<'a>(
         &'a self,
         host: &'a str,

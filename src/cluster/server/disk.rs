@@ -1,5 +1,5 @@
-//! What only a shell in a server's container can do, the only use of `pods/exec`: measure its volumes, and delete what a restore put
-//! aside. Must not touch what the server uses.
+//! Runs a shell in a server's container to measure its volumes and to delete old data left by a
+//! restore. This is the only use of `pods/exec`. It must not touch the server's live data.
 
 use std::time::Duration;
 
@@ -15,23 +15,25 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::inspection::Volume;
 use crate::ensemble::observed::inspection::Volumes;
 
-/// Three lines a path, as POSIX has them. `du` fails at `lost+found`, and still prints its sum.
+/// Prints three lines per path, in POSIX format. `du` fails on `lost+found`, but still prints its
+/// total.
 const SCRIPT: &str = r#"for path; do df -Pk "$path" && du -skx "$path"; done"#;
 
-/// The folders of `swap.sh` and `fill.sh`. `du` prints a total also where none exists.
+/// Measures, and optionally deletes, the directories of `swap.sh` and `fill.sh`. `du` prints a
+/// total even if none exists.
 const ASIDE: &str = r#"cd /data || exit; [ "$1" != true ] || rm -rf before seed seed.*; LC_ALL=C du -sck before seed seed.*"#;
 
-/// How long that may take.
 const DELETING: Duration = Duration::from_secs(120);
 
 /// The channel of standard output (Kubernetes: `channel.k8s.io`).
 const STDOUT: u8 = 1;
 
-/// How much of it is read.
+/// The limit on output read, in bytes.
 const LONGEST: usize = 16 << 10;
 
 impl Cluster {
-    /// Measures them. Starting a process takes a node longer than a server takes to answer.
+    /// Measures a pod's volumes. The timeout is tripled, because starting a process takes longer
+    /// than a query.
     pub(crate) async fn volumes(&self, pod: &Pod) -> Volumes {
         match tokio::time::timeout(self.deadline() * 3, self.shell(pod, SCRIPT, &pod.mounts)).await
         {
@@ -45,7 +47,8 @@ impl Cluster {
         }
     }
 
-    /// The bytes that a restore has put aside on its disk, after it `deletes` them.
+    /// Returns the size in bytes of the old data that a restore left on the pod's disk. With
+    /// `deletes`, deletes that data first.
     pub(crate) async fn put_aside(&self, pod: &Pod, deletes: bool) -> Result<u64, Fault> {
         let flag = [deletes.to_string()];
         let said = tokio::time::timeout(DELETING, self.shell(pod, ASIDE, &flag)).await;
@@ -81,7 +84,8 @@ impl Cluster {
     }
 }
 
-/// The names of file systems and paths may have spaces: the numbers stand before the percentage.
+/// File system names and paths may contain spaces, so the numbers are read backwards from the
+/// percentage.
 fn read(paths: &[String], said: &str) -> Option<Vec<Volume>> {
     let bytes = |word: &str| word.parse::<u64>().ok()?.checked_mul(1024);
     let mut lines = said.lines();

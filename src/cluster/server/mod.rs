@@ -1,4 +1,4 @@
-//! The way to a ZooKeeper server and what is asked of it. Must not know ensembles.
+//! Connections and queries to individual ZooKeeper servers.
 
 pub(crate) mod access;
 pub(crate) mod admin_report;

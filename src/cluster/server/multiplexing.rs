@@ -1,6 +1,6 @@
-//! Whether one port-forward may carry several streams to the same port. The kubelet allows that. A proxy that translates the
-//! WebSocket into SPDY may not: Teleport uses the port as the request id, and the container runtime accepts one pair of streams
-//! for each id. Must not know how a failure is noticed.
+//! Tracks whether one port-forward may carry several streams to the same port. The kubelet allows
+//! that. A proxy that translates the WebSocket into SPDY may not: Teleport uses the port as the
+//! request id, and the container runtime accepts one pair of streams for each id.
 
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;

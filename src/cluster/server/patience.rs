@@ -1,18 +1,19 @@
-//! How long a server may take to answer: as the user says, else longer the slower the API server is, through which it is
-//! asked. Must not know what it is asked.
+//! The timeout for server responses. Unless the user sets it, it grows with the latency of the API
+//! server, which relays the queries.
 
 use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-/// A port-forward and a word take about five round trips, a list at least one of these.
+/// The timeout as a multiple of the list latency. A port-forward and a query take about five round
+/// trips, and a list at least one.
 const TIMES: u32 = 8;
 
-/// The most that a slow API server gives a server.
+/// The upper bound of a timeout derived from latency.
 const MOST: Duration = Duration::from_secs(15);
 
-/// How long is waited for servers.
+/// The timeout for server responses, either fixed or adaptive.
 #[derive(Clone, Debug, Default)]
 pub struct Patience {
     told: Option<Duration>,
@@ -21,7 +22,7 @@ pub struct Patience {
 }
 
 impl Patience {
-    /// As the user says (`--probe-timeout`), if they do.
+    /// Uses the value of `--probe-timeout` if given, and an adaptive timeout otherwise.
     pub fn told(told: Option<Duration>) -> Self {
         Self {
             told,
@@ -29,13 +30,13 @@ impl Patience {
         }
     }
 
-    /// The API server took so long for a request: a list of pods, each part of it.
+    /// Records the API server's latency for one page of a pod list.
     pub(crate) fn note(&self, took: Duration) {
         let millis = u64::try_from(took.as_millis()).unwrap_or(u64::MAX);
         self.pace.store(millis, Ordering::Relaxed);
     }
 
-    /// How long to wait where this is usual.
+    /// Returns the effective timeout for an operation whose default is `usual`.
     pub fn of(&self, usual: Duration) -> Duration {
         let pace = Duration::from_millis(self.pace.load(Ordering::Relaxed));
         let slow = pace.saturating_mul(TIMES).min(MOST);

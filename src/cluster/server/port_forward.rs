@@ -1,6 +1,4 @@
-//! Port-forward, the production form of [`Dial`].
-//!
-//! Knows the API server's request for it; nothing about the protocol on top.
+//! Implements [`Dial`] with port-forwards.
 
 use std::time::Duration;
 
@@ -27,7 +25,6 @@ pub(crate) struct PortForward {
 }
 
 impl PortForward {
-    /// Dials the pods of this namespace.
     pub(crate) fn new(client: Client, namespace: &str, multiplexing: Multiplexing) -> Self {
         Self {
             client,
@@ -50,7 +47,8 @@ impl PortForward {
         Ok(opened.into_iter().flatten().collect())
     }
 
-    /// One upgrade carries them all. The kubelet dials for each at once, so they are as many connections at the server.
+    /// Opens all streams with one upgrade. The kubelet dials each immediately, so each counts as a
+    /// connection at the server.
     async fn upgrade(&self, pod: &str, ports: &[u16]) -> Result<Vec<Box<dyn Stream>>, Unreachable> {
         let request = self.request(pod, ports);
         let request = request.map_err(|error| Unreachable::Closed(error.to_string()))?;

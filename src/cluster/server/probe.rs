@@ -1,5 +1,4 @@
-//! Asks one server what it says of itself. Every failure is a value, and none takes longer than the deadline. Longer than 300 lines:
-//! the order of the questions is one thing.
+//! Probes one server for its state. Failures are returned as values, within the timeout.
 
 mod config;
 mod fallback;
@@ -33,13 +32,13 @@ use crate::zookeeper::four_letter::small::Dirs;
 use crate::zookeeper::four_letter::srvr::Srvr;
 use crate::zookeeper::four_letter::word::Word;
 
-/// What the server in this pod says, within the deadline.
+/// Probes the server in a pod that uses the convention's ports.
 pub(crate) async fn probe(dial: &dyn Dial, pod: &str, depth: Depth, deadline: Duration) -> Probe {
     probe_at(Access::pod(dial, pod, deadline), depth).await
 }
 
-/// What the server says to which this leads, within its deadline. If multiplexing is found to fail meanwhile, a server that
-/// could not be asked gets a second deadline; that happens once in a run.
+/// Probes a server within its timeout. If multiplexing is disabled meanwhile, an unreachable server
+/// is retried with a fresh timeout; that happens at most once in a run.
 pub(crate) async fn probe_at(access: Access<'_>, depth: Depth) -> Probe {
     let mut is_multiplexed = access.is_multiplexed();
     loop {
@@ -96,25 +95,29 @@ async fn answer(access: Access<'_>, depth: Depth) -> Result<Answer, Probe> {
     })
 }
 
-/// What one server is asked.
+/// Sends the queries of one probe.
 struct Asker<'a>(Access<'a>);
 
-/// When so much of `mntr` has come that the rest need not be waited for.
+/// Decides whether enough of the `mntr` response has arrived to stop reading.
 type Enough = fn(&[u8]) -> bool;
 
-/// What is asked first. One upgrade carries all that a server is asked.
+/// The results of the first queries, and the unused streams. One upgrade carries all queries to a
+/// server.
 struct First {
     srvr: Srvr,
     conf: Result<Vec<u8>, Silence>,
-    /// Open, and not asked yet: whether the server leads is known only now. None where `srvr` needed it.
+    /// An unused stream, whose query depends on whether the server leads. `None` if `srvr` needed
+    /// it.
     spare: Option<Box<dyn Stream>>,
-    /// The AdminServer's, where the whole is asked for: a fourth connection where clients are served would be too many.
+    /// The AdminServer stream, for full probes. A fourth client connection would be too many.
     admin: Option<Box<dyn Stream>>,
 }
 
 impl Asker<'_> {
-    /// `srvr` last, when the server has closed the other: it counts connections, and how many are ours must be certain. That a
-    /// server closed one of several unanswered is not told over a port-forward: a part of the deadline ends the waiting for it.
+    /// Sends `conf`, then `srvr` once the server has closed the first connection: `srvr` counts
+    /// connections, and we must know how many are ours. A port-forward does not report that one of
+    /// several streams was closed without a response, so that wait is limited to part of the
+    /// timeout.
     async fn first(&self, depth: Depth) -> Result<First, Probe> {
         let is_multiplexed = self.0.is_multiplexed();
         let (streams, admin) = self
@@ -141,7 +144,8 @@ impl Asker<'_> {
         })
     }
 
-    /// The list and the numbers. Where the list needs a session, that takes the spare stream: it is the slowest, as a write.
+    /// Reads the member list and the metrics. If the list needs a session, the session gets the
+    /// spare stream: opening it is a write, and so the slowest step.
     async fn then(
         &self,
         conf: Result<Vec<u8>, Silence>,
@@ -153,7 +157,8 @@ impl Asker<'_> {
             let (config, (_, monitor)) = futures::join!(listed, self.monitor(None, numbers));
             return (config, (2, monitor));
         }
-        // One after the other: what was not answered is asked anew, and an address may have one connection left.
+        // Run sequentially: unanswered queries are retried, and our address may have only one
+        // connection left.
         (self.config(conf).await, self.monitor(spare, numbers).await)
     }
 
@@ -165,13 +170,14 @@ impl Asker<'_> {
         Ok(([srvr, conf, spare], Some(admin)))
     }
 
-    /// How long is waited for one of several streams.
+    /// The timeout for one of several streams.
     fn part(&self) -> Duration {
         self.0.deadline() / 3
     }
 
-    /// Where the server closed it unanswered, over the spare stream, and once more, alone: an address may have too few
-    /// connections left for several. Where it is silent for `patience`, it is asked alone as well.
+    /// Sends `srvr`. If the server closes without responding, retries on the spare stream and then
+    /// on a dedicated one, since our address may be near its connection limit. Also tries a
+    /// dedicated stream after `patience` without a response.
     async fn srvr(
         &self,
         stream: Box<dyn Stream>,
@@ -204,7 +210,7 @@ impl Asker<'_> {
         }
     }
 
-    /// A server that closes without a word may have a limit that is reached.
+    /// A server that closes without responding may have reached its connection limit.
     async fn why(&self, silence: Silence) -> Probe {
         match (is_closed(&silence), self.silence(silence)) {
             (true, Probe::Unreachable(what)) => match used_up(&self.0).await {
@@ -232,14 +238,14 @@ impl Asker<'_> {
         match silence {
             Silence::NotServing => Probe::NotServing,
             Silence::TimedOut => late(self.0.deadline()),
-            // What stands behind it are containerd's words about its own plumbing.
+            // The detail is dropped, because it only describes containerd's internals.
             Silence::Refused(_) => Probe::Refused,
             other => Probe::Unreachable(other.to_string()),
         }
     }
 
-    /// The list and its own id, by `conf`, once more and alone where it was not answered; where it is not whitelisted, by a
-    /// session, as any client may read it.
+    /// Reads the member list and server id from `conf`, retrying on a dedicated stream if there was
+    /// no response. If `conf` is not whitelisted, reads them through an ordinary client session.
     async fn config(&self, conf: Result<Vec<u8>, Silence>) -> Config {
         let conf = match (conf, self.0.deadline()) {
             (Err(why), deadline) if why != Silence::NotWhitelisted => match self.dial().await {
@@ -270,8 +276,9 @@ impl Asker<'_> {
         }
     }
 
-    /// How many connections were ours when `srvr` counted them, and `mntr`, where it is wanted. The spare stream is asked
-    /// something else where it is not: a server logs a warning of each connection that closes unasked.
+    /// Returns how many of the connections counted by `srvr` were ours, and the `mntr` metrics if
+    /// requested. Otherwise sends `ruok` on the spare stream, because a server logs a warning for
+    /// each connection that closes unused.
     async fn monitor(
         &self,
         spare: Option<Box<dyn Stream>>,
@@ -285,7 +292,7 @@ impl Asker<'_> {
             Some(spare) => ask_until(spare, word, self.part(), enough).await,
             None => Err(Silence::Empty),
         };
-        // Over a port-forward a stream that the server did not take may just be silent.
+        // Over a port-forward, a stream that the server rejected may simply hang.
         let untaken = |silence: &Silence| is_closed(silence) || *silence == Silence::TimedOut;
         let ours = 1 + u64::from(!said.as_ref().is_err_and(untaken));
         let said = match said {
@@ -308,7 +315,8 @@ impl Asker<'_> {
             .ok()
     }
 
-    /// What snapshots and transaction logs take, by the AdminServer, or by `dirs` where it is off.
+    /// Returns the size of the snapshots and transaction logs, from the AdminServer or, if that is
+    /// disabled, from `dirs`.
     async fn disk(&self, admin: Option<Box<dyn Stream>>) -> Option<u64> {
         let dirs = if let Ok(told) = command(admin?, "dirs", self.part()).await {
             heard::from_admin(&told)
@@ -328,7 +336,8 @@ fn is_closed(silence: &Silence) -> bool {
     matches!(silence, Silence::Empty | Silence::Broken(_))
 }
 
-/// The steps' deadline and that of all are one: whichever passes first, it is told the same way.
+/// Single steps and the whole probe have the same timeout, so either expiry is reported the same
+/// way.
 fn late(deadline: Duration) -> Probe {
     Probe::Unreachable(format!("no answer within {deadline:?}"))
 }

@@ -1,4 +1,4 @@
-//! A byte stream to a server, and why there is none.
+//! Byte streams to servers, and their connection errors.
 
 use std::fmt;
 use std::io;
@@ -9,25 +9,25 @@ use tokio::io::AsyncWrite;
 use crate::cluster::fault::Fault;
 use crate::cluster::fault::denied::Denied;
 
-/// Bytes in both directions.
+/// A bidirectional byte stream.
 pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send {}
 
 impl<T: AsyncRead + AsyncWrite + Unpin + Send> Stream for T {}
 
-/// Why a pod's port cannot be spoken to.
+/// The reason why a pod's port is unreachable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Unreachable {
-    /// There is no such pod, or it does not run.
+    /// The pod does not exist or is not running.
     NoPod,
-    /// A right is missing, or an admission rule forbids it.
+    /// A permission is missing, or an admission rule denied the request.
     Forbidden(Denied),
-    /// The pod runs, and nothing listens at the port.
+    /// The pod is running, but nothing listens on the port.
     Refused,
-    /// No answer by the deadline.
+    /// There was no response within the timeout.
     TimedOut,
-    /// The pod's node, or the way to it, does not answer: the API server's words.
+    /// The pod's node is unreachable. Holds the API server's message.
     Node(String),
-    /// The stream ended too early: what is known about it.
+    /// The stream closed early. Holds the reason, if known.
     Closed(String),
 }
 
@@ -76,7 +76,7 @@ impl From<io::Error> for Unreachable {
     }
 }
 
-/// An answer on the way to the kubelet, or the kubelet's own (seen with Kubernetes 1.36).
+/// Classifies an error from the kubelet or an intermediary (messages seen with Kubernetes 1.36).
 fn server(code: u16, message: String) -> Unreachable {
     let says = |words: &str| message.contains(words);
     if says("does not have a host assigned") || says("pod not found") || says("container not found")

@@ -1,4 +1,4 @@
-//! A stream to an address from this machine, for what answers outside the cluster. Knows TCP alone.
+//! Direct TCP connections from this machine, for addresses outside the cluster.
 
 use std::time::Duration;
 
@@ -7,7 +7,6 @@ use tokio::net::TcpStream;
 use crate::cluster::server::stream::Stream;
 use crate::cluster::server::stream::Unreachable;
 
-/// Connects, or says by the deadline why not.
 pub(crate) async fn connect(
     host: &str,
     port: u16,

@@ -1,7 +1,8 @@
-//! TLS around a stream to a pod. Must not know where keys come from.
+//! TLS over a stream to a pod.
 //!
-//! Only for port-forwards: the API server and the kubelet vouch for which pod answers, so no authority is asked about its
-//! certificate. That names hosts inside the cluster, and none of them was dialled.
+//! For port-forwards only: the API server and the kubelet guarantee which pod responds, so its
+//! certificate is not verified against a CA. The certificate names in-cluster hosts, none of which
+//! was dialled.
 
 use std::io;
 use std::net::Ipv4Addr;
@@ -29,12 +30,12 @@ use crate::cluster::access::tls::identity;
 use crate::cluster::server::stream::Stream;
 use crate::ensemble::observed::tls::Tls;
 
-/// The stream after the handshake. In TLS 1.3, that the server does not accept the client shows only at the first read.
+/// Performs the handshake. In TLS 1.3, a rejected client finds out only at the first read.
 pub(super) async fn around(stream: Box<dyn Stream>, tls: &Tls) -> io::Result<Box<dyn Stream>> {
     handshake(stream, tls, Arc::default()).await
 }
 
-/// Whether the server shows a certificate, whatever it thinks of a client without one.
+/// Whether the server presents a certificate, even if it then rejects a client without one.
 pub(crate) async fn is_spoken(stream: Box<dyn Stream>) -> bool {
     let pod = Arc::<ThePod>::default();
     drop(handshake(stream, &Tls::default(), pod.clone()).await);
@@ -64,7 +65,7 @@ fn config(Tls(pem): &Tls, pod: Arc<ThePod>) -> Result<ClientConfig, Error> {
     }
 }
 
-/// Takes any certificate of which the server has the key.
+/// Accepts any certificate whose key the server holds.
 #[derive(Debug, Default)]
 struct ThePod {
     was_shown: AtomicBool,

@@ -1,5 +1,6 @@
-//! Whether a server closes connections because an address has as many as it may have (ZooKeeper: `maxClientCnxns`). It says
-//! so in its log alone; its AdminServer, which has no such limit, tells the connections and the limit.
+//! Detects that a server closes connections because an address has reached its limit (ZooKeeper:
+//! `maxClientCnxns`). The server reports this only in its log, but the AdminServer, which has no
+//! such limit, lists the connections and the limit.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -11,7 +12,8 @@ use crate::cluster::server::access::Access;
 use crate::ensemble::observed::inspection::Crowd;
 use crate::zookeeper::admin::command;
 
-/// Why, if this is why. Of the addresses that have too many, only those of the pod itself matter: a port-forward ends there.
+/// Returns an explanation if the limit is reached. Only loopback addresses matter, since a
+/// port-forward connects from there.
 pub(crate) async fn used_up(server: &Access<'_>) -> Option<String> {
     let deadline = server.deadline();
     let [connections, configuration] = server.admins().await.ok()?;
@@ -40,7 +42,8 @@ fn told(connections: &Value, configuration: &Value) -> Option<String> {
     })
 }
 
-/// The address with the most connections in one of the lists, of those that are `wanted`. The limit is 0 where there is none.
+/// Returns the `wanted` address with the most connections in any one list. A limit of 0 means
+/// unlimited.
 pub(crate) fn most(
     connections: &Value,
     lists: &[&str],

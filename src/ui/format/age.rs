@@ -1,10 +1,10 @@
-//! Durations and amounts of bytes as kubectl shows them. Knows numbers alone; reads no clock.
+//! Formats durations and byte sizes as kubectl does.
 
 use jiff::SignedDuration;
 
-/// How long something has lasted, like kubectl's AGE: `5s`, `5m30s`, `3h12m`, `5d3h`; `-` if unknown.
+/// Formats a duration like kubectl's AGE: `5s`, `5m30s`, `3h12m`, `5d3h`; `-` if unknown.
 ///
-/// The rule is `duration.HumanDuration` of k8s.io/apimachinery, digit for digit.
+/// Matches `duration.HumanDuration` of k8s.io/apimachinery exactly.
 pub fn age(elapsed: Option<SignedDuration>) -> String {
     match elapsed {
         None => "-".to_owned(),
@@ -47,7 +47,7 @@ fn two(large: (i64, &str), small: (i64, &str)) -> String {
     }
 }
 
-/// An amount of bytes in a sentence: `512 bytes`, `1.5Gi`.
+/// Formats a size for use in a sentence: `512 bytes`, `1.5Gi`.
 pub fn size(amount: u64) -> String {
     match amount {
         0..1024 => format!("{amount} bytes"),
@@ -55,14 +55,14 @@ pub fn size(amount: u64) -> String {
     }
 }
 
-/// An amount of bytes in Kubernetes' binary units, to one decimal: `512`, `1Ki`, `1.5Gi`.
+/// Formats a size in Kubernetes' binary units, to one decimal: `512`, `1Ki`, `1.5Gi`.
 pub fn bytes(amount: u64) -> String {
     const UNITS: [&str; 7] = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
     let in_tenths = |unit: usize| {
         let size = 1_u128 << (10 * unit);
         (u128::from(amount) * 10 + size / 2) / size
     };
-    // After rounding, so that 1023.96Ki is 1Mi and not 1024Ki.
+    // Choose the unit after rounding, so that 1023.96Ki is 1Mi and not 1024Ki.
     let unit = (0..UNITS.len())
         .find(|&unit| in_tenths(unit) < 10_240)
         .unwrap_or(0);

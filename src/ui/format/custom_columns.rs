@@ -1,4 +1,4 @@
-//! `-o custom-columns=HEAD:PATH,…`. Knows columns; what a path means is `jsonpath_query`'s.
+//! Parses and renders `-o custom-columns=HEADER:PATH,…`.
 
 use std::slice;
 use std::str::FromStr;
@@ -11,35 +11,35 @@ use crate::ui::format::table::Cell;
 use crate::ui::format::table::Table;
 use crate::ui::format::value;
 
-/// Columns that make sense.
+/// A parsed column specification.
 #[derive(Clone, Debug)]
 pub struct CustomColumns {
     columns: Vec<(String, Query)>,
 }
 
-/// Why columns make no sense. The texts are kubectl's.
+/// An invalid column specification. The messages match kubectl's.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ColumnsError {
-    /// `custom-columns` alone.
+    /// `custom-columns` without columns.
     #[error("custom-columns format specified but no custom columns given")]
     None,
     /// A column without a path.
     #[error("unexpected custom-columns spec: {0}, expected <header>:<json-path-expr>")]
     NoPath(String),
-    /// A file without two lines.
+    /// A file with fewer than two lines.
     #[error(
         "expected format is one line of space separated headers, one line of space separated column specs"
     )]
     Lines,
-    /// A file whose lines do not fit each other.
+    /// A file with different numbers of headers and paths.
     #[error("number of headers ({0}) and field specifications ({1}) don't match")]
     Counts(usize, usize),
-    /// A path that makes no sense.
+    /// An invalid path.
     #[error("error parsing jsonpath {path}, {reason}")]
     Path {
         /// The path.
         path: String,
-        /// What is wrong with it.
+        /// The syntax error.
         #[source]
         reason: Reason,
     },
@@ -58,7 +58,7 @@ impl FromStr for CustomColumns {
 }
 
 impl CustomColumns {
-    /// The columns of a file: a line of heads and a line of paths.
+    /// Parses a file with a line of headers and a line of paths.
     pub(crate) fn of_file(text: &str) -> Result<Self, ColumnsError> {
         let mut lines = text.lines().map(|line| line.split_whitespace());
         let (Some(heads), Some(paths)) = (lines.next(), lines.next()) else {

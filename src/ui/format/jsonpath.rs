@@ -1,8 +1,9 @@
-//! kubectl's jsonpath templates: text, `{.path}`, `{"text"}`, `{range .path}…{end}`. Knows templates; `jsonpath_query`
-//! handles the paths inside the braces.
+//! kubectl's jsonpath templates: text, `{.path}`, `{"text"}`, `{range .path}…{end}`.
+//! `jsonpath_query` handles the paths inside the braces.
 //!
-//! As in `kubectl -o jsonpath`, a missing key is nothing, several results are separated by a space, and the last line has no
-//! newline. Unlike in kubectl, an index out of bounds is nothing too, and control characters are shown.
+//! As in `kubectl -o jsonpath`, a missing key prints nothing, results are separated by spaces, and
+//! no final newline is added. Unlike in kubectl, an index out of bounds also prints nothing, and
+//! control characters are escaped.
 
 use std::str::FromStr;
 
@@ -13,19 +14,19 @@ use crate::ui::format::quotes;
 use crate::ui::format::reason::Reason;
 use crate::ui::format::value;
 
-/// A template that makes sense.
+/// A parsed template.
 #[derive(Clone, Debug)]
 pub struct Template {
     pieces: Vec<Piece>,
 }
 
-/// Why a template makes no sense, in kubectl's words.
+/// An invalid template. The message matches kubectl's.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("error parsing jsonpath {template}, {reason}")]
 pub struct JsonPathError {
     /// The whole template.
     pub template: String,
-    /// What is wrong with it.
+    /// The syntax error.
     #[source]
     pub reason: Reason,
 }
@@ -37,7 +38,7 @@ enum Piece {
     Range(Query, Vec<Self>),
 }
 
-/// What one pair of braces asks for.
+/// The content of one pair of braces.
 enum Action {
     Pieces(Vec<Piece>),
     Range(Query),
@@ -60,7 +61,7 @@ impl FromStr for Template {
 }
 
 impl Template {
-    /// The template with a document's values in the places of its paths.
+    /// Renders the template for a document.
     pub(crate) fn fill(&self, document: &Value) -> String {
         let mut filled = String::new();
         fill(&self.pieces, document, &mut filled);
@@ -201,7 +202,7 @@ mod tests {
         check("{.items[?(@.up)].name}", "zk-2");
         check(r#"{.items[?(@.labels.a\.b/c=="x")].name}"#, "zk-1");
         check(r#"{.items[?(@.name=="a)]}b")].name}"#, "");
-        // Where a side is missing kubectl compares nothing, not even by `!=`.
+        // In kubectl, a comparison with a missing operand never matches, not even with `!=`.
         check(
             r#"{.items[?(@.labels!="y")].id}{.items[?(@.none==@.nothing)].id}"#,
             "1",

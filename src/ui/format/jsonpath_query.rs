@@ -1,4 +1,4 @@
-//! One path of kubectl's jsonpath, translated to RFC 9535. Knows the two grammars; must not know templates.
+//! Translates a path in kubectl's jsonpath dialect to RFC 9535.
 
 use serde_json::Value;
 use serde_json_path::JsonPath;
@@ -8,8 +8,8 @@ use crate::ui::format::reason::Reason;
 
 const OPERATORS: [&str; 6] = ["==", "!=", "<=", ">=", "<", ">"];
 
-/// A path that makes sense. It is several queries where it has a union: kubectl's unions take whole paths, and all of the
-/// first path's results stand before the second's.
+/// A parsed path. A union becomes several queries, because kubectl's unions take whole paths and
+/// list all results of the first before those of the second.
 #[derive(Clone, Debug)]
 pub(crate) struct Query {
     queries: Vec<JsonPath>,
@@ -26,15 +26,15 @@ impl Query {
         }
     }
 
-    /// What is there, in order. What is missing is not.
+    /// Returns the matching values in order, skipping missing ones.
     pub(crate) fn find<'v>(&self, document: &'v Value) -> Vec<&'v Value> {
         let queries = self.queries.iter();
         queries.flat_map(|query| query.query(document)).collect()
     }
 }
 
-/// Translates the segments of a path; `root` is `$`, or `@` inside a filter. kubectl's own `$` and `@` mean no more than
-/// "here".
+/// Translates the segments of a path; `root` is `$`, or `@` inside a filter. In kubectl, both `$`
+/// and `@` just mean the current value.
 fn translate(root: &str, path: &str) -> Result<Vec<String>, Reason> {
     let mut queries = vec![root.to_owned()];
     let mut rest = path;
@@ -56,7 +56,7 @@ fn translate(root: &str, path: &str) -> Result<Vec<String>, Reason> {
     Ok(queries)
 }
 
-/// What comes after a dot. After two of them, nothing means everything below.
+/// Translates the segment after a dot. A trailing `..` selects all descendants.
 fn dotted(rest: &str) -> Result<(Vec<String>, &str), Reason> {
     let Some(below) = rest.strip_prefix('.') else {
         let (segment, after) = field(rest);
@@ -71,7 +71,8 @@ fn dotted(rest: &str) -> Result<(Vec<String>, &str), Reason> {
     Ok((segments.collect(), after))
 }
 
-/// A field's name, up to what ends one; `\` quotes the character after it. A lone dot is the object itself.
+/// Translates a field name up to the next delimiter; `\` escapes the next character. A lone dot is
+/// the object itself.
 fn field(rest: &str) -> (String, &str) {
     let mut name = String::new();
     let mut chars = rest.char_indices();
@@ -94,7 +95,7 @@ fn field(rest: &str) -> (String, &str) {
     (segment, &rest[end..])
 }
 
-/// Brackets: a filter, or selectors with commas between them.
+/// Translates a bracketed filter or comma-separated selectors.
 fn brackets(rest: &str) -> Result<(Vec<String>, &str), Reason> {
     let inside = quotes::until(rest, ']').ok_or(Reason::UnterminatedArray)?;
     let after = &rest[inside.len() + 1..];
@@ -118,7 +119,7 @@ fn selectors(mut inside: &str) -> Result<Vec<String>, Reason> {
     Ok(segments)
 }
 
-/// An index, a slice, `*`, or between quotes a field or a whole path: `['metadata.name']`.
+/// Translates an index, a slice, `*`, or a quoted field or path such as `['metadata.name']`.
 fn selector(text: &str) -> Result<Vec<String>, Reason> {
     let is_slice = !text.is_empty() && text.chars().all(|c| "0123456789-:".contains(c));
     if let Some(path) = quotes::inside(text) {
@@ -130,7 +131,8 @@ fn selector(text: &str) -> Result<Vec<String>, Reason> {
     }
 }
 
-/// kubectl compares only where both sides are there, RFC 9535 also what is not; hence the `&&`.
+/// kubectl compares only if both operands exist, while RFC 9535 also compares missing ones. Hence
+/// the existence tests added with `&&`.
 fn filter(condition: &str) -> Result<String, Reason> {
     let is_operator = |c: char| "!<>=~".contains(c);
     let Some(start) = quotes::find_outside(condition, is_operator) else {
@@ -165,7 +167,7 @@ fn operand(text: &str) -> Result<String, Reason> {
     }
 }
 
-/// A path inside a filter: one query, as two things cannot be compared at once.
+/// Translates a path inside a filter. Unions are rejected, since an operand must be a single query.
 fn here(path: &str) -> Result<String, Reason> {
     let mut queries = translate("@", path)?;
     match queries.pop() {

@@ -1,8 +1,8 @@
-//! Guesses the word that was meant. Knows words alone.
+//! Spelling suggestions for mistyped words.
 
 use strsim::osa_distance;
 
-/// The candidate nearest to a misspelt word, if one is near enough to be meant: at most a third of it mistyped.
+/// Returns the closest candidate, if its edit distance is at most a third of the word's length.
 pub(crate) fn nearest<'a>(
     word: &str,
     candidates: impl IntoIterator<Item = &'a str>,

@@ -1,10 +1,10 @@
-//! Quoted text inside kubectl's jsonpath. Knows quotes; must not know paths.
+//! Handles quoted strings in kubectl's jsonpath.
 
 use std::str::Chars;
 
 use crate::ui::format::reason::Reason;
 
-/// The text between quotes, with the escapes that Go knows and people use.
+/// Removes the quotes and resolves Go's common escape sequences.
 pub(crate) fn unquote(quoted: &str) -> Result<String, Reason> {
     let mut chars = quoted.chars();
     let quote = chars.next();
@@ -56,7 +56,7 @@ pub(crate) fn until(text: &str, end: char) -> Option<&str> {
     found.map(|at| &text[..at])
 }
 
-/// Where the first character is that is outside quotes and wanted.
+/// Returns the byte offset of the first matching character outside quotes.
 pub(crate) fn find_outside(text: &str, mut wanted: impl FnMut(char) -> bool) -> Option<usize> {
     let mut quote = None;
     let mut chars = text.char_indices();
@@ -72,7 +72,7 @@ pub(crate) fn find_outside(text: &str, mut wanted: impl FnMut(char) -> bool) -> 
     None
 }
 
-/// What is between the two quotes of a text that is nothing else, as it is written.
+/// Strips the enclosing quotes, without resolving escapes.
 pub(crate) fn inside(text: &str) -> Option<&str> {
     let inside = |quote| text.strip_prefix(quote)?.strip_suffix(quote);
     inside('\'').or_else(|| inside('"'))

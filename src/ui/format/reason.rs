@@ -1,6 +1,6 @@
-//! What is wrong with a path of kubectl's jsonpath. Knows words alone.
+//! Syntax errors in kubectl's jsonpath.
 
-/// What is wrong with a path, in the words of client-go's parser where it has some.
+/// A jsonpath syntax error, worded like client-go's where it has an equivalent.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
     /// `{` without `}`.
@@ -12,28 +12,28 @@ pub enum Reason {
     /// `"` without `"`.
     #[error("unterminated quoted string")]
     UnterminatedString,
-    /// A `\` before something that it does not quote.
+    /// An invalid escape sequence.
     #[error("unquote string {0} error invalid syntax")]
     Unquote(String),
-    /// `{end}` alone.
+    /// `{end}` without `{range}`.
     #[error("not in range, nothing to end")]
     NotInRange,
     /// A word that is neither `range` nor `end` nor begins with a dot.
     #[error("unrecognized identifier {0}; a path begins with a dot")]
     Identifier(String),
-    /// What cannot begin anything.
+    /// A character that cannot start a segment.
     #[error("unrecognized character in action: {0:?}")]
     Character(char),
-    /// What is in brackets is neither an index, a slice, a quoted name, nor `*`.
+    /// Brackets that hold no index, slice, quoted name or `*`.
     #[error("invalid array index {0}")]
     Index(String),
     /// A filter with an unknown comparison.
     #[error("unrecognized filter operator {0}")]
     Operator(String),
-    /// What is compared with is neither a path, a number, a boolean nor a quoted text.
+    /// An operand that is not a path, number, boolean or quoted string.
     #[error("cannot compare with {0}; quote a text")]
     Operand(String),
-    /// RFC 9535 has no such path.
+    /// The translated path is invalid under RFC 9535.
     #[error("{0}")]
     Path(String),
 }

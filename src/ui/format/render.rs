@@ -1,4 +1,4 @@
-//! The one renderer behind all formats of `-o`. Knows formats; must not know any view.
+//! Renders any view in any `-o` format.
 
 use serde::Serialize;
 
@@ -10,21 +10,19 @@ use crate::ui::format::value::json;
 use crate::ui::format::value::yaml;
 use crate::ui::terminal::escape;
 
-/// How something is shown to people.
+/// Options for human-readable output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Look {
-    /// With the columns of `-o wide`.
+    /// Whether to include the columns of `-o wide`.
     pub wide: bool,
-    /// Without `--no-headers`.
+    /// False with `--no-headers`.
     pub headers: bool,
-    /// With colour.
     pub color: bool,
-    /// The columns of the terminal, if it is one.
+    /// The terminal width, if the output is a terminal.
     pub width: Option<usize>,
 }
 
 impl Look {
-    /// What a table is written on.
     pub(crate) fn paper(&self) -> Paper {
         Paper {
             color: self.color,
@@ -33,21 +31,23 @@ impl Look {
     }
 }
 
-/// A frozen, versioned shape that can be shown in every format. A list keeps its rows in `items`, as kubectl's do.
+/// A stable, versioned output type that can be rendered in every format. Lists keep their rows in
+/// `items`, as in kubectl.
 pub(crate) trait View: Serialize {
     /// The rows, with more columns when `wide`.
     fn table(&self, wide: bool) -> Table;
 
-    /// What `-o name` prints, one line each.
+    /// The lines that `-o name` prints.
     fn names(&self) -> Vec<String>;
 
-    /// All that people see. The table alone, unless the view has more to say.
+    /// The complete human-readable output. Defaults to the table.
     fn text(&self, look: Look) -> String {
         self.table(look.wide).render(look.headers, look.paper())
     }
 }
 
-/// A view in a format, ready for `Ui::data`: escaped, and each line ended (but for `jsonpath`, as in kubectl).
+/// Renders a view for `Ui::data`. The text is escaped and ends with a newline, except for
+/// `jsonpath`, as in kubectl.
 pub(crate) fn render(
     view: &impl View,
     format: &Format,

@@ -1,4 +1,4 @@
-//! `--sort-by=PATH`. Knows values; what a path means is `jsonpath_query`'s.
+//! Implements `--sort-by=PATH`.
 
 use std::cmp::Ordering;
 use std::str::FromStr;
@@ -11,7 +11,7 @@ use crate::ui::format::jsonpath_query::Query;
 use crate::ui::format::reason::Reason;
 use crate::ui::format::value::RenderError;
 
-/// What to sort by: the field at a path.
+/// The path of the field to sort by.
 #[derive(Clone, Debug)]
 pub struct SortBy {
     path: String,
@@ -21,10 +21,10 @@ pub struct SortBy {
 /// Why a list cannot be sorted.
 #[derive(Debug, thiserror::Error)]
 pub enum SortError {
-    /// No item has such a field. kubectl's words.
+    /// No item has the field. The message matches kubectl's.
     #[error("couldn't find any field with path {0:?} in the list of objects")]
     NoField(String),
-    /// An item cannot be read.
+    /// An item cannot be serialised.
     #[error(transparent)]
     Render(#[from] RenderError),
 }
@@ -40,10 +40,11 @@ impl FromStr for SortBy {
 }
 
 impl SortBy {
-    /// The items in the order of the field: those without it first, numbers by size, the rest as text.
+    /// Sorts items by the field: items without it first, numbers numerically, and other values as
+    /// text.
     ///
     /// # Errors
-    /// There are items, and none has the field.
+    /// The list is not empty, and no item has the field.
     pub fn sort<T: Serialize>(&self, items: Vec<T>) -> Result<Vec<T>, SortError> {
         let with_field = |item: T| {
             let document = serde_json::to_value(&item).map_err(RenderError::from)?;

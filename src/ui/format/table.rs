@@ -1,5 +1,5 @@
-//! Tables with kubectl's look: upper-case heads, gutters of three spaces, no borders, no trailing spaces.
-//! The only file that knows `comfy_table`; must not know what is in a table.
+//! Tables in kubectl's style: upper-case headers, three-space gutters, no borders, no trailing
+//! spaces. This is the only user of `comfy_table`.
 
 use anstyle::AnsiColor;
 use anstyle::Style;
@@ -9,64 +9,63 @@ use unicode_width::UnicodeWidthStr as _;
 
 use crate::ui::terminal::escape;
 
-/// kubectl's tabwriter: a column and its gutter are at least this wide together (`minwidth` 6) …
+/// The minimum width of a column including its gutter (`minwidth` in kubectl's tabwriter).
 const NARROWEST: u16 = 6;
-/// … and the gutter is this wide (`padding` 3).
+/// The gutter width (`padding` in kubectl's tabwriter).
 const GUTTER: u16 = 3;
 
-/// Heads and rows. What is put in is escaped here.
+/// Headers and rows. All text is escaped on insertion.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Table {
     heads: Vec<String>,
     rows: Vec<Vec<Cell>>,
-    /// How many of the first columns say whose a row is.
+    /// The number of leading columns that identify a row.
     keys: usize,
 }
 
-/// One cell: a text that is never empty, and what its colour adds to it where there is colour.
+/// A table cell: non-empty text and a colour.
 #[derive(Clone, Debug)]
 pub struct Cell {
     text: String,
     tone: Tone,
 }
 
-/// What a colour means. The words beside it must say the same.
+/// The meaning of a colour. The text must convey the same meaning without it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Tone {
-    /// Nothing: no colour.
+    /// No colour.
     #[default]
     Plain,
-    /// As it should be: green.
+    /// Green.
     Good,
-    /// To be looked at: yellow.
+    /// Yellow.
     Warning,
-    /// Wrong: red.
+    /// Red.
     Bad,
 }
 
-/// What a table is written on.
+/// The colour and width settings for rendering a table.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Paper {
-    /// Whether cells have the colour of their tones.
     pub color: bool,
-    /// The columns of a terminal; none where there is none, and a line may be of any length.
+    /// The terminal width, or `None` for no limit.
     pub width: Option<usize>,
 }
 
 impl From<bool> for Paper {
-    /// Of any width, with colour or without.
+    /// Creates a style without a width limit.
     fn from(color: bool) -> Self {
         Self { color, width: None }
     }
 }
 
 impl Table {
-    /// A table with these heads and no rows; heads are shown in upper case.
+    /// Creates an empty table with the headers in upper case.
     pub(crate) fn new<S: AsRef<str>>(heads: impl IntoIterator<Item = S>) -> Self {
         Self::verbatim(heads.into_iter().map(|head| head.as_ref().to_uppercase()))
     }
 
-    /// The same, with heads as they are.
+    /// Creates an empty table without changing the headers' case.
     pub(crate) fn verbatim<S: AsRef<str>>(heads: impl IntoIterator<Item = S>) -> Self {
         let shown = |head: S| escape::cell(head.as_ref());
         Self {
@@ -75,13 +74,14 @@ impl Table {
         }
     }
 
-    /// Its first columns, so many, say whose a row is: what does not fit on a terminal goes on below, beside them again.
+    /// Marks the first `keys` columns as identifying a row. Columns that do not fit the terminal
+    /// move to a table below, which repeats the keys.
     #[must_use]
     pub(crate) fn keyed(self, keys: usize) -> Self {
         Self { keys, ..self }
     }
 
-    /// The columns before this one, and the others with the keys.
+    /// Splits the table before `column`, repeating the key columns in the second half.
     pub(crate) fn split_at(&self, column: usize) -> [Self; 2] {
         [
             self.only(|it| it < column),
@@ -99,13 +99,13 @@ impl Table {
         }
     }
 
-    /// Adds a row of as many cells as there are heads.
+    /// Adds a row, which must have one cell per header.
     pub(crate) fn row(&mut self, cells: impl IntoIterator<Item = Cell>) {
         self.rows.push(cells.into_iter().collect());
     }
 
-    /// The whole table, each line ended. `headers` is off with `--no-headers`. Where it does not fit on the paper its columns
-    /// move together; none is left out.
+    /// Renders the table, ending each line with a newline. A table that is too wide gets narrower
+    /// gutters or is split; no column is dropped.
     pub(crate) fn render(&self, headers: bool, paper: impl Into<Paper>) -> String {
         let paper = paper.into();
         if let Some(lines) = self.within(headers, paper.width) {
@@ -119,7 +119,7 @@ impl Table {
         }
     }
 
-    /// Its lines with the widest gutter that fits.
+    /// Lays out the table with the widest gutter that fits.
     fn within(&self, headers: bool, width: Option<usize>) -> Option<Vec<String>> {
         let fits = |line: &String| width.is_none_or(|width| line.chars().count() <= width);
         let mut layouts = (1..=GUTTER).rev().map(|it| self.layout(headers, it));
@@ -157,7 +157,8 @@ impl Table {
     }
 }
 
-/// Lays out plain rows one by one, as [`Table::render`] does into a pipe. `rows` starts with the heads, and is traversed twice.
+/// Lays out plain rows lazily, as [`Table::render`] does for a pipe. `rows` starts with the
+/// headers, and is traversed twice.
 pub(crate) fn lines<const N: usize>(
     rows: impl Iterator<Item = [String; N]> + Clone,
 ) -> impl Iterator<Item = String> {
@@ -181,7 +182,7 @@ pub(crate) fn lines<const N: usize>(
 }
 
 impl Cell {
-    /// A cell from any text; an empty one reads `<none>`.
+    /// Creates a cell. Empty text is shown as `<none>`.
     pub fn new(text: impl AsRef<str>) -> Self {
         let text = match escape::cell(text.as_ref()) {
             empty if empty.is_empty() => "<none>".to_owned(),
@@ -191,12 +192,11 @@ impl Cell {
         Self { text, tone }
     }
 
-    /// What could not be found out: `-`.
+    /// Creates a cell for an unknown value, shown as `-`.
     pub fn unknown() -> Self {
         Self::new("-")
     }
 
-    /// The same cell in another tone.
     #[must_use]
     pub(crate) fn tone(mut self, tone: Tone) -> Self {
         self.tone = tone;
@@ -211,7 +211,7 @@ impl<S: AsRef<str>> From<S> for Cell {
 }
 
 impl Tone {
-    /// A text in this tone, where there is colour.
+    /// Colours `text` if `color` is set.
     pub(crate) fn paint(self, text: &str, color: bool) -> String {
         let style = self.style();
         if color {
@@ -221,7 +221,6 @@ impl Tone {
         }
     }
 
-    /// How a terminal shows it.
     pub(crate) fn style(self) -> Style {
         match self {
             Self::Plain => Style::new(),
@@ -232,7 +231,7 @@ impl Tone {
     }
 }
 
-/// Colours the cells of a line that is laid out already: between two cells there are only spaces.
+/// Colours the cells of a line after layout. Relies on cells being separated only by spaces.
 fn paint(line: &str, cells: &[Cell]) -> String {
     let mut painted = String::new();
     let mut rest = line;

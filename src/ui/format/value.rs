@@ -1,4 +1,4 @@
-//! Values as text: JSON and YAML as kubectl prints them. Must not know formats or views.
+//! Serialises values to JSON and YAML as kubectl prints them.
 
 use serde::Serialize;
 use serde_json::Value;
@@ -6,18 +6,18 @@ use serde_json::Value;
 use crate::ui::format::yaml;
 use crate::ui::terminal::escape;
 
-/// Why a view could not be shown: a fault of the view.
+/// A failure to serialise a view, which indicates a bug in the view.
 #[derive(Debug, thiserror::Error)]
 pub enum RenderError {
-    /// serde refused it.
+    /// JSON serialisation failed.
     #[error("cannot write the output as json: {0}")]
     Json(#[from] serde_json::Error),
-    /// serde refused it.
+    /// YAML serialisation failed.
     #[error("cannot write the output as yaml: {0}")]
     Yaml(#[from] serde_saphyr::ser::Error),
 }
 
-/// JSON as kubectl prints it: four spaces, and a last newline.
+/// Returns JSON as kubectl prints it: indented by four spaces, with a final newline.
 pub fn json(value: &impl Serialize) -> Result<String, RenderError> {
     let mut document = Vec::new();
     let four_spaces = serde_json::ser::PrettyFormatter::with_indent(b"    ");
@@ -26,12 +26,13 @@ pub fn json(value: &impl Serialize) -> Result<String, RenderError> {
     Ok(escape::json(&String::from_utf8_lossy(&document)) + "\n")
 }
 
-/// JSON on a line of its own, for documents without end.
+/// Returns JSON on a single line, for streams of documents.
 pub(crate) fn json_line(value: &impl Serialize) -> Result<String, RenderError> {
     Ok(escape::json(&serde_json::to_string(value)?) + "\n")
 }
 
-/// YAML as kubectl prints it: long lines stay whole, many lines are a literal block.
+/// Returns YAML as kubectl prints it: long lines are not folded, and multi-line strings are literal
+/// blocks.
 pub fn yaml(value: &impl Serialize) -> Result<String, RenderError> {
     Ok(yaml::written(&serde_json::to_value(value)?)?)
 }

@@ -1,12 +1,12 @@
-//! Lines that fit a terminal: sentences break between words, and commands so that a shell reads the same. In a pipe nothing is
-//! broken. Must not know what the lines say.
+//! Wraps text to the terminal width. Prose breaks between words, and commands break so that a shell
+//! parses them unchanged. Piped output is not wrapped.
 
 use crate::ui::terminal::escape;
 
-/// No line is made shorter than this, however narrow the terminal.
+/// The minimum wrap width, however narrow the terminal.
 const SHORTEST: usize = 20;
 
-/// A sentence, escaped, each line ended. Its first line begins with `first`, the others with `next`.
+/// Escapes and wraps prose. The first line is prefixed with `first`, the others with `next`.
 pub(crate) fn prose(first: &str, next: &str, text: &str, width: Option<usize>) -> String {
     let text = escape::line(text);
     let (mut lines, mut rest, mut lead) = (String::new(), text.as_str(), first);
@@ -20,7 +20,8 @@ pub(crate) fn prose(first: &str, next: &str, text: &str, width: Option<usize>) -
     format!("{lines}{lead}{rest}\n")
 }
 
-/// A command, escaped, each line ended. It is continued as POSIX shells and fish have it; those of Windows do not.
+/// Escapes and wraps a command, using the line continuations of POSIX shells and fish. Does not
+/// wrap on Windows, whose shells lack them.
 pub fn command(indent: &str, text: &str, width: Option<usize>) -> String {
     let width = width.filter(|_| cfg!(unix));
     let (mut lines, mut rest, mut lead) = (String::new(), escape::line(text), indent.to_owned());
@@ -29,7 +30,7 @@ pub fn command(indent: &str, text: &str, width: Option<usize>) -> String {
         let (line, after) = rest.split_at(cut.at);
         let quote = cut.quote.map(String::from).unwrap_or_default();
         lines.extend([&lead, line, &quote, "\\\n"]);
-        // A space before the rest of a word would make two of it.
+        // Indenting the rest of a word would split it in two.
         lead = if cut.is_between_words {
             format!("{indent}  ")
         } else {
@@ -40,8 +41,8 @@ pub fn command(indent: &str, text: &str, width: Option<usize>) -> String {
     format!("{lines}{lead}{rest}\n")
 }
 
-/// A line of a message behind its label. If it is too long, each command in it gets lines of its own: one that was broken like a
-/// sentence would be pasted without its last flags.
+/// Wraps one line of a labelled message. If it is too long, each command in it gets its own lines:
+/// a command wrapped like prose would be pasted without its last flags.
 pub fn message(label: &str, line: &str, width: Option<usize>) -> String {
     if overflow(line, label, width).is_none() {
         return format!("{label}{line}\n");
@@ -59,7 +60,8 @@ pub fn message(label: &str, line: &str, width: Option<usize>) -> String {
     lines
 }
 
-/// What stands before it, it, and what follows. Without a bracket or a backquote, it ends with the line.
+/// Splits a line into the text before its first command, the command, and the rest. Outside
+/// parentheses or backticks, a command extends to the end of the line.
 fn first_command(line: &str) -> Option<(&str, &str, &str)> {
     line.match_indices("kubectl ").find_map(|(at, _)| {
         let (before, rest) = line.split_at(at);
@@ -73,17 +75,18 @@ fn first_command(line: &str) -> Option<(&str, &str, &str)> {
     })
 }
 
-/// Where a command can be continued on the next line.
+/// A position at which a command can be wrapped.
 #[derive(Clone, Copy, Default)]
 struct Cut {
     at: usize,
-    /// The quotation that is open there.
+    /// The quote that is open at this position.
     quote: Option<char>,
     is_between_words: bool,
 }
 
 impl Cut {
-    /// The last between words in so many characters, else the last of all.
+    /// Returns the last word boundary within `count` characters, or else the last possible
+    /// position.
     fn within(command: &str, count: usize) -> Self {
         let (mut best, mut quote, mut is_escaped) = (Self::default(), None, false);
         for (at, c) in command.char_indices().take(count) {
@@ -108,7 +111,7 @@ impl Cut {
     }
 }
 
-/// Where the first character of a text is that does not fit behind `lead`.
+/// Returns the byte offset of the first character that does not fit after `lead`.
 fn overflow(text: &str, lead: &str, width: Option<usize>) -> Option<usize> {
     let (at, _) = text.char_indices().nth(room(lead, width))?;
     Some(at)
@@ -146,7 +149,7 @@ mod tests {
         assert_eq!(message("hint: ", text, None), format!("hint: {text}\n"));
     }
 
-    /// The words that a real shell makes of it.
+    /// Returns the words into which a real shell splits `text`.
     #[cfg(unix)]
     fn words(text: &str) -> Vec<u8> {
         let mut shell = std::process::Command::new("sh");

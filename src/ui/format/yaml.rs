@@ -1,5 +1,6 @@
-//! YAML in which every text is harmless: one with deceptive characters stands between double quotes, where they can be
-//! written as `\u` (in a key, which is never quoted so, they are shown alone). Knows values; the layout is `serde_saphyr`'s.
+//! Writes terminal-safe YAML with `serde_saphyr`. Strings with deceptive characters are
+//! double-quoted, so that those can be `\u` escapes. Keys are never quoted this way, so there the
+//! escape is only for display.
 
 use serde::Serialize;
 use serde::Serializer;
@@ -8,7 +9,8 @@ use serde_saphyr::DoubleQuoted;
 
 use crate::ui::terminal::escape;
 
-/// A document as kubectl prints it: long lines stay whole, many lines are a literal block.
+/// Serialises a document as kubectl does: long lines are not folded, and multi-line strings are
+/// literal blocks.
 pub(crate) fn written(document: &Value) -> Result<String, serde_saphyr::ser::Error> {
     let whole_lines = serde_saphyr::ser_options! { folded_wrap_chars: usize::MAX };
     let text = serde_saphyr::to_string_with_options(&Harmless(document), whole_lines)?;

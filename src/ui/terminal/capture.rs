@@ -1,4 +1,4 @@
-//! The streams in memory, for tests. Knows what was written and what will be answered.
+//! In-memory standard streams, for tests.
 
 use std::collections::VecDeque;
 use std::io;
@@ -7,7 +7,7 @@ use std::sync::Mutex;
 use std::sync::MutexGuard;
 use std::sync::PoisonError;
 
-/// What a captured `Ui` wrote, and what it is made to see. Clones share the same streams.
+/// The recorded output and scripted input of a `Ui`. Clones share the same streams.
 #[derive(Clone, Debug, Default)]
 pub struct Capture {
     memory: Arc<Mutex<Memory>>,
@@ -23,32 +23,32 @@ struct Memory {
 }
 
 impl Capture {
-    /// What went to stdout so far; bytes that are not UTF-8 are replaced.
+    /// Returns stdout so far, with invalid UTF-8 replaced.
     pub fn stdout(&self) -> String {
         String::from_utf8_lossy(&self.memory().stdout).into_owned()
     }
 
-    /// What went to stdout so far, to the byte.
+    /// Returns the raw bytes of stdout so far.
     pub fn stdout_bytes(&self) -> Vec<u8> {
         self.memory().stdout.clone()
     }
 
-    /// What went to stderr so far.
+    /// Returns stderr so far.
     pub fn stderr(&self) -> String {
         self.memory().stderr.clone()
     }
 
-    /// The next line of stdin; without any, stdin is at its end.
+    /// Queues a line for stdin. An empty queue reads as EOF.
     pub fn answer(&self, line: &str) {
         self.memory().answers.push_back(line.to_owned());
     }
 
-    /// All three streams are a terminal of so many columns from now on.
+    /// Makes all three streams behave as a terminal of this width.
     pub fn pretend_terminal(&self, width: usize) {
         self.memory().terminal = Some(width);
     }
 
-    /// The reader of stdout goes away.
+    /// Simulates the reader closing stdout.
     #[cfg(test)]
     pub(crate) fn break_pipe(&self) {
         self.memory().broken = true;

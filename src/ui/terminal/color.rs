@@ -1,4 +1,4 @@
-//! Whether there is colour. Knows the user's choice and the environment; must not know what is coloured.
+//! Decides whether to use colour, from `--color` and the environment.
 
 use std::env;
 use std::str::FromStr;
@@ -6,28 +6,28 @@ use std::str::FromStr;
 /// `--color`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ColorChoice {
-    /// Where a terminal can show it and the environment does not forbid it.
+    /// Use colour if the terminal supports it and the environment allows it.
     #[default]
     Auto,
-    /// Always, in a pipe too.
+    /// Use colour even in a pipe.
     Always,
-    /// Never.
+    /// Never use colour.
     Never,
 }
 
-/// Why a text is no choice of colour.
+/// An invalid value for `--color`.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("must be one of auto, always, never")]
 pub struct InvalidColorChoice;
 
-/// What the environment says of the terminal.
+/// Terminal settings from environment variables.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Environment {
-    /// `TERM=dumb`, or Windows' console of old: neither colour nor cursor movements.
+    /// `TERM=dumb` or the legacy Windows console: no colour and no cursor movement.
     pub(crate) dumb: bool,
-    /// `NO_COLOR` is set (<https://no-color.org>; like kubectl, to whatever it is set).
+    /// `NO_COLOR` is set to any value, as in kubectl (<https://no-color.org>).
     pub(crate) no_color: bool,
-    /// `CLICOLOR_FORCE` is set to something else than 0.
+    /// `CLICOLOR_FORCE` is set to a value other than 0.
     pub(crate) forced: bool,
 }
 
@@ -54,7 +54,8 @@ impl Environment {
         }
     }
 
-    /// In order: 1. the user's `--color`; 2. `NO_COLOR`; 3. `CLICOLOR_FORCE`; 4. a terminal that is not dumb.
+    /// Precedence: `--color`, `NO_COLOR`, `CLICOLOR_FORCE`, then whether the terminal supports
+    /// colour.
     pub(crate) fn allows(self, choice: ColorChoice, terminal: bool) -> bool {
         match choice {
             ColorChoice::Always => true,

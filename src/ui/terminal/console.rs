@@ -1,4 +1,4 @@
-//! The three streams, of the process or in memory. Knows bytes alone; must not know what they say.
+//! Raw I/O on the standard streams, real or in memory.
 
 use std::io;
 use std::io::BufWriter;
@@ -8,7 +8,7 @@ use std::io::Write as _;
 
 use crate::ui::terminal::capture::Capture;
 
-/// One of the three.
+/// A standard stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Stream {
     In,
@@ -16,7 +16,7 @@ pub(crate) enum Stream {
     Err,
 }
 
-/// Where the streams lead.
+/// The backend of the standard streams.
 #[derive(Debug)]
 pub(crate) enum Console {
     Process(BufWriter<Stdout>),
@@ -28,7 +28,7 @@ impl Console {
         Self::Process(BufWriter::new(io::stdout()))
     }
 
-    /// Writes and flushes: what was said is seen before the program goes on.
+    /// Writes and flushes, so that the output is visible before the program continues.
     pub(crate) fn write_out(&mut self, bytes: &[u8]) -> io::Result<()> {
         match self {
             Self::Process(out) => out.write_all(bytes).and_then(|()| out.flush()),
@@ -36,7 +36,7 @@ impl Console {
         }
     }
 
-    /// If stderr cannot be written, no one is left to be told.
+    /// Ignores errors, since there is nowhere left to report them.
     pub(crate) fn write_err(&mut self, text: &str) {
         match self {
             Self::Process(_) => drop(io::stderr().write_all(text.as_bytes())),
@@ -44,7 +44,7 @@ impl Console {
         }
     }
 
-    /// One line of stdin; empty at its end.
+    /// Reads a line from stdin; empty at EOF.
     pub(crate) fn read_line(&mut self) -> io::Result<String> {
         match self {
             Self::Process(_) => {
@@ -65,7 +65,7 @@ impl Console {
         }
     }
 
-    /// In columns; 80 where there is no terminal.
+    /// The terminal width in columns, or 80 without a terminal.
     pub(crate) fn width(&self) -> usize {
         match self {
             Self::Process(_) => {

@@ -1,10 +1,10 @@
-//! Makes text from the cluster harmless to a terminal: a control character is shown, never sent.
-//! Knows characters alone; must not know where the text came from or goes to.
+//! Escapes control characters, so that text from the cluster cannot control the terminal.
 //!
-//! ESC and CR are shown as kubectl shows them (cli-runtime's `terminal.go`); the other C0 controls in the same caret
-//! notation; DEL, C1 and the bidirectional overrides ("trojan source") as `\u` and four hexadecimal digits.
+//! ESC and CR are shown as kubectl shows them (cli-runtime's `terminal.go`), and the other C0
+//! controls in the same caret notation. DEL, C1 and the bidirectional overrides ("trojan source")
+//! become `\u` and four hexadecimal digits.
 
-/// Text of any number of lines: newline and tab stay, every other control character is made visible.
+/// Escapes every control character except newline and tab.
 pub fn text(raw: &str) -> String {
     let mut shown = String::with_capacity(raw.len());
     for c in raw.chars() {
@@ -16,19 +16,20 @@ pub fn text(raw: &str) -> String {
     shown
 }
 
-/// Text of one line: as [`text`], with newline and tab as spaces.
+/// Like [`text`], but replaces newlines and tabs with spaces.
 pub fn line(raw: &str) -> String {
     text(raw.trim_end()).replace(['\n', '\t'], " ")
 }
 
-/// A name on a line of its own. Every control character is made visible, so that different names never look the same.
+/// Escapes every control character in a name, so that different names never look the same.
 pub(crate) fn name(raw: &str) -> String {
     let mut shown = String::with_capacity(raw.len());
     raw.chars().for_each(|c| push_visible(&mut shown, c));
     shown
 }
 
-/// The text of a table's cell: as kubectl's table printer does it, what follows the first line break is `...`.
+/// Escapes a table cell. As in kubectl's table printer, text after the first line break becomes
+/// `...`.
 pub fn cell(raw: &str) -> String {
     let raw = raw.trim();
     match raw.split_once(['\n', '\r', '\u{c}']) {
@@ -37,7 +38,8 @@ pub fn cell(raw: &str) -> String {
     }
 }
 
-/// JSON stays JSON: what its own syntax lets through raw (DEL, C1, bidirectional overrides) is written as `\u`.
+/// Escapes as `\u` the characters that JSON allows raw (DEL, C1, bidirectional overrides). The
+/// result is still valid JSON.
 pub fn json(document: &str) -> String {
     let mut shown = String::with_capacity(document.len());
     for c in document.chars() {
@@ -49,7 +51,7 @@ pub fn json(document: &str) -> String {
     shown
 }
 
-/// What reorders or breaks lines is written as `\u`, in a document in which it stands between double quotes alone.
+/// Escapes deceptive characters as `\u`, in a document that has them only inside double quotes.
 pub(crate) fn quoted(document: &str) -> String {
     let mut shown = String::with_capacity(document.len());
     for c in document.chars() {
@@ -62,7 +64,7 @@ pub(crate) fn quoted(document: &str) -> String {
     shown
 }
 
-/// Whether a text has nothing that would reorder or break the lines around it.
+/// Whether the text is free of characters that reorder or break lines.
 pub(crate) fn is_harmless(text: &str) -> bool {
     !text.contains(is_deceptive)
 }
@@ -79,7 +81,8 @@ fn push_visible(shown: &mut String, c: char) {
     }
 }
 
-/// DEL, C1, and what reorders or breaks the lines around it (Unicode's `Bidi_Control`, the line and paragraph separators).
+/// Matches DEL, C1, and characters that reorder or break lines (Unicode's `Bidi_Control`, the line
+/// and paragraph separators).
 fn is_deceptive(c: char) -> bool {
     matches!(c,
         '\u{7f}'..='\u{9f}'

@@ -1,5 +1,4 @@
-//! Live lines while something waits: on a terminal a block redrawn in place, in a pipe a line for each change.
-//! Knows lines; must not know what is waited for. Reads the clock for its first delay alone.
+//! Progress display: a block redrawn in place on a terminal, and one line per change in a pipe.
 
 use std::time::Duration;
 use std::time::Instant;
@@ -8,30 +7,30 @@ use crate::ui::Ui;
 use crate::ui::format::table::Tone;
 use crate::ui::terminal::escape;
 
-/// What is over within it leaves no trace on a terminal (jj's `INITIAL_DELAY`).
+/// Operations faster than this show no progress on a terminal (jj's `INITIAL_DELAY`).
 const DELAY: Duration = Duration::from_millis(250);
 
-/// How often a line that changes all the time is shown: on a terminal, and elsewhere.
+/// The update intervals of a counter, on a terminal and elsewhere.
 const OFTEN: Duration = Duration::from_millis(500);
 const SELDOM: Duration = Duration::from_secs(10);
 
-/// What turns before a line that is waited for, a look at a time. ASCII: every terminal has it.
+/// The spinner frames, one per update. ASCII works on every terminal.
 const SPINNER: [char; 4] = ['|', '/', '-', '\\'];
 
-/// One thing that is waited for: a server.
+/// The progress of one item, such as a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Line {
-    /// What it is; the same text means the same thing.
+    /// The item's name, which identifies it across updates.
     pub label: String,
-    /// Where it stands.
+    /// The current state.
     pub state: String,
-    /// It has arrived.
+    /// Whether the item is complete.
     pub done: bool,
-    /// It will not arrive by itself.
+    /// Whether the item is stuck and needs intervention.
     pub bad: bool,
 }
 
-/// The live lines. What stands there when it is dropped stays.
+/// A progress display. Its last state stays on screen when it is dropped, unless it is transient.
 #[derive(Debug)]
 pub(crate) struct Progress<'a> {
     ui: &'a Ui,
@@ -44,7 +43,7 @@ pub(crate) struct Progress<'a> {
 }
 
 impl<'a> Progress<'a> {
-    /// Live lines on this terminal's stderr, from 250 ms on.
+    /// Creates a display on stderr. On a terminal, it appears after 250 ms.
     pub(crate) fn new(ui: &'a Ui) -> Self {
         Self::after(ui, DELAY)
     }
@@ -68,7 +67,7 @@ impl<'a> Progress<'a> {
         }
     }
 
-    /// Shows how far something is, now and then.
+    /// Updates a counter line, at a limited rate.
     pub(crate) fn count(&mut self, label: &str, state: impl FnOnce() -> String) {
         let pace = if self.ui.can_redraw() { OFTEN } else { SELDOM };
         if self.counted.elapsed() < pace {
@@ -82,7 +81,7 @@ impl<'a> Progress<'a> {
         }]);
     }
 
-    /// Shows where everything stands now. Call it after every look at the world, changed or not.
+    /// Shows the current state. Call it after every observation, even if nothing changed.
     pub(crate) fn update(&mut self, lines: &[Line]) {
         if self.ui.options.quiet {
             return;
@@ -121,7 +120,7 @@ impl<'a> Progress<'a> {
         lines.iter().map(show).collect()
     }
 
-    /// The mark before a line, and the waiting time after it. So colour is never the only signal.
+    /// Returns a line's status mark and elapsed time, so that colour is never the only signal.
     fn around(&self, line: &Line) -> (char, String) {
         let seconds = self.began.elapsed().as_secs();
         match line {
@@ -154,7 +153,7 @@ impl Line {
     }
 }
 
-/// The beginning of a text that fits on one line of a terminal: a line that wrapped would be redrawn in the wrong place.
+/// Truncates text to one terminal line. A wrapped line would be redrawn in the wrong place.
 fn cut(text: &str, width: usize) -> String {
     let mut left = width.saturating_sub(1);
     let fits = |c: &char| {
@@ -165,7 +164,8 @@ fn cut(text: &str, width: usize) -> String {
     text.chars().take_while(fits).collect()
 }
 
-/// At most so many columns: whatever is not ASCII is taken for wide, so that a line is rather too short than wrapped.
+/// Returns an upper bound on the display width. Non-ASCII characters count as wide, since a short
+/// line is better than a wrapped one.
 fn columns(text: &str) -> usize {
     text.chars().map(|c| if c.is_ascii() { 1 } else { 2 }).sum()
 }

@@ -1,11 +1,11 @@
-//! The streams, with a live block that may stand at the end of stderr. Knows how a cursor moves;
-//! must not know what the lines say.
+//! Draws and erases the progress block at the end of stderr.
 
 use crate::ui::terminal::console::Console;
 
 const CLEAR_BELOW: &str = "\u{1b}[J";
 
-/// The streams. The cursor stays visible: whatever ends this process, the terminal is as it was.
+/// The console and its progress block. The cursor is never hidden, so the terminal needs no reset
+/// however the process ends.
 #[derive(Debug)]
 pub(crate) struct Screen {
     pub(crate) console: Console,
@@ -17,7 +17,7 @@ impl Screen {
         Self { console, block: 0 }
     }
 
-    /// Takes the block away, so that what is written next does not stand in its middle.
+    /// Erases the block, so that the next output does not mix with it.
     pub(crate) fn erase(&mut self) {
         if 0 < self.block {
             self.console.write_err(&self.above());
@@ -25,7 +25,7 @@ impl Screen {
         }
     }
 
-    /// Draws a block in the place of the one before it, in one write: it does not flicker.
+    /// Replaces the block in a single write, to avoid flicker.
     pub(crate) fn draw(&mut self, lines: &[String]) {
         let above = self.above();
         let block = lines.join("\n");
@@ -33,7 +33,7 @@ impl Screen {
         self.block = lines.len();
     }
 
-    /// Leaves the block where it stands.
+    /// Leaves the block on screen permanently.
     pub(crate) fn settle(&mut self) {
         self.block = 0;
     }

@@ -1,4 +1,4 @@
-//! What goes to which stream, and how.
+//! Tests of the output written to each stream.
 
 use super::*;
 

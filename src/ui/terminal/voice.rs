@@ -1,10 +1,11 @@
-//! How kubectl says things. Knows words and errors' causes; must not know streams.
+//! Formats errors, labels and line prefixes in kubectl's style.
 
 use std::error::Error;
 
 use anstyle::AnsiColor;
 
-/// How kubectl begins what it says without `error:` (`StandardErrorMessage` of k8s.io/kubectl).
+/// The prefixes of messages to which kubectl adds no `error:` (`StandardErrorMessage` of
+/// k8s.io/kubectl).
 const OWN_FORMS: [&str; 5] = [
     "error:",
     "Error from server",
@@ -13,7 +14,7 @@ const OWN_FORMS: [&str; 5] = [
     "Unable to connect to the server",
 ];
 
-/// The colours that tell apart those who write.
+/// The colours that distinguish line prefixes.
 const COLORS: [AnsiColor; 6] = [
     AnsiColor::Cyan,
     AnsiColor::Green,
@@ -37,12 +38,12 @@ pub(crate) fn chain(error: &dyn Error) -> String {
     told
 }
 
-/// Whether a message is one of kubectl's own, to be shown verbatim.
+/// Whether a message has one of kubectl's standard forms, which are printed verbatim.
 pub(crate) fn is_kubectls_own(message: &str) -> bool {
     OWN_FORMS.iter().any(|form| message.starts_with(form))
 }
 
-/// A label before a message, with the space after it: bold and coloured as kubectl's `Warning:`.
+/// Formats a label and a trailing space, bold and coloured like kubectl's `Warning:`.
 pub(crate) fn label(label: &str, color: bool) -> String {
     let style = match label {
         "" => return String::new(),
@@ -57,7 +58,7 @@ pub(crate) fn label(label: &str, color: bool) -> String {
     }
 }
 
-/// Who writes, before what is written: each number in its colour.
+/// Colours a line prefix; `number` selects the colour.
 pub(crate) fn whose(number: usize, whose: &str, color: bool) -> String {
     if color && !whose.is_empty() {
         let style = COLORS[number % COLORS.len()].on_default();

@@ -1,4 +1,4 @@
-//! What stands at the cursor of a small program's command line.
+//! Tests of cursor classification, using a small sample command.
 
 use super::*;
 
@@ -17,7 +17,7 @@ fn program() -> Command {
     program
 }
 
-/// What is at the cursor behind these words: `verb`, `flag`, `ID:TYPED` or `-`.
+/// Describes the cursor at the end of `line`: `verb`, `flag`, `ID:TYPED` or `-`.
 fn at(line: &str) -> String {
     let program = program();
     let words: Vec<String> = line.split(' ').map(str::to_owned).collect();

@@ -1,4 +1,4 @@
-//! What servers said and when, and which of them must be asked again. Must not know how they are asked.
+//! Caches probe results and decides which servers must be probed again.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -10,34 +10,37 @@ use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 
-/// How old an answer may be while the pod does not change. Others show first what happens to a server that serves.
+/// The maximum age of a response while its pod is unchanged. A change to a serving server shows
+/// elsewhere first.
 const OLDEST: Duration = Duration::from_secs(3);
 
-/// The same for a leader whose servers all serve: only its count of them can be waited for then.
+/// The maximum age of the leader's response once all servers serve. Only its follower count is then
+/// left to wait for.
 const LEADER: Duration = Duration::from_millis(1500);
 
-/// The same for a server that does not answer. It takes longer than this from opening its port to serving.
+/// The probe interval for an unresponsive server. A server takes longer than this from opening its
+/// port to serving.
 const SILENT: Duration = Duration::from_millis(700);
 
-/// The same for what may end at any moment: an election, or an older member list than another server has.
+/// The probe interval for short-lived states: an election, or a member list older than another
+/// server's.
 const BRIEF: Duration = Duration::from_millis(200);
 
-/// By the pods' uids.
+/// The latest probe results, by pod UID.
 #[derive(Clone, Default)]
 pub(super) struct Answers(BTreeMap<String, Said>);
 
-/// What a server said, when, and the version of its pod then.
+/// A probe result, with its time and the pod's resource version at that time.
 #[derive(Clone)]
 struct Said {
     probe: Probe,
     when: Instant,
     version: String,
-    /// Its pod is being deleted.
+    /// Whether the pod is being deleted.
     ends: bool,
 }
 
 impl Answers {
-    /// Adds what the server in this pod said.
     pub(super) fn note(&mut self, pod: &Pod, probe: Probe, when: Instant) {
         let version = pod.version.clone();
         let said = Said {
@@ -49,7 +52,8 @@ impl Answers {
         self.0.insert(pod.uid.clone(), said);
     }
 
-    /// Forgets servers that do not run any more, and that one served before its pod was deleted.
+    /// Drops the results of pods that no longer run, and serving responses that predate a pod's
+    /// deletion.
     pub(super) fn keep(&mut self, pods: &[&Pod]) {
         self.0.retain(|uid, said| {
             let pod = pods.iter().find(|pod| pod.uid == *uid && pod.running);
@@ -58,7 +62,7 @@ impl Answers {
         });
     }
 
-    /// Whether it cannot be told what the server in this pod would say now.
+    /// Whether the pod's cached result is missing or stale.
     pub(super) fn is_due(&self, pod: &Pod, now: Instant) -> bool {
         let holds = |said: &Said| {
             let has_turn = self.next_in_turn(now) == Some(&pod.uid);
@@ -67,7 +71,8 @@ impl Answers {
         !self.0.get(&pod.uid).is_some_and(holds)
     }
 
-    /// Whether a server plays another part than before: what the others say may be different as well.
+    /// Whether any server's role or member list has changed, in which case the other responses may
+    /// be stale too.
     pub(super) fn differ(&self, before: &Self) -> bool {
         let part = |all: &Self, uid: &String| {
             let answer = all.0.get(uid)?.answer()?;
@@ -78,12 +83,13 @@ impl Answers {
             .any(|uid| part(self, uid) != part(before, uid))
     }
 
-    /// Whether the server in this pod served when it was asked last.
+    /// Whether the pod's server was serving at its last probe.
     pub(super) fn serves(&self, pod: &Pod) -> bool {
         self.0.get(&pod.uid).is_some_and(Said::serves)
     }
 
-    /// Whether all that were asked serve, and they are as many as any list has.
+    /// Whether all probed servers are serving, and no member list has more servers than were
+    /// probed.
     pub(super) fn all_serve(&self) -> bool {
         let listed = |it: &Answer| it.config.as_ref().map_or(0, |list| list.servers.len());
         let serves = |said: &Said| said.answer().is_some_and(|it| listed(it) <= self.0.len());
@@ -104,7 +110,8 @@ impl Answers {
         }
     }
 
-    /// Servers that do not serve are asked in turns: they mostly begin together, and questions slow their start down.
+    /// Servers that are not serving are probed round-robin: they usually start together, and probes
+    /// slow their startup.
     fn next_in_turn(&self, now: Instant) -> Option<&String> {
         let waiting = || self.0.iter().filter(|(_, it)| !it.serves() && !it.ends);
         let (_, last) = waiting().max_by_key(|(_, said)| said.when)?;
@@ -148,7 +155,7 @@ mod tests {
         }
     }
 
-    /// What this server of three says; server 1 leads.
+    /// The response of a server in an ensemble of three, led by server 1.
     fn serving(number: u8) -> Probe {
         let seen = fixture::ensemble(3, 3);
         seen.members[&ServerId::any(number)].probe.clone()

@@ -1,4 +1,4 @@
-//! Reads the end of the log of each server that runs without a quorum. Must not know what an exception means.
+//! Finds repeated exceptions in the logs of servers that run without a quorum.
 
 use std::time::Duration;
 
@@ -24,14 +24,15 @@ const TAIL: Tail = Tail {
     previous: false,
 };
 
-/// How many logs are read at once.
+/// The maximum number of concurrent log reads.
 const AT_ONCE: usize = 16;
 
-/// How long the kubelet may take for a log, on a fast connection.
+/// The timeout for reading a log over a fast connection.
 const DEADLINE: Duration = Duration::from_secs(3);
 
 impl Cluster {
-    /// Notes the exception that each server repeats while it looks for a quorum. A log that cannot be read adds nothing.
+    /// Records the exception that each server repeats while it has no quorum. Unreadable logs are
+    /// skipped.
     pub(crate) async fn add_exceptions(&self, all: &mut [Observed]) {
         let mut reads = Vec::new();
         for seen in all {

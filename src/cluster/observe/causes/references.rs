@@ -1,4 +1,5 @@
-//! Asks whether the Secrets and ConfigMaps exist that a pod template names. Reads their metadata only, never their contents.
+//! Checks that the Secrets and ConfigMaps referenced by a pod template exist. Reads only their
+//! metadata, never their contents.
 
 use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::Event;
@@ -16,7 +17,7 @@ use crate::ensemble::intent::pod_template::references::Reference;
 use crate::ensemble::observed::Pod;
 
 impl Cluster {
-    /// Notes what is missing in each pod that has the current template and has not started.
+    /// Records the missing objects on each pod that has the current template and has not started.
     pub(super) async fn explain_references(&self, seen: &mut Observed) {
         let template = seen.ensemble().and_then(|it| it.pod_template.as_ref());
         let Some(template) = template.filter(|_| seen.members.values().any(awaits_start)) else {
@@ -41,7 +42,7 @@ impl Cluster {
         let mut missing = Vec::new();
         for reference in templates.flat_map(|it| references::required(&it.over(json!({}), SERVER)))
         {
-            // `create` makes these itself.
+            // `create` creates these itself.
             let name = &ensemble.name;
             let is_own = [
                 Reference::Secret(name.identity()),
@@ -55,7 +56,7 @@ impl Cluster {
         missing
     }
 
-    /// None if it cannot be asked: a Role may allow only the ensemble's own objects.
+    /// Returns `None` if the request fails. A Role may allow only the ensemble's own objects.
     async fn exists(&self, namespace: &str, reference: &Reference) -> Option<bool> {
         let client = self.client.clone();
         match reference {

@@ -1,4 +1,4 @@
-//! The Service for clients of an ensemble that another tool made. No name or label says which it is.
+//! Finds the client Service of a third-party ensemble, which no name or label identifies.
 
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::core::v1::Service;
@@ -14,11 +14,8 @@ use crate::ensemble::Observed;
 use crate::manifest::services::selects;
 
 impl Cluster {
-    /// A Service that selects a server's pod and leads to its port for clients: one with an address, or else, `or_headless`, a
-    /// headless one.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns a Service that selects a server's pod and targets its client port. Prefers one with
+    /// a cluster IP, and falls back to a headless one if `or_headless` is set.
     pub(crate) async fn service_of_other(
         &self,
         seen: &Observed,
@@ -45,7 +42,8 @@ impl Cluster {
         let served = answering.chain(pods).filter_map(|it| it.client_port);
         let served: Vec<u16> = served.collect();
         let leads = |it: &ClientService| served.contains(&it.endpoint(&pod).port);
-        // One that names its port for clients comes before one with any port that leads to where the server answers.
+        // Prefer a Service with a recognisable client port to one that merely targets a port on
+        // which the server responds.
         let best = |services: &[&Service]| {
             let new = |it: &Service, is_only| ClientService::new(it, &seen.name, is_only);
             let named = services.iter().map(|it| new(it, false));
@@ -72,7 +70,7 @@ impl Cluster {
     }
 }
 
-/// The Service once for each of its ports, with only that port.
+/// Returns one single-port copy of the Service for each of its ports.
 fn by_port(service: &Service) -> impl Iterator<Item = Service> {
     let ports = service.spec.iter().flat_map(|it| it.ports.iter().flatten());
     ports.map(|port| {

@@ -1,4 +1,4 @@
-//! Which port is the clients', from where it is reached, and what a pod listens at.
+//! Tests of client port selection, exposure and target port resolution.
 
 use super::*;
 use serde_json::json;

@@ -1,5 +1,5 @@
-//! What an object would be with another one applied over it, as far as the object itself tells: by its managed fields
-//! (Kubernetes: Server-Side Apply). Pure. The API server alone knows the defaults of a field that is new.
+//! Predicts the result of an apply from the live object's managed fields (Kubernetes: Server-Side
+//! Apply). Defaults for new fields are missing, since only the API server knows them.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +19,8 @@ use crate::cluster::observe::facts::foreign::restore;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::labels;
 
-/// It, taken back from others, and whether they had set something.
+/// Returns `live` with external edits reverted and `wanted` applied, and whether it had any
+/// external edits.
 pub(crate) fn applied_over<K: Object>(live: &K, wanted: &K) -> (Value, bool) {
     let [mut object, wanted] =
         [live, wanted].map(|it| serde_json::to_value(it).unwrap_or_default());
@@ -31,8 +32,8 @@ pub(crate) fn applied_over<K: Object>(live: &K, wanted: &K) -> (Value, bool) {
     (object, !theirs.is_empty())
 }
 
-/// The fields that we have applied and that are taken out or replaced as a whole by the next apply: those that `wanted` does not
-/// have, and maps and lists that are one value. What a restart marks is patched, and stays.
+/// Returns the fields we applied that the next apply removes or replaces entirely: those absent
+/// from `wanted`, and atomic maps and lists. The restart annotation is set by a patch, so it stays.
 fn no_longer(object: &Value, metadata: &ObjectMeta, wanted: &Value) -> Vec<Field> {
     let applied =
         |entry: &ManagedFieldsEntry| is_ours(entry) && entry.operation.as_deref() == Some("Apply");
@@ -57,8 +58,8 @@ fn no_longer(object: &Value, metadata: &ObjectMeta, wanted: &Value) -> Vec<Field
     gone.map(field).collect()
 }
 
-/// Lists with names are joined by them, others element by element, if they are as long. Below `resources`, `500m` and `0.5`
-/// are the same.
+/// Merges `wanted` into `over`. Lists of named items merge by name, and other lists of equal length
+/// by index. Under `resources`, `500m` equals `0.5`.
 fn lay(over: &mut Value, wanted: &Value, quantities: bool) {
     match (over, wanted) {
         (Value::Object(over), Value::Object(wanted)) => {
@@ -84,7 +85,6 @@ fn lay(over: &mut Value, wanted: &Value, quantities: bool) {
     }
 }
 
-/// Whether two texts are the same quantity.
 fn are_equal(one: &Value, other: &Value) -> bool {
     let quantity = |value: &Value| value.as_str()?.parse::<Quantity>().ok();
     quantity(one).is_some_and(|one| quantity(other) == Some(one))
@@ -107,7 +107,8 @@ mod tests {
         serde_json::from_value(value).unwrap()
     }
 
-    /// Its defaults stay, what others and we had set goes, what is wanted comes.
+    /// Defaults stay, external edits and our obsolete fields are removed, and desired fields are
+    /// added.
     #[test]
     fn as_if_it_were_applied() {
         let ours = json!({"f:metadata": {"f:annotations": {"f:old": {}}}, "f:spec": {
@@ -136,7 +137,8 @@ mod tests {
         );
     }
 
-    /// What a restart marks stays, a node selector is one value, and quantities are compared by what they mean.
+    /// The restart annotation stays, a node selector is atomic, and quantities are compared by
+    /// value.
     #[test]
     fn a_server_that_was_restarted_and_is_as_wanted() {
         let ours = json!({"f:spec": {"f:template": {"f:spec": {"f:nodeSelector": {}, "f:containers": {

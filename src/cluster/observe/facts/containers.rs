@@ -1,4 +1,5 @@
-//! The containers of a pod: the server's, and others, as others inject them, with what keeps those from running. Pure.
+//! Identifies a pod's server container and its ports, and finds failures in the other containers,
+//! such as injected sidecars.
 
 use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::ContainerState;
@@ -11,7 +12,7 @@ use crate::cluster::observe::facts::undeclared;
 use crate::ensemble::Quantity;
 use crate::ensemble::observed::Other;
 
-/// What the convention's container is called, before the id.
+/// The prefix of the server container's name in the convention. The id follows it.
 pub(crate) const CONTAINER: &str = "zookeeper-server-";
 
 /// A container's limit of `cpu` or `memory`.
@@ -20,17 +21,19 @@ pub(super) fn limit(container: &Container, resource: &str) -> Option<Quantity> {
     limits.get(resource)?.0.parse().ok()
 }
 
-/// What a container waits for while its turn has not come.
+/// The waiting reasons that are part of a normal startup.
 const NOT_YET: [&str; 2] = ["PodInitializing", "ContainerCreating"];
 
-/// Where servers follow their leader, and elect one.
+/// The quorum port and the election port.
 const AMONG_SERVERS: [i32; 2] = [2888, 3888];
 
-/// What others call the port for clients, and its usual numbers. `zk` is Stackable's, `tcp-clients` Strimzi's.
+/// Third-party names for the client port, and its usual numbers. Stackable uses `zk`, Strimzi
+/// `tcp-clients`.
 const CLIENT_NAMES: [&str; 4] = ["client", "tcp-client", "tcp-clients", "zk"];
 const CLIENT_PORTS: [u16; 2] = [2181, 2282];
 
-/// The same for TLS: ZooKeeper's guide has 2281, bitnami's chart 3181, adobe's operator 2182.
+/// Names and numbers of the TLS client port: ZooKeeper's guide uses 2281, Bitnami's chart 3181,
+/// Adobe's operator 2182.
 const TLS_NAMES: [&str; 4] = [
     "client-tls",
     "tcp-client-tls",
@@ -39,7 +42,8 @@ const TLS_NAMES: [&str; 4] = [
 ];
 const TLS_PORTS: [u16; 3] = [2281, 3181, 2182];
 
-/// The container with the server: the convention's, else one that looks like it, else the first.
+/// Returns the server container: the one named by the convention, else one that looks like a
+/// server, else the first.
 pub(crate) fn server(pod: &PodSpec) -> Option<&Container> {
     let mut containers = pod.containers.iter();
     let ours = containers.find(|container| container.name.starts_with(CONTAINER));
@@ -50,18 +54,18 @@ pub(crate) fn server(pod: &PodSpec) -> Option<&Container> {
         .or(pod.containers.first())
 }
 
-/// Whether a container is a server by its ports or by what it runs.
+/// Whether a container's ports or command identify it as a server.
 pub(crate) fn is_server(container: &Container) -> bool {
     declares_server(container) || undeclared::starts_server(container)
 }
 
-/// Whether a container declares a port for clients, with or without TLS.
+/// Whether a container declares a client port, with or without TLS.
 pub(crate) fn declares_clients(container: &Container) -> bool {
     !client_ports(container).is_empty() || !tls_ports(container).is_empty()
 }
 
-/// Whether a container looks like a `ZooKeeper` server: it has the ports that only servers need, or the name, and a port for
-/// clients.
+/// Whether a container declares the quorum and election ports, or is named after ZooKeeper and
+/// declares a client port.
 fn declares_server(container: &Container) -> bool {
     let declares = |number: &i32| {
         let mut ports = container.ports.iter().flatten();
@@ -70,13 +74,13 @@ fn declares_server(container: &Container) -> bool {
     AMONG_SERVERS.iter().all(declares) || is_named(container) && declares_clients(container)
 }
 
-/// Whether it or its image has the name.
+/// Whether the container's name or image contains `zookeeper`.
 pub(crate) fn is_named(container: &Container) -> bool {
     let image = container.image.as_deref();
     container.name.contains("zookeeper") || image.is_some_and(|image| image.contains("zookeeper"))
 }
 
-/// Where a container mounts claims to write to.
+/// Returns the paths at which a container mounts writable claims.
 pub(crate) fn mounts(pod: &PodSpec, container: &Container) -> Vec<String> {
     let claims = pod
         .volumes
@@ -92,7 +96,6 @@ pub(crate) fn mounts(pod: &PodSpec, container: &Container) -> Vec<String> {
     mounts.map(|it| it.mount_path.clone()).collect()
 }
 
-/// Whether a volume outlives the pod.
 pub(crate) fn outlives(volume: &Volume) -> bool {
     let passing = volume.empty_dir.is_some() || volume.config_map.is_some();
     let passing = passing || volume.secret.is_some() || volume.projected.is_some();
@@ -100,7 +103,7 @@ pub(crate) fn outlives(volume: &Volume) -> bool {
     !passing && volume.downward_api.is_none()
 }
 
-/// Where a container says that it serves clients: first the ports with such a name.
+/// Returns the declared client ports, those recognised by name first.
 pub(crate) fn client_ports(container: &Container) -> Vec<u16> {
     let ports = || container.ports.iter().flatten();
     let is_named = |name: &Option<String>| {
@@ -116,21 +119,22 @@ pub(crate) fn client_ports(container: &Container) -> Vec<u16> {
     found
 }
 
-/// Where a server may serve clients: where its container says so, or else where its settings and probes say, and at any port that
-/// is not for servers.
+/// Returns the possible client ports: the declared ones, or else those in the settings and probes,
+/// and any other port not used between servers.
 pub(crate) fn ports(container: &Container) -> Vec<u16> {
     let found = client_ports(container);
     if !found.is_empty() {
         return found;
     }
-    // An exporter or an operator may have the name, and would wait for an HTTP request at the ports that it declares.
+    // An exporter or operator may be named after ZooKeeper, and its ports would block waiting for
+    // an HTTP request.
     let declared = container.ports.iter().flatten();
     let declared = declared.filter(|_| is_server(container));
     let others = declared.filter(|port| !AMONG_SERVERS.contains(&port.container_port));
     let others =
         others.filter(|port| !TLS_NAMES.contains(&port.name.as_deref().unwrap_or_default()));
     let others = others.filter_map(|port| u16::try_from(port.container_port).ok());
-    // Not everybody declares every port.
+    // Declaring ports is optional.
     let mut ports = Vec::new();
     if !declares_clients(container) {
         extend(&mut ports, undeclared::client_ports(container));
@@ -139,7 +143,7 @@ pub(crate) fn ports(container: &Container) -> Vec<u16> {
     ports
 }
 
-/// Adds the ports that are new and may be for clients.
+/// Appends ports, skipping duplicates and the quorum and election ports.
 pub(crate) fn extend(ports: &mut Vec<u16>, more: impl IntoIterator<Item = u16>) {
     for port in more {
         if !ports.contains(&port) && !AMONG_SERVERS.contains(&port.into()) {
@@ -148,7 +152,7 @@ pub(crate) fn extend(ports: &mut Vec<u16>, more: impl IntoIterator<Item = u16>) 
     }
 }
 
-/// Where a container says that it serves clients by TLS.
+/// Returns the declared TLS client ports.
 pub(crate) fn tls_ports(container: &Container) -> Vec<u16> {
     let ports = container.ports.iter().flatten().filter_map(|port| {
         let (name, number) = (
@@ -168,7 +172,8 @@ pub(crate) fn secrets(pod: &PodSpec) -> Vec<String> {
         .collect()
 }
 
-/// The first that keeps the pod from being ready, those first that run before the server's.
+/// Returns the first container other than the server that keeps the pod from being ready. Init
+/// containers come first.
 pub(crate) fn trouble(status: &PodStatus, server: &str) -> Option<Other> {
     let first = status.init_container_statuses.iter().flatten();
     let first = first.filter_map(|it| {
@@ -196,7 +201,7 @@ fn other(kind: &str, status: &ContainerStatus, (why, has_ended): (String, bool))
     })
 }
 
-/// Why it does not run, and whether it has run and ended.
+/// Returns why a container is not running, and whether it ran and exited.
 fn failure(status: &ContainerStatus) -> Option<(String, bool)> {
     let ended = |state: &Option<ContainerState>| state.as_ref()?.terminated.clone();
     let end = ended(&status.state).or_else(|| ended(&status.last_state));
@@ -212,7 +217,8 @@ fn failure(status: &ContainerStatus) -> Option<(String, bool)> {
     Some((format!("{reason}{}", message.unwrap_or_default()), false))
 }
 
-/// One that has ended well has nothing to say.
+/// Returns an empty reason for a container that is not running, such as one that completed
+/// successfully.
 fn not_ready(status: &ContainerStatus) -> String {
     if runs(status) {
         "it is not ready".to_owned()
@@ -245,7 +251,7 @@ mod tests {
         trouble(&serde_json::from_value(pod).unwrap(), "zookeeper-server-1")
     }
 
-    /// Whether it has a log, and whether the server's container waits for it in vain.
+    /// `has_ended`: the container has a log. `holds_up`: it blocks the server container.
     fn other(what: &str, has_ended: bool, holds_up: bool) -> Other {
         Other {
             name: "mesh".to_owned(),
@@ -255,7 +261,7 @@ mod tests {
         }
     }
 
-    /// The first failure of an init container is not its last word.
+    /// An init container's first failure is not treated as final.
     #[test]
     fn what_it_waits_for_or_ended_with() {
         let none = json!({});

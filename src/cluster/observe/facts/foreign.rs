@@ -1,5 +1,5 @@
-//! The fields of an object that others set, by its managed fields (Kubernetes: Server-Side Apply, "Field management"). Pure:
-//! what they mean, and whether they stay, is decided elsewhere. Longer than 300 lines, as all of it walks the same paths.
+//! Finds and reverts the fields of an object that other managers set (Kubernetes: Server-Side
+//! Apply, "Field management").
 
 use std::collections::BTreeSet;
 
@@ -14,17 +14,17 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Foreign;
 use crate::ensemble::observed::Part;
 
-/// Where the fields begin that are looked at: labels and annotations belong to everybody.
+/// Only fields under `spec` are checked, since anyone may set labels and annotations.
 const SPEC: &str = "f:spec";
 
-/// What a pod's template says about itself: `kubectl rollout restart` writes an annotation there.
+/// The path of the pod template's metadata, which `kubectl rollout restart` annotates.
 const ABOUT: [&str; 3] = [SPEC, "f:template", "f:metadata"];
 
-/// Whoever has this has applied the whole object, defaults and all, as `kubectl apply` of what `create --dry-run` prints: it
-/// is in charge of it.
+/// A manager of one of these fields has applied the whole object, defaults included, and is treated
+/// as its owner. An example is `kubectl apply` of the `create --dry-run` output.
 const WHOLE: [&str; 2] = ["f:selector", "f:podSelector"];
 
-/// What clouds and load balancers write into a Service.
+/// The Service fields that cloud providers and load balancers set.
 const THEIRS: [&str; 10] = [
     "f:allocateLoadBalancerNodePorts",
     "f:clusterIP",
@@ -38,25 +38,24 @@ const THEIRS: [&str; 10] = [
     "f:nodePort",
 ];
 
-/// Fields with rules of their own, which say what is wrong with their values.
+/// Fields whose values have dedicated health checks.
 const JUDGED: [&str; 4] = ["f:minAvailable", "f:ports", "f:replicas", "f:selector"];
 
-/// A field's path, as the managed fields have it (`f:name`, `k:{"name":"tmp"}`, `v:"text"`, `i:0`).
+/// A field path in managed-fields notation (`f:name`, `k:{"name":"tmp"}`, `v:"text"`, `i:0`).
 pub(crate) type Path = Vec<String>;
 
-/// A field that somebody else manages, and we do not.
+/// A field owned by another manager and not by the plugin.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Field {
-    /// Its path.
     pub path: Path,
-    /// Who (`kubectl-patch`, `argocd-controller`).
+    /// The field manager, such as `kubectl-patch` or `argocd-controller`.
     pub by: String,
-    /// When they last changed something in this object, in seconds since 1970.
+    /// The time of the manager's last change to the object, in Unix seconds.
     pub since: Option<i64>,
 }
 
-/// The fields of an object's specification that others manage alone, each once, from the top. None of an object that we did
-/// not apply.
+/// Returns the topmost spec fields owned only by other managers. Empty if the plugin did not apply
+/// the object.
 pub(crate) fn foreign(metadata: &ObjectMeta) -> Vec<Field> {
     let others: Vec<&ManagedFieldsEntry> = entries(metadata)
         .filter(|entry| !is_ours(entry) && changes_alone(entry))
@@ -75,13 +74,13 @@ pub(crate) fn foreign(metadata: &ObjectMeta) -> Vec<Field> {
         .collect()
 }
 
-/// What is told of the object as a whole, not of its status or scale.
+/// Returns the managed-fields entries, except those of subresources such as status and scale.
 pub(super) fn entries(metadata: &ObjectMeta) -> impl Iterator<Item = &ManagedFieldsEntry> {
     let entries = metadata.managed_fields.iter().flatten();
     entries.filter(|entry| entry.subresource.as_deref().unwrap_or_default().is_empty())
 }
 
-/// The last of the others that manage some of the data of a Secret or a ConfigMap.
+/// Returns the most recent other manager of a Secret's or ConfigMap's data.
 pub(crate) fn editor(metadata: &ObjectMeta) -> Option<&ManagedFieldsEntry> {
     let writes = |entry: &ManagedFieldsEntry| {
         !is_ours(entry) && fields(entry).is_some_and(|it| it.contains_key("f:data"))
@@ -94,13 +93,13 @@ pub(super) fn is_ours(entry: &ManagedFieldsEntry) -> bool {
     entry.manager.as_deref() == Some(labels::MANAGER)
 }
 
-/// Whether it is of somebody who set some fields of the specification, and not all.
+/// Whether the entry's manager set individual spec fields rather than the whole spec.
 fn changes_alone(entry: &ManagedFieldsEntry) -> bool {
     let spec = fields(entry).and_then(|fields| fields.get(SPEC));
     spec.is_some_and(|spec| WHOLE.iter().all(|field| spec.get(field).is_none()))
 }
 
-/// Whether a path is of what we apply, and not only of a mark that a restart leaves.
+/// Whether a path is inside the spec, but outside the template metadata that a restart annotates.
 fn specifies(path: &Path) -> bool {
     let is_about = path.len() >= ABOUT.len() && path.iter().zip(ABOUT).all(|(a, b)| a == b);
     path[0] == SPEC && path.len() > 1 && !is_about
@@ -117,7 +116,7 @@ pub(super) fn paths(entry: &ManagedFieldsEntry) -> Vec<Path> {
     found
 }
 
-/// The topmost fields of this entry of which nothing is ours.
+/// Returns the entry's topmost fields that contain none of ours.
 fn taken(entry: &ManagedFieldsEntry, ours: &BTreeSet<Path>) -> Vec<Field> {
     let mut found = Vec::new();
     let has_ours = |path: &Path| {
@@ -145,7 +144,8 @@ fn fields(entry: &ManagedFieldsEntry) -> Option<&Map<String, Value>> {
     entry.fields_v1.as_ref()?.0.as_object()
 }
 
-/// Visits each path, with whether the fields name it (a leaf, or a parent with `.`), and goes below it if the visit says so.
+/// Calls `visit` with each path and whether that path itself is owned (a leaf, or a parent with
+/// `.`). Descends if `visit` returns true.
 fn walk(
     path: &mut Path,
     fields: Option<&Map<String, Value>>,
@@ -163,7 +163,8 @@ fn walk(
 }
 
 impl Field {
-    /// It, of this object, which is this server's StatefulSet, if it is one.
+    /// Describes the field as an external edit of `object`. `server` is set for a server's
+    /// StatefulSet.
     pub(crate) fn fact(&self, object: String, server: Option<ServerId>) -> Foreign {
         Foreign {
             object,
@@ -175,7 +176,8 @@ impl Field {
         }
     }
 
-    /// As a human reads it: `spec.template.spec.containers[zookeeper-server-1].env[DEBUG]`.
+    /// Formats the path for display:
+    /// `spec.template.spec.containers[zookeeper-server-1].env[DEBUG]`.
     fn text(&self) -> String {
         let text: String = self.path.iter().map(|step| shown(step)).collect();
         text.trim_start_matches('.').to_owned()
@@ -205,15 +207,16 @@ fn shown(step: &str) -> String {
     }
 }
 
-/// `tmp` of `{"name":"tmp"}`; `2181/TCP` of `{"containerPort":2181,"protocol":"TCP"}`.
+/// Formats a list key: `{"name":"tmp"}` as `tmp`, `{"containerPort":2181,"protocol":"TCP"}` as
+/// `2181/TCP`.
 fn element(key: &str) -> String {
     let keys: Map<String, Value> = serde_json::from_str(key).unwrap_or_default();
     let text = |value: &Value| value.as_str().map_or(value.to_string(), str::to_owned);
     keys.values().map(text).collect::<Vec<_>>().join("/")
 }
 
-/// Gives these fields the values that they are to have, and takes out those that `wanted` does not have. Gives the steps of
-/// it as a JSON Patch has them (RFC 6902), to be done in this order.
+/// Resets the fields to their values in `wanted`, removing those it lacks. Returns the equivalent
+/// JSON Patch operations (RFC 6902), in order.
 pub(crate) fn restore(object: &mut Value, fields: &[Field], wanted: &Value) -> Vec<Value> {
     let mut steps = Vec::new();
     for field in fields {
@@ -250,7 +253,7 @@ fn set(parent: Option<&mut Value>, key: &str, value: Option<Value>) {
     }
 }
 
-/// Where a field is in this object: a JSON pointer to what holds it (RFC 6901), and the key or the index there.
+/// Locates a field. Returns the JSON pointer to its parent (RFC 6901), and its key or index.
 pub(super) fn find(object: &Value, path: &[String]) -> Option<(String, String)> {
     let (mut at, mut pointer, mut last) = (object, String::new(), String::new());
     for (depth, step) in path.iter().enumerate() {
@@ -285,7 +288,8 @@ fn escaped(key: &str) -> String {
     key.replace('~', "~0").replace('/', "~1")
 }
 
-/// The steps of a JSON Patch that forget that these managers set anything, the last entry first.
+/// Returns JSON Patch operations that remove these managers' managed-fields entries, highest index
+/// first.
 pub(crate) fn forget(metadata: &ObjectMeta, managers: &BTreeSet<&str>) -> Vec<Value> {
     let entries = metadata.managed_fields.iter().flatten().enumerate();
     let theirs = entries.filter(|(_, entry)| {

@@ -1,4 +1,4 @@
-//! What is read out of Kubernetes' objects.
+//! Tests of the facts extracted from Kubernetes objects.
 
 use super::*;
 use serde_json::json;
@@ -12,7 +12,8 @@ fn seen(status: &serde_json::Value) -> observed::Pod {
     pod(&serde_json::from_value(object).unwrap())
 }
 
-/// The node's word is the container's; the pod's condition is also written where the node is away.
+/// Only the kubelet writes the container status. The pod condition also changes when the node is
+/// unreachable.
 #[test]
 fn a_pod_that_is_not_ready_as_its_node_or_as_others_say() {
     for (ready, started, fails) in [

@@ -1,5 +1,5 @@
-//! What a container's command, variables and probes tell of a ZooKeeper server. Ports in a pod spec are optional, so a server may
-//! declare none. Pure.
+//! Recognises a ZooKeeper server and its ports from a container's command, environment and probes.
+//! Ports in a pod spec are optional, so a server may declare none.
 
 use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::Probe;
@@ -24,14 +24,15 @@ const VARIABLES: [&str; 5] = [
     "ZOOKEEPER_SERVERS",
 ];
 
-/// What stands before a port in a setting or a variable, as `numbers_after` compares it. A `server.N` line ends with `;PORT`.
+/// The text that precedes a port in a setting or variable, normalised as in `numbers_after`. A
+/// `server.N` line ends with `;PORT`.
 const CLIENT_KEYS: [&str; 5] = ["clientport", "zooport", "zooportnumber", ";0000:", "3888;"];
 const ADMIN_KEYS: [&str; 2] = ["adminserverport", "adminserverportnumber"];
 
-/// What stands before a port in the command of a probe.
+/// The hosts that precede a port in a probe's command.
 const LOOPBACK: [&str; 2] = ["localhost", "127001"];
 
-/// What charts and operators call the port of the AdminServer.
+/// The names that charts and operators give the AdminServer port.
 const ADMIN_NAMES: [&str; 5] = [
     "admin",
     "admin-server",
@@ -40,10 +41,10 @@ const ADMIN_NAMES: [&str; 5] = [
     "admin-http",
 ];
 
-/// Where the AdminServer has its commands (`admin.commandURL`).
+/// The URL path of the AdminServer's commands (`admin.commandURL`).
 const COMMANDS: &str = "/commands";
 
-/// Whether it runs a server, and not a client or a tool from the same image.
+/// Whether the container runs a server, rather than a client or tool from the same image.
 pub(crate) fn starts_server(container: &Container) -> bool {
     let command = command(container);
     let image = container.image.as_deref().unwrap_or_default();
@@ -55,7 +56,7 @@ pub(crate) fn starts_server(container: &Container) -> bool {
         || repository.ends_with("zookeeper") && (command.is_empty() || is_configured)
 }
 
-/// The ports at which its settings and probes say that it may serve clients.
+/// Returns the possible client ports found in the container's settings and probes.
 pub(crate) fn client_ports(container: &Container) -> Vec<u16> {
     let mut ports = numbers_after(&settings(container), &CLIENT_KEYS);
     for probe in probes(container) {
@@ -68,7 +69,7 @@ pub(crate) fn client_ports(container: &Container) -> Vec<u16> {
     ports
 }
 
-/// The port of its AdminServer, by its settings, a probe, or the name of a declared port.
+/// Returns the AdminServer port from the container's settings, a probe, or a declared port's name.
 pub(crate) fn admin_port(container: &Container) -> Option<u16> {
     let probed = |probe: &Probe| {
         let Some(get) = &probe.http_get else {
@@ -95,7 +96,7 @@ fn command(container: &Container) -> String {
     words.map(String::as_str).collect::<Vec<_>>().join(" ")
 }
 
-/// Its variables, and then its command.
+/// Returns the environment variables followed by the command, one per line.
 fn settings(container: &Container) -> String {
     let variables = container.env.iter().flatten();
     let lines = variables.filter_map(|it| Some(format!("{}={}", it.name, it.value.as_ref()?)));

@@ -1,4 +1,4 @@
-//! From a StatefulSet to facts. Pure: what it could not create is asked for separately.
+//! Extracts facts from a StatefulSet. Pod creation failures are fetched separately, from events.
 
 use jiff::Timestamp;
 use k8s_openapi::api::apps::v1::StatefulSet;
@@ -11,10 +11,11 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
 use k8s_openapi::api::core::v1::Container;
 
-/// What `kubectl rollout restart` writes into a template: a pod of another time is of another revision.
+/// The template annotation that `kubectl rollout restart` sets. A new timestamp creates a new
+/// revision.
 pub(crate) const RESTARTED: &str = "kubectl.kubernetes.io/restartedAt";
 
-/// The variables and mounts that every release gave a server, and without which it does not start, or not safely.
+/// The variables and mounts that every release has set, and that a server needs to start safely.
 const VARIABLES: [&str; 5] = [
     "ZK_SERVER_ID",
     "ZK_SERVERS",
@@ -24,7 +25,6 @@ const VARIABLES: [&str; 5] = [
 ];
 const MOUNTS: [&str; 5] = ["/data", "/zk", "/founded", "/tmp", "/logs"];
 
-/// A StatefulSet's facts.
 pub(crate) fn workload(set: &StatefulSet) -> observed::Workload {
     let replicas = set.spec.as_ref().and_then(|spec| spec.replicas);
     let status = set.status.as_ref();
@@ -51,7 +51,8 @@ pub(crate) fn workload(set: &StatefulSet) -> observed::Workload {
     }
 }
 
-/// A field that somebody removes leaves no trace in the managed fields.
+/// Returns the required fields that the container lacks. Removing a field leaves no trace in the
+/// managed fields.
 fn lacks(server: &Container) -> Vec<String> {
     let has_variable = |name| server.env.iter().flatten().any(|it| it.name == name);
     let has_mount = |path| (server.volume_mounts.iter().flatten()).any(|it| it.mount_path == path);
@@ -68,7 +69,7 @@ fn lacks(server: &Container) -> Vec<String> {
         .collect()
 }
 
-/// The ensemble of the pods that it makes, and knows again by its selector.
+/// Returns the ensemble named in the StatefulSet's selector.
 fn selected(set: &StatefulSet) -> Option<String> {
     let labels = set.spec.as_ref()?.selector.match_labels.as_ref()?;
     labels.get(labels::INSTANCE).cloned()
@@ -86,7 +87,7 @@ fn needed(pod: &PodSpec) -> Vec<String> {
     needed.map(|source| source.name.clone()).collect()
 }
 
-/// The mark that a template got for a restart: when.
+/// Returns the template's restart timestamp.
 fn mark(set: &StatefulSet) -> Option<String> {
     let template = &set.spec.as_ref()?.template;
     let annotations = template.metadata.as_ref()?.annotations.as_ref()?;

@@ -1,5 +1,4 @@
-//! Evictions by a kubelet, which only events tell: the pod that takes the place of an evicted one knows nothing of it. Must not
-//! know how many are too many.
+//! Finds kubelet evictions in events. The replacement pod has no record of them.
 
 use std::collections::BTreeMap;
 
@@ -11,14 +10,16 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Fact;
 
-/// For how long an eviction counts, in seconds.
+/// The period for which an eviction counts, in seconds.
 const RECENT: i64 = 600;
 
-/// How long after the ensemble a server's first pod is made at most, in seconds: none was evicted before that one.
+/// A pod created within this many seconds of the ensemble is a server's first, so no eviction
+/// preceded it.
 const FIRST: i64 = 10;
 
 impl Cluster {
-    /// Why each server's pods were evicted lately, the newest last. Asked only for pods that were made again since.
+    /// Returns each server's recent eviction messages, newest last. Events are fetched only for
+    /// recently recreated pods.
     pub(crate) async fn evictions(&self, seen: &Observed) -> Fact<BTreeMap<ServerId, Vec<String>>> {
         let since = (seen.now - RECENT).max(seen.created.unwrap_or(0) + FIRST);
         let mut all = BTreeMap::new();

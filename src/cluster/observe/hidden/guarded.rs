@@ -1,5 +1,5 @@
-//! What the Role of `status` does not let anybody see: the identity, and the CronJob of a schedule. Each is unknown without the
-//! right. Must not know what follows from them.
+//! Observes the objects that the Role for `status` does not cover: the identity Secret and the
+//! backup CronJob. Each is unknown without permission.
 
 use std::collections::BTreeMap;
 
@@ -26,14 +26,15 @@ use crate::manifest::identity::DIGEST;
 use crate::manifest::identity::ENSEMBLE;
 use crate::manifest::identity::PASSWORD;
 
-/// For how many ensembles they are asked for at once.
+/// The maximum number of ensembles queried concurrently.
 const AT_ONCE: usize = 16;
 
 /// The identities that only the plugin has written, by namespace and name.
 pub(crate) struct Untouched(BTreeMap<(String, String), Identity>);
 
 impl Cluster {
-    /// The identity; none if there is none. Its metadata alone is asked for, unless somebody else wrote its data.
+    /// Returns the identity, if it exists. Fetches only the Secret's metadata, unless another
+    /// manager wrote its data.
     pub(crate) async fn identity(
         &self,
         namespace: &str,
@@ -50,7 +51,7 @@ impl Cluster {
         found.map_or(Fact::Unknown, Fact::Known)
     }
 
-    /// Those of a whole scope in one list, for a user who may list Secrets.
+    /// Lists the unedited identities in a scope. Needs permission to list Secrets.
     pub(crate) async fn identities(&self, scope: &Scope) -> Option<Untouched> {
         let secrets: Api<Secret> = scope.api(&self.client);
         let ours = format!("{}={}", labels::MANAGED_BY, labels::MANAGER);
@@ -66,7 +67,8 @@ impl Cluster {
         }
     }
 
-    /// Adds both to the plugin's ensembles, and their evictions. Without `listed`, each identity is asked for, unless the first may not be seen.
+    /// Adds the identity, backup schedule and evictions to each managed ensemble. Without `listed`,
+    /// identities are fetched individually, unless the first cannot be read.
     pub(crate) async fn add_guarded(&self, all: &mut [Observed], listed: Option<&Untouched>) {
         let mut ours: Vec<&mut Observed> = all.iter_mut().filter(|it| it.is_ours()).collect();
         let mut asks = listed.is_some();
@@ -89,7 +91,7 @@ impl Cluster {
         each.await;
     }
 
-    /// What is known of scheduled backups; none if there is no schedule.
+    /// Returns the status of scheduled backups, if there is a schedule.
     pub(crate) async fn backups(
         &self,
         namespace: &str,
@@ -128,7 +130,8 @@ fn untouched(metadata: &ObjectMeta) -> Identity {
     }
 }
 
-/// The keys that nobody manages: one that is removed leaves the managed fields, too. Where these are wiped, nothing is known.
+/// Returns the required keys that have no manager: a removed key also disappears from the managed
+/// fields. Empty if the managed fields were wiped.
 fn lacks(metadata: &ObjectMeta) -> Vec<&'static str> {
     let entries = metadata.managed_fields.iter().flatten();
     let data: Vec<_> = entries

@@ -1,4 +1,4 @@
-//! Whether a leader commits writes, which no four-letter word tells. Must not know what is done about one that does not.
+//! Detects a leader that does not commit writes, which no four-letter word reports.
 
 use futures::StreamExt as _;
 use futures::stream;
@@ -16,11 +16,11 @@ use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Probe;
 use crate::zookeeper::error::SessionError;
 
-/// How many leaders are tried at once.
+/// The maximum number of leaders tested concurrently.
 const AT_ONCE: usize = 16;
 
 impl Cluster {
-    /// Notes of each ensemble whether its leader is stalled.
+    /// Records for each ensemble whether its leader is stalled.
     pub(crate) async fn add_stalled(&self, all: &mut [Observed]) {
         let each = stream::iter(all).for_each_concurrent(AT_ONCE, |seen| async {
             seen.stalled = Box::pin(self.is_stalled(seen)).await;
@@ -28,8 +28,8 @@ impl Cluster {
         each.await;
     }
 
-    /// Whether requests wait at a leader that commits none. Only where that may be so, it is tried by opening a session, which is
-    /// a write.
+    /// Whether requests are queued at a leader that commits none. The test opens a session, which
+    /// is a write, so it runs only if a stall is suspected.
     async fn is_stalled(&self, seen: &Observed) -> bool {
         let leader = seen.leader().filter(|_| may_be_stalled(seen));
         let Some((pod, before)) = leader.and_then(|(it, said)| Some((it.pod.as_ref()?, said)))
@@ -42,8 +42,8 @@ impl Cluster {
     }
 }
 
-/// Requests wait, though a majority answers, and no voter was seen on its way to the leader's last transaction. Without a
-/// majority the leader is not to blame, and gives up by itself.
+/// Whether requests are outstanding although a quorum responds and none of its voters is still
+/// catching up. Without a quorum the leader is not at fault, and steps down by itself.
 fn may_be_stalled(seen: &Observed) -> bool {
     let voters = seen.voters_in_sync();
     let all = seen.committed().map_or(1, |list| list.voters().count());
@@ -56,7 +56,7 @@ fn may_be_stalled(seen: &Observed) -> bool {
 async fn is_unanswered(leader: Access<'_>) -> bool {
     match leader.session().await {
         Ok(session) => {
-            // It expires if the server does not hear this.
+            // If the close is lost, the session expires.
             let _ = session.close().await;
             false
         }
@@ -64,7 +64,8 @@ async fn is_unanswered(leader: Access<'_>) -> bool {
     }
 }
 
-/// It has taken the request, and committed nothing meanwhile: the way to it is not to blame.
+/// Whether the leader queued the request and committed nothing meanwhile, which rules out a
+/// connection problem.
 fn stands_still(before: &Answer, after: &Probe) -> bool {
     matches!(after, Probe::Answered(after)
         if (after.mode, after.zxid) == (before.mode, before.zxid) && before.outstanding < after.outstanding)

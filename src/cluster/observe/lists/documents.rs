@@ -1,4 +1,4 @@
-//! The objects of an ensemble as Kubernetes has them, to be read elsewhere. Asks for no Secret.
+//! Fetches an ensemble's complete objects for export. Never requests Secrets.
 
 use std::collections::BTreeSet;
 
@@ -26,14 +26,14 @@ use crate::manifest::services::selects;
 
 /// The objects of one kind.
 pub struct Documents {
-    /// The kind as kubectl names it with its group: `statefulsets.apps`.
+    /// The resource name with its group, such as `statefulsets.apps`.
     pub resource: &'static str,
-    /// A `List`, as `kubectl get -o json` has it.
+    /// A `List`, as printed by `kubectl get -o json`.
     pub list: Result<Value, Fault>,
 }
 
 impl Cluster {
-    /// The objects of an ensemble, a list of each kind; the events about them last.
+    /// Returns one list for each kind of an ensemble's objects, followed by their events.
     pub async fn documents(&self, seen: &Observed) -> Vec<Documents> {
         let its = |metadata: &ObjectMeta, object: &Value| is_its(seen, metadata, object);
         let mut all = vec![
@@ -83,8 +83,8 @@ fn names(list: &Value) -> Vec<String> {
     names.map(str::to_owned).collect()
 }
 
-/// By its labels, also where somebody changed them; a server's pod; of an ensemble made by hand, a Service that leads to such
-/// pods.
+/// Whether an object belongs to the ensemble: by its labels (even if edited), as a server's pod, or
+/// as a Service that selects a manually created ensemble's pods.
 fn is_its(seen: &Observed, metadata: &ObjectMeta, object: &Value) -> bool {
     let (name, spec) = (metadata.name.as_deref(), &object["spec"]);
     let mut relabelled = seen.relabelled.iter().map(|it| it.object.split('/').nth(1));
@@ -99,7 +99,8 @@ fn is_its(seen: &Observed, metadata: &ObjectMeta, object: &Value) -> bool {
         || is_of_its_pods(seen, name.unwrap_or_default(), spec)
 }
 
-/// Of another tool's ensemble: what selects its pods, and their claims. ConfigMaps are not looked for: they may hold passwords.
+/// Whether an object selects a third-party ensemble's pods or is one of their claims. ConfigMaps
+/// are excluded, because they may hold passwords.
 fn is_of_its_pods(seen: &Observed, name: &str, spec: &Value) -> bool {
     let Some(maker) = &seen.maker else {
         return false;

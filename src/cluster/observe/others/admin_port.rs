@@ -1,5 +1,5 @@
-//! The port of an AdminServer that the pod spec does not name: ZooKeeper's `conf` does not report it, but a ConfigMap of the pod
-//! or the start of its log may. Must not fail: what cannot be read names no port.
+//! Finds an AdminServer port that is not in the pod spec. ZooKeeper's `conf` does not report it,
+//! but the pod's ConfigMaps or the start of its log may. Unreadable sources are skipped.
 
 use futures::future::join_all;
 use k8s_openapi::api::core::v1;
@@ -19,14 +19,14 @@ use crate::ensemble::observed::Pod;
 /// How much of the log's start is read, in bytes.
 const LOG_START: i64 = 256 << 10;
 
-/// What `JettyAdminServer` logs before `0.0.0.0, port 9990 and command URL /commands`.
+/// The text that `JettyAdminServer` logs before `0.0.0.0, port 9990 and command URL /commands`.
 const STARTED: &str = "Started AdminServer on address ";
 
 impl Cluster {
-    /// The AdminServer's port in a pod that another tool made; none if nothing names it. This may take several requests, so it is
-    /// called only when the AdminServer is needed.
+    /// Returns the AdminServer port of a third-party pod, if it can be found. This may take several
+    /// requests, so call it only when the AdminServer is needed.
     pub(crate) async fn admin_port_of(&self, namespace: &str, pod: &Pod) -> Option<u16> {
-        // Only another tool's pods have a port for clients noted; the convention's have the default ports.
+        // Only third-party pods have a recorded client port. The convention uses the default ports.
         if pod.admin_port.is_some() || pod.client_port.is_none() {
             return pod.admin_port;
         }
@@ -36,7 +36,8 @@ impl Cluster {
             limit_bytes: Some(LOG_START),
             ..LogParams::default()
         };
-        // The log says what the running server did, but the kubelet rotates it, and not every Role may read it.
+        // The log reflects the running server, but the kubelet rotates it, and not every Role may
+        // read it.
         let log = timeout(self.deadline(), pods.logs(&pod.name, &params)).await;
         if let Some(port) = log.ok().and_then(|log| logged(&log.ok()?)) {
             return Some(port);

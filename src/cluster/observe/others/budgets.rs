@@ -1,4 +1,4 @@
-//! The disruption budgets over the pods that another tool made. Must not know how many servers an ensemble can spare.
+//! Finds the disruption budgets that cover a third-party ensemble.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,8 @@ use crate::ensemble::observed::Maker;
 use crate::ensemble::observed::maker::Budget;
 
 impl Cluster {
-    /// Those of the namespace that select a pod of this ensemble; none if they cannot be listed, or one has no current status.
+    /// Returns the budgets that select a pod of the ensemble. `None` if listing fails or one has no
+    /// current status.
     pub(crate) async fn budgets_of(&self, maker: &Maker) -> Option<Vec<Budget>> {
         let all: Vec<PodDisruptionBudget> = self.all().await.ok()?;
         let theirs = all.iter().filter_map(|it| Some((it, selected(it, maker)?)));
@@ -21,7 +22,7 @@ impl Cluster {
     }
 }
 
-/// The servers that it selects, if any. Without a selector it selects no pod.
+/// Returns the servers that a budget selects, if any. A budget without a selector selects none.
 fn selected(budget: &PodDisruptionBudget, maker: &Maker) -> Option<BTreeSet<ServerId>> {
     let selector = Selector::try_from(budget.spec.as_ref()?.selector.clone()?).ok()?;
     let selected = maker.labels.iter().filter(|(_, it)| selector.matches(it));
@@ -29,7 +30,8 @@ fn selected(budget: &PodDisruptionBudget, maker: &Maker) -> Option<BTreeSet<Serv
     (!selected.is_empty()).then_some(selected)
 }
 
-/// By its status, in which its controller has turned percentages into numbers; none until it has.
+/// Reads the budget's status, where the controller has resolved percentages to counts. `None` until
+/// the status is current.
 fn budget(budget: &PodDisruptionBudget, servers: BTreeSet<ServerId>) -> Option<Budget> {
     let status = budget.status.as_ref().filter(|it| 0 < it.expected_pods)?;
     (status.observed_generation == budget.metadata.generation).then(|| Budget {

@@ -1,4 +1,4 @@
-//! From pods and what their servers say to ensembles: which belong together. Pure.
+//! Groups probed third-party pods into ensembles.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -34,12 +34,12 @@ pub(super) struct Group {
 }
 
 impl Group {
-    /// The pods by what their names begin with.
+    /// Groups pods by name prefix.
     pub(super) fn all(asked: Vec<Asked>, sets: &Sets) -> Vec<Self> {
         let mut groups = BTreeMap::<(String, String), BTreeMap<usize, Asked>>::new();
         let standalone = asked.iter().filter(|it| is_standalone(it));
         let standalone: BTreeSet<(String, String)> = standalone.filter_map(owner).collect();
-        // A replica that does not answer is standalone like the others of its Deployment.
+        // An unresponsive replica is assumed to be standalone if another one of its Deployment is.
         let is_replica = |it: &Asked| {
             let is_alike = || owner(it).is_some_and(|key| standalone.contains(&key));
             replica_of(it).is_some() && (is_standalone(it) || it.answer().is_none() && is_alike())
@@ -59,7 +59,7 @@ impl Group {
                 .or_default();
             group.insert(group.keys().last().map_or(0, |last| last + 1), asked);
         }
-        // One whose pods Kubernetes does not make is there as well.
+        // Include StatefulSets whose pods could not be created.
         for (key, _) in sets.iter().filter(|(_, set)| set.fact.is_named) {
             groups.entry(key.clone()).or_default();
         }
@@ -104,7 +104,8 @@ impl Group {
         self.pods.iter().flat_map(|pods| pods.servers.values())
     }
 
-    /// Whether a server's list names a pod of the other group: both are one ensemble.
+    /// Whether a member list of this group names a pod of `other`, or both groups have the same
+    /// list.
     fn names(&self, other: &Self) -> bool {
         let lists = self.asked().filter_map(Asked::list);
         let lines = lists.flat_map(|list| list.servers.values());
@@ -116,14 +117,15 @@ impl Group {
         self.namespace == other.namespace && (hosts.any(is_there) || self.shares_list(other))
     }
 
-    /// A list may name addresses or Services, and no pod.
+    /// Needed because a member list may name IPs or Services instead of pods.
     fn shares_list(&self, other: &Self) -> bool {
         let [ours, theirs] = [self, other].map(|it| it.asked().find_map(Asked::list));
         ours.zip(theirs)
             .is_some_and(|(ours, theirs)| is_same(ours, theirs))
     }
 
-    /// Whether both are one ensemble. Two that have a server with the same id are two, whatever their lists name.
+    /// Whether both groups are one ensemble. Groups that share a server id are separate, whatever
+    /// their member lists name.
     fn belongs_to(&self, other: &Self) -> bool {
         if !self.names(other) && !other.names(self) {
             return false;
@@ -143,8 +145,8 @@ impl Group {
     }
 }
 
-/// The Deployment of a pod, if another pod already stands for that Deployment. No list connects standalone replicas, but their
-/// clients take them for one ensemble.
+/// Returns a pod's Deployment, if another pod already represents that Deployment. No member list
+/// connects standalone replicas, but their clients treat them as one ensemble.
 fn replica_of(asked: &Asked) -> Option<&str> {
     let owner = asked.pod.fact.facts.owner.as_ref()?;
     let is_further = asked.pod.about.name == asked.pod.fact.facts.name;
@@ -161,7 +163,7 @@ fn is_standalone(asked: &Asked) -> bool {
     asked.answer().is_some_and(|it| it.mode == Mode::Standalone)
 }
 
-/// The ensembles that the groups are, without what is not `ZooKeeper`.
+/// Merges the groups into ensembles, and drops those that are not ZooKeeper.
 pub(super) fn ensembles(groups: Vec<Group>) -> Vec<Observed> {
     let is_zookeeper = |group: &Group| {
         let is_to_be = group.pods.iter().any(|pods| !pods.wanted.is_empty());
@@ -172,7 +174,7 @@ pub(super) fn ensembles(groups: Vec<Group>) -> Vec<Observed> {
     whole.map(observed).collect()
 }
 
-/// One may belong to another only by way of a third.
+/// Merges groups transitively: two may be connected only through a third.
 fn joined(mut groups: Vec<Group>) -> Vec<Group> {
     let mut at = 0;
     while let Some(group) = groups.get(at) {
@@ -188,7 +190,8 @@ fn joined(mut groups: Vec<Group>) -> Vec<Group> {
     groups
 }
 
-/// The name before the number, and the number: `zk` and 2 of `zk-2`. There are no more servers than ids.
+/// Splits a pod name into prefix and ordinal: `zk-2` gives `zk` and 2. A number above 255, the
+/// highest server id, is part of the name.
 pub(super) fn numbered(pod: &str) -> (&str, usize) {
     let parts = pod.rsplit_once('-');
     let numbered = parts.and_then(|(name, number)| Some((name, number.parse::<u8>().ok()?)));

@@ -1,5 +1,5 @@
-//! What is kept of the StatefulSets and pods that other tools made: whether they look like servers, and where those serve
-//! their clients. Pure.
+//! Summaries of third-party StatefulSets and pods: whether they look like ZooKeeper servers, and
+//! their client ports.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -18,53 +18,52 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed;
 
-/// The labels with which many tools say what a pod is: Kubernetes' recommended one, and the older one.
+/// The labels that commonly name a pod's application: Kubernetes' recommended one and its
+/// predecessor.
 const APP: [&str; 2] = ["app.kubernetes.io/name", "app"];
 
 /// StatefulSets by namespace and name.
 pub(crate) type Sets = BTreeMap<(String, String), Kept<Set>>;
 
-/// A StatefulSet.
 #[derive(Clone, Debug)]
 pub(crate) struct Set {
-    /// Whether its pods look like servers,
+    /// Whether the pod template looks like a server.
     pub looks: bool,
-    /// and are called so: then they are known before there is any.
+    /// Whether the container is named after ZooKeeper or starts a server, so that the StatefulSet
+    /// counts even without pods.
     pub is_named: bool,
-    /// The number of the first.
+    /// The ordinal of the first pod.
     pub first: usize,
-    /// How many of them there are to be.
     pub replicas: usize,
-    /// Whether it restarts them by itself when its template changes.
+    /// Whether a template change restarts the pods automatically.
     pub rolls: bool,
-    /// Its own labels.
+    /// The labels of the StatefulSet itself.
     pub labels: Labels,
-    /// What makes it again: `zookeepercluster/pv`.
+    /// The controller, such as `zookeepercluster/pv`.
     pub owner: Option<String>,
 }
 
-/// A pod.
+/// The summary of a third-party pod.
 #[derive(Clone, Debug)]
 pub(crate) struct Server {
-    /// Whether it may be a server, and is asked.
+    /// Whether the pod may be a server, and so is probed.
     pub looks: bool,
-    /// Whether it counts without an answer: it has a server's ports and is called so, or it starts a server.
+    /// Whether the pod counts even without a response: it has a server's ports and name, or it
+    /// starts a server.
     pub is_named: bool,
-    /// Whether it declares a port for clients. If it does not, Services tell which ports to try.
+    /// Whether the pod declares a client port. If not, Services suggest the ports to try.
     pub declares_clients: bool,
-    /// Where it may serve clients, the likeliest first.
+    /// The possible client ports, most likely first.
     pub ports: Vec<u16>,
-    /// Where it says that it serves them by TLS.
+    /// The declared TLS client ports.
     pub tls_ports: Vec<u16>,
-    /// The ports that its containers declare.
+    /// The declared ports of all containers.
     pub declared: Vec<v1::ContainerPort>,
-    /// The Secrets that it mounts.
+    /// The mounted Secrets.
     pub secrets: Vec<String>,
-    /// Whether it is told to let clients in without a login.
+    /// Whether the server is configured to allow anonymous login.
     pub is_anonymous: bool,
-    /// Its labels.
     pub labels: Labels,
-    /// All else.
     pub facts: observed::Pod,
 }
 
@@ -106,7 +105,7 @@ impl Fact for Server {
                 .iter()
                 .any(|key| facts::label(&pod.metadata, key) == Some("zookeeper"));
         let declares_clients = container.is_some_and(containers::declares_clients);
-        // The convention's have a way of their own.
+        // Pods that follow the convention are discovered separately.
         let looks = (is_server || has_name && !declares_clients) && !is_of_convention(pod.labels());
         let container = container.filter(|_| looks);
         facts.admin_port = container.and_then(undeclared::admin_port);
@@ -131,7 +130,8 @@ impl Fact for Server {
     }
 }
 
-/// As the scripts of bitnami's image read these variables. Its chart sets the first whenever the second is off.
+/// Interprets these variables as Bitnami's image does. Its chart sets the first whenever the second
+/// is off.
 fn is_anonymous(server: &v1::Container) -> bool {
     let is_on = |name: &str| {
         let variable = server.env.iter().flatten().rfind(|it| it.name == name);
@@ -145,15 +145,15 @@ pub(super) fn is_of_convention(pod: &Labels) -> bool {
     pod.get(labels::NAME).map(String::as_str) == Some(labels::POD)
 }
 
-/// There are no more servers than ids.
+/// Clamps to 255, the highest server id.
 fn number(number: i32) -> usize {
     u8::try_from(number.clamp(0, 255))
         .unwrap_or_default()
         .into()
 }
 
-/// Those that look like servers. A Deployment's pods have no lasting names, so the one that counts is named as in a StatefulSet;
-/// others that run keep their own.
+/// Returns the pods that look like servers. A Deployment's pods have no stable names, so its best
+/// pod is renamed `NAME-0`, as in a StatefulSet. Its other running pods keep their names.
 pub(super) fn servers(mut pods: Vec<Kept<Server>>) -> Vec<Kept<Server>> {
     let deployment = |pod: &Kept<Server>| {
         let name = pod.fact.facts.owner.as_ref()?.strip_prefix("deployment/")?;

@@ -1,5 +1,6 @@
-//! A server that speaks TLS, asked without a certificate, or else with one of its own pod's. No Secret is read before the server
-//! has shown that it speaks TLS and has not answered without. Must not show what is in one.
+//! Probes a server over TLS, first without a client certificate and then with those that its pod
+//! mounts. Secrets are read only after the server has offered TLS and failed to respond without a
+//! certificate. Their contents must never be shown.
 
 use std::collections::BTreeMap;
 
@@ -17,11 +18,12 @@ use crate::cluster::server::tls::is_spoken;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::tls::Tls;
 
-/// How many of a pod's Secrets are tried: each try may take a whole deadline.
+/// The maximum number of Secrets to try. Each attempt may take a full timeout.
 const TRIED: usize = 4;
 
 impl Cluster {
-    /// What it says, and as whom it was asked; none if it does not speak TLS there. Its pod mounts these `secrets`.
+    /// Returns the credentials used and the probe result, or `None` if the port does not offer TLS.
+    /// `secrets` are those that the pod mounts.
     pub(crate) async fn ask_by_tls(
         &self,
         server: Access<'_>,
@@ -66,7 +68,8 @@ async fn answer(server: Access<'_>, tls: Tls, depth: Depth) -> Option<(Tls, Prob
     matches!(probe, Probe::Answered(_) | Probe::NotServing).then_some((tls, probe))
 }
 
-/// The first key that has a certificate, in the same file or in `NAME.crt` beside `NAME.key`. Never an authority's.
+/// Returns the first key with a certificate, in the same file or as `NAME.key` and `NAME.crt`.
+/// Skips the CA's files.
 fn key(files: &BTreeMap<String, ByteString>) -> Option<Tls> {
     let mut own = files.iter().filter(|(name, _)| !name.starts_with("ca."));
     own.find_map(|(name, file)| {

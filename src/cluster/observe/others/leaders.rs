@@ -1,5 +1,6 @@
-//! The list of a leader that was not asked for it: that takes another port-forward, and two writes to somebody else's ensemble. If
-//! it counts exactly the other pods of its set as its voters, and these have one list, it has the same voters. Pure.
+//! Infers a leader's member list from its followers. Querying the leader would cost another
+//! port-forward and two writes to a third-party ensemble. If its follower count matches the other
+//! pods of its StatefulSet, and they agree on a list, it has the same voters.
 
 use crate::cluster::observe::kept::Kept;
 use crate::cluster::observe::others::join::numbered;
@@ -13,7 +14,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Probe;
 
-/// Those of which enough is known, and the pods of the leaders that must be asked after all.
+/// Returns the complete results, and the pods of the leaders that must still be queried.
 pub(super) fn with_lists(all: Vec<Asked>) -> (Vec<Asked>, Vec<Kept<Server>>) {
     let lacks =
         |it: &Answer| it.mode == Mode::Leader && it.config.is_none() && Some(TELLS) <= it.version;
@@ -46,7 +47,7 @@ fn set(asked: &Asked) -> (&str, &str) {
     )
 }
 
-/// One follower alone may not tell its own address.
+/// Needs two followers, because a single one may not report its own address.
 fn completed(leader: &Answer, others: &[&Answer]) -> Option<Answer> {
     let (list, counted) = (others.get(1)?.config.as_ref()?, leader.monitor.as_ref()?);
     let is_same = |it: &Membership| {
@@ -89,7 +90,8 @@ mod tests {
     use crate::ensemble::observed::Monitor;
     use crate::ensemble::observed::fixture;
 
-    /// The id of the leader of three, if it counts that, and a follower says that.
+    /// Returns the id inferred for a leader of three, after `change` edits its metrics and a
+    /// follower's response.
     fn id(change: fn(&mut Monitor, &mut Answer)) -> Option<u8> {
         let seen = fixture::ensemble(3, 3);
         let any = seen.leader().unwrap().1;

@@ -1,4 +1,4 @@
-//! The lists of servers that other tools made: the same in their own ways, or none. Pure.
+//! Normalises the member lists of third-party servers, and infers a list if they report none.
 
 use crate::ensemble::Member;
 use crate::ensemble::Membership;
@@ -12,8 +12,9 @@ use crate::ensemble::membership::ServerLine;
 use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Probe;
 
-/// Without reconfiguration each server shows the list of its own file, in which it may call itself `0.0.0.0`, and every list
-/// has version 0: they are the same if they name the same servers in the same roles.
+/// Makes equivalent member lists equal. Without dynamic reconfiguration, each server reports its
+/// own file with version 0, and may list itself as `0.0.0.0`. Lists are equivalent if they have the
+/// same ids in the same roles.
 pub(super) fn level(seen: &mut Observed) {
     let own = seen.serving().filter(|(member, it)| {
         it.config
@@ -47,7 +48,7 @@ pub(super) fn level(seen: &mut Observed) {
     }
 }
 
-/// Under SASL the lists are the AdminServers', which have only the voters.
+/// With SASL, member lists come from the AdminServer, which reports only voters.
 fn add_observers(seen: &mut Observed) {
     let observers = seen
         .serving()
@@ -60,7 +61,7 @@ fn add_observers(seen: &mut Observed) {
     }
 }
 
-/// Whether they have the same servers at the same addresses, but for each one's own.
+/// Whether two lists have the same servers, roles and hosts, ignoring wildcard hosts.
 pub(super) fn is_same(one: &Membership, other: &Membership) -> bool {
     let lines = one.servers.values().zip(other.servers.values());
     let mut known = lines
@@ -69,10 +70,11 @@ pub(super) fn is_same(one: &Membership, other: &Membership) -> bool {
     roles(one) == roles(other) && known.peek().is_some() && known.all(|(a, b)| a.host == b.host)
 }
 
-/// The first release whose servers tell their list.
+/// The first ZooKeeper release that reports its member list.
 pub(super) const TELLS: Version = Version(3, 5, 0);
 
-/// Servers of earlier releases do not, nor some under SASL: the ensemble is then the pods that there are, or are to be.
+/// Infers the member list from the existing and expected pods, for servers that report none: those
+/// before 3.5, and some with SASL.
 pub(super) fn count(seen: &mut Observed) {
     let is_old = |(_, answer): (_, &Answer)| {
         answer.mode != Mode::Standalone

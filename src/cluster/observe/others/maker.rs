@@ -1,20 +1,19 @@
-//! The tools that make ensembles, and how each is told by the labels of what it made. A table: one more tool is one more row.
-//! Facts: each tool's own manifests, read on 2026-11-29.
+//! Identifies the tool that manages a third-party ensemble by its labels. To support another tool,
+//! add a row to the table. Source: each tool's manifests, read on 2026-11-29.
 
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 
-/// A tool.
 struct Tool {
-    /// A label that only its objects have.
+    /// A label unique to the tool's objects.
     label: &'static str,
-    /// What the tool calls the thing that the ensemble is part of,
+    /// The tool's term for the resource that contains the ensemble.
     what: &'static str,
-    /// and the label with the name of that.
+    /// The label that holds the name of that resource.
     named: &'static str,
-    /// The tool's own name.
+    /// The tool's name; empty for Helm.
     name: &'static str,
-    /// Where its servers take plain text, if they declare no such port.
+    /// A plaintext client port that its servers do not declare.
     port: Option<u16>,
 }
 
@@ -56,7 +55,8 @@ const TOOLS: [Tool; 5] = [
     },
 ];
 
-/// Whose an object with these labels is, made again by `owner`: `Kafka my-cluster (Strimzi)`; none if no tool is known.
+/// Describes an object's manager, such as `Kafka my-cluster (Strimzi)`. Falls back to the
+/// controller, `owner`, if no tool is recognised.
 pub(crate) fn maker(labels: &Labels, owner: Option<&str>) -> Option<String> {
     let Some(tool) = tool(labels) else {
         return owner.map(|owner| owner.replacen('/', " ", 1));
@@ -69,7 +69,7 @@ pub(crate) fn maker(labels: &Labels, owner: Option<&str>) -> Option<String> {
     Some(format!("{} {name} ({by})", tool.what))
 }
 
-/// How its owner changes it, so that the tool does not undo that.
+/// Returns advice on changing the ensemble so that its tool does not revert the change.
 pub(crate) fn how(labels: &Labels, owner: Option<&str>) -> Option<&'static str> {
     match (tool(labels).map(|it| it.name), owner) {
         (None, None) => None,
@@ -80,7 +80,7 @@ pub(crate) fn how(labels: &Labels, owner: Option<&str>) -> Option<&'static str> 
     }
 }
 
-/// Where servers with these labels take plain text, though they do not say so.
+/// Returns the undeclared plaintext client port of servers with these labels.
 pub(crate) fn hidden_port(labels: &Labels) -> Option<u16> {
     tool(labels)?.port
 }

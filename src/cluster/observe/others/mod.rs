@@ -1,5 +1,5 @@
-//! Ensembles that other tools made, or somebody by another convention: found by what their containers declare or run, and known by
-//! what their servers say. No layout is built in. Must not change anything.
+//! Discovers third-party ensembles. Candidates are found by their containers' ports and commands,
+//! and confirmed by probing, so no layout is hard-coded. Read-only.
 
 mod admin_port;
 mod budgets;
@@ -38,15 +38,15 @@ use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::tls::Tls;
 
-/// Those that the plugin did not make.
+/// Selects the objects that the plugin does not manage.
 const OTHERS: &str = "app.kubernetes.io/managed-by!=kubectl-zk";
 
-/// How many servers are asked at once.
+/// The maximum number of concurrent probes.
 const ASKED: usize = 32;
 
 type Candidates = (Sets, Vec<Kept<Server>>);
 
-/// Namespaces, and what the pods' names in them begin with.
+/// Pairs of namespace and pod name prefix.
 type Names = BTreeSet<(String, String)>;
 
 fn names((sets, pods): &Candidates) -> Names {
@@ -67,7 +67,7 @@ fn is_chosen(seen: &Observed, chosen: &Names) -> bool {
     is_there(seen.name.as_str()) || names.any(is_there)
 }
 
-/// Who asks about one ensemble does not expect the keys of another to be read.
+/// A user who names one ensemble does not expect another ensemble's Secrets to be read.
 fn only_secrets_of(name: &EnsembleName, servers: &mut [Kept<Server>]) {
     let own = servers
         .iter()
@@ -79,10 +79,8 @@ fn only_secrets_of(name: &EnsembleName, servers: &mut [Kept<Server>]) {
 }
 
 impl Cluster {
-    /// The ensembles of the scope that neither the plugin nor somebody by the convention made, by namespace and name.
-    ///
-    /// # Errors
-    /// The API server fails. What may not be seen is not there.
+    /// Observes the third-party ensembles in the scope, sorted by namespace and name. Forbidden
+    /// lists are treated as empty.
     pub(crate) async fn observe_others(
         &self,
         scope: &Scope,
@@ -132,7 +130,7 @@ impl Cluster {
             (services, Box::pin(self.told(&servers, &sets, asking)).await)
         };
         if all.iter().any(|seen| 2 <= seen.leaders().len()) {
-            // Two leaders are believed only when they are seen twice.
+            // Two leaders count only when seen twice.
             tokio::time::sleep(SECOND_LOOK).await;
             all = self.told(&servers, &sets, asking).await;
         }
@@ -147,7 +145,8 @@ impl Cluster {
         Ok(all)
     }
 
-    /// The pods that look like servers; and their StatefulSets, `always` or if there is any such pod.
+    /// Lists the pods and StatefulSets that look like servers. Unless `always` is set, StatefulSets
+    /// are listed only if there is such a pod.
     async fn candidates(&self, scope: &Scope, always: bool) -> Result<Candidates, Fault> {
         let sets = async |wanted: bool| {
             if wanted {
@@ -177,10 +176,7 @@ impl Cluster {
         join::ensembles(Group::all(asked, sets))
     }
 
-    /// The one of this name in the cluster's namespace.
-    ///
-    /// # Errors
-    /// The API server fails.
+    /// Observes the third-party ensemble with this name in the current namespace.
     pub(crate) async fn observe_other(
         &self,
         name: &EnsembleName,
@@ -198,7 +194,6 @@ impl Cluster {
         Ok(all.into_iter().find(|seen| seen.name == *name))
     }
 
-    /// What the server in each pod says.
     async fn asked(&self, pods: Vec<Kept<Server>>, asking: Asking) -> Vec<Asked> {
         let asked = pods.into_iter().map(|mut pod| async move {
             pod.fact.facts.admin_port = self.admin_port.or(pod.fact.facts.admin_port);
@@ -209,7 +204,8 @@ impl Cluster {
         stream::iter(asked).buffer_unordered(ASKED).collect().await
     }
 
-    /// What a server says, at which port, and how: the first that answers plain text, of all that may be it, or else TLS.
+    /// Probes all possible client ports and takes the first plaintext response, falling back to
+    /// TLS. Returns the port, the TLS credentials and the result.
     async fn ask_other(&self, pod: &Kept<Server>, asking: Asking) -> (u16, Option<Tls>, Probe) {
         let Server {
             facts,
@@ -234,7 +230,7 @@ impl Cluster {
         while let Some((port, probe)) = said.next().await {
             match probe {
                 Probe::Answered(_) | Probe::NotServing => return (port, None, probe),
-                // A port of TLS says nothing to plain text, and neither does a server that hangs.
+                // A TLS port does not respond to plaintext, so it looks like a hung server.
                 Probe::Unreachable(_) if !secrets.is_empty() && !secure.contains(&port) => {
                     secure.push(port);
                 }

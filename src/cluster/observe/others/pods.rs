@@ -1,4 +1,4 @@
-//! The pods of one StatefulSet, and which server each of them is. Pure; must not know which others they belong with.
+//! Assigns server ids to the pods of one third-party StatefulSet.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -14,30 +14,29 @@ use crate::ensemble::observed::Maker;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::elsewhere::namespace_of;
 
-/// A pod, and what its server says.
+/// A pod and its probe result.
 #[derive(Clone, Debug)]
 pub(super) struct Asked {
     pub(super) pod: Kept<Server>,
     pub(super) probe: Probe,
 }
 
-/// The pods of a StatefulSet, or that are numbered as if they were.
+/// The pods of a StatefulSet, or pods numbered in the same way.
 #[derive(Clone, Debug)]
 pub(super) struct Pods {
-    /// Their namespace.
     pub(super) namespace: String,
-    /// What their names begin with.
+    /// The common prefix of the pod names.
     pub(super) name: String,
-    /// By their numbers.
+    /// The pods by ordinal.
     pub(super) servers: BTreeMap<usize, Asked>,
-    /// The numbers that there are to be, where that is known.
+    /// The expected ordinals; empty if unknown.
     pub(super) wanted: Range<usize>,
-    /// Whether a StatefulSet restarts them by itself when its template changes.
+    /// Whether a template change restarts the pods automatically.
     pub(super) rolls: bool,
 }
 
 impl Asked {
-    /// Its list, if it tells.
+    /// The member list, if the server reported one.
     pub(super) fn list(&self) -> Option<&Membership> {
         self.answer()?.config.as_ref()
     }
@@ -49,8 +48,8 @@ impl Asked {
         }
     }
 
-    /// Only a server that says so is `ZooKeeper`'s, also where it says that it does not serve; one that says nothing has at least
-    /// its name.
+    /// Whether the server reported a ZooKeeper version or that it is not serving. An unresponsive
+    /// pod is judged by its name and spec.
     pub(super) fn is_zookeeper(&self) -> bool {
         match &self.probe {
             Probe::Answered(answer) => answer.version.is_some(),
@@ -61,8 +60,8 @@ impl Asked {
 }
 
 impl Pods {
-    /// The ids of the servers by their numbers. One of which nobody tells it is as far from its number as the first of which it
-    /// is known; else by one.
+    /// Returns the server ids by ordinal. An unreported id is guessed from the first known offset
+    /// between id and ordinal; without one, ids start at 1.
     pub(super) fn ids(&self, lists: &[Membership]) -> BTreeMap<usize, ServerId> {
         let wanted = self.wanted.clone();
         let numbers: BTreeSet<usize> = self.servers.keys().copied().chain(wanted).collect();
@@ -77,7 +76,7 @@ impl Pods {
         let usual = 1_usize.saturating_sub(self.wanted.start);
         let distance = ids.iter().find_map(far).unwrap_or(usual);
         for number in numbers {
-            // A pod that is there has a server, whatever its id; one that is not there need not be another one's.
+            // An existing pod takes the next free id. A missing pod is skipped if its id is taken.
             let last = if self.servers.contains_key(&number) {
                 255
             } else {
@@ -93,7 +92,7 @@ impl Pods {
         ids
     }
 
-    /// Notes how they were made; `ids` are their servers' by their numbers.
+    /// Records in `maker` how the pods are deployed. `ids` maps ordinals to server ids.
     pub(super) fn describe(
         &self,
         ids: &BTreeMap<usize, ServerId>,
@@ -114,7 +113,8 @@ impl Pods {
         }
     }
 
-    /// The id of one more pod, if a StatefulSet counts several servers up one by one.
+    /// Returns the id that another replica would get, if the StatefulSet has several servers with
+    /// consecutive ids.
     fn next_id(&self, ids: &BTreeMap<usize, ServerId>) -> Option<ServerId> {
         let ids: Vec<u8> = ids.values().map(|id| id.get()).collect();
         let counts = ids.is_sorted_by(|id, next| id.checked_add(1) == Some(*next));
@@ -122,7 +122,8 @@ impl Pods {
         last.checked_add(1).map(ServerId::any)
     }
 
-    /// A server's id by its own word, and by any server's list that names its pod, or its StatefulSet if that has no other pod.
+    /// Returns the id that the server reports, and the id under which a member list names its pod
+    /// or its single-pod StatefulSet.
     fn told(&self, number: usize, lists: &[Membership]) -> [Option<ServerId>; 2] {
         let server = self.servers.get(&number);
         let pod = server.map(|it| it.pod.about.name.clone());
@@ -138,7 +139,8 @@ impl Pods {
     }
 }
 
-/// The pod that a line of a list names, if it names one: `zk-2.zk-headless.default.svc`.
+/// Returns the host's first DNS label, which may be a pod name, as in
+/// `zk-2.zk-headless.default.svc`.
 pub(super) fn pod_of(line: &ServerLine) -> &str {
     line.host.split('.').next().unwrap_or_default()
 }

@@ -1,5 +1,5 @@
-//! Whether a Service leads clients to the servers that another tool made. No name or label says which one is meant to, so
-//! none is blamed while any does. Pure.
+//! Checks whether a Service routes clients to a third-party ensemble. No name or label identifies
+//! the intended Service, so none is reported as broken while any works.
 
 use k8s_openapi::api::core::v1;
 use k8s_openapi::api::core::v1::ServicePort;
@@ -18,10 +18,9 @@ use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::maker::Reach;
 use crate::manifest::services::selects;
 
-/// A Service.
 #[derive(Clone, Debug)]
 pub(super) struct Service {
-    /// The ensemble, if it has the name of a peer Service of the convention.
+    /// The ensemble, if the Service is named like one of the convention's peer Services.
     peer_of: Option<String>,
     has_address: bool,
     selector: Labels,
@@ -42,8 +41,9 @@ impl Fact for Service {
     }
 }
 
-/// Gives each pod that declares no port for clients the ports to which Services that select it lead. A pod that only has the name
-/// may be an exporter, and gets only ports that are named for clients.
+/// For each pod that declares no client port, adds the target ports of the Services that select it.
+/// A pod recognised only by name may be an exporter, and gets only ports identified as client
+/// ports.
 pub(super) fn add_ports(pods: &mut [Kept<Server>], services: &[Kept<Service>]) {
     for Kept { about, fact: pod } in pods.iter_mut().filter(|it| !it.fact.declares_clients) {
         let near = services
@@ -67,7 +67,7 @@ pub(super) fn add_ports(pods: &mut [Kept<Server>], services: &[Kept<Service>]) {
     }
 }
 
-/// Notes what the Services say of an ensemble. `pods` are those of all ensembles.
+/// Records how Services expose an ensemble. `pods` holds the pods of all ensembles.
 pub(super) fn note(seen: &mut Observed, pods: &[Kept<Server>], services: &[Kept<Service>]) {
     let reach = reach(seen, pods, services);
     let mut near = services
@@ -78,7 +78,7 @@ pub(super) fn note(seen: &mut Observed, pods: &[Kept<Server>], services: &[Kept<
     maker.reach = reach;
 }
 
-/// None if it has no pod.
+/// Returns `None` if the ensemble has no pod.
 fn reach(seen: &Observed, pods: &[Kept<Server>], services: &[Kept<Service>]) -> Option<Reach> {
     let near = pods
         .iter()
@@ -116,7 +116,8 @@ fn reach(seen: &Observed, pods: &[Kept<Server>], services: &[Kept<Service>]) -> 
     Some(broken.unwrap_or(Reach::PodsOnly))
 }
 
-/// `zk`, `zk-client` and `zk-cs` of `zk`; `zk-server` of `zk-server-default`.
+/// Matches `zk`, `zk-client` and `zk-cs` for ensemble `zk`, and `zk-server` for
+/// `zk-server-default`.
 fn is_named_after(service: &str, ensemble: &str) -> bool {
     let rest = service.strip_prefix(ensemble);
     matches!(rest, Some("" | "-client" | "-cs" | "-svc" | "-service"))
@@ -124,8 +125,9 @@ fn is_named_after(service: &str, ensemble: &str) -> bool {
 }
 
 impl Service {
-    /// The port for clients may lead to any that the pod declares: a proxy may stand before the server.
-    /// Of a pod that declares none, only the ports count at which servers `answered`, if any did.
+    /// Whether the Service routes clients to the pod. Its client port may target any declared port,
+    /// since a proxy may front the server. If the pod declares no client port, only the `answered`
+    /// ports count, if there are any.
     fn leads_to(&self, pod: &Server, answered: &[u16]) -> bool {
         let leads = |port: &ServicePort| {
             let (target, mut declared) = (pod.target(port), pod.declared.iter());
@@ -141,7 +143,7 @@ impl Service {
 }
 
 impl Server {
-    /// The port of this pod to which a Service's port leads; 0 if it has none of that name.
+    /// Resolves a Service port's target in this pod; 0 if the pod has no port of that name.
     fn target(&self, port: &ServicePort) -> i32 {
         match &port.target_port {
             Some(IntOrString::String(name)) => {

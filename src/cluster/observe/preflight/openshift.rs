@@ -1,4 +1,4 @@
-//! Whether OpenShift assigns the user ids of a namespace's pods. Must not know what is done with the answer.
+//! Detects whether OpenShift assigns the user ids of a namespace's pods.
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
@@ -17,10 +17,7 @@ const EXEMPT: [&str; 6] = [
 ];
 
 impl Cluster {
-    /// Asks API discovery, which every authenticated user may read.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Uses API discovery, which every authenticated user may read.
     pub(crate) async fn assigns_user_ids(&self) -> Result<bool, Fault> {
         if EXEMPT.contains(&self.namespace.as_str()) {
             return Ok(false);

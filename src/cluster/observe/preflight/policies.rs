@@ -1,5 +1,6 @@
-//! Whether NetworkPolicies keep the servers of an ensemble from each other. What several allow adds up, and pods that none selects
-//! are open (Kubernetes: "Network Policies"). A rule about addresses or namespaces may let them through, and counts as if it did.
+//! Checks whether NetworkPolicies block traffic between an ensemble's servers. Policies are
+//! additive, and pods that none selects are unrestricted (Kubernetes: "Network Policies"). IP
+//! blocks and namespace selectors are assumed to match.
 
 use std::collections::BTreeSet;
 
@@ -21,23 +22,23 @@ use crate::manifest::Objects;
 use crate::manifest::services::ELECTION;
 use crate::manifest::services::PEER;
 
-/// The policies that keep servers from each other, by their names.
+/// The names of the policies that block traffic between servers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Barriers {
-    /// None of these lets a server's connections in.
+    /// The policies that block ingress.
     pub inwards: Vec<String>,
-    /// None of these lets them out.
+    /// The policies that block egress.
     pub outwards: Vec<String>,
 }
 
-/// Who a rule is for, and at which ports.
+/// The peers and ports of a rule.
 type Rule<'a> = (
     Option<&'a Vec<NetworkPolicyPeer>>,
     Option<&'a Vec<NetworkPolicyPort>>,
 );
 
 impl Cluster {
-    /// Those that stand between the servers with these objects now; unknown if they cannot be listed.
+    /// Returns the policies that currently block these servers. Unknown if listing fails.
     pub(crate) async fn barriers_now(&self, objects: &Objects) -> Fact<BTreeSet<String>> {
         let labels = &of_pods(objects);
         self.all().await.map_or(Fact::Unknown, |policies| {
@@ -49,10 +50,7 @@ impl Cluster {
         })
     }
 
-    /// Those of the namespace that would stand between the servers with these objects.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns the policies that would block the servers once `objects` are applied.
     pub(crate) async fn barriers(&self, objects: &Objects) -> Result<Barriers, Fault> {
         let mut policies: Vec<NetworkPolicy> = self.all().await?;
         policies.extend(objects.network_policy.clone());
@@ -98,7 +96,7 @@ fn selects(selector: Option<&LabelSelector>, labels: &Labels) -> bool {
     selector.is_ok_and(|selector| selector.matches(labels))
 }
 
-/// Without types, a policy is about what comes in, and about what goes out if it says anything of that.
+/// Without `policyTypes`, a policy covers ingress, and also egress if it has egress rules.
 fn governs(spec: &NetworkPolicySpec, way: &str) -> bool {
     match &spec.policy_types {
         Some(types) => types.iter().any(|it| it == way),

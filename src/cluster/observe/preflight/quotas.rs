@@ -1,5 +1,6 @@
-//! Whether the namespace's quotas have room for all servers together: the API server judges one pod at a time. Only what is
-//! certain counts: no quota with scopes, and nothing that admission adds to a pod (Kubernetes: "Resource Quotas").
+//! Checks that the namespace's quotas fit all servers together, since the API server admits one pod
+//! at a time. Only certain failures are reported: scoped quotas and anything that admission adds to
+//! a pod are ignored (Kubernetes: "Resource Quotas").
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::ResourceQuota;
@@ -11,7 +12,8 @@ use crate::ensemble::Quantity;
 use crate::manifest::first_pod;
 
 impl Cluster {
-    /// Why not all of these new servers fit, with `new_disks` or with kept ones. Nothing if they do, or quotas cannot be listed.
+    /// Describes a quota that the new servers would exceed, counting claims only with `new_disks`.
+    /// `None` if they fit or quotas cannot be listed.
     pub(crate) async fn lack_of_quota(
         &self,
         sets: &[StatefulSet],

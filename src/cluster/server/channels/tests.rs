@@ -1,4 +1,4 @@
-//! Streams that share a socket, against a kubelet in memory.
+//! Tests of multiplexed streams against an in-memory kubelet.
 
 use super::*;
 
@@ -25,7 +25,7 @@ async fn say(kubelet: &mut WebSocketStream<DuplexStream>, channel: u8, bytes: &[
     kubelet.send(Message::binary(message)).await.unwrap();
 }
 
-/// The port's number, on all channels.
+/// Sends the port number on all channels.
 async fn begin(kubelet: &mut WebSocketStream<DuplexStream>) {
     for channel in 0..4 {
         say(kubelet, channel, &2181_u16.to_le_bytes()).await;
@@ -64,7 +64,7 @@ async fn a_refused_port_is_not_an_empty_answer_and_the_others_go_on() {
     assert_eq!(read(&mut first, 4).await, b"imok");
 }
 
-/// The kubelet closes all when none of the ports can be dialled, perhaps before anything is asked.
+/// The kubelet closes the socket if no port can be dialled, possibly before any query is sent.
 #[tokio::test]
 async fn what_is_asked_too_late_is_refused_too_and_without_a_word_it_is_empty() {
     for said in [Some(&b"connect: connection refused"[..]), None] {
@@ -76,7 +76,7 @@ async fn what_is_asked_too_late_is_refused_too_and_without_a_word_it_is_empty() 
             }
         }
         kubelet.close(None).await.unwrap();
-        // The carrier answers the farewell, and is over.
+        // The relay task acknowledges the close and exits.
         while kubelet.next().await.is_some() {}
         let answer = ask(second, Word::Srvr, std::time::Duration::from_secs(9)).await;
         match said {
@@ -92,7 +92,7 @@ async fn a_connection_that_breaks_is_no_end_of_an_answer() {
     let (near, mut far) = tokio::io::duplex(1 << 16);
     let near = WebSocketStream::from_raw_socket(near, Role::Client, None).await;
     let mut stream = open(near, &[2181], &Multiplexing::default()).pop().unwrap();
-    // No frame begins so.
+    // An invalid frame header.
     far.write_all(&[0xff; 16]).await.unwrap();
     let error = stream.read(&mut [0; 8]).await.unwrap_err();
     assert!(
@@ -115,7 +115,7 @@ async fn any_other_failure_is_told() {
     );
 }
 
-/// A server whose connections are used up does so.
+/// A server closes connections this way at its connection limit.
 #[tokio::test]
 async fn a_server_that_closes_is_told_without_the_words_of_containerd() {
     for words in CLOSED {

@@ -1,4 +1,4 @@
-//! Probes over real upgrades, against a kubelet and proxies in memory.
+//! Tests of probes over real upgrades, against an in-memory kubelet and proxies.
 
 use super::*;
 
@@ -34,7 +34,7 @@ use crate::ensemble::observed::Probe;
 
 const DEADLINE: Duration = Duration::from_secs(3);
 
-/// How long an upgrade takes: such a proxy is seldom near.
+/// The latency of an upgrade. Such proxies are usually remote.
 const LATENCY: Duration = Duration::from_millis(600);
 
 /// What happens to an upgrade that names a port more than once.
@@ -42,8 +42,8 @@ const LATENCY: Duration = Duration::from_millis(600);
 enum Proxy {
     /// Every stream works.
     Kubelet,
-    /// Only the stream with this index reaches the server, if there is one. The runtime may write its complaint to the error
-    /// channel of a stream; the other streams stay silent.
+    /// Only the stream with this index, if any, reaches the server. The runtime may report an error
+    /// on one stream's error channel; the other streams hang.
     Teleport {
         served: usize,
         complains: Option<(u8, &'static str)>,
@@ -153,7 +153,7 @@ async fn a_kubelet_needs_one_upgrade_for_each_probe() {
     }
 }
 
-/// Whichever stream wins the race, and wherever the complaint goes.
+/// This holds whichever stream wins the race and whichever receives the error.
 #[tokio::test(start_paused = true)]
 async fn a_proxy_that_opens_a_port_once_gets_one_upgrade_for_each_stream() {
     let assigned = "error processing stream for request 2181: error stream already assigned";

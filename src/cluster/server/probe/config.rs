@@ -1,4 +1,4 @@
-//! A server's list and id as any client may read them, where `conf` is not allowed. Must not know the words.
+//! Reads a server's member list and id through a client session, when `conf` is not allowed.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use crate::zookeeper::admin::command;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::session;
 
-/// What a server tells of its configuration.
+/// The configuration that a server reports.
 #[derive(Default)]
 pub(super) struct Config {
     pub(super) list: Option<Membership>,
@@ -21,8 +21,8 @@ pub(super) struct Config {
     pub(super) most_connections: Option<u64>,
 }
 
-/// By a session over this stream. The server may not have taken it, which a port-forward does not tell: after `patience`, another
-/// is tried beside it.
+/// Reads through a session on `spare`. A port-forward does not report that the server rejected a
+/// stream, so after `patience` a second stream is tried concurrently.
 pub(super) async fn over(server: Access<'_>, spare: Box<dyn Stream>, patience: Duration) -> Config {
     let mut first = Box::pin(read(server, spare));
     let config = match tokio::time::timeout(patience, &mut first).await {
@@ -37,12 +37,13 @@ pub(super) async fn over(server: Access<'_>, spare: Box<dyn Stream>, patience: D
     config.unwrap_or_default()
 }
 
-/// By a session over a stream of its own.
+/// Reads through a session on a new stream.
 pub(super) async fn anew(server: Access<'_>) -> Option<Config> {
     read(server, server.client().await.ok()?).await
 }
 
-/// The first byte of every session's id is that of the server which gave it (`ZooKeeper`: `SessionTrackerImpl`).
+/// The first byte of a session id is the id of the server that issued it (ZooKeeper:
+/// `SessionTrackerImpl`).
 async fn read(server: Access<'_>, stream: Box<dyn Stream>) -> Option<Config> {
     let (session, list) = session::config::read(stream, server.deadline()).await?;
     let [id, ..] = session.to_be_bytes();
@@ -60,7 +61,7 @@ async fn read(server: Access<'_>, stream: Box<dyn Stream>) -> Option<Config> {
     })
 }
 
-/// As the AdminServer tells them, from 3.6 on.
+/// Reads the voters from the AdminServer (3.6 and later).
 async fn voters(server: Access<'_>) -> Option<Membership> {
     let told = command(
         server.admin().await.ok()?,

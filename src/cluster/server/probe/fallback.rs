@@ -1,5 +1,5 @@
-//! Tells a silent server from a proxy that loses streams which share a port-forward: the same question is sent over a
-//! port-forward of its own. Must not know the order of the questions.
+//! Distinguishes an unresponsive server from a proxy that loses multiplexed streams, by repeating
+//! the query on a dedicated port-forward.
 
 use std::time::Duration;
 
@@ -9,11 +9,12 @@ use crate::zookeeper::four_letter::ask::Silence;
 use crate::zookeeper::four_letter::ask::ask;
 use crate::zookeeper::four_letter::word::Word;
 
-/// A server's answer to a four-letter word.
+/// A server's response to a four-letter word.
 type Said = Result<Vec<u8>, Silence>;
 
-/// The answer to `srvr`, and whether it came over `shared`. After `patience` the server is also asked over a stream of its own.
-/// Both wait at the same time, so a silent server takes no longer than without the second question.
+/// Returns the response to `srvr`, and whether it came over `shared`. After `patience`, the query
+/// is also sent on a dedicated stream. Both run concurrently, so an unresponsive server costs no
+/// extra time.
 pub(super) async fn srvr(
     server: &Access<'_>,
     shared: Box<dyn Stream>,

@@ -1,4 +1,4 @@
-//! What a server's words say of it, as the ensemble's observation has it. Must not know how they were asked.
+//! Converts responses to four-letter words into the types of an observation.
 
 use serde_json::Value;
 
@@ -11,16 +11,17 @@ use crate::zookeeper::four_letter::mntr::Mntr;
 use crate::zookeeper::four_letter::small::Dirs;
 use crate::zookeeper::four_letter::srvr::Srvr;
 
-/// What one in a hundred of the writes of the last minutes took at least, as `PrometheusMetricsProvider` has it.
+/// The 99th percentile of write latency over the last few minutes, as named by
+/// `PrometheusMetricsProvider`.
 const RECENT_WRITES: &str = "updatelatency{quantile=\"0.99\"}";
 
-/// What half of the syncs of the last minutes took at least.
+/// The median fsync time over the last few minutes.
 const RECENT_SYNCS: &str = "fsynctime{quantile=\"0.5\"}";
 
-/// What `srvr` tells. So many of its connections are ours.
+/// Converts a `srvr` response, subtracting `ours` from its connection count.
 ///
 /// # Errors
-/// It does not tell what the server does, as every server that serves would.
+/// The response lacks the mode, which every serving server reports.
 pub(super) fn from_srvr(srvr: &Srvr, ours: u64) -> Result<Answer, Probe> {
     let unread = || Probe::Unreachable("its answer to srvr cannot be read".to_owned());
     let mode = srvr.mode.ok_or_else(unread)?;
@@ -44,7 +45,6 @@ pub(super) fn from_srvr(srvr: &Srvr, ours: u64) -> Result<Answer, Probe> {
     })
 }
 
-/// What `mntr` tells.
 pub(super) fn from_mntr(mntr: &Mntr<'_>) -> Monitor {
     let number = |key: &str| mntr.i64(key).and_then(|number| u64::try_from(number).ok());
     Monitor {
@@ -67,7 +67,7 @@ pub(super) fn from_mntr(mntr: &Mntr<'_>) -> Monitor {
     }
 }
 
-/// The AdminServer's `dirs`, as the word has it.
+/// Converts the AdminServer's `dirs` response to the form of the four-letter word.
 pub(super) fn from_admin(told: &Value) -> Dirs {
     Dirs {
         datadir_size: told["datadir_size"].as_u64(),
@@ -75,7 +75,7 @@ pub(super) fn from_admin(told: &Value) -> Dirs {
     }
 }
 
-/// The bytes on the disk. Both are the same directory where `dataLogDir` is `dataDir`.
+/// Returns the total bytes on disk. Equal sizes count once, since `dataLogDir` may be `dataDir`.
 pub(super) fn from_dirs(dirs: &Dirs) -> Option<u64> {
     let (data, log) = (dirs.datadir_size?, dirs.logdir_size.unwrap_or(0));
     Some(if data == log {
@@ -85,14 +85,15 @@ pub(super) fn from_dirs(dirs: &Dirs) -> Option<u64> {
     })
 }
 
-/// Of fewer writes, one in a hundred says nothing.
+/// The minimum sample count for a meaningful 99th percentile.
 const ENOUGH: i64 = 100;
 
-/// 0 where there were too few writes. `ZooKeeper`'s other provider of metrics does not tell it: its numbers are of all writes ever.
+/// Returns a recent quantile, or 0 if there were too few writes. `None` with ZooKeeper's other
+/// metrics provider, whose figures cover all writes since startup.
 fn recent(mntr: &Mntr<'_>, quantile: &str, count: &str) -> Option<u64> {
     mntr.text(quantile)?;
     let writes = mntr.i64(count).unwrap_or(0);
-    // Without a recent write it is not a number.
+    // The value is NaN if there was no recent write.
     let took = mntr.i64(quantile).filter(|_| ENOUGH <= writes);
     let took = took.and_then(|took| u64::try_from(took).ok());
     // Less than a millisecond is rounded up, so that 0 only means that nothing was measured.

@@ -1,4 +1,4 @@
-//! Asking a server that counts its connections, has too few of them, or does not answer one.
+//! Tests of probing a server that counts, limits or ignores connections.
 
 use super::*;
 
@@ -12,21 +12,21 @@ use tokio::io::DuplexStream;
 
 const DEADLINE: Duration = Duration::from_secs(3);
 
-/// A server with so many connections to spare, the leader if it is not told otherwise.
+/// A fake server with a connection limit. It is the leader by default.
 #[derive(Clone)]
 struct Server(Arc<Mutex<State>>);
 
 struct State {
     free: usize,
     open: usize,
-    /// How many were open at once at most.
+    /// The peak number of open connections.
     most: usize,
-    /// What it does not answer once: `conf` hangs, all else is closed.
+    /// A word that gets no response once: `conf` hangs, and any other closes the connection.
     mute: &'static [u8],
     follows: bool,
-    /// The size of its logs, as its AdminServer says, if that is on. Its data has 5 bytes.
+    /// The log size that the AdminServer reports, if enabled. The data size is 5 bytes.
     admin: Option<u8>,
-    /// Each word, and how many connections were open when it was asked.
+    /// Each word received, with the number of connections open at the time.
     asked: Vec<String>,
 }
 
@@ -53,7 +53,7 @@ impl Server {
         self
     }
 
-    /// Whether one more connection is taken.
+    /// Accepts a connection if the limit allows it.
     fn takes(&self) -> bool {
         let mut state = self.0.lock().unwrap();
         let takes = state.open < state.free;
@@ -67,7 +67,7 @@ impl Server {
         let asked = stream.read_exact(&mut word).await.is_ok();
         let silent = asked && self.note(word);
         if silent && &word == b"conf" {
-            // Whoever asks gives up first.
+            // Wait until the client gives up.
             let _ = stream.read(&mut word).await;
         }
         self.0.lock().unwrap().open -= 1;
@@ -77,7 +77,7 @@ impl Server {
         }
     }
 
-    /// The AdminServer's only answer.
+    /// Serves `dirs`, the only command of the fake AdminServer.
     async fn administer(self, logs: u8, mut stream: DuplexStream) {
         let mut request = [0; 17];
         stream.read_exact(&mut request).await.unwrap();
@@ -95,7 +95,7 @@ impl Server {
         stream.write_all(answer.as_bytes()).await.unwrap();
     }
 
-    /// Whether it does not answer that.
+    /// Records a word and returns whether to ignore it.
     fn note(&self, word: [u8; 4]) -> bool {
         let mut state = self.0.lock().unwrap();
         let line = format!("{} of {}", String::from_utf8_lossy(&word), state.open);
@@ -161,7 +161,7 @@ async fn a_leader_is_asked_all_over_one_upgrade() {
     assert!(answer.config.is_some() && answer.monitor.is_some());
 }
 
-/// Two of the connections that it counts are ours: the one that asks, and the one that is not asked yet.
+/// Two of the counted connections are ours: the one for `srvr` and the spare.
 #[tokio::test(start_paused = true)]
 async fn a_follower_closes_no_connection_unasked() {
     let server = Server::new(9, b"").following();
@@ -188,7 +188,7 @@ async fn the_whole_takes_no_fourth_connection() {
     assert_eq!(answer.monitor.unwrap().disk, Some(7));
 }
 
-/// `dataLogDir` is `dataDir` where it is not set.
+/// `dataLogDir` defaults to `dataDir`.
 #[tokio::test(start_paused = true)]
 async fn one_directory_is_counted_once() {
     let server = Server::new(9, b"").with_admin(5);
@@ -236,7 +236,7 @@ async fn what_is_not_answered_beside_another_is_asked_alone() {
     assert!(answer.config.is_some() && answer.monitor.is_some());
 }
 
-/// The connection for `srvr` is the one that the server does not take.
+/// The server rejects the connection meant for `srvr`.
 #[tokio::test(start_paused = true)]
 async fn a_lost_srvr_is_asked_over_the_spare_one() {
     let server = Server::new(9, b"srvr");

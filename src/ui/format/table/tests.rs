@@ -1,4 +1,4 @@
-//! How tables look, in a pipe and on terminals.
+//! Tests of table layout in pipes and on terminals.
 
 use super::*;
 

@@ -1,10 +1,11 @@
-//! Managed fields as kubectl and Kubernetes write them.
+//! Tests with managed fields as kubectl and Kubernetes write them.
 
 use serde_json::json;
 
 use super::*;
 
-/// As `kubectl get statefulset zk-server-1 -o yaml --show-managed-fields` has it after `kubectl patch` and `kubectl edit`.
+/// Metadata as shown by `kubectl get statefulset zk-server-1 -o yaml --show-managed-fields` after
+/// `kubectl patch` and `kubectl edit`.
 fn metadata(others: Value) -> ObjectMeta {
     let ours = json!({"f:metadata": {"f:labels": {"f:name": {}}}, "f:spec": {"f:replicas": {}, "f:template": {"f:metadata": {"f:labels": {"f:name": {}}}, "f:spec": {
         "f:containers": {"k:{\"name\":\"zookeeper-server-1\"}": {

@@ -1,4 +1,4 @@
-//! Pods and answers as each layout has them, and the ensembles that they are. Longer than 300 lines, as it is one table of cases.
+//! Tests of grouping pods into ensembles, for each known third-party layout.
 
 use super::*;
 
@@ -16,7 +16,7 @@ use crate::ensemble::membership::ITSELF;
 use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Monitor;
 
-/// A pod with a container that declares what `ports` says.
+/// A pod that declares the client, quorum and election ports.
 fn pod(name: &str, image: &str) -> Kept<Server> {
     let ports = json!([{"name": "client", "containerPort": 2181}, {"containerPort": 2888}, {"containerPort": 3888}]);
     let container = json!({"name": "server", "image": image, "ports": ports});
@@ -25,7 +25,7 @@ fn pod(name: &str, image: &str) -> Kept<Server> {
     serde_json::from_value(pod).unwrap()
 }
 
-/// What a server says with this list, whose line of its own may be `0.0.0.0`.
+/// A response with this member list, in which the server's own host may be `0.0.0.0`.
 fn says(id: u8, leads: bool, list: &str) -> Probe {
     let list: Membership = list.parse().unwrap();
     let followers = list.voters().count().saturating_sub(1) as u64;
@@ -69,7 +69,7 @@ fn ids_of(seen: &Observed) -> Vec<u8> {
     seen.members.keys().map(|id| id.get()).collect()
 }
 
-/// As `cp-helm` has it: each calls itself `0.0.0.0`, and every list has version 0.
+/// The `cp-helm` layout: each server lists itself as `0.0.0.0`, and every list has version 0.
 #[test]
 fn lists_that_say_the_same() {
     let list = |own: usize| {
@@ -94,7 +94,8 @@ fn lists_that_say_the_same() {
     assert_eq!(hosts.collect::<Vec<_>>(), ["cp-0", "cp-1", "cp-2"]);
 }
 
-/// As `CloudPirates` has it: ids begin at 0. One that does not answer is known by its pod's number.
+/// The `CloudPirates` layout: ids start at 0. An unresponsive server is identified by its pod's
+/// ordinal.
 #[test]
 fn ids_from_zero() {
     let list = "server.0=clp-0.h:2888:3888\nserver.1=clp-1.h:2888:3888\nserver.2=clp-2.h:2888:3888\nversion=0";
@@ -112,7 +113,7 @@ fn ids_from_zero() {
     assert_eq!(seen.voters_in_sync().len(), 2);
 }
 
-/// Before 3.5: the pods that there are to be are the ensemble.
+/// Before 3.5 there is no member list, so the expected pods define the ensemble.
 #[test]
 fn without_a_list() {
     let old = |probe| match probe {
@@ -133,7 +134,7 @@ fn without_a_list() {
     assert_eq!(seen.voters_in_sync().len(), 2);
 }
 
-/// As Stackable has it: a StatefulSet for each role group.
+/// The Stackable layout: one StatefulSet per role group.
 #[test]
 fn two_sets_are_one_ensemble_if_their_lists_say_so() {
     let list = "server.1=a-0.h:2888:3888\nserver.10=b-0.h:2888:3888\nversion=0";
@@ -141,7 +142,7 @@ fn two_sets_are_one_ensemble_if_their_lists_say_so() {
     let second = |list| asked(pod("b-0", "zookeeper"), says(10, false, list));
     let seen = only(vec![first.clone(), second(list)], &Sets::new());
     assert_eq!((seen.name.as_str(), ids_of(&seen)), ("a", vec![1, 10]));
-    // Also where none of its servers can be asked.
+    // This also holds if no server of the second StatefulSet responds.
     let silent = asked(pod("b-0", "zookeeper"), Probe::Refused);
     let seen = only(vec![first.clone(), silent], &Sets::new());
     assert_eq!(ids_of(&seen), [1, 10]);
@@ -152,7 +153,7 @@ fn two_sets_are_one_ensemble_if_their_lists_say_so() {
     assert_eq!(apart.len(), 2);
 }
 
-/// A list that names another ensemble's pod, by mistake or on purpose, hides neither.
+/// Two ensembles stay separate even if a member list names a pod of the other.
 #[test]
 fn lists_that_name_each_other() {
     let server = |own: &str, other: &str| {
@@ -166,7 +167,7 @@ fn lists_that_name_each_other() {
     assert_eq!(names, ["a", "b"]);
 }
 
-/// A StatefulSet for each server, whose Service has its name.
+/// One StatefulSet per server, each with a Service of the same name.
 #[test]
 fn a_set_for_each_server() {
     let list = (1..=3).map(|id| format!("server.{id}=zookeeper-{id}:2888:3888\n"));
@@ -187,7 +188,7 @@ fn a_set_for_each_server() {
     assert!(seen.members.values().all(|member| member.pod.is_some()));
 }
 
-/// No pod of it is there, as none can be made. What was scaled to nothing is not meant to be there.
+/// A StatefulSet that cannot create its pods counts. One scaled to zero does not.
 #[test]
 fn without_pods() {
     let looks = |replicas: usize, labels: Value| {
@@ -208,7 +209,7 @@ fn without_pods() {
     assert!(looks(3, json!({"name": "zookeeper-pod"})).is_empty());
 }
 
-/// Where each server tells its id, its pod's number says nothing.
+/// The ids that servers report take precedence over pod ordinals.
 #[test]
 fn ids_in_another_order() {
     let list = "server.2=x:2888:3888\nserver.1=y:2888:3888\nserver.3=z:2888:3888\nversion=0";
@@ -225,13 +226,13 @@ fn ids_in_another_order() {
         pod.as_ref().unwrap().name.clone()
     };
     assert_eq!([1, 2, 3].map(pod), ["zk-1", "zk-0", "zk-2"]);
-    // Two that say they are the same are both there.
+    // Two servers that report the same id are both included.
     let seen = only(vec![server(0, 1), server(1, 1)], &Sets::new());
     let pods = seen.members.values().filter(|it| it.pod.is_some());
     assert_eq!(pods.count(), 2);
 }
 
-/// A number that no server can have is a part of the name.
+/// A number too large for a server id is part of the name.
 #[test]
 fn a_number_that_is_none() {
     for name in ["zookeeper-4711", "zookeeper-20261224193000"] {
@@ -241,7 +242,7 @@ fn a_number_that_is_none() {
     }
 }
 
-/// A list that names a pod of another ensemble, of which no server answers, does not hide that one.
+/// An unresponsive ensemble is not merged into another whose member list names one of its pods.
 #[test]
 fn one_that_is_down_is_not_swallowed() {
     let list =
@@ -259,7 +260,8 @@ fn one_that_is_down_is_not_swallowed() {
     assert_eq!(names, ["a", "b"]);
 }
 
-/// What speaks the words and is not `ZooKeeper` has no version of it; what says nothing counts by its image.
+/// Other software that supports four-letter words reports no ZooKeeper version. An unresponsive pod
+/// is judged by its image.
 #[test]
 fn what_is_not_zookeeper() {
     let keeper = || match says(1, true, "") {
@@ -279,7 +281,7 @@ fn what_is_not_zookeeper() {
     assert_eq!(found("bitnami/zookeeper", Probe::Refused), 1);
 }
 
-/// The plugin's way to those by its own convention is another one.
+/// Pods that follow the plugin's convention are discovered separately.
 #[test]
 fn the_conventions_own_pods_are_left_out() {
     let looks = |labels: Value| {
@@ -291,7 +293,8 @@ fn the_conventions_own_pods_are_left_out() {
     assert!(!looks(json!({"name": "zookeeper-pod", "server": "1"})));
 }
 
-/// With groups and weights `conf` has no list that could be read, and a majority may not be enough: nothing is counted.
+/// With groups and weights, `conf` has no parsable member list and a majority may not be a quorum,
+/// so no list is inferred.
 #[test]
 fn of_newer_servers_without_a_list_nothing_is_counted() {
     let servers = (0..3_u8).map(|number| {
@@ -302,7 +305,7 @@ fn of_newer_servers_without_a_list_nothing_is_counted() {
     assert_eq!((ids_of(&seen), seen.knows_voters()), (vec![1, 2, 3], false));
 }
 
-/// As Stackable's role groups have it if their offsets are too near.
+/// The next id collides when the offsets of Stackable's role groups are too close.
 #[test]
 fn the_id_of_one_more_pod() {
     let list =
