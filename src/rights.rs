@@ -1,5 +1,6 @@
-//! The rights that each verb needs, and the Role and binding that grant them. The verbs define the rows; `rbac` and
-//! `docs/rbac.md` are generated from them, and `tests/cli/rbac/table.rs` holds each verb to its lines. Knows RBAC's objects, but not its callers.
+//! Builds the Roles and bindings that grant the permissions which the verbs declare. The output of
+//! `rbac` and `docs/rbac.md` are generated from those declarations, and the CLI tests check each
+//! verb against them.
 
 pub mod need;
 pub mod verb;
@@ -29,39 +30,40 @@ use crate::rights::verb::Verb;
 /// RBAC's API group.
 const GROUP: &str = "rbac.authorization.k8s.io";
 
-/// The rights' own order within a rule: look, then change.
+/// The order of RBAC verbs within a rule: reads, then writes.
 const ORDER: [&str; 5] = ["get", "list", "create", "patch", "delete"];
 
 /// The subject of a grant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Holder {
-    /// A user, as the API server knows it: the certificate's or token's name.
+    /// A user name, from a certificate or token.
     User(String),
     /// A group of users.
     Group(String),
-    /// The account of a pod.
+    /// A service account.
     ServiceAccount {
-        /// Its namespace.
+        /// The account's namespace.
         namespace: String,
-        /// Its name.
+        /// The account's name.
         name: String,
     },
 }
 
-/// Which rights are granted, where and to which subject.
+/// The permissions to grant, with their scope and subject.
 #[derive(Clone, Debug)]
 pub(crate) struct Grant {
-    /// For which verbs of the plugin.
+    /// The plugin verbs to allow.
     pub verbs: Vec<&'static Verb>,
-    /// Whether these are all that need any right.
+    /// Whether `verbs` includes every verb that needs a permission.
     pub all: bool,
-    /// In which namespace; none: in all.
+    /// The namespace, or `None` for all namespaces.
     pub namespace: Option<String>,
-    /// The subject; none: only the Role.
+    /// The subject, or `None` for a Role without a binding.
     pub holder: Option<Holder>,
-    /// Of which ensemble, where that can be said; none: of all in the namespace.
+    /// The ensemble to which rules are restricted where RBAC allows it, or `None` for all
+    /// ensembles.
     pub ensemble: Option<EnsembleName>,
-    /// The Role's name; none: [`Grant::role_name`] finds one.
+    /// The Role's name. If `None`, [`Grant::role_name`] derives one.
     pub name: Option<String>,
 }
 
@@ -88,7 +90,7 @@ impl fmt::Display for Holder {
 }
 
 impl Grant {
-    /// The Role and, if there is a holder, its binding.
+    /// Builds the Role and, if there is a subject, its binding.
     pub(crate) fn rights(&self) -> Rights {
         let rules = Some(rules(&self.verbs, self.ensemble.as_ref()));
         let name = self.role_name();
@@ -120,8 +122,9 @@ impl Grant {
         }
     }
 
-    /// The Role's name says what it is for, `kubectl-zk-exec`, `kubectl-zk-exec:zk`: a Role for other verbs or of another ensemble
-    /// never takes its place. For all verbs, `kubectl-zk`.
+    /// Returns the Role's name. The default includes the verbs and the ensemble, as in
+    /// `kubectl-zk-exec` or `kubectl-zk-exec:zk`, so that different grants never overwrite each
+    /// other. For all verbs it is `kubectl-zk`.
     pub(crate) fn role_name(&self) -> String {
         let words = || {
             let verbs = self.verbs.iter().map(|verb| verb.name);
@@ -136,8 +139,9 @@ impl Grant {
     }
 }
 
-/// What the verbs need together: a rule for all resources of a group that need the same, in a fixed order. With an ensemble, what
-/// can be restricted to its servers, disks and identity is.
+/// Returns the combined rules of `verbs` in a fixed order. Resources in one API group that need the
+/// same permissions share a rule. With `ensemble`, rules are restricted to its servers, disks and
+/// identity where possible.
 pub fn rules(verbs: &[&Verb], ensemble: Option<&EnsembleName>) -> Vec<PolicyRule> {
     let mut needed: BTreeMap<(&str, &str), BTreeSet<usize>> = BTreeMap::new();
     for need in verbs.iter().flat_map(|verb| verb.needs) {
@@ -159,7 +163,7 @@ pub fn rules(verbs: &[&Verb], ensemble: Option<&EnsembleName>) -> Vec<PolicyRule
     rules
 }
 
-/// Joins the rule that says the same of other resources, if there is one.
+/// Adds the resource to an otherwise identical rule, or appends a new rule.
 fn add(
     rules: &mut Vec<PolicyRule>,
     (group, resource): (&str, &str),
@@ -183,7 +187,8 @@ fn add(
     }
 }
 
-/// The first object of an ensemble for which a Role that is restricted to it gives this right; none where it cannot be restricted.
+/// Returns the first resource name for this permission in a Role restricted to `ensemble`, or
+/// `None` if the permission cannot be restricted.
 pub(crate) fn first_object(
     ensemble: &EnsembleName,
     right: &str,
@@ -193,12 +198,14 @@ pub(crate) fn first_object(
     names?.into_iter().next()
 }
 
-/// Whether a request for this right names its object: RBAC does not read the body of a new one.
+/// Whether `resourceNames` can restrict the request. RBAC does not read the name from the body of a
+/// new object.
 fn has_name(right: &str, resource: &str) -> bool {
     right != "list" && (right != "create" || resource.contains('/'))
 }
 
-/// The names of an ensemble's objects, of whatever size it is, where others' are best kept apart.
+/// Returns the object names that an ensemble of any size can have, for the resources that are
+/// restricted by name.
 fn names(ensemble: &EnsembleName, resource: &str) -> Option<Vec<String>> {
     let of_servers = |name: fn(&EnsembleName, ServerId) -> String| {
         let ids = roles(Size::MOST, MOST_OBSERVERS).into_keys();
@@ -217,10 +224,11 @@ fn names(ensemble: &EnsembleName, resource: &str) -> Option<Vec<String>> {
     }
 }
 
-/// The verbs by these names, each once, in their own order; all if there are no names.
+/// Returns the named verbs that need permissions, without duplicates and in the order of `all`.
+/// Empty `names` selects every verb.
 ///
 /// # Errors
-/// A name that is no verb's.
+/// Returns the first unknown name.
 pub fn verbs<'a>(
     names: &'a [String],
     all: &[&'static Verb],
@@ -234,8 +242,8 @@ pub fn verbs<'a>(
     Ok(needing.filter(|it| wanted(it)).collect())
 }
 
-/// Each holder has its own binding: what is given to one is not taken from another. A name may be anything but a
-/// part of a path.
+/// Returns a name that is unique to the subject, so that a grant to one subject never revokes
+/// another's. The name must be a valid path segment.
 pub(crate) fn binding_name(role: &str, holder: &Holder) -> String {
     let plain = format!("{role}:{holder}");
     let safe = plain.replace(['/', '%'], "-");

@@ -1,5 +1,5 @@
-//! The addresses in a member list against those of the servers' Services. Knows which differ, and which command
-//! mends that; not how.
+//! Detects drift between the addresses in the member list and those of the peer Services, and
+//! chooses the command that repairs it.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -10,7 +10,8 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::membership::ServerLine;
 
-/// Servers whose entry differs from their Service's address, or between the servers' lists.
+/// Returns the servers whose entry differs from their Service's address, or differs between member
+/// lists of the same version.
 pub fn drifted(seen: &Observed, config: &Membership) -> BTreeSet<ServerId> {
     let mut lists = seen
         .serving()
@@ -31,8 +32,9 @@ pub fn drifted(seen: &Observed, config: &Membership) -> BTreeSet<ServerId> {
     lines.map(|(id, _)| *id).collect()
 }
 
-/// The only voter, if it has another address than its list says. A leader hands over when its address is reconfigured, and fails
-/// where there is nobody to hand over to (`ZooKeeper`: `Leader.getDesignatedLeader`).
+/// Returns the sole voter if its address differs from its entry in the member list. A leader hands
+/// over when its address is reconfigured, which fails if there is no other voter (ZooKeeper:
+/// `Leader.getDesignatedLeader`).
 pub(crate) fn moved_alone(seen: &Observed) -> Option<ServerId> {
     let mut voters = seen.committed()?.voters();
     let (id, line) = voters.next().filter(|_| voters.next().is_none())?;
@@ -40,8 +42,9 @@ pub(crate) fn moved_alone(seen: &Observed) -> Option<ServerId> {
     (!is_same_host(address, &line.host)).then_some(id)
 }
 
-/// The command that brings the addresses into the list. The only voter takes them when it starts. Its container alone is ended
-/// where `restart` refuses: its data would end with its pod, or observers would not be in sync with it meanwhile.
+/// Returns the command that updates the addresses in the member list. A sole voter picks them up on
+/// startup. Where `restart` would refuse, only the container is restarted: the data would be lost
+/// with the pod, or observers would be out of sync in the meantime.
 pub(crate) fn mending(seen: &Observed) -> String {
     let (name, namespace) = (&seen.name, &seen.namespace);
     let is_ephemeral = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
@@ -52,14 +55,13 @@ pub(crate) fn mending(seen: &Observed) -> String {
     }
 }
 
-/// Whether two texts are one host: an IPv6 address has many spellings, and Java's (`fd00:0:0:0:0:0:0:1`) is not Kubernetes'
-/// (`fd00::1`).
+/// Compares two hosts. IPv6 addresses are compared by value, because Java (`fd00:0:0:0:0:0:0:1`)
+/// and Kubernetes (`fd00::1`) format them differently.
 pub(crate) fn is_same_host(one: &str, other: &str) -> bool {
     let address = |text: &str| text.parse::<IpAddr>().ok();
     one == other || (address(one).is_some() && address(one) == address(other))
 }
 
-/// Whether what listens at this address is reached from its own pod alone.
 pub(crate) fn is_loopback(address: &str) -> bool {
     let address = address.trim();
     let known = address.parse().map(|ip: std::net::IpAddr| ip.is_loopback());

@@ -1,5 +1,6 @@
-//! The one announced change of an ensemble: what is to change, since when, by whom. It is kept with the intent, so that
-//! concurrent commands see each other. Knows neither clock nor rules: the planner decides which changes may run together.
+//! The announcement of the change in progress: its goal, start time and author. It is stored with
+//! the intent so that concurrent commands see each other. The planner decides which changes may run
+//! together.
 
 use std::collections::BTreeSet;
 
@@ -11,77 +12,80 @@ use crate::ensemble::ServerId;
 use crate::ensemble::text::counted;
 use crate::ensemble::text::servers;
 
-/// How long after its last sign of life a command is still taken for one that runs, in seconds: longer than any request of
-/// its may take.
+/// Seconds after its last renewal for which a change lease stays valid. This is longer than any
+/// single request may take.
 pub(crate) const SILENCE: i64 = 60;
 
-/// An announced change.
+/// The stored record of a change in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Change {
-    /// Distinguishes it from any other, even one with the same arguments.
+    /// A unique id, even among changes with the same arguments.
     pub id: String,
-    /// What is to change.
+    /// The goal of the change.
     #[serde(flatten)]
     pub aim: Aim,
-    /// When it was announced, in seconds since 1970.
+    /// The start time, in Unix seconds.
     pub since: i64,
-    /// When the command that drives it last said so, in seconds since 1970.
+    /// The time of the last lease renewal, in Unix seconds.
     pub seen: i64,
-    /// The disk that is to go, by its uid: another one was made since.
+    /// The UID of the disk to delete. A disk with another UID was created afterwards.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub disk: Option<String>,
-    /// The mark for the templates of servers to be restarted, a time (RFC 3339): a template with it is already marked.
+    /// The restart timestamp (RFC 3339) for the pod templates. A template that has this value is
+    /// already marked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mark: Option<String>,
-    /// Of a change that replaces the data: from when on there is no way back.
+    /// Set once a change that replaces the data has passed its point of no return.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seeded: Option<Seeded>,
-    /// Who announced it, as far as the API server reports it.
+    /// The user who started the change, if the API server reports one.
     pub by: String,
-    /// Whether the command ended before the change did.
+    /// Whether the command exited before the change was complete.
     #[serde(default, skip_serializing_if = "is_false")]
     pub left: bool,
-    /// Whether a second command has continued it: the first cannot tell then whether a step was done.
+    /// Whether a second command has resumed the change. The first can then no longer tell whether a
+    /// step was performed.
     #[serde(default, skip_serializing_if = "is_false")]
     pub continued: bool,
 }
 
-/// New data is complete on the first disk, beside the old.
+/// Records that the new data is complete on the first disk, next to the old data.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Seeded {
-    /// What it is for.
+    /// The goal of the change that wrote the data.
     pub aim: Aim,
-    /// The uid of that disk.
+    /// The UID of the first disk.
     pub disk: String,
     /// The ensemble's new UUID.
     pub uuid: String,
 }
 
-/// What is to change. The same arguments make the same aim, so that the same command finds its change again.
+/// The goal of a change. Equal arguments produce equal goals, so a repeated command recognises its
+/// own change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Aim {
-    /// The verb.
+    /// The operation.
     pub verb: Verb,
-    /// The servers that were named; none: all, or that is not the question.
+    /// The servers named on the command line. Empty means all, or that the operation takes none.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub servers: BTreeSet<ServerId>,
-    /// How many servers are to vote.
+    /// The desired number of voters.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub voters: Option<u8>,
-    /// How many servers are to observe.
+    /// The desired number of observers.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub observers: Option<u8>,
-    /// Whether disks are deleted that are not wanted any more.
+    /// Whether to delete disks that are no longer needed.
     #[serde(skip_serializing_if = "is_false")]
     pub delete_data: bool,
-    /// Distinguishes one desired intent, or one backup, from another.
+    /// Identifies the desired state, or the backup.
     #[serde(rename = "wish", skip_serializing_if = "Option::is_none")]
     pub desired: Option<String>,
 }
 
-/// A verb that changes an ensemble.
+/// An operation that changes an ensemble.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Verb {
@@ -99,13 +103,13 @@ pub enum Verb {
     Replace,
     /// `repair`
     Repair,
-    /// `restore` of an ensemble that exists
+    /// `restore` into an existing ensemble
     Restore,
     /// `repair --quorum`
     Quorum,
     /// `delete`
     Delete,
-    /// One that a newer release of the plugin has.
+    /// An operation of a newer release of the plugin.
     #[default]
     #[serde(other)]
     Other,
@@ -117,14 +121,15 @@ fn is_false(value: &bool) -> bool {
 }
 
 impl Verb {
-    /// Whether it stops all servers, and starts them again from one disk.
+    /// Whether the operation stops all servers and restarts the ensemble from one disk.
     pub(crate) fn seeds(self) -> bool {
         matches!(self, Self::Restore | Self::Quorum)
     }
 }
 
 impl Change {
-    /// An announcement that cannot be read: a different release of the plugin wrote it.
+    /// Returns a placeholder for an announcement that another release of the plugin wrote and this
+    /// one cannot parse.
     pub(crate) fn unreadable() -> Self {
         Self {
             id: String::new(),
@@ -140,7 +145,7 @@ impl Change {
         }
     }
 
-    /// The start time for people: `since 14:03 UTC`, `for 3 days`.
+    /// Formats the start time: `since 14:03 UTC`, `for 3 days`.
     pub fn since(&self, now: i64) -> String {
         let (minutes, days) = (self.since / 60, (now - self.since) / 86_400);
         match days {
@@ -150,7 +155,7 @@ impl Change {
         }
     }
 
-    /// `server 1 is being replaced (since 14:03 UTC, by kubernetes-admin)`
+    /// Describes the change: `server 1 is being replaced (since 14:03 UTC, by kubernetes-admin)`.
     pub fn told(&self, now: i64) -> String {
         let what = self.aim.is_being_done();
         match self.aim.verb {
@@ -159,14 +164,14 @@ impl Change {
         }
     }
 
-    /// Whether a command drives it, as far as is known `now`, in seconds since 1970.
+    /// Whether a command still holds the change lease at `now`, in Unix seconds.
     pub(crate) fn is_driven(&self, now: i64) -> bool {
         !self.left && now - self.seen < SILENCE
     }
 }
 
 impl Aim {
-    /// One without further words.
+    /// Creates a goal without arguments.
     pub fn of(verb: Verb) -> Self {
         Self {
             verb,
@@ -174,7 +179,7 @@ impl Aim {
         }
     }
 
-    /// Whether both have the same result.
+    /// Whether both goals lead to the same result.
     pub fn is_same(&self, other: &Self) -> bool {
         let changes = |aim: &Self| matches!(aim.verb, Verb::Update | Verb::Undo);
         let both_change = changes(self) && changes(other) && self.desired.is_some();
@@ -185,7 +190,7 @@ impl Aim {
         (self.verb == other.verb || both_change) && alike == *self
     }
 
-    /// As in "server 1 is being replaced".
+    /// Describes the change in progress: "server 1 is being replaced".
     pub(crate) fn is_being_done(&self) -> String {
         let named = if self.servers.is_empty() {
             "it".to_owned()
@@ -213,7 +218,7 @@ impl Aim {
         }
     }
 
-    /// The command that continues it; none if only a newer release has it.
+    /// Returns the command that resumes the change, or `None` if that needs a newer release.
     pub fn command(&self, name: &EnsembleName) -> Option<String> {
         let ids: Vec<String> = self
             .servers
@@ -233,7 +238,7 @@ impl Aim {
             Verb::Create => "create",
             Verb::Scale => "scale",
             Verb::Restart => "restart",
-            // `--undo` typed again would undo what was undone.
+            // Repeating `--undo` would revert the undo.
             Verb::Update | Verb::Undo => "update",
             Verb::Replace => "replace",
             Verb::Repair => "repair",

@@ -1,51 +1,51 @@
-//! The node under which a client sees everything: what stands behind the servers in a connection string.
+//! The chroot suffix of a connection string: the znode that a client sees as its root.
 //!
-//! Knows ZooKeeper's rules for paths (`org.apache.zookeeper.common.PathUtils.validatePath`, 3.9); not whether the node is there.
+//! Validation follows `org.apache.zookeeper.common.PathUtils.validatePath` of ZooKeeper 3.9.
 
 use std::fmt;
 use std::str::FromStr;
 
-/// A valid chroot. None, which is also written `/`, means that clients see the whole tree.
+/// A valid chroot. The default, also written `/`, gives clients the whole tree.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Chroot(String);
 
-/// Why a text is no chroot. `@` counts from 1, in characters.
+/// An error from parsing a chroot. Positions are in characters and start at 1.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidChroot {
-    /// Nothing, or something else first.
+    /// The path is empty or does not start with a slash.
     #[error("a path must begin with /")]
     Relative,
-    /// A slash last.
+    /// The path ends with a slash.
     #[error("a path must not end with /")]
     TrailingSlash,
-    /// Two slashes side by side.
+    /// The path has two consecutive slashes.
     #[error("a path must not contain an empty node (// at {0})")]
     EmptyNode(usize),
-    /// `.` or `..`.
+    /// A path segment is `.` or `..`.
     #[error("a path must not contain a node named {node} (at {at})")]
     DotNode {
-        /// `.` or `..`.
+        /// The segment.
         node: &'static str,
-        /// Where it begins.
+        /// The position of the segment.
         at: usize,
     },
-    /// A character that ZooKeeper does not take.
+    /// The path has a character that ZooKeeper rejects.
     #[error("ZooKeeper does not accept the character U+{code:04X} (at {at})")]
     Character {
-        /// Its code point.
+        /// The code point.
         code: u32,
-        /// Where it is.
+        /// The position of the character.
         at: usize,
     },
 }
 
 impl Chroot {
-    /// The path; none where the whole tree is seen.
+    /// Returns the path, or `None` for the root.
     pub fn path(&self) -> Option<&str> {
         Some(self.0.as_str()).filter(|path| !path.is_empty())
     }
 
-    /// The nodes that must be there, from the top: `/a` and `/a/b` of `/a/b`.
+    /// Returns the znodes that must exist, parents first: `/a` and `/a/b` for `/a/b`.
     pub fn nodes(&self) -> impl Iterator<Item = &str> {
         let ends = self.0.match_indices('/').map(|(at, _)| at).skip(1);
         let whole = self.path().map(str::len);
@@ -75,7 +75,7 @@ impl FromStr for Chroot {
     }
 }
 
-/// One node's name, which begins at this place.
+/// Validates the path segment that starts at position `at`.
 fn check(name: &str, at: usize) -> Result<(), InvalidChroot> {
     match name {
         "" => Err(InvalidChroot::EmptyNode(at)),
@@ -88,12 +88,12 @@ fn check(name: &str, at: usize) -> Result<(), InvalidChroot> {
     }
 }
 
-/// Java counts in UTF-16, so a character beyond U+FFFF is two surrogates, which are refused.
+/// Java uses UTF-16, so a character above U+FFFF is a surrogate pair, which ZooKeeper rejects.
 fn is_unfit(c: char) -> bool {
     matches!(c, '\0'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{e000}'..='\u{f8ff}' | '\u{fff0}'..)
 }
 
-/// What stands at the end of a connection string: nothing, or the path.
+/// Formats the suffix of a connection string, which is empty for the root.
 impl fmt::Display for Chroot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)

@@ -1,6 +1,6 @@
-//! The text by which clients find an ensemble: `host:port,host:port/chroot`.
+//! Client connection strings: `host:port,host:port/chroot`.
 //!
-//! Knows its form (`org.apache.zookeeper.client.ConnectStringParser`, 3.9); not where the addresses come from.
+//! The syntax follows `org.apache.zookeeper.client.ConnectStringParser` of ZooKeeper 3.9.
 
 use std::fmt;
 use std::net::Ipv6Addr;
@@ -8,7 +8,7 @@ use std::net::Ipv6Addr;
 use crate::ensemble::Chroot;
 use crate::ensemble::ServerId;
 
-/// The client port, unless it was chosen otherwise.
+/// The default client port.
 pub(crate) const CLIENT_PORT: u16 = 2181;
 
 /// A host and a port.
@@ -18,16 +18,16 @@ pub struct Address {
     port: u16,
 }
 
-/// The text of a host that is neither a name nor an address.
+/// A host that is neither a DNS name nor an IP address.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0:?} is neither a DNS name nor an IP address")]
 pub struct InvalidHost(String);
 
 impl Address {
-    /// An address of a DNS name, or of an IP address without brackets.
+    /// Creates an address from a DNS name or an IP address without brackets.
     ///
     /// # Errors
-    /// The host is neither: nothing else can stand in a connection string.
+    /// Fails for any other host, which a connection string cannot contain.
     pub fn new(host: &str, port: u16) -> Result<Self, InvalidHost> {
         if is_ipv6(host) || is_dns_name(host) {
             let host = host.to_owned();
@@ -36,7 +36,7 @@ impl Address {
         Err(InvalidHost(host.to_owned()))
     }
 
-    /// The host; an IPv6 address without brackets.
+    /// Returns the host. An IPv6 address has no brackets.
     pub fn host(&self) -> &str {
         &self.host
     }
@@ -46,7 +46,7 @@ impl Address {
         self.port
     }
 
-    /// The host as it stands before a colon and a port: an IPv6 address in brackets.
+    /// Returns the host for use in `host:port`, with an IPv6 address in brackets.
     pub(crate) fn bracketed(&self) -> String {
         if self.is_ipv6() {
             format!("[{}]", self.host)
@@ -55,13 +55,12 @@ impl Address {
         }
     }
 
-    /// Whether the host is an IPv6 address.
     pub(crate) fn is_ipv6(&self) -> bool {
         is_ipv6(&self.host)
     }
 }
 
-/// The address with its port, always: 2181 need not be guessed.
+/// Always includes the port, even the default 2181.
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}", self.bracketed(), self.port)
@@ -72,7 +71,7 @@ fn is_ipv6(host: &str) -> bool {
     host.parse::<Ipv6Addr>().is_ok()
 }
 
-/// Whether a text is a DNS name, or an IPv4 address, which has the form of one.
+/// Whether `text` is a DNS name. IPv4 addresses match too.
 pub(crate) fn is_dns_name(text: &str) -> bool {
     let letter = |c: char| c.is_ascii_alphanumeric();
     let label = |label: &str| {
@@ -85,45 +84,46 @@ pub(crate) fn is_dns_name(text: &str) -> bool {
     text.len() <= 253 && text.split('.').all(label)
 }
 
-/// The DNS name of a Service: `zk-client.prod.svc`, with the cluster's domain where one is wanted.
+/// Returns the DNS name of a Service, such as `zk-client.prod.svc`, followed by the cluster domain
+/// if one is given.
 pub(crate) fn service_host(service: &str, namespace: &str, domain: Option<&str>) -> String {
     let domain = domain.map_or_else(String::new, |domain| format!(".{domain}"));
     format!("{service}.{namespace}.svc{domain}")
 }
 
-/// An address, the Service that gives it, and the server behind it, where there is but one.
+/// A client address with its Service and, if there is only one, the server behind it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Route {
-    /// Where clients connect to.
+    /// The address that clients connect to.
     pub address: Address,
     /// The Service's name.
     pub service: String,
-    /// The only server that answers there; none: any of them.
+    /// The only server behind the address, or `None` if any server may respond.
     pub server: Option<ServerId>,
 }
 
-/// What a client is given.
+/// A client connection string.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConnectString {
-    /// Where the ensemble answers; never empty.
+    /// The addresses of the ensemble. Never empty.
     pub routes: Vec<Route>,
-    /// Under which node.
+    /// The chroot suffix.
     pub chroot: Chroot,
 }
 
 impl ConnectString {
-    /// The addresses alone, with a comma between two.
+    /// Returns the comma-separated addresses without the chroot.
     pub fn hosts(&self) -> String {
         let texts: Vec<String> = self.addresses().map(ToString::to_string).collect();
         texts.join(",")
     }
 
-    /// The addresses, in their order.
+    /// Returns the addresses in order.
     pub fn addresses(&self) -> impl Iterator<Item = &Address> {
         self.routes.iter().map(|route| &route.address)
     }
 
-    /// The port of every address; none where they differ.
+    /// Returns the port that all addresses share, or `None` if they differ.
     pub fn port(&self) -> Option<u16> {
         let first = self.addresses().next()?.port();
         self.addresses()
@@ -132,7 +132,7 @@ impl ConnectString {
     }
 }
 
-/// The whole string: the chroot once, at the end.
+/// Formats the addresses, followed by the chroot.
 impl fmt::Display for ConnectString {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}{}", self.hosts(), self.chroot)

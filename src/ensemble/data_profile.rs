@@ -19,7 +19,8 @@ pub(crate) struct DataProfile {
     pub(crate) heap_bytes: u64,
     /// The heap that the G1 collector loses in addition, as it gives large arrays whole regions.
     pub(crate) heap_waste: u64,
-    /// The znodes that nobody may change without an authentication provider, by the ACL schemes that would do.
+    /// The znodes that cannot be changed without an authentication provider, keyed by the ACL
+    /// schemes that grant access.
     pub(crate) restricted: BTreeMap<BTreeSet<String>, Restricted>,
     pub(crate) applications: Vec<Application>,
 }
@@ -56,7 +57,7 @@ impl Application {
         path
     }
 
-    /// What it means for the application if all data is replaced and all sessions expire.
+    /// Describes the effect on the application when all data is replaced and all sessions expire.
     pub(crate) fn after_full_restore(&self) -> String {
         match self {
             Self::Kafka(path) => format!(
@@ -68,7 +69,7 @@ impl Application {
         }
     }
 
-    /// What it means for the application if some of its znodes are written while it runs.
+    /// Describes the effect on the running application when some of its znodes are overwritten.
     pub(crate) fn after_partial_restore(&self) -> Option<String> {
         matches!(self, Self::Kafka(_)).then(|| {
             format!(

@@ -1,4 +1,4 @@
-//! How two intents differ, or two objects, field by field.
+//! Field-by-field diffs of intents and of Kubernetes objects.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::ensemble::Ensemble;
 
 impl Ensemble {
-    /// How this intent differs from another, a line per field: `image: zookeeper:3.9.4 -> zookeeper:3.9.5`.
+    /// Returns one entry for each field that differs: `image: zookeeper:3.9.4 -> zookeeper:3.9.5`.
     pub fn differences(&self, desired: &Self) -> Vec<Difference> {
         let value = |intent: &Self| serde_json::to_value(intent).unwrap_or_default();
         compare(
@@ -18,15 +18,15 @@ impl Ensemble {
     }
 }
 
-/// How two objects differ, a line per leaf, lists element by element: those that have names by their names, wherever they
-/// stand.
+/// Returns one entry for each leaf that differs between two objects. Lists are compared element by
+/// element, and named elements are matched by name regardless of position.
 pub fn differences(have: &Value, want: &Value) -> Vec<Difference> {
     let have = aligned(have, want);
     compare(&leaves(&have, Lists::Each), &leaves(want, Lists::Each))
 }
 
-/// A value with the elements of its lists where the other one has those of the same names; what only it has comes last, and
-/// what only the other one has is null.
+/// Reorders the named list elements of `have` to match `want`. Elements that are only in `have`
+/// come last, and those only in `want` become null.
 fn aligned(have: &Value, want: &Value) -> Value {
     match (have, want) {
         (Value::Object(have), Value::Object(want)) => {
@@ -67,7 +67,7 @@ fn compare(have: &BTreeMap<String, String>, want: &BTreeMap<String, String>) -> 
         .collect()
 }
 
-/// How lists are looked at.
+/// The way lists are compared.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Lists {
     /// As one value.
@@ -79,9 +79,9 @@ enum Lists {
 /// One field in which two intents differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// The field, with dots: `storage.claim.size`.
+    /// The dotted field path: `storage.claim.size`.
     pub field: String,
-    /// As it is.
+    /// The current value.
     pub have: String,
     /// The desired value.
     pub want: String,
@@ -108,7 +108,7 @@ pub(crate) fn shown(value: &str) -> String {
     }
 }
 
-/// Every leaf of a JSON value by its path. Keys with dots stay in brackets.
+/// Returns the leaves of a JSON value by path. Keys that contain dots are put in brackets.
 fn leaves(value: &Value, lists: Lists) -> BTreeMap<String, String> {
     let mut leaves = BTreeMap::new();
     collect("", value, lists, &mut leaves);

@@ -1,4 +1,5 @@
-//! What is there already under the names that an ensemble would take: remains of an earlier one, things of others.
+//! Objects that already exist under the names of a new ensemble: leftovers of an earlier ensemble,
+//! and unrelated objects.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -9,43 +10,43 @@ use crate::ensemble::ServerId;
 use crate::ensemble::change::Change;
 use crate::ensemble::observed::Intent;
 
-/// Everything that `create` looks at before it touches anything.
+/// The state that `create` reads before it changes anything.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Existing {
     /// The intent of the ensemble that has this name.
     pub intent: Intent,
-    /// The change that is announced of it.
+    /// The announced change, if any.
     pub change: Option<Change>,
-    /// Whether the seal is there.
+    /// Whether the seal exists.
     pub sealed: bool,
-    /// The identity, if its Secret is there.
+    /// The identity, if its Secret exists.
     pub identity: Option<Identity>,
     /// The disks by server.
     pub claims: BTreeMap<ServerId, KeptDisk>,
-    /// Objects of wanted names that are not this ensemble's.
+    /// Unrelated objects that have names which the ensemble needs.
     pub strangers: Vec<Stranger>,
-    /// Services of others that would select its pods.
+    /// Unrelated Services that would select the ensemble's pods.
     pub rivals: Vec<String>,
 }
 
 impl Existing {
-    /// Whether an ensemble of this name has had a quorum that was seen: it may hold what was written.
+    /// Whether an ensemble of this name has had a verified quorum, and so may hold data.
     pub(crate) fn is_founded(&self) -> bool {
         self.sealed || self.claims.values().any(|disk| disk.founded.is_some())
     }
 }
 
-/// An object of someone else's.
+/// An unrelated object that has a name which the ensemble needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stranger {
-    /// Such as `Service`.
+    /// The kind, such as `Service`.
     pub kind: String,
-    /// Its name.
+    /// The object's name.
     pub name: String,
 }
 
 impl Stranger {
-    /// Whether it is the peer Service of a server of this ensemble, by the convention's names.
+    /// Whether the object is a Service that is named like a peer Service of `ensemble`.
     pub(crate) fn is_peer_service(&self, ensemble: &EnsembleName) -> bool {
         let id = self.name.strip_prefix(&format!("{ensemble}-peer-"));
         self.kind == "Service" && id.is_some()
@@ -59,24 +60,24 @@ impl fmt::Display for Stranger {
     }
 }
 
-/// The identity's Secret, without its secrets.
+/// The non-secret parts of the identity Secret.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Identity {
     /// The ensemble's UUID.
     pub uuid: String,
-    /// The ids that were to found it.
+    /// The ids of the bootstrap servers.
     pub founders: BTreeSet<ServerId>,
 }
 
 /// A disk, as its PersistentVolumeClaim describes it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KeptDisk {
-    /// The UUID of the ensemble that it saw founded. None: no quorum was ever verified.
+    /// The ensemble UUID recorded after bootstrap, or `None` if no quorum was ever verified.
     pub founded: Option<String>,
-    /// The voters when it was marked.
+    /// The voters at the time the disk was annotated.
     pub voters: BTreeSet<ServerId>,
-    /// Whether `restore` has begun to fill it, and has not finished.
+    /// Whether `restore` has started writing to the disk and not finished.
     pub restoring: bool,
-    /// Whether it was filled with a backup, and no `create` has finished since.
+    /// Whether a backup was restored to the disk and no `create` has completed since.
     pub restored: bool,
 }

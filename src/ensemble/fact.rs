@@ -1,16 +1,16 @@
-//! Something that a right may be missing to see.
+//! Observed values that may be unknown.
 
-/// Something that a right may be missing to see.
+/// An observed value that may be unknown, for example because a permission is missing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fact<T> {
-    /// Seen.
+    /// The value was observed.
     Known(T),
-    /// Not to be seen.
+    /// The value was not observed.
     Unknown,
 }
 
 impl<T: PartialEq> Fact<T> {
-    /// Whether it was seen to be so.
+    /// Whether the value is known and equals `value`.
     pub fn is(&self, value: &T) -> bool {
         matches!(self, Self::Known(known) if known == value)
     }

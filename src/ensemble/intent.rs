@@ -1,5 +1,5 @@
-//! The intent: the desired ensemble, validated. The only input of `manifest`; kept as `ensemble.json` in the ensemble's
-//! ConfigMap. Knows no Kubernetes types.
+//! The intent: the validated desired state of an ensemble. It is the only input of `manifest`, and
+//! is stored as `ensemble.json` in the ensemble's ConfigMap.
 
 mod advice;
 pub(crate) mod defaults;
@@ -31,33 +31,34 @@ use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::service::Exposure;
 use crate::ensemble::intent::service::ServiceType;
 
-/// The image of ensembles that name none. It names its registry, because CRI-O refuses a short name.
+/// The default image. The name includes the registry because CRI-O rejects short names.
 pub(crate) const DEFAULT_IMAGE: &str = "docker.io/library/zookeeper:3.9.7";
 
 /// The shutdown delay of new ensembles, in seconds.
 pub(crate) const DEFAULT_SHUTDOWN_DELAY: u32 = 5;
 
-/// The part of the memory that the heap takes by default, in percent: the rest is for the JVM and its buffers.
+/// The default heap size as a percentage of memory. The rest is for the JVM and its buffers.
 const HEAP_PERCENT: i128 = 60;
 
-/// The most that the heap may take, in percent: beyond it the kernel kills the server instead of Java collecting.
+/// The maximum heap size as a percentage of memory. Above it, the kernel kills the server before
+/// Java collects garbage.
 const HEAP_LIMIT_PERCENT: i128 = 90;
 
-/// The desired ensemble.
+/// The desired state of an ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Ensemble {
-    /// Its name.
+    /// The ensemble's name.
     pub name: EnsembleName,
-    /// How many servers vote. Their ids are 1 to N.
+    /// The number of voters. Their ids are 1 to N.
     pub replicas: Size,
-    /// How many servers observe. Their ids follow the voters'.
+    /// The number of observers. Their ids follow the voters'.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub observers: u8,
-    /// How many servers the first member list named, if not as many as vote now.
+    /// The number of servers in the bootstrap member list. Defaults to `replicas`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub founders: Option<Size>,
-    /// The image, with the contract of the official one.
+    /// The container image, which must be compatible with the official one.
     pub image: String,
     /// When to pull the image; Kubernetes' default if not given.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -65,7 +66,7 @@ pub struct Ensemble {
     /// Secrets to pull the image with.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub image_pull_secrets: Vec<String>,
-    /// Where the data is.
+    /// The storage for the servers' data.
     pub storage: Storage,
     /// CPU request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -81,80 +82,81 @@ pub struct Ensemble {
     /// Additional flags for the server's JVM.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub jvm_flags: String,
-    /// The user's keys of `zoo.cfg`.
+    /// User-defined `zoo.cfg` settings.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub config: BTreeMap<String, String>,
-    /// How clients reach it.
+    /// The settings of the client Service.
     #[serde(default)]
     pub service: Exposure,
-    /// Where its pods may run, and as which user.
+    /// The scheduling constraints and user of the pods.
     #[serde(default)]
     pub placement: Placement,
-    /// More labels for the StatefulSets, the Services, the budget and the policy,
+    /// Extra labels for the StatefulSets, Services, disruption budget and network policy.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub labels: BTreeMap<String, String>,
-    /// and annotations for them.
+    /// Extra annotations for the same objects as `labels`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub annotations: BTreeMap<String, String>,
-    /// More labels for the pods.
+    /// Extra labels for the pods.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub pod_labels: BTreeMap<String, String>,
     /// Annotations for the pods.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub pod_annotations: BTreeMap<String, String>,
-    /// More of the pods than there are flags for.
+    /// Pod customisations that have no flag of their own.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pod_template: Option<PodTemplate>,
-    /// Whether a NetworkPolicy keeps strangers from the peer and election ports.
+    /// Whether a NetworkPolicy restricts the peer and election ports to members.
     #[serde(default, skip_serializing_if = "is_false")]
     pub network_policy: bool,
-    /// For how many seconds a pod stays after its server has stopped, while kube-proxy removes it from its Services. An
-    /// ensemble of an earlier release has none: its pods stay for one second, and remain in their Services until they are gone.
+    /// Seconds for which a pod outlives its server, while kube-proxy removes it from its Services.
+    /// Unset in ensembles of earlier releases, whose pods linger for one second and stay in their
+    /// Services until they are deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shutdown_delay_seconds: Option<u32>,
 }
 
-/// When an image is pulled (Kubernetes, `imagePullPolicy`).
+/// The Kubernetes `imagePullPolicy`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PullPolicy {
-    /// At each start of a container.
+    /// Pull at every container start.
     Always,
-    /// If the node does not have it.
+    /// Pull if the node does not have the image.
     IfNotPresent,
-    /// Never.
+    /// Never pull.
     Never,
 }
 
-/// Where a server's data is.
+/// The storage for a server's data.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Storage {
-    /// On a volume of its own.
+    /// One PersistentVolumeClaim per server.
     #[serde(rename_all = "camelCase")]
     Claim {
-        /// Its size.
+        /// The requested size.
         size: Quantity,
-        /// Its StorageClass; the cluster's default if not given.
+        /// The StorageClass, or `None` for the cluster's default.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         class: Option<String>,
     },
-    /// In the pod: gone with it.
+    /// An `emptyDir` volume, which is deleted with the pod.
     Ephemeral,
 }
 
-/// Why an intent cannot be.
+/// An error from validating an intent.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidIntent {
-    /// The heap does not fit.
+    /// The heap does not fit into the memory limit.
     #[error(
         "a heap of {heap} leaves too little of {memory} of memory for the JVM itself: at most {most}Mi"
     )]
     Heap {
-        /// The desired value.
+        /// The requested heap size.
         heap: Quantity,
-        /// The desired value.
+        /// The requested memory.
         memory: Quantity,
-        /// The most that fits, in MiB.
+        /// The largest heap that fits, in MiB.
         most: i128,
     },
     /// There is too little memory for any server.
@@ -163,15 +165,15 @@ pub enum InvalidIntent {
     /// The CPU limit is below the request.
     #[error("a CPU limit of {limit} is below the request of {request}")]
     Cpu {
-        /// The desired value.
+        /// The CPU limit.
         limit: Quantity,
-        /// The desired value.
+        /// The CPU request.
         request: Quantity,
     },
-    /// Source ranges mean nothing without a load balancer.
+    /// Source ranges are set without a load balancer.
     #[error("--load-balancer-source-range needs --service-type LoadBalancer")]
     SourceRanges,
-    /// It would replace a label or selector of the plugin.
+    /// A user label would override a label or selector of the plugin.
     #[error("the label {0} is reserved for the plugin")]
     Label(String),
 }
@@ -181,7 +183,7 @@ pub(crate) fn is_reserved_label(key: &str) -> bool {
     key.starts_with("app.kubernetes.io/") || ["name", "server"].contains(&key)
 }
 
-/// The size of a disk if none is given.
+/// Returns the default disk size.
 pub(crate) fn default_storage() -> Quantity {
     Quantity::of_mebibytes(8 << 10)
 }
@@ -243,7 +245,7 @@ impl Ensemble {
         }
     }
 
-    /// The same, or what the JVM's flags put in its place.
+    /// Returns the heap size in MiB, taking an override in the JVM flags into account.
     pub(crate) fn real_heap_mebibytes(&self) -> i128 {
         heap::given(&self.jvm_flags).unwrap_or_else(|| self.heap_mebibytes())
     }
@@ -260,15 +262,15 @@ impl Ensemble {
         self.config.get(key).map(String::as_str).or(flag)
     }
 
-    /// Whether the data outlives the pods.
+    /// Whether the data is lost when the pods are deleted.
     pub(crate) fn is_ephemeral(&self) -> bool {
         self.storage == Storage::Ephemeral
     }
 
-    /// Checks what no single field can know.
+    /// Validates the constraints that span several fields.
     ///
     /// # Errors
-    /// The first pair of fields that cannot go together.
+    /// Returns the first violated constraint.
     pub fn validate(&self) -> Result<(), InvalidIntent> {
         let most = self.heap_limit();
         if self.memory.mebibytes() < 128 {
@@ -308,15 +310,15 @@ impl Ensemble {
         }
     }
 
-    /// The most that the heap may be, in MiB.
+    /// Returns the maximum heap size in MiB.
     fn heap_limit(&self) -> i128 {
         self.memory.mebibytes() * HEAP_LIMIT_PERCENT / 100
     }
 
-    /// Checks the heap that the JVM's flags make.
+    /// Validates the heap sizes in the JVM flags.
     ///
     /// # Errors
-    /// The first flag with which no server starts, or none for long.
+    /// Returns the first flag with which a server would fail to start or run out of memory.
     pub(crate) fn check_jvm_heap(&self) -> Result<(), heap::Unfit> {
         heap::check(&self.jvm_flags, self.heap_mebibytes(), self.heap_limit())
     }

@@ -1,5 +1,4 @@
-//! Who belongs to the ensemble, as its servers write it: the dynamic configuration.
-//! Knows the text of server lines. Does not know where they came from, nor whether the servers live.
+//! Parses and formats the member list, which is ZooKeeper's dynamic configuration.
 
 pub mod votes;
 
@@ -14,37 +13,39 @@ use crate::ensemble::ServerId;
 use crate::ensemble::membership::votes::Votes;
 use crate::ensemble::zxid::hexadecimal;
 
-/// What a server may call itself in its own file; for others it is no address.
+/// The wildcard host that a server may use for itself in its own configuration. Peers cannot
+/// connect to it.
 pub(crate) const ITSELF: &str = "0.0.0.0";
 
 /// The servers of an ensemble and the version of that list.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Membership {
-    /// The zxid of the reconfiguration that made the list, written in hexadecimal after `version=`.
+    /// The zxid of the reconfiguration that produced the list, written in hexadecimal after
+    /// `version=`.
     pub version: Option<u64>,
-    /// Every server by its id. Empty where a standalone server was asked.
+    /// The servers by id. Empty for a standalone server.
     pub servers: BTreeMap<ServerId, ServerLine>,
-    /// Whether some have more votes than others.
+    /// The groups and weights of a hierarchical quorum, if any.
     #[serde(skip)]
     pub votes: Votes,
 }
 
-/// What stands after `server.N=`: one server's addresses and role.
+/// A server's addresses and role: the value of `server.N=` in the member list.
 #[derive(Clone, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
 pub struct ServerLine {
-    /// Host of both ports; an IPv6 address without its brackets.
-    /// Where the line has several addresses: everything up to the last one's ports, as written.
+    /// The host of the peer and election ports. An IPv6 address has no brackets. If the line has
+    /// several addresses, this is the verbatim text before the ports of the last one.
     pub host: String,
-    /// Where followers connect to the leader, by custom 2888.
+    /// The port on which followers connect to the leader, usually 2888.
     pub peer_port: u16,
-    /// Where leaders are elected, by custom 3888.
+    /// The leader election port, usually 3888.
     pub election_port: u16,
     /// Whether the server votes.
     pub role: Role,
-    /// What stands after `;`: `2181`, or an address to listen on and the port.
+    /// The client port with an optional listen address: the part after `;`, such as `2181`.
     pub client: Option<String>,
 }
 
@@ -52,17 +53,17 @@ pub struct ServerLine {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, JsonSchema, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Role {
-    /// It votes, in elections and on every write.
+    /// Votes in elections and on every write.
     #[default]
     Participant,
-    /// It follows and serves, and never votes.
+    /// Replicates data and serves clients, but does not vote.
     Observer,
 }
 
-/// Why a text is not a membership.
+/// An error from parsing a member list.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidMembership {
-    /// The id after `server.` is none.
+    /// The id after `server.` is invalid.
     #[error("server line {0:?}: the id is not a number from 0 to 255")]
     Id(String),
     /// The addresses are not in the form of a server line.
@@ -76,7 +77,7 @@ pub enum InvalidMembership {
     /// The version is not hexadecimal.
     #[error("configuration version {0:?} is not a hexadecimal number")]
     Version(String),
-    /// A group or a weight that is none.
+    /// A group or weight line is malformed.
     #[error("{0:?} is not of the form group.N=1:2:3 or weight.N=1")]
     Votes(String),
 }
@@ -92,7 +93,7 @@ impl Membership {
         self.with_role(Role::Observer)
     }
 
-    /// How many voters make a majority.
+    /// Returns the size of a majority of the voters.
     pub fn quorum(&self) -> usize {
         self.voters().count() / 2 + 1
     }
@@ -116,9 +117,10 @@ impl Membership {
     }
 }
 
-/// Reads the content of `/zookeeper/config`, of a `zoo.cfg.dynamic.*` file, or the end of `conf`'s answer.
+/// Parses `/zookeeper/config`, a `zoo.cfg.dynamic.*` file, or the end of a `conf` response.
 ///
-/// The lines may be in any order, end in CR LF, and the last one may lack its newline. Other keys are passed over.
+/// Lines may be in any order and may end in CR LF. The final newline is optional. Other keys are
+/// ignored.
 pub(crate) fn parse_config(text: &str) -> Result<Membership, InvalidMembership> {
     let mut membership = Membership::default();
     for line in text.lines().map(str::trim) {
@@ -152,7 +154,7 @@ impl FromStr for Membership {
     }
 }
 
-/// The text that the servers keep: a line for each server, and the version without a newline.
+/// Uses ZooKeeper's own format: one line per server, then the version without a newline.
 impl fmt::Display for Membership {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (id, line) in &self.servers {
@@ -165,12 +167,12 @@ impl fmt::Display for Membership {
 }
 
 impl ServerLine {
-    /// The whole line, `server.N=…`, as a reconfiguration wants it.
+    /// Formats the full `server.N=…` line for a reconfiguration request.
     pub(crate) fn with_id(&self, id: ServerId) -> String {
         format!("server.{id}={self}")
     }
 
-    /// A voter's line with the convention's ports (design: "The world it makes").
+    /// Creates a voter's line with the convention's ports.
     pub(crate) fn of_convention(host: String) -> Self {
         Self {
             host,
@@ -207,7 +209,7 @@ impl FromStr for ServerLine {
     }
 }
 
-/// What stands after `server.N=`; the role is always written, as the servers do.
+/// Formats the value of `server.N=`. Like ZooKeeper, it always includes the role.
 impl fmt::Display for ServerLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self {
@@ -238,7 +240,7 @@ impl fmt::Display for Role {
     }
 }
 
-/// Takes the role off the end; a line without one is a participant's. Case does not matter, as in the server.
+/// Splits off the trailing role, which defaults to participant. Like ZooKeeper, it ignores case.
 fn split_role(addresses: &str) -> (&str, Role) {
     let (head, word) = addresses.rsplit_once(':').unwrap_or((addresses, ""));
     match word.trim() {
@@ -254,7 +256,7 @@ fn split_ports(address: &str) -> Option<(&str, u16, u16)> {
     Some((host, port(peer_port)?, port(election_port)?))
 }
 
-/// A host of one address without brackets, or several addresses as they stand.
+/// Returns a single host without brackets, or multiple addresses verbatim.
 fn parse_host(text: &str) -> Option<String> {
     match text.rsplit_once('|') {
         Some((others, last)) => {

@@ -1,4 +1,4 @@
-//! Server lines as servers and people write them.
+//! Tests for parsing member lists written by servers and by users.
 
 use super::*;
 use proptest::prelude::*;

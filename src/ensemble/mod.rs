@@ -1,6 +1,7 @@
-//! Floor 0: the nouns. Depends on std, serde (with JSON values), strsim and thiserror alone; knows neither Kubernetes' nor ZooKeeper's wire.
+//! The domain types. This is the lowest layer, and it implements neither the Kubernetes nor the
+//! ZooKeeper protocol.
 //!
-//! Two of them carry everything: [`Ensemble`] is the desired state, [`Observed`] the actual one.
+//! [`Ensemble`] is the desired state, and [`Observed`] the actual state.
 
 pub mod addresses;
 pub mod change;

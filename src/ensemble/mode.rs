@@ -1,4 +1,4 @@
-//! What a server does in the quorum, in ZooKeeper's words.
+//! The mode that a server reports, such as leader or follower.
 
 use std::fmt;
 use std::str::FromStr;
@@ -6,8 +6,8 @@ use std::str::FromStr;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// A serving server's role in the quorum (`Mode:` of `srvr`). It says nothing about membership: a removed server goes on
-/// as a follower.
+/// The mode that a serving server reports (`Mode:` in `srvr`). It does not imply membership: a
+/// removed server continues as a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, JsonSchema, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Mode {
@@ -15,21 +15,21 @@ pub enum Mode {
     Leader,
     /// Acknowledges writes.
     Follower,
-    /// Learns of writes.
+    /// Receives committed writes without voting.
     Observer,
-    /// Is alone, and cannot be reconfigured.
+    /// Runs without peers and cannot be reconfigured.
     Standalone,
-    /// Has no quorum and only reads.
+    /// Has no quorum and serves only reads.
     ReadOnly,
 }
 
-/// Why a text is not a mode.
+/// An error from parsing a mode.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the mode must be leader, follower, observer, standalone or read-only, not {0:?}")]
 pub struct UnknownMode(String);
 
 impl Mode {
-    /// ZooKeeper's word.
+    /// Returns ZooKeeper's name for the mode.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Leader => "leader",

@@ -1,5 +1,5 @@
-//! The world as it was seen: Kubernetes' facts and the servers' own answers, joined per server. The only input of
-//! `plan` and `health`. Knows nothing of how it was seen.
+//! The observed state: Kubernetes objects and probe responses, joined per server. It is the only
+//! input of `plan` and `health`.
 
 pub mod answer;
 pub mod backups;
@@ -47,109 +47,113 @@ pub use crate::ensemble::observed::pod::Pod;
 pub(crate) use crate::ensemble::observed::rescue::Claim;
 pub(crate) use crate::ensemble::observed::route::Route;
 
-/// One ensemble, as seen.
+/// The observed state of one ensemble.
 #[derive(Clone, Debug)]
 pub struct Observed {
-    /// Its name.
+    /// The ensemble's name.
     pub name: EnsembleName,
-    /// Its namespace.
+    /// The ensemble's namespace.
     pub namespace: String,
-    /// When it was seen, in seconds since 1970.
+    /// The time of the observation, in Unix seconds.
     pub now: i64,
-    /// When its oldest object was made, in seconds since 1970.
+    /// The creation time of the oldest object, in Unix seconds.
     pub created: Option<i64>,
-    /// Whose it is, if another tool made it.
+    /// The managing tool and other details of a third-party ensemble.
     pub maker: Option<Maker>,
     /// The desired state.
     pub intent: Intent,
-    /// Whether it is sealed (design: "The seal").
+    /// Whether the seal exists, which records that bootstrap has completed.
     pub sealed: Fact<bool>,
-    /// How many pods its disruption budget keeps; none where there is no budget.
+    /// The number of pods that the disruption budget keeps available, or `None` without a budget.
     pub budget: Fact<Option<i32>>,
-    /// Whether that budget selects by labels that one of its servers does not have.
+    /// Whether the budget's selector misses one of the servers.
     pub budget_strays: bool,
-    /// The change that is announced: one at a time.
+    /// The announced change. There is at most one.
     pub change: Option<Change>,
-    /// Servers that are being removed for good, and whose remains may still exist (design: "Scale down").
+    /// Servers that are being removed permanently, and whose objects may still exist.
     pub leaving: BTreeSet<ServerId>,
     /// Whether the intent was changed by an unfinished update.
     pub updating: bool,
     /// Servers that have a Service of their own.
     pub services: BTreeSet<ServerId>,
-    /// Its Services, by name.
+    /// The Services by name.
     pub routes: Fact<BTreeMap<String, Route>>,
-    /// The names of its ConfigMaps.
+    /// The names of the ConfigMaps.
     pub config_maps: Fact<BTreeSet<String>>,
-    /// The addresses of its servers' Services that are written down for servers that start; none where nothing is.
+    /// The peer Service addresses that are stored for starting servers, or `None` if none are
+    /// stored.
     pub addresses: Fact<Option<BTreeMap<ServerId, String>>>,
-    /// Its identity; none if there is none. Only `status` looks at it.
+    /// The identity Secret, if it exists. Observed only by `status`.
     pub identity: Fact<Option<Identity>>,
-    /// Its scheduled backups; none if there is no schedule. Only `status` and `check` look at them.
+    /// The backup schedule, if there is one. Observed only by `status` and `check`.
     pub backups: Fact<Option<Backups>>,
-    /// The last of them.
+    /// The last scheduled backup.
     pub last_backup: Option<LastBackup>,
-    /// Why its servers' pods were evicted lately, the newest last. Only `status` and `check` look at that.
+    /// The reasons for recent evictions of each server's pod, newest last. Observed only by
+    /// `status` and `check`.
     pub evictions: Fact<BTreeMap<ServerId, Vec<String>>>,
-    /// Whether its leader was seen to commit no write while requests wait. Only `status` and `check` try that.
+    /// Whether the leader committed no write while requests were outstanding. Tested only by
+    /// `status` and `check`.
     pub stalled: bool,
-    /// The znodes near the root. Only `check` looks at them.
+    /// The znodes near the root. Observed only by `check`.
     pub znodes: Fact<Znodes>,
-    /// What the AdminServers tell; only those that answered are there.
+    /// The reports of the AdminServers that responded.
     pub admins: Fact<BTreeMap<ServerId, AdminReport>>,
-    /// What `df` says in its servers' pods; none if it was not run. Only `check` runs it.
+    /// The disk usage in each server's pod, or `None` if `df` was not run. Observed only by
+    /// `check`.
     pub volumes: Option<BTreeMap<ServerId, Volumes>>,
-    /// The zones of its servers' nodes, as far as they are in one. Only `check` looks at them.
+    /// The zone of each server's node, if it has one. Observed only by `check`.
     pub zones: Fact<BTreeMap<ServerId, String>>,
-    /// The NetworkPolicies that keep its servers from each other. Only `check` looks at them.
+    /// The network policies that block traffic between the servers. Observed only by `check`.
     pub barriers: Fact<BTreeSet<String>>,
-    /// The fields of its objects that others set.
+    /// External edits to the ensemble's objects.
     pub foreign: Vec<Foreign>,
-    /// Pods with its labels that are none of its servers.
+    /// Pods that have the ensemble's labels but are not its servers.
     pub strangers: Vec<Stranger>,
-    /// Its objects that somebody gave another ensemble's label, or none.
+    /// Objects whose instance label was changed or removed.
     pub relabelled: Vec<Relabelled>,
-    /// Whether a disk remembers the intent, so that it can be read.
+    /// Whether a disk has a readable copy of the intent.
     pub remembered: bool,
-    /// Servers that have a disk, be it kept from before.
+    /// The servers that have a disk, including retained disks.
     pub disks: BTreeSet<ServerId>,
-    /// Every server that any object or any server's own list names.
+    /// Every server that appears in an object or in any server's member list.
     pub members: BTreeMap<ServerId, Member>,
-    /// Rights that were missing, each said once: `list persistentvolumeclaims`.
+    /// The missing permissions, without duplicates: `list persistentvolumeclaims`.
     pub missing_rights: Vec<Right>,
 }
 
-/// The intent, if it can be had.
+/// The result of reading the intent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Intent {
-    /// As the ensemble's ConfigMap says.
+    /// The intent from the ensemble's ConfigMap.
     Known(Box<Ensemble>),
-    /// There is none: the ensemble was made by hand, or only its remains are there.
+    /// There is no intent: the plugin did not create the ensemble, or only leftovers exist.
     Absent,
-    /// It is there and cannot be read, with the reason.
+    /// The intent exists but cannot be read, for the given reason.
     Unreadable(String),
 }
 
-/// One server, as seen.
+/// The observed state of one server.
 #[derive(Clone, Debug)]
 pub struct Member {
-    /// Its id.
+    /// The server id.
     pub id: ServerId,
-    /// Its StatefulSet, for the plugin's own ensembles.
+    /// The server's StatefulSet, if the plugin manages the ensemble.
     pub workload: Option<Workload>,
-    /// Its pod.
+    /// The server's pod.
     pub pod: Option<Pod>,
-    /// Its disk.
+    /// The server's disk.
     pub claim: Option<Claim>,
-    /// The address of its peer Service.
+    /// The address of the peer Service.
     pub address: Option<String>,
-    /// That Service, of ensembles made by hand.
+    /// The peer Service, in a manually created ensemble.
     pub peer_service: Option<PeerService>,
-    /// What it says itself.
+    /// The result of probing the server.
     pub probe: Probe,
 }
 
 impl Member {
-    /// A server of which nothing is known but its id.
+    /// Creates a member with only an id.
     pub fn new(id: ServerId) -> Self {
         Self {
             id,
@@ -162,19 +166,20 @@ impl Member {
         }
     }
 
-    /// Whether its pod was made from an older template than its StatefulSet has now.
+    /// Whether the pod's revision differs from the current template of its StatefulSet.
     pub(crate) fn is_old(&self) -> bool {
         let wanted = self.workload.as_ref().and_then(|it| it.revision.as_ref());
         let have = self.pod.as_ref().and_then(|pod| pod.revision.as_ref());
         wanted.is_some() && have.is_some() && wanted != have
     }
 
-    /// Whether it may serve without having said so: it did not answer, or its pod has lost the labels by which it is found.
+    /// Whether the server may be serving unobserved: the probe was inconclusive, or the pod has
+    /// lost its selector labels.
     pub(crate) fn is_unasked(&self) -> bool {
         self.probe.is_silence() || self.workload.as_ref().is_some_and(|it| it.unlabelled)
     }
 
-    /// What it says of itself, if it serves.
+    /// Returns the probe response if the server is serving.
     pub fn answer(&self) -> Option<&Answer> {
         match &self.probe {
             Probe::Answered(answer) => Some(answer),
@@ -188,44 +193,48 @@ impl Member {
 pub struct Workload {
     /// The StatefulSet's name.
     pub name: String,
-    /// Its uid: another one of the same name has another.
+    /// The UID, which distinguishes StatefulSets of the same name.
     pub uid: String,
-    /// The ensemble whose label its pods have: that can never change.
+    /// The ensemble named by the pods' instance label, which is immutable.
     pub ensemble: Option<String>,
     /// The desired number of pods; 1 unless someone scaled it.
     pub replicas: i32,
-    /// Its template's revision (`currentRevision` never moves with `OnDelete`); none until its controller has seen the newest.
+    /// The template's revision, or `None` until the controller has observed the latest spec. This
+    /// is not `currentRevision`, which never advances with `OnDelete`.
     pub revision: Option<String>,
-    /// Why it could not create its pod: quota, admission.
+    /// The reason why the controller could not create the pod, such as a quota or admission.
     pub failed_create: Option<String>,
-    /// Whether its pod exists without the labels by which it is found.
+    /// Whether the pod exists but lacks its selector labels.
     pub unlabelled: bool,
-    /// When its template was marked for a restart last, in seconds since 1970.
+    /// The time at which the template was last marked for a restart, in Unix seconds.
     pub marked: Option<i64>,
-    /// That mark itself, as it stands there.
+    /// The verbatim value of the restart mark.
     pub mark: Option<String>,
     /// The image of the server's container.
     pub image: Option<String>,
-    /// Whether its next pod gets variables of all Services of the namespace, and finds the others by them.
+    /// Whether the next pod gets environment variables for all Services in the namespace, and uses
+    /// them to find its peers.
     pub service_links: bool,
-    /// The ConfigMaps without which its pod does not start.
+    /// The ConfigMaps that the pod needs in order to start.
     pub config_maps: Vec<String>,
-    /// What the server's container needs and does not have, if the plugin made it: `env[ZK_ENSEMBLE]`.
+    /// Required fields missing from the server container of a managed ensemble, such as
+    /// `env[ZK_ENSEMBLE]`.
     pub lacks: Vec<String>,
 }
 
 impl Observed {
-    /// Whether it has the ConfigMap in which scheduled backups are noted.
+    /// Whether the ConfigMap that records scheduled backups exists.
     pub(crate) fn has_schedule(&self) -> bool {
         matches!(&self.config_maps, Fact::Known(all) if all.contains(&self.name.backup_job()))
     }
 
-    /// Whether the plugin made it.
+    /// Whether the plugin manages the ensemble.
     pub(crate) fn is_ours(&self) -> bool {
         !matches!(self.intent, Intent::Absent)
     }
 
-    /// Whether any server counted a transaction after which its digest was not the leader's.
+    /// Whether any server has counted a transaction after which its digest differed from the
+    /// leader's.
     pub(crate) fn counts_mismatches(&self) -> bool {
         let counted = |it: &Member| it.answer()?.monitor.as_ref()?.digest_mismatches;
         self.members.values().any(|it| Some(0) < counted(it))

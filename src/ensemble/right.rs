@@ -1,34 +1,36 @@
-//! A right that a Role can give: which verbs on which resource. Knows RBAC's words; not who lacks it, nor where.
+//! An RBAC permission: verbs on a resource.
 
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// A right that was missing, as far as it is known.
+/// A permission that a request lacked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Right {
     /// A rule of a Role.
     Rule {
-        /// Such as `get`; over WebSocket more than one.
+        /// The RBAC verbs, such as `get`. WebSocket requests need more than one.
         verbs: Vec<String>,
-        /// With its subresource: `pods`, `pods/exec`.
+        /// The resource with its subresource: `pods`, `pods/exec`.
         resource: String,
-        /// Such as `apps`; empty for the core group.
+        /// The API group, such as `apps`. Empty for the core group.
         group: String,
     },
-    /// The API server refused, and not for want of a rule (a quota, a pod security level): its words.
+    /// The API server's message for a denial that is not due to RBAC, such as a quota or a pod
+    /// security level.
     Unnamed(String),
 }
 
 impl Right {
-    /// By the resource as kubectl names it with its group: `pods`, `pods/portforward`, `statefulsets.apps`.
+    /// Creates a permission for a resource in kubectl syntax: `pods`, `pods/portforward`,
+    /// `statefulsets.apps`.
     pub fn new(verb: &str, resource: &str) -> Self {
         let (name, subresource) = parts(resource);
         let (name, group) = name.split_once('.').unwrap_or((name, ""));
         Self::in_group(verb, &format!("{name}{subresource}"), group)
     }
 
-    /// By the resource as RBAC names it, beside its group. Over WebSocket, servers before 1.35 ask for `get`, later ones for
-    /// `create` too.
+    /// Creates a permission from an RBAC resource and its API group. For WebSocket requests, API
+    /// servers before 1.35 require `get`, and later ones also `create`.
     pub(crate) fn in_group(verb: &str, resource: &str, group: &str) -> Self {
         let verbs = match resource {
             "pods/exec" | "pods/portforward" | "pods/attach" => vec!["get", "create"],
@@ -41,12 +43,12 @@ impl Right {
         }
     }
 
-    /// Whether it is this one: `right.is("list", "statefulsets.apps")`.
+    /// Whether this is the given permission: `permission.is("list", "statefulsets.apps")`.
     pub fn is(&self, verb: &str, resource: &str) -> bool {
         *self == Self::new(verb, resource)
     }
 
-    /// Whether it is one on this resource, as kubectl names it: `statefulsets.apps`.
+    /// Whether the permission applies to a resource, given in kubectl syntax: `statefulsets.apps`.
     pub(crate) fn is_on(&self, wanted: &str) -> bool {
         match self {
             Self::Rule {
@@ -56,12 +58,12 @@ impl Right {
         }
     }
 
-    /// Whether a Role can give it.
+    /// Whether a Role can grant the permission.
     pub fn is_named(&self) -> bool {
         matches!(self, Self::Rule { .. })
     }
 
-    /// As a part of a sentence: `the verbs get, create on pods/exec`.
+    /// Formats the permission for use in a sentence: `the verbs get, create on pods/exec`.
     pub(crate) fn in_words(&self) -> String {
         match self {
             Self::Rule {
@@ -79,7 +81,7 @@ impl Right {
 }
 
 impl fmt::Display for Right {
-    /// In few words: `list pods`, `get and create pods/portforward`.
+    /// The short form: `list pods`, `get and create pods/portforward`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Rule {
@@ -92,19 +94,19 @@ impl fmt::Display for Right {
     }
 }
 
-/// Each once, sorted as they read.
+/// Sorts permissions by their text and removes duplicates.
 pub(crate) fn each_once(rights: impl IntoIterator<Item = Right>) -> Vec<Right> {
     let texts = rights.into_iter().map(|right| (right.to_string(), right));
     texts.collect::<BTreeMap<_, _>>().into_values().collect()
 }
 
-/// `list configmaps, list services`
+/// Joins permissions with commas: `list configmaps, list services`.
 pub fn listed(rights: &[Right]) -> String {
     let texts: Vec<String> = rights.iter().map(Right::to_string).collect();
     texts.join(", ")
 }
 
-/// The resource as `kubectl create role --resource` wants it: `statefulsets.apps/scale`.
+/// Formats a resource for `kubectl create role --resource`: `statefulsets.apps/scale`.
 fn with_group(resource: &str, group: &str) -> String {
     let (name, subresource) = parts(resource);
     match group {
@@ -113,7 +115,7 @@ fn with_group(resource: &str, group: &str) -> String {
     }
 }
 
-/// `pods` and `/exec`; the latter empty where there is none.
+/// Splits `pods/exec` into `pods` and `/exec`. The second part is empty without a subresource.
 fn parts(resource: &str) -> (&str, &str) {
     resource.split_at(resource.find('/').unwrap_or(resource.len()))
 }

@@ -1,4 +1,4 @@
-//! The number of a server: the convention's `server: N`, ZooKeeper's `myid`.
+//! Server ids: the convention's `server: N` label and ZooKeeper's `myid`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -7,20 +7,21 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde::Serialize;
 
-/// A server's id: from 1 to 255 (ZooKeeper's administrator's guide, "myid"), and 0, at which other tools begin.
+/// A server id from 1 to 255 (ZooKeeper's administrator's guide, "myid"). Third-party ensembles may
+/// also use 0.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, JsonSchema, Serialize, Deserialize,
 )]
 #[serde(try_from = "u8")]
 pub struct ServerId(u8);
 
-/// Why a text or number is not a server id.
+/// An error from parsing a server id.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a server id must be a number from 0 to 255, not {0:?}")]
 pub struct InvalidServerId(String);
 
 impl ServerId {
-    /// Any that a server may have, 0 included: as it says itself, or its ensemble's list.
+    /// Creates an id from any number, including 0, as a server or a member list may report it.
     pub const fn any(number: u8) -> Self {
         Self(number)
     }

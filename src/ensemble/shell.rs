@@ -1,6 +1,6 @@
-//! How a shell quotes what is to be typed. Knows no command.
+//! Shell quoting for suggested commands.
 
-/// One word: quoted where a shell would read more than the text.
+/// Quotes `text` as one shell word, if necessary.
 pub(crate) fn word(text: &str) -> String {
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_./:,@%+=".contains(c);
     // zsh expands a word that begins with `=`.

@@ -1,10 +1,10 @@
-//! Servers, counts and checksums as text. Knows no ensemble.
+//! Formats server ids, counts and checksums for messages.
 
 use std::fmt::Display;
 
 use crate::ensemble::ServerId;
 
-/// Ids as people read them: `1, 2 and 3`.
+/// Formats ids as `1, 2 and 3`.
 pub fn join(ids: impl Iterator<Item = ServerId>) -> String {
     let mut words: Vec<String> = ids.map(|id| id.to_string()).collect();
     match words.pop() {
@@ -14,7 +14,7 @@ pub fn join(ids: impl Iterator<Item = ServerId>) -> String {
     }
 }
 
-/// Servers as people read them: `server 1`, `servers 1, 2 and 3`.
+/// Formats ids as `server 1` or `servers 1, 2 and 3`.
 pub fn servers(ids: impl ExactSizeIterator<Item = ServerId>) -> String {
     let noun = if ids.len() == 1 { "server" } else { "servers" };
     format!("{noun} {}", join(ids))

@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use crate::ensemble::intent::image;
 
-/// ZooKeeper's version, `3.9.5`; what follows in its own texts (a commit, a date) is of no meaning here.
+/// A ZooKeeper version such as `3.9.5`, without the commit or build date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, JsonSchema, Serialize)]
 #[serde(into = "String")]
 #[schemars(extend("pattern" = "^[0-9]+\\.[0-9]+\\.[0-9]+$"))]
@@ -25,8 +25,9 @@ impl Version {
         image::tag(image)?.parse().ok()
     }
 
-    /// Whether it can lose committed transactions because of defects that 3.8.5 and 3.9.4 fix (ZOOKEEPER-4785, 4394, 4643, 4646,
-    /// 4712, 4925), or because its line gets no fixes any more.
+    /// Whether this version can lose committed transactions because of defects fixed in 3.8.5 and
+    /// 3.9.4 (ZOOKEEPER-4785, 4394, 4643, 4646, 4712, 4925), or because its release line is no
+    /// longer maintained.
     pub(crate) fn loses_data(self) -> bool {
         self < Self(3, 8, 5) || (Self(3, 9, 0)..Self(3, 9, 4)).contains(&self)
     }

@@ -1,4 +1,4 @@
-//! The number of a transaction: an epoch and a counter. Knows what may be compared, not who said it.
+//! ZooKeeper transaction ids (zxids), which consist of an epoch and a counter.
 
 use std::fmt;
 use std::str::FromStr;
@@ -7,23 +7,23 @@ use schemars::JsonSchema;
 use serde::Serialize;
 use serde::Serializer;
 
-/// A transaction's number: the epoch in the high 32 bits, the counter in the low 32.
+/// A ZooKeeper transaction id: the epoch in the high 32 bits and the counter in the low 32 bits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, JsonSchema)]
 #[schemars(extend("pattern" = "^0x[0-9a-f]{1,16}$"))]
 pub struct Zxid(#[schemars(with = "String")] pub u64);
 
-/// Why a text is not a zxid.
+/// An error from parsing a zxid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a zxid must be a hexadecimal number of at most 16 digits, such as 0x100000004, not {0:?}")]
 pub struct InvalidZxid(String);
 
 impl Zxid {
-    /// Which leader's reign it belongs to: one more at each election.
+    /// Returns the leader epoch, which increases with each election.
     pub fn epoch(self) -> u32 {
         (self.0 >> 32) as u32
     }
 
-    /// How many transactions that leader had proposed.
+    /// Returns the number of transactions proposed so far in the epoch.
     #[expect(
         clippy::cast_possible_truncation,
         reason = "the low half is what is asked for"
@@ -33,10 +33,11 @@ impl Zxid {
     }
 }
 
-/// By how many transactions `follower` is behind `leader`; 0 if it was asked later and is ahead.
+/// Returns the number of transactions by which `follower` trails `leader`, or 0 if it was probed
+/// later and is ahead.
 ///
-/// `None` when their epochs differ: right after an election the leader shows 0x100000000
-/// where its followers still show 0x0, and the difference of the two means nothing.
+/// Returns `None` if the epochs differ. Right after an election, the leader reports 0x100000000
+/// while its followers still report 0x0, and the difference is meaningless.
 pub fn lag(leader: Zxid, follower: Zxid) -> Option<u64> {
     (leader.epoch() == follower.epoch()).then(|| leader.0.saturating_sub(follower.0))
 }
@@ -52,7 +53,7 @@ impl FromStr for Zxid {
     }
 }
 
-/// The value of hexadecimal digits and nothing else: no sign, no blank, no prefix.
+/// Parses hexadecimal digits without a sign, white space or prefix.
 pub(crate) fn hexadecimal(digits: &str) -> Option<u64> {
     let plain = digits.bytes().all(|byte| byte.is_ascii_hexdigit());
     u64::from_str_radix(digits, 16).ok().filter(|_| plain)

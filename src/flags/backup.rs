@@ -1,4 +1,4 @@
-//! The flags of the verbs that read or write a backup. Must not know what is in one.
+//! The flags of the verbs that read or write a backup.
 
 use std::path::PathBuf;
 
@@ -34,7 +34,7 @@ pub(crate) struct Replacing {
     pub(crate) save_to: PathBuf,
 }
 
-/// A password in it would end in a CronJob, and in errors.
+/// Rejects a URL with credentials, which would leak into a CronJob and into error messages.
 fn url(text: &str) -> Result<Uri, &'static str> {
     let is_plain = |it: &Uri| {
         matches!(it.scheme_str(), Some("http" | "https")) && !text.contains(['@', '?', '#'])

@@ -1,4 +1,5 @@
-//! The flags of an ensemble that can be changed later: `create` takes them over its defaults, `update` over what there is.
+//! The flags for the mutable settings of an ensemble. `create` applies them to the defaults, and
+//! `update` to the current intent.
 
 use std::path::PathBuf;
 

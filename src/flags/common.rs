@@ -1,4 +1,4 @@
-//! Flags that several verbs have, each spelt once. Must not know which verbs.
+//! The `--dry-run` flag.
 
 /// How objects are changed, if at all (kubectl's `--dry-run`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
@@ -13,7 +13,7 @@ pub enum DryRun {
 }
 
 impl DryRun {
-    /// What stands behind an object that was not really changed, in kubectl's words.
+    /// Returns the suffix that kubectl prints after an object in this mode.
     pub fn suffix(self) -> &'static str {
         match self {
             Self::None => "",

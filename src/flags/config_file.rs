@@ -1,5 +1,5 @@
-//! A file with settings of `zoo.cfg` (`--config-file`): all that is wrong with it at once, each with its line. Must not know
-//! which settings there are.
+//! Reads `zoo.cfg` settings from `--config-file`, and reports all problems at once with their line
+//! numbers.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -13,13 +13,13 @@ use crate::flags::file;
 /// After this many problems, the file is probably not a `zoo.cfg`, and the rest is not checked.
 const MAX_PROBLEMS: usize = 30;
 
-/// The most characters that are shown of one problem.
+/// The maximum number of characters shown per problem.
 const MAX_MESSAGE: usize = 400;
 
-/// The settings of a file; of standard input for `-`.
+/// Reads settings from a file, or from standard input for `-`.
 ///
 /// # Errors
-/// It cannot be read; the lines that cannot be used.
+/// Fails if the file cannot be read or has invalid lines.
 pub(crate) fn read(path: &Path) -> Result<BTreeMap<String, String>, Error> {
     settings(&file::text(path)?).map_err(|wrong| unusable(&file::name(path), &wrong))
 }

@@ -42,10 +42,10 @@ pub struct EnsembleFlags {
 }
 
 impl EnsembleFlags {
-    /// The intent, validated.
+    /// Builds and validates the intent of a new ensemble.
     ///
     /// # Errors
-    /// The first flag that makes no sense, or two that do not go together.
+    /// Fails on the first invalid flag or conflict between flags.
     pub fn intent(self, name: EnsembleName) -> Result<Ensemble, Error> {
         if let Some(key) = self.change.removed() {
             let text = format!("{key}- removes {key}, but there is nothing to remove yet");
@@ -54,10 +54,11 @@ impl EnsembleFlags {
         self.over(Ensemble::new(name))
     }
 
-    /// The same with other defaults: the settings in a backup. Its disks are new, so they may be smaller.
+    /// Builds the intent with `usual` as the defaults, such as the settings from a backup. The
+    /// disks are new, so they may be smaller.
     ///
     /// # Errors
-    /// The first flag that makes no sense, or two that do not go together.
+    /// Fails on the first invalid flag or conflict between flags.
     pub fn over(self, mut usual: Ensemble) -> Result<Ensemble, Error> {
         usual.replicas = self.replicas.unwrap_or(usual.replicas);
         usual.observers = self.observers.unwrap_or(usual.observers);
@@ -83,7 +84,7 @@ impl EnsembleFlags {
         self.change.over(usual)
     }
 
-    /// Which defaults the plugin is to choose.
+    /// Returns the defaults that are left for the plugin to choose.
     pub(crate) fn omitted(&self) -> Omitted {
         Omitted {
             image: self.change.image.is_none(),

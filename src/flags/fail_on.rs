@@ -1,4 +1,4 @@
-//! What `status` and `check` fail of: `--exit-code`, `--fail-on`. Pure.
+//! The flags that decide when `status` and `check` fail: `--exit-code` and `--fail-on`.
 
 use clap::Args;
 use clap::ValueEnum;
@@ -38,7 +38,8 @@ pub struct Fails {
 }
 
 impl Fails {
-    /// Whether this one is: it is not healthy, where that counts, or something so severe was found. Without a quorum it is.
+    /// Whether `health` is a failure: not healthy under `--exit-code`, or with a finding of at
+    /// least the `--fail-on` severity. A lost quorum fails under either flag.
     pub(crate) fn at(self, health: &Health) -> bool {
         let worst = self.fail_on.map(Severity::from);
         let found = |worst: Severity| health.findings.iter().any(|it| it.severity <= worst);
@@ -47,7 +48,8 @@ impl Fails {
         self.exit_code && verdict != Verdict::Healthy || lost || worst.is_some_and(found)
     }
 
-    /// The same before a `create`: it would fail, where that counts, or something so severe was found.
+    /// Whether a preflight result is a failure: not ready under `--exit-code`, or with a finding of
+    /// at least the `--fail-on` severity.
     pub(crate) fn before(self, view: &PreflightView) -> bool {
         let found = |worst: FailOn| view.has(worst.into());
         self.exit_code && !view.ready || self.fail_on.is_some_and(found)
@@ -61,7 +63,7 @@ mod tests {
     use crate::ensemble::observed::fixture;
     use crate::health::assess;
 
-    /// By the verdict, from warnings on, from critical findings on.
+    /// Returns the results for `--exit-code`, `--fail-on warning` and `--fail-on critical`.
     fn failures(serving: u8, budget: Option<i32>) -> [bool; 3] {
         let mut seen = fixture::ensemble(3, serving);
         seen.sealed = Fact::Known(true);
@@ -79,7 +81,7 @@ mod tests {
         assert_eq!(failures(3, Some(2)), [false, false, false]);
         assert_eq!(failures(3, None), [true, true, false]);
         assert_eq!(failures(2, Some(2)), [true, true, false]);
-        // Nothing serves, whatever each server's own trouble is.
+        // A lost quorum fails regardless of the findings about individual servers.
         assert_eq!(failures(1, Some(2)), [true, true, true]);
     }
 }

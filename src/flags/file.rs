@@ -1,4 +1,4 @@
-//! The text of a file that a flag names; `-` is standard input. Must not know what it is for.
+//! Reads files that are named by flags. `-` means standard input.
 
 use std::fs::File;
 use std::io;
@@ -11,7 +11,7 @@ use crate::error::Kind;
 /// The size limit in MiB. The contents are stored in a ConfigMap, which holds no more.
 const LIMIT: u64 = 1;
 
-/// What a message calls it.
+/// Returns the file's name for messages.
 pub(crate) fn name(path: &Path) -> String {
     if is_standard_input(path) {
         "standard input".to_owned()
@@ -23,7 +23,7 @@ pub(crate) fn name(path: &Path) -> String {
 /// Reads and decodes the file.
 ///
 /// # Errors
-/// It cannot be read, is too large, or is not text.
+/// Fails if the file cannot be read, is too large, or is not text.
 pub(super) fn text(path: &Path) -> Result<String, Error> {
     let bytes = if is_standard_input(path) {
         input::read_at_most(io::stdin(), LIMIT)
@@ -37,7 +37,6 @@ pub(super) fn text(path: &Path) -> Result<String, Error> {
         })
 }
 
-/// It cannot be written.
 pub(crate) fn unwritten(path: &Path, error: io::Error) -> Error {
     if error.kind() == io::ErrorKind::BrokenPipe {
         return Error::new(Kind::BrokenPipe, error.to_string());
@@ -46,7 +45,6 @@ pub(crate) fn unwritten(path: &Path, error: io::Error) -> Error {
     Error::new(Kind::Usage, text).caused_by(error)
 }
 
-/// `-`
 pub(crate) fn is_standard_input(path: &Path) -> bool {
     path == Path::new("-")
 }

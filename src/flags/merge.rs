@@ -1,4 +1,4 @@
-//! How flags change an intent: flags that are not given change nothing. Knows no cluster.
+//! Applies flags to an intent. Omitted flags change nothing.
 
 use std::collections::BTreeMap;
 
@@ -20,10 +20,10 @@ use crate::flags::pod_template;
 use crate::flags::unset::Unset;
 
 impl Change {
-    /// The intent with these flags over it, validated.
+    /// Applies the flags to `have` and validates the result.
     ///
     /// # Errors
-    /// The first flag that makes no sense, or two that do not go together.
+    /// Fails on the first invalid flag or conflict between flags.
     pub fn over(self, have: Ensemble) -> Result<Ensemble, Error> {
         let before = have.clone();
         let mut desired = have;
@@ -79,7 +79,7 @@ impl Change {
         set(&mut desired.network_policy, self.network_policy);
         check_image(&desired.image)?;
         desired.validate().map_err(usage)?;
-        // What an earlier version took is not refused for a change of something else.
+        // A value that an earlier version accepted must not block an unrelated change.
         operability::check(&before, &desired).map_err(usage)?;
         if sets {
             setting::check_together(&desired.config, &desired.jvm_flags).map_err(usage)?;
@@ -90,7 +90,7 @@ impl Change {
         Ok(desired)
     }
 
-    /// A key that is to be removed, if there is one.
+    /// Returns the first key that a `KEY-` argument removes.
     pub(super) fn removed(&self) -> Option<&str> {
         let edits = [
             &self.service_annotations,
@@ -108,7 +108,7 @@ impl Change {
             .or_else(|| self.config.iter().find_map(|line| removal(line)))
     }
 
-    /// The additions to the pods. Standard input has one text.
+    /// Reads `--pod-template`. Only one flag can read standard input.
     fn template(&self) -> Result<Option<PodTemplate>, Error> {
         let files = [&self.config_file, &self.pod_template]
             .into_iter()
@@ -126,7 +126,7 @@ impl Change {
         }
     }
 
-    /// The file's settings, and those of `--config` over them; `KEY-` removes one.
+    /// Applies `--config-file` and then `--config`, where `KEY-` removes a setting.
     fn settings(&self, config: &mut BTreeMap<String, String>) -> Result<(), Error> {
         if let Some(path) = &self.config_file {
             config.extend(config_file::read(path)?);
@@ -144,13 +144,13 @@ impl Change {
     }
 }
 
-/// `KEY-`
+/// Returns the key of a `KEY-` argument.
 fn removal(line: &str) -> Option<&str> {
     let key = line.strip_suffix('-')?;
     (!key.is_empty() && !key.contains('=')).then_some(key)
 }
 
-/// A disk never shrinks (Kubernetes: `PersistentVolumeClaim` resizing).
+/// Sets the disk size. Fails for ephemeral storage.
 fn grow(storage: &mut Storage, wished: Quantity) -> Result<(), Error> {
     match storage {
         Storage::Claim { size, .. } => {
@@ -195,7 +195,8 @@ fn usage(error: impl std::fmt::Display) -> Error {
     Error::new(Kind::Usage, error.to_string())
 }
 
-/// The intent with flags over it, first without those that are unset.
+/// Resets the `unset` flags and then applies `change`. Rejects a smaller disk, because Kubernetes
+/// cannot shrink a PersistentVolumeClaim.
 pub(crate) fn over(mut have: Ensemble, change: Change, unset: &[Unset]) -> Result<Ensemble, Error> {
     let size = disk(&have).cloned();
     for flag in unset {

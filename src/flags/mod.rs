@@ -1,4 +1,4 @@
-//! Floor 7: parts of the command line that several verbs have. Must not know what is done with them.
+//! Command-line flags and value parsers that several verbs share.
 
 pub(crate) mod backup;
 pub(crate) mod changeable;

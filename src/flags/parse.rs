@@ -1,4 +1,4 @@
-//! How the values of flags are read. Each gives the value, or what is wrong with the text.
+//! Parsers and validators for flag values.
 
 use std::num::NonZeroU32;
 use std::time::Duration;
@@ -22,16 +22,16 @@ use crate::error::Kind;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct User(pub Option<i64>);
 
-/// `zk`, or as `-o name` prints it, `ensemble/zk`.
+/// Parses `zk`, or `ensemble/zk` as printed by `-o name`.
 pub(crate) fn ensemble(text: &str) -> Result<EnsembleName, InvalidName> {
     text.strip_prefix("ensemble/").unwrap_or(text).parse()
 }
 
-/// The same for verbs that change no ensemble: what another tool made may have any object's name.
+/// Parses an ensemble name for read-only verbs. A third-party ensemble may have any object name.
 pub(crate) fn any_ensemble(text: &str) -> Result<EnsembleName, InvalidName> {
     let name = text.strip_prefix("ensemble/").unwrap_or(text);
     match ensemble(name) {
-        // Longer ones have no pods: their names do not fit into a label.
+        // A workload with a longer name has no pods, because the name does not fit into a label.
         Err(_) if labels::is_object_name(name) && name.len() <= 63 => {
             Ok(EnsembleName::of_another(name))
         }
@@ -39,18 +39,17 @@ pub(crate) fn any_ensemble(text: &str) -> Result<EnsembleName, InvalidName> {
     }
 }
 
-/// A namespace's name; empty means that none is given, as in kubectl.
+/// Parses a namespace. As in kubectl, an empty value means unspecified.
 pub(crate) fn namespace(text: &str) -> Result<String, &'static str> {
     let is_one = text.is_empty() || labels::is_namespace(text);
     is_one.then(|| text.to_owned()).ok_or(NOT_A_NAMESPACE)
 }
 
-/// How many there are to be, at least one.
 pub(crate) fn at_least_one(text: &str) -> Result<NonZeroU32, &'static str> {
     text.parse().map_err(|_| "expected a number, 1 or more")
 }
 
-/// Whether a text may name an image.
+/// Validates the syntax of an image reference.
 pub(crate) fn check_image(image: &str) -> Result<(), Error> {
     if !image::is_valid(image) {
         return Err(
@@ -61,13 +60,11 @@ pub(crate) fn check_image(image: &str) -> Result<(), Error> {
     Ok(())
 }
 
-/// The oldest release that is taken: older ones get no more fixes, and lack what the start script relies on.
+/// The oldest supported release. Older ones are unmaintained and lack features that the start
+/// script needs.
 const OLDEST: Version = Version(3, 8, 0);
 
-/// Whether an image's release is one that servers may get.
-///
-/// # Errors
-/// It is too old.
+/// Rejects an image whose ZooKeeper release is too old.
 pub(crate) fn check_release(image: &str) -> Result<(), Error> {
     // The tag of a whole release line, `3.7` or `3.7-temurin`, stands for its last release.
     let tag = image::tag(image).unwrap_or_default();
@@ -88,10 +85,10 @@ pub(crate) fn check_release(image: &str) -> Result<(), Error> {
     Err(Error::new(Kind::Refused, text).hint(format!("for example --image {DEFAULT_IMAGE}")))
 }
 
-/// A key and its value; none where it is to be removed, as `kubectl label` has it.
+/// A key and its new value. `None` removes the key, as in `kubectl label`.
 pub(crate) type Edit = (String, Option<String>);
 
-/// `KEY=VALUE`, or `KEY-`, with a key that a label or an annotation may have.
+/// Parses `KEY=VALUE` or `KEY-` with a valid label or annotation key.
 pub(crate) fn keyed(text: &str) -> Result<Edit, String> {
     let (key, value) = match (text.split_once('='), text.strip_suffix('-')) {
         (Some((key, value)), _) => (key, Some(value.to_owned())),
@@ -105,7 +102,7 @@ pub(crate) fn keyed(text: &str) -> Result<Edit, String> {
     }
 }
 
-/// `KEY=VALUE`, or `KEY-`, with a key and a value that a label may have.
+/// Parses `KEY=VALUE` or `KEY-` with a valid label key and value.
 pub(crate) fn label(text: &str) -> Result<Edit, String> {
     let (key, value) = keyed(text)?;
     let may_be = |value: &String| value.is_empty() || labels::is_label_value(value);
@@ -117,7 +114,7 @@ pub(crate) fn label(text: &str) -> Result<Edit, String> {
     }
 }
 
-/// An annotation of an object on which the plugin keeps marks of its own.
+/// Parses an annotation edit, rejecting the plugin's own prefix.
 pub(crate) fn annotation(text: &str) -> Result<Edit, String> {
     if text.starts_with("kubectl-zk/") {
         Err("annotations that begin with kubectl-zk/ are reserved for the plugin".to_owned())
@@ -126,7 +123,6 @@ pub(crate) fn annotation(text: &str) -> Result<Edit, String> {
     }
 }
 
-/// The name of an object.
 pub(crate) fn object_name(text: &str) -> Result<String, String> {
     if labels::is_object_name(text) {
         Ok(text.to_owned())
@@ -135,7 +131,6 @@ pub(crate) fn object_name(text: &str) -> Result<String, String> {
     }
 }
 
-/// A label's key.
 pub(crate) fn label_key(text: &str) -> Result<String, String> {
     if labels::is_label_key(text) {
         Ok(text.to_owned())
@@ -146,7 +141,6 @@ pub(crate) fn label_key(text: &str) -> Result<String, String> {
     }
 }
 
-/// `10.0.0.0/8`.
 pub(crate) fn cidr(text: &str) -> Result<String, String> {
     let valid = text.split_once('/').and_then(|(address, bits)| {
         let address: std::net::IpAddr = address.parse().ok()?;
@@ -158,7 +152,6 @@ pub(crate) fn cidr(text: &str) -> Result<String, String> {
         .ok_or_else(|| "expected a CIDR, such as 10.0.0.0/8".to_owned())
 }
 
-/// `cluster.local`.
 pub(crate) fn dns_name(text: &str) -> Result<String, String> {
     if labels::is_object_name(text) {
         return Ok(text.to_owned());
@@ -211,10 +204,10 @@ pub(crate) fn user(text: &str) -> Result<User, String> {
     }
 }
 
-/// Reads `90s`, `5m`, `1h30m`: as in kubectl, every number but 0 needs a unit.
+/// Parses `90s`, `5m` or `1h30m`. As in kubectl, every number but 0 needs a unit.
 ///
 /// # Errors
-/// What is wrong with the text.
+/// Fails if the duration is malformed or negative.
 pub fn duration(text: &str) -> Result<Duration, String> {
     if text == "0" {
         return Ok(Duration::ZERO);
@@ -240,7 +233,7 @@ fn not_a_duration(text: &str) -> String {
     "a duration needs a unit: 90s, 5m, 1h30m".to_owned()
 }
 
-/// How long something may take: as [`duration`], and more than nothing.
+/// Parses a non-zero [`duration`].
 pub(crate) fn patience(text: &str) -> Result<Duration, String> {
     match duration(text)? {
         Duration::ZERO => Err("a server needs more than zero time to answer".to_owned()),
@@ -257,7 +250,7 @@ pub(crate) fn shutdown_delay(text: &str) -> Result<u32, String> {
         .ok_or_else(|| "expected whole seconds from 1s to 30s".to_owned())
 }
 
-/// A number of things, 0 too.
+/// Parses a non-negative integer.
 pub(crate) fn count(text: &str) -> Result<u32, String> {
     text.parse()
         .map_err(|_| "expected a number, 0 or more".to_owned())

@@ -1,4 +1,4 @@
-//! The flags of `create` for a verb that only asks what would become of them.
+//! The flags of `create`, as accepted by `check --pre`.
 
 use clap::ArgMatches;
 use clap::Args;

@@ -1,4 +1,4 @@
-//! A file with additions to the pods (`--pod-template`), read as `kubectl` reads manifests. Must not know what may be in it.
+//! Reads the `--pod-template` file in the way that kubectl reads manifests.
 
 use std::path::Path;
 
@@ -18,7 +18,7 @@ use crate::flags::file;
 use crate::manifest::additions;
 use crate::manifest::yaml;
 
-/// What has quantities in it.
+/// The fields whose values are maps of quantities.
 const QUANTITIES: [&str; 2] = ["limits", "requests"];
 
 /// The fields of `metadata` that describe one object, and mean nothing in a template.
@@ -42,13 +42,13 @@ const GENERATED_LABELS: [&str; 4] = [
     "statefulset.kubernetes.io/pod-name",
 ];
 
-/// The most problems that one error lists.
+/// The maximum number of problems listed in one error.
 const MAX_PROBLEMS: usize = 100;
 
-/// The additions of a file; of standard input for `-`.
+/// Reads a pod template from a file, or from standard input for `-`.
 ///
 /// # Errors
-/// It cannot be read, is no YAML or JSON, or has a field that cannot be set.
+/// Fails if the file cannot be read, is not YAML or JSON, or has a field that cannot be set.
 pub(super) fn read(path: &Path) -> Result<PodTemplate, Error> {
     let text = file::text(path)?;
     let unusable = |why: String| Error::new(Kind::Usage, format!("{}: {why}", file::name(path)));
@@ -179,7 +179,7 @@ fn problems(template: &Value) -> Vec<String> {
         .collect()
 }
 
-/// Null is absent, and a quantity may be a number.
+/// Removes null fields and converts numeric quantities to strings.
 fn as_written(value: &mut Value) {
     match value {
         Value::Object(fields) => {

@@ -1,10 +1,10 @@
-//! Label selectors (apimachinery's `labels.Parse`), read so that a misspelt one is refused before anything is asked. Knows
-//! their form; what they select is the API server's to say.
+//! Validates the syntax of label selectors (apimachinery's `labels.Parse`), so that a malformed one
+//! is rejected before any request.
 
 use crate::flags::parse::label;
 use crate::flags::parse::label_key;
 
-/// A selector that makes sense, as it was written.
+/// Validates a selector and returns it unchanged.
 pub(crate) fn selector(text: &str) -> Result<String, String> {
     if text.trim().is_empty() {
         return Ok(String::new());
@@ -15,7 +15,7 @@ pub(crate) fn selector(text: &str) -> Result<String, String> {
     Ok(text.to_owned())
 }
 
-/// What is between the commas outside parentheses.
+/// Splits a selector at the commas outside parentheses.
 fn requirements(text: &str) -> Vec<&str> {
     let mut inside = false;
     text.split(|c| {
@@ -47,7 +47,7 @@ fn check(requirement: &str) -> Result<(), String> {
     }
 }
 
-/// `KEY in (A,B)`: the key and the values.
+/// Splits `KEY in (A,B)` or `KEY notin (A,B)` into the key and the values.
 fn set(requirement: &str) -> Option<(&str, Vec<&str>)> {
     let (left, values) = requirement.strip_suffix(')')?.split_once('(')?;
     let left = left.trim_end();

@@ -58,7 +58,7 @@ pub(crate) enum Unset {
 }
 
 impl Unset {
-    /// The intent without it.
+    /// Resets this setting of `desired` to its default.
     pub(crate) fn from(self, desired: &mut Ensemble) {
         let usual = Ensemble::new(desired.name.clone());
         let (placement, usually) = (&mut desired.placement, usual.placement);

@@ -1,4 +1,4 @@
-//! What the owner adds to the pods (`--pod-template`), joined with what the plugin makes them of.
+//! Merges the user's `--pod-template` into the generated pod template.
 
 use k8s_openapi::api::core::v1::PodTemplateSpec;
 use serde_json::Value;
@@ -7,16 +7,17 @@ use serde_json::json;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::pod_template::SERVER;
 
-/// The template with these additions, without those that `check` refuses. `container` is the name of the server's.
+/// Merges `more` into `own`, or returns `own` if the result is not a valid template. `container` is
+/// the name of the server container.
 pub(super) fn joined(own: PodTemplateSpec, container: &str, more: &PodTemplate) -> PodTemplateSpec {
     let whole = serde_json::to_value(&own).map(|own| more.over(own, container));
     whole.and_then(serde_json::from_value).unwrap_or(own)
 }
 
-/// Whether Kubernetes has such pods.
+/// Validates the additions against the Kubernetes pod schema.
 ///
 /// # Errors
-/// The first field that is of another type, or that no pod has.
+/// Reports the first field that is unknown or has the wrong type.
 pub(crate) fn check(more: &PodTemplate) -> Result<(), String> {
     let whole = more.over(json!({}), SERVER);
     let known: PodTemplateSpec =
@@ -54,7 +55,7 @@ fn wrong_type(error: &serde_path_to_error::Error<serde_json::Error>) -> String {
     format!("{path} must be {wanted}")
 }
 
-/// The path of what is not in the other one.
+/// Returns the path of the first field of `value` that `known` lacks.
 fn unknown(value: &Value, known: &Value) -> Option<String> {
     let below = |key: String, value: &Value, known: Option<&Value>| match known {
         Some(known) => unknown(value, known).map(|path| format!("{key}{path}")),

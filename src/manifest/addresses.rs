@@ -1,5 +1,5 @@
-//! The ConfigMap with the addresses of the servers' Services, which their pods read when they start: in the environment that
-//! Kubernetes makes of Services, every Service of the namespace would stand. Knows nothing of how they are had.
+//! The ConfigMap with the peer Service addresses, which pods read on startup. It replaces service
+//! links, which would put every Service of the namespace into the environment.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -11,17 +11,17 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::manifest::services;
 
-/// Its key, and the file's name.
+/// The data key, which is also the name of the mounted file.
 pub(crate) const ADDRESSES: &str = "addresses";
 
-/// What the line begins with that says whose they are: in a copy of the ensemble in another namespace, they are the
-/// original's.
+/// The prefix of the line that records the namespace. In a copy of the ensemble in another
+/// namespace, the addresses would still be the original's.
 const NAMESPACE: &str = "ZK_NAMESPACE=";
 
 /// The address of each server's peer Service.
 pub type Addresses = BTreeMap<ServerId, String>;
 
-/// The namespace, and the convention's variables, a line each.
+/// Builds the ConfigMap with the namespace and the convention's variables, one per line.
 pub fn config_map(ensemble: &Ensemble, namespace: &str, addresses: &Addresses) -> ConfigMap {
     let name = &ensemble.name;
     let ((_, peer), (_, election)) = (services::PEER, services::ELECTION);
@@ -38,7 +38,7 @@ pub fn config_map(ensemble: &Ensemble, namespace: &str, addresses: &Addresses) -
     }
 }
 
-/// The addresses that it has, as the start script reads them: none that are another namespace's.
+/// Parses the addresses. Like the start script, it ignores those recorded for another namespace.
 pub fn read(map: &ConfigMap) -> Addresses {
     let text = map.data.as_ref().and_then(|data| data.get(ADDRESSES));
     let text = text.map_or("", String::as_str);

@@ -1,5 +1,5 @@
-//! What makes backups of an ensemble at certain times: a CronJob, the account that its pods have, and the ConfigMap in which they
-//! note the last one. Must not know what else that account may do.
+//! The objects for scheduled backups: a CronJob, its service account, and the ConfigMap that
+//! records the last backup.
 
 use std::fmt;
 
@@ -35,25 +35,25 @@ use crate::manifest::pod::pull_secrets;
 use crate::manifest::pod::some;
 use crate::manifest::scheduling;
 
-/// Where the backups are in the pod.
+/// The mount path of the backup claim.
 const FOLDER: &str = "/backups";
 
-/// Where the data is kept until it is in a bucket.
+/// The directory that holds the data until it is uploaded to a bucket.
 const SCRATCH: &str = "/tmp";
 
-/// The key of the ConfigMap under which the last backup is noted, as JSON.
+/// The ConfigMap key that records the last backup as JSON.
 pub(crate) const LAST: &str = "last";
 
-/// The volume's name.
 const VOLUME: &str = "backups";
 
-/// How long a job may take, in seconds: one that cannot even start must not keep all later ones from it.
+/// The job's deadline in seconds, so that a job that cannot start does not block all later ones.
 const LONGEST: i64 = 6 * 60 * 60;
 
-/// What a namespace's quota may want to know of each container. Data passes through; what clients write meanwhile is kept.
+/// The memory request and limit, which a namespace's quota may require. The data is streamed, but
+/// concurrent client writes are buffered.
 const MEMORY: [&str; 2] = ["64Mi", "1Gi"];
 
-/// Where backups go.
+/// The destination of scheduled backups.
 #[derive(Clone, Debug)]
 pub(crate) enum Store {
     /// A PersistentVolumeClaim.
@@ -71,33 +71,31 @@ impl fmt::Display for Store {
     }
 }
 
-/// The last backup that this ConfigMap notes.
+/// Returns the last backup recorded in the ConfigMap.
 pub(crate) fn last(record: &ConfigMap) -> Option<LastBackup> {
     serde_json::from_str(record.data.as_ref()?.get(LAST)?).ok()
 }
 
-/// Backups at certain times.
+/// The parameters of a backup schedule.
 pub(crate) struct Schedule<'a> {
-    /// Of which ensemble.
     pub(crate) ensemble: &'a EnsembleName,
-    /// Its namespace.
     pub(crate) namespace: &'a str,
-    /// When, as cron writes it: `0 3 * * *`.
+    /// The cron expression, such as `0 3 * * *`.
     pub(crate) at: &'a str,
-    /// Where they go.
     pub(crate) store: &'a Store,
-    /// The Secret whose keys become the environment of its jobs.
+    /// The Secret whose keys become the jobs' environment variables.
     pub(crate) secret: Option<&'a str>,
     /// An image that has the plugin on its PATH.
     pub(crate) image: &'a str,
     /// The ephemeral storage that a job requests and may use; the cluster's default if not given.
     pub(crate) ephemeral_storage: Option<&'a ensemble::Quantity>,
-    /// More flags for `backup`.
+    /// Extra flags for `backup`.
     pub(crate) flags: Vec<String>,
 }
 
 impl Schedule<'_> {
-    /// Where its jobs note the last backup. It has the ensemble's labels, so `status` needs no further request for it.
+    /// Builds the ConfigMap in which jobs record the last backup. It has the ensemble's labels, so
+    /// `status` needs no extra request for it.
     pub(crate) fn record(&self) -> ConfigMap {
         let mut metadata = self.metadata();
         let of = (labels::INSTANCE.to_owned(), self.ensemble.to_string());
@@ -108,7 +106,7 @@ impl Schedule<'_> {
         }
     }
 
-    /// The right to write there.
+    /// Returns the rule that lets jobs patch the record ConfigMap.
     pub(crate) fn may_record(&self) -> PolicyRule {
         PolicyRule {
             api_groups: Some(vec![String::new()]),
@@ -119,7 +117,6 @@ impl Schedule<'_> {
         }
     }
 
-    /// The account of its pods.
     pub(crate) fn account(&self) -> ServiceAccount {
         ServiceAccount {
             metadata: self.metadata(),
@@ -127,8 +124,8 @@ impl Schedule<'_> {
         }
     }
 
-    /// The CronJob. It begins no backup while an earlier one of its own is being made. Its pods are admitted and scheduled
-    /// as the servers of an ensemble with these settings are.
+    /// Builds the CronJob, which never runs two backups at once. Its pods take their admission and
+    /// scheduling settings from the servers' `settings`.
     pub(crate) fn job(&self, settings: &Ensemble) -> CronJob {
         let pod = PodTemplateSpec {
             metadata: Some(helper_metadata(settings)),
@@ -159,7 +156,7 @@ impl Schedule<'_> {
         }
     }
 
-    /// What all its objects have.
+    /// Returns the metadata shared by all objects of the schedule.
     pub(crate) fn metadata(&self) -> ObjectMeta {
         let ours = (labels::MANAGED_BY.to_owned(), labels::MANAGER.to_owned());
         ObjectMeta {

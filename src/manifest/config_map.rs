@@ -20,16 +20,16 @@ pub(crate) const INTENT: &str = "ensemble.json";
 /// The key of the intent before the last `update`, which `--undo` goes back to.
 pub const BEFORE: &str = "before.json";
 
-/// The start script (design: "The start script").
+/// The servers' start script.
 pub(crate) const START: &str = include_str!("files/start.sh");
 
-/// What a server logs: not the probes' questions.
+/// The logging configuration, which suppresses probe requests.
 const LOGBACK: &str = include_str!("files/logback.xml");
 
-/// How many digits of the hash name a configuration.
+/// The number of hash digits in a configuration's name.
 const HASH_DIGITS: usize = 10;
 
-/// The intent, as the cluster keeps it, and the one before, if there was one.
+/// Builds the ConfigMap with the current intent and, if given, the previous one.
 pub fn intent(ensemble: &Ensemble, before: Option<&Ensemble>) -> ConfigMap {
     let text = |ensemble| serde_json::to_string_pretty(ensemble).unwrap_or_default() + "\n";
     let before = before.map(|before| (BEFORE.to_owned(), text(before)));
@@ -44,15 +44,15 @@ pub fn intent(ensemble: &Ensemble, before: Option<&Ensemble>) -> ConfigMap {
     )
 }
 
-/// An intent that announces a change, as the text of [`CHANGE`](labels::CHANGE) says it.
+/// Sets the [`CHANGE`](labels::CHANGE) annotation of the intent to the serialised announcement.
 pub(crate) fn announcing(mut intent: ConfigMap, change: &str) -> ConfigMap {
     let annotations = intent.metadata.annotations.get_or_insert_default();
     annotations.insert(labels::CHANGE.to_owned(), change.to_owned());
     intent
 }
 
-/// The configuration of the servers. It never changes: another one has another name, and reaches a server only when that
-/// server is made to use it.
+/// Builds the immutable ConfigMap with the servers' configuration. Different content gets a
+/// different name, so it reaches a server only when that server is switched to it.
 pub fn config(ensemble: &Ensemble) -> ConfigMap {
     let files = [
         ("zoo.cfg", zoo_cfg(ensemble)),
@@ -70,7 +70,7 @@ pub fn config(ensemble: &Ensemble) -> ConfigMap {
     }
 }
 
-/// The seal: once it is there, servers join and never found (design: "The seal").
+/// Builds the seal. Once it exists, servers only join the ensemble and never bootstrap it.
 pub fn seal(ensemble: &Ensemble) -> ConfigMap {
     let name = &ensemble.name;
     let text = "This ensemble has had a quorum. Never delete this: without it a server that lost its disk would vote with an empty memory.\n";
@@ -80,7 +80,8 @@ pub fn seal(ensemble: &Ensemble) -> ConfigMap {
     )
 }
 
-/// The base configuration: defaults, and the user's keys over them. What must hold is added by the start script.
+/// Renders the defaults, overridden by the user's settings. The start script adds the fixed
+/// settings.
 fn zoo_cfg(ensemble: &Ensemble) -> String {
     let mut text = String::new();
     for (key, value) in setting::effective(&ensemble.config) {
@@ -89,7 +90,7 @@ fn zoo_cfg(ensemble: &Ensemble) -> String {
     text
 }
 
-/// Whether it has the name of a configuration, and other files than that name stands for.
+/// Whether the content of a configuration ConfigMap does not match the hash in its name.
 pub(crate) fn is_replaced(map: &ConfigMap) -> bool {
     let name = map.metadata.name.as_deref().unwrap_or_default();
     let digits = name.rsplit_once("-config-").map(|(_, digits)| digits);

@@ -1,4 +1,5 @@
-//! The environment of a server's container: what the start script and `zkServer.sh` read.
+//! The environment variables of the server container, which the start script and `zkServer.sh`
+//! read.
 
 use k8s_openapi::api::core::v1::EnvVar;
 use k8s_openapi::api::core::v1::EnvVarSource;
@@ -11,7 +12,7 @@ use crate::manifest::addresses;
 use crate::manifest::identity;
 use crate::manifest::literal::literal;
 
-/// The variables of a server's container. `founders` are the ids that its first member list names.
+/// Builds a server's environment. `founders` are the ids in the bootstrap member list.
 pub(crate) fn of(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) -> Vec<EnvVar> {
     let ids: Vec<String> = founders.iter().map(ToString::to_string).collect();
     let mut variables = vec![
@@ -48,7 +49,8 @@ fn variable(name: &str, value: String) -> EnvVar {
 
 fn namespace() -> EnvVar {
     let source = ObjectFieldSelector {
-        // What the API server would add: it is one value, and would differ from what `kubectl apply` made of it.
+        // Spell out the API server's default. The selector is atomic, and would otherwise differ
+        // from one written by `kubectl apply`.
         api_version: Some("v1".to_owned()),
         field_path: "metadata.namespace".to_owned(),
     };

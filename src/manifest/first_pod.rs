@@ -1,4 +1,4 @@
-//! The pod and the disk that a StatefulSet's controller makes of it. Must not know what they are wanted for.
+//! Builds the pod and the claim that the StatefulSet controller would create.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
@@ -11,15 +11,15 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::OwnerReference;
 use crate::ensemble::intent::labels;
 use crate::manifest::pod::DATA;
 
-/// What stands for the uid of a StatefulSet that does not exist yet.
+/// A placeholder for the UID of a StatefulSet that does not exist yet.
 const NO_UID: &str = "00000000-0000-0000-0000-000000000000";
 
-/// The disk; none of a server without one.
+/// Builds the claim, or returns `None` if the StatefulSet has no claim template.
 pub fn disk(set: &StatefulSet) -> Option<PersistentVolumeClaim> {
     let spec = set.spec.as_ref()?;
     let template = spec.volume_claim_templates.as_ref()?.first()?;
     let name = format!("{DATA}-{}-0", set.metadata.name.as_ref()?);
-    // The controller adds those that it selects by.
+    // The controller adds the selector labels.
     let mut all = template.metadata.labels.clone().unwrap_or_default();
     all.extend(spec.selector.match_labels.clone().unwrap_or_default());
     Some(PersistentVolumeClaim {
@@ -32,7 +32,7 @@ pub fn disk(set: &StatefulSet) -> Option<PersistentVolumeClaim> {
     })
 }
 
-/// The pod.
+/// Builds the pod with ordinal 0.
 pub fn pod(set: &StatefulSet) -> Option<Pod> {
     let template = set.spec.as_ref()?.template.clone();
     let mut metadata = template.metadata.unwrap_or_default();
@@ -58,7 +58,7 @@ pub fn pod(set: &StatefulSet) -> Option<Pod> {
     })
 }
 
-/// The server's volume on the disk of this name.
+/// Builds the data volume for the claim named `disk`.
 pub fn volume(disk: String) -> Volume {
     Volume {
         name: DATA.to_owned(),

@@ -1,4 +1,4 @@
-//! What guards the ensemble from others: the disruption budget and, on request, the network policy.
+//! The pod disruption budget and the optional network policy.
 
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::api::networking::v1::NetworkPolicyIngressRule;
@@ -13,7 +13,8 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels;
 use crate::manifest::services;
 
-/// Of this many servers, all but one must be up. (`maxUnavailable: 1` would count only controllers whose pod exists.)
+/// Builds a budget that keeps all but one of `servers` available. `maxUnavailable: 1` would count
+/// only the controllers whose pod exists.
 pub fn budget(ensemble: &Ensemble, servers: usize) -> PodDisruptionBudget {
     let kept = i32::try_from(servers).unwrap_or(i32::MAX) - 1;
     PodDisruptionBudget {
@@ -31,7 +32,8 @@ pub fn budget(ensemble: &Ensemble, servers: usize) -> PodDisruptionBudget {
     }
 }
 
-/// Peer and election ports from members only; clients and metrics from everywhere.
+/// Builds the policy, if enabled, that restricts the peer and election ports to members. The client
+/// and metrics ports stay open.
 pub(crate) fn network_policy(ensemble: &Ensemble) -> Option<NetworkPolicy> {
     let members = NetworkPolicyPeer {
         pod_selector: Some(labels::matching(labels::selector(&ensemble.name))),

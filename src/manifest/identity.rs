@@ -1,6 +1,5 @@
-//! The ensemble's identity: a UUID that its disks carry, and the superuser's password. Made once, never applied again.
-//!
-//! Does not know where randomness comes from.
+//! The identity Secret: the UUID that the ensemble's disks carry, and the superuser's password. It
+//! is created once and never reapplied.
 
 use std::collections::BTreeMap;
 
@@ -15,11 +14,12 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 
-/// The keys of the Secret.
+/// The key of the ensemble's UUID.
 pub const ENSEMBLE: &str = "ensemble";
-/// The superuser's password in clear: read by the plugin, never given to a pod.
+/// The key of the superuser's plain-text password, which the plugin reads and never passes to a
+/// pod.
 pub(crate) const PASSWORD: &str = "password";
-/// What servers compare it with.
+/// The key of the password digest that the servers use.
 pub const DIGEST: &str = "superDigest";
 
 /// A UUID of version 4 from 16 random bytes (RFC 9562).
@@ -36,7 +36,8 @@ pub fn password(random: [u8; 24]) -> String {
     base64::prelude::BASE64_URL_SAFE_NO_PAD.encode(random)
 }
 
-/// The Secret. It names the ids that are to found the ensemble: a partial one keeps them.
+/// Builds the Secret. It records the bootstrap server ids, so that a partially created ensemble
+/// keeps them.
 pub fn secret(ensemble: &Ensemble, uuid: &str, password: &str) -> Secret {
     let name = &ensemble.name;
     let data = [
@@ -66,7 +67,7 @@ fn super_digest(password: &str) -> String {
     format!("super:{}", BASE64_STANDARD.encode(digest))
 }
 
-/// Ids as the annotation has them: `1,2,3`.
+/// Formats ids for an annotation: `1,2,3`.
 pub(crate) fn id_list(ids: impl Iterator<Item = ServerId>) -> String {
     ids.map(|id| id.to_string()).collect::<Vec<_>>().join(",")
 }

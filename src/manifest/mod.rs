@@ -1,5 +1,4 @@
-//! Floor 1, pure: from the intent to the objects that make it so. Reads nothing but the intent, and knows no other use of
-//! Kubernetes' types than to write them.
+//! Builds Kubernetes objects from the intent. This layer is pure.
 
 pub(crate) mod additions;
 pub mod addresses;
@@ -26,14 +25,15 @@ use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 
-/// The objects of an ensemble, but for its identity and its seal: those are made once and never applied.
+/// The objects of an ensemble, except for the identity and the seal, which are created once and
+/// never applied.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Objects {
     /// The intent.
     pub intent: ConfigMap,
-    /// How many servers others may take away.
+    /// The disruption budget.
     pub budget: PodDisruptionBudget,
-    /// Who may reach the servers, on request.
+    /// The network policy, if enabled.
     pub network_policy: Option<NetworkPolicy>,
     /// Peer, election and client Services.
     pub services: Vec<Service>,
@@ -43,7 +43,7 @@ pub struct Objects {
     pub stateful_sets: Vec<StatefulSet>,
 }
 
-/// The objects that make the intent so.
+/// Builds the objects for the desired state.
 pub fn build(ensemble: &Ensemble) -> Objects {
     let founders: Vec<ServerId> = ensemble.founding().collect();
     let servers: Vec<ServerId> = ensemble.roles().into_keys().collect();

@@ -36,24 +36,26 @@ use crate::manifest::services;
 /// The volume with the data; the claim's template has the same name.
 pub const DATA: &str = "data";
 
-/// Serves: `srvr` answers with its mode. A server that looks for a quorum is alive and not ready. One process while it serves;
-/// otherwise it asks again for up to 4 s, which outlasts an election, and makes a server that starts ready at once.
+/// The readiness probe, which succeeds if `srvr` reports a mode. A server that is looking for a
+/// quorum is live but not ready. The probe needs one process while the server is serving. Otherwise
+/// it retries for up to 4 s, which outlasts an election and makes a starting server ready without
+/// delay.
 const READY: &str = "while ((SECONDS < 4)); do exec 3<>/dev/tcp/127.0.0.1/2181 && printf srvr >&3 && while read -r line <&3; do [[ $line != Mode:* ]] || exit 0; done; sleep 0.3; done; exit 1";
 
-/// Where the pod may write besides its disk.
+/// The writable volumes other than the data disk, with their mount paths.
 const SCRATCH: [(&str, &str); 2] = [("tmp", "/tmp"), ("logs", "/logs")];
 
-/// What one server's pod is made for.
+/// The per-server parameters of a pod.
 pub struct Role<'a> {
-    /// The server.
+    /// The server id.
     pub id: ServerId,
-    /// The ids that its first member list names.
+    /// The ids in the bootstrap member list.
     pub founders: &'a [ServerId],
-    /// The ConfigMap with its configuration.
+    /// The name of the configuration ConfigMap.
     pub config: &'a str,
 }
 
-/// What a server's labels are: its pod's, which Services select by.
+/// Returns the labels of a server's pod, by which Services select it.
 pub(crate) fn pod_labels(ensemble: &Ensemble, id: ServerId) -> labels::Labels {
     let mut labels = ensemble.pod_labels.clone();
     labels.extend(labels::versioned(ensemble));
@@ -86,7 +88,8 @@ fn own(ensemble: &Ensemble, role: &Role<'_>) -> PodTemplateSpec {
             affinity: scheduling::affinity(ensemble),
             automount_service_account_token: Some(false),
             containers: vec![container(ensemble, role)],
-            // Every Service of the namespace would stand in every process's environment.
+            // Service links would put every Service of the namespace into the environment of every
+            // process.
             enable_service_links: Some(false),
             image_pull_secrets: pull_secrets(ensemble),
             node_selector: some(placement.node_selector.clone()),
@@ -107,8 +110,8 @@ pub(super) fn pull_secrets(ensemble: &Ensemble) -> Option<Vec<LocalObjectReferen
     Some(secrets).filter(|secrets| !secrets.is_empty())
 }
 
-/// The labels and annotations of a pod that works for the ensemble without being a server: all that the owner gave the servers'
-/// pods, and none of the labels by which the plugin and its Services select servers.
+/// Builds the metadata of a helper pod: the user's labels and annotations, without the labels by
+/// which the plugin and its Services select servers.
 pub(super) fn helper_metadata(ensemble: &Ensemble) -> ObjectMeta {
     let mut labels = ensemble.labels.clone();
     labels.extend(ensemble.pod_labels.clone());
@@ -272,7 +275,7 @@ fn volumes(ensemble: &Ensemble, role: &Role<'_>) -> Vec<Volume> {
     let mut volumes = vec![
         config_map("config", role.config.to_owned(), None),
         config_map("founded", ensemble.name.seal(), Some(true)),
-        // DNS may know what is not in it: a server starts without it, too.
+        // Optional, because a server can fall back to DNS.
         config_map(addresses::ADDRESSES, ensemble.name.addresses(), Some(true)),
     ];
     volumes.extend(SCRATCH.map(|(name, _)| empty(name)));

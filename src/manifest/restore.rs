@@ -1,5 +1,5 @@
-//! What puts data on a disk while no server runs: the disk of the first server, as its StatefulSet would make it, and the pods that
-//! fill a disk, read it, or swap its data. Must not know how the data gets there.
+//! The objects for restoring data while no server runs: the first server's claim, as its
+//! StatefulSet would create it, and the helper pods that fill a disk, read it, or swap its data.
 
 use k8s_openapi::api::core::v1::Affinity;
 use k8s_openapi::api::core::v1::Container;
@@ -18,57 +18,60 @@ use crate::manifest::first_pod;
 use crate::manifest::pod::DATA;
 use crate::manifest::pod::helper_metadata;
 
-/// What the pods run.
 const FILL: &str = include_str!("files/fill.sh");
 const READ: &str = include_str!("files/read.sh");
 const SWAP: &str = include_str!("files/swap.sh");
 
-/// Where it listens, on the pod's loopback address.
+/// The loopback port on which the helper pod listens.
 pub const PORT: u16 = 9000;
 
-/// What it says first. Last it says the new UUID: all is on the disk then, and it touches nothing more.
+/// The helper pod's greeting. Its last message is the new UUID, after which the data is complete
+/// and the pod no longer touches the disk.
 pub const READY: &[u8] = b"ready";
 
-/// What it is told before the data: only then is the disk emptied.
+/// Sent to the helper pod before the data. The pod clears the disk only after receiving it.
 pub(crate) const GO: &[u8] = b"go\n";
 
-/// How far the epoch jumps: clients and servers of the old ensemble may have seen some elections more than the backup.
+/// The margin added to the epoch. Clients and servers of the old ensemble may have seen elections
+/// after the backup.
 pub(crate) const JUMP: i64 = 1000;
 
-/// The new epoch, of the last transaction's and of the time in seconds since 1970. No client may have seen a later one, nor one of
-/// an ensemble that was restored before from the same backup: so it is at least as high as the minutes since 1970.
+/// Computes the new epoch from the last zxid and the time in Unix seconds. No client may have seen
+/// a later epoch, even in an earlier restore of the same backup, so the epoch is at least the
+/// number of minutes since 1970.
 fn epoch(zxid: i64, now: i64) -> i64 {
     (zxid >> 32).max(now / 60) + JUMP
 }
 
-/// How long the pod may live, in seconds, if nobody deletes it.
+/// The helper pod's deadline in seconds, in case it is never deleted.
 const LONGEST: i64 = 24 * 60 * 60;
 
-/// What is written to the disk.
+/// The parameters for writing a snapshot to a disk.
 pub struct Filling<'a> {
     /// The new ensemble's UUID.
     pub uuid: &'a str,
     /// The last transaction in the data.
     pub zxid: i64,
-    /// The highest epoch that the servers were seen in, if the ensemble exists: the data is then written beside theirs.
+    /// The highest epoch observed on the servers, if the ensemble exists. The new data is then
+    /// written next to the old.
     pub beside: Option<u32>,
-    /// The time, in seconds since 1970.
+    /// The current time, in Unix seconds.
     pub now: i64,
     /// The snapshot's size in bytes.
     pub size: u64,
-    /// Its SHA-256, in hexadecimal.
+    /// The snapshot's SHA-256, in hexadecimal.
     pub sha256: &'a str,
 }
 
-/// The name of its container.
+/// The name of the helper pod's container.
 pub(crate) const CONTAINER: &str = "restore";
 
-/// The pod's name.
 pub(crate) fn pod_name(name: &EnsembleName) -> String {
     name.restoring_pod()
 }
 
-/// The disk, for the ensemble of this UUID; none of an ensemble without disks.
+/// Builds the first server's claim, annotated as being restored for `uuid`. Returns `None` for
+/// ephemeral storage.
 pub fn claim(ensemble: &Ensemble, uuid: &str) -> Option<PersistentVolumeClaim> {
     let mut disk = empty_claim(ensemble)?;
     let uuid = (labels::RESTORING.to_owned(), uuid.to_owned());
@@ -79,12 +82,12 @@ pub fn claim(ensemble: &Ensemble, uuid: &str) -> Option<PersistentVolumeClaim> {
     Some(disk)
 }
 
-/// The same without a mark.
+/// Builds the first server's claim without the restore annotation.
 pub(crate) fn empty_claim(ensemble: &Ensemble) -> Option<PersistentVolumeClaim> {
     first_pod::disk(manifest::build(ensemble).stateful_sets.first()?)
 }
 
-/// The pod that fills the first disk.
+/// Builds the helper pod that fills the first disk.
 pub fn pod(ensemble: &Ensemble, filling: &Filling<'_>) -> Option<Pod> {
     let seen = i64::from(filling.beside.unwrap_or(0)) << 32;
     let env = [
@@ -101,17 +104,17 @@ pub fn pod(ensemble: &Ensemble, filling: &Filling<'_>) -> Option<Pod> {
     helper(ensemble, ServerId::any(1), FILL, &env)
 }
 
-/// The pod that puts the data of this UUID in the place of the old.
+/// Builds the helper pod that replaces the old data with the data staged for `uuid`.
 pub(crate) fn swapping(ensemble: &Ensemble, uuid: &str) -> Option<Pod> {
     helper(ensemble, ServerId::any(1), SWAP, &[("ENSEMBLE", uuid)])
 }
 
-/// The pod that sends a server's data, if that is of this UUID.
+/// Builds the helper pod that sends a server's data, provided that it belongs to `uuid`.
 pub(crate) fn reading(ensemble: &Ensemble, id: ServerId, uuid: &str) -> Option<Pod> {
     helper(ensemble, id, READ, &[("ENSEMBLE", uuid)])
 }
 
-/// Image, user, node and rights as those of a server.
+/// Builds a helper pod with a server's image, user, node constraints and privileges.
 fn helper(ensemble: &Ensemble, id: ServerId, script: &str, env: &[(&str, &str)]) -> Option<Pod> {
     let set = manifest::build(ensemble).stateful_sets.into_iter().next()?;
     let disk = ensemble.name.claim(id);
@@ -125,7 +128,7 @@ fn helper(ensemble: &Ensemble, id: ServerId, script: &str, env: &[(&str, &str)])
         },
         spec: Some(PodSpec {
             active_deadline_seconds: Some(LONGEST),
-            // Where the disk is made, the server must be able to run.
+            // The volume must be provisioned where the server can run.
             affinity: node_affinity.map(|nodes| Affinity {
                 node_affinity: Some(nodes),
                 ..Affinity::default()

@@ -1,4 +1,4 @@
-//! Where the pods may run: affinity that matches our own labels, spread, tolerations.
+//! The scheduling constraints of the pods: anti-affinity, topology spread and tolerations.
 
 use k8s_openapi::api::core::v1::Affinity;
 use k8s_openapi::api::core::v1::PodAffinityTerm;
@@ -13,7 +13,8 @@ use crate::ensemble::intent::placement;
 use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Placement;
 
-/// Servers keep apart in every topology key, the first one above all.
+/// Builds the anti-affinity between servers for every topology key. The first key has the highest
+/// weight.
 pub fn affinity(ensemble: &Ensemble) -> Option<Affinity> {
     let keys = &ensemble.placement.topology_keys;
     let term = |key: &String| PodAffinityTerm {
@@ -33,7 +34,7 @@ pub fn affinity(ensemble: &Ensemble) -> Option<Affinity> {
             ),
             ..PodAntiAffinity::default()
         },
-        // Three zones cannot be demanded of everyone: only the first key is.
+        // Only the first key is required, because not every cluster has three zones.
         AntiAffinity::Required => PodAntiAffinity {
             required_during_scheduling_ignored_during_execution: Some(
                 keys.iter().take(1).map(term).collect(),
@@ -49,7 +50,7 @@ pub fn affinity(ensemble: &Ensemble) -> Option<Affinity> {
     })
 }
 
-/// An even spread over a domain, of pods of the same ensemble.
+/// Builds the constraint that spreads the ensemble's pods evenly over a topology key.
 pub fn spread(ensemble: &Ensemble) -> Option<Vec<TopologySpreadConstraint>> {
     let key = ensemble.placement.topology_spread.clone()?;
     Some(vec![TopologySpreadConstraint {
@@ -61,7 +62,6 @@ pub fn spread(ensemble: &Ensemble) -> Option<Vec<TopologySpreadConstraint>> {
     }])
 }
 
-/// The taints that are tolerated.
 pub(crate) fn tolerations(placement: &Placement) -> Option<Vec<Toleration>> {
     let toleration = |desired: &placement::Toleration| Toleration {
         key: desired.key.clone(),

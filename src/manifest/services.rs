@@ -1,4 +1,4 @@
-//! The Services: two of each server's own, one for clients.
+//! The Services: a peer and an election Service per server, and one client Service.
 
 use std::collections::BTreeMap;
 
@@ -13,17 +13,18 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::service::ServiceType;
 
-/// ZooKeeper's ports by the names that containers and Services give them.
+/// The name and number of the client port, in both containers and Services.
 pub(crate) const CLIENT: (&str, i32) = ("client", 2181);
-/// Where followers connect to the leader.
+/// The port on which followers connect to the leader.
 pub(crate) const PEER: (&str, i32) = ("peer", 2888);
-/// Where leaders are elected.
+/// The leader election port.
 pub(crate) const ELECTION: (&str, i32) = ("election", 3888);
-/// Prometheus' metrics.
+/// The Prometheus metrics port.
 pub(crate) const METRICS: (&str, i32) = ("metrics", 7000);
 
-/// `zk-peer-N`: carries both ports of the server line, which has room for one host, and the client port for clients that
-/// follow the ensemble's own configuration. `peer` is first: `ZK_PEER_N_SERVICE_PORT` is a Service's first port.
+/// Builds `zk-peer-N`. It has both the peer and election ports, because a server line has only one
+/// host, and the client port for clients that follow the dynamic configuration. `peer` comes first
+/// because `ZK_PEER_N_SERVICE_PORT` is a Service's first port.
 pub fn peer(ensemble: &Ensemble, id: ServerId) -> Service {
     own(
         ensemble,
@@ -33,7 +34,8 @@ pub fn peer(ensemble: &Ensemble, id: ServerId) -> Service {
     )
 }
 
-/// `zk-election-N`: the convention's second Service, from which the container has `ZK_ELECTION_N_SERVICE_PORT`.
+/// Builds `zk-election-N`, the convention's second Service, which defines
+/// `ZK_ELECTION_N_SERVICE_PORT`.
 pub fn election(ensemble: &Ensemble, id: ServerId) -> Service {
     own(
         ensemble,
@@ -43,7 +45,7 @@ pub fn election(ensemble: &Ensemble, id: ServerId) -> Service {
     )
 }
 
-/// `zk-client`: every server that is ready.
+/// Builds `zk-client`, which routes to all ready servers.
 pub fn client(ensemble: &Ensemble) -> Service {
     let exposure = &ensemble.service;
     let mut service = service(
@@ -71,7 +73,8 @@ pub fn client(ensemble: &Ensemble) -> Service {
     service
 }
 
-/// A server's own Service. It names servers that are not ready, too: they must find each other to become it.
+/// Builds a per-server Service. It publishes unready addresses because servers must reach each
+/// other to become ready.
 fn own(ensemble: &Ensemble, id: ServerId, name: String, ports: &[(&str, i32)]) -> Service {
     let mut labels = labels::versioned(ensemble);
     labels.insert(labels::SERVER.to_owned(), id.to_string());
@@ -111,7 +114,7 @@ fn port((name, number): (&str, i32)) -> ServicePort {
     }
 }
 
-/// Kubernetes' word.
+/// Returns the Kubernetes name of a Service type.
 pub fn kind(kind: ServiceType) -> &'static str {
     match kind {
         ServiceType::ClusterIp => "ClusterIP",
@@ -124,7 +127,7 @@ fn some<T>(list: Vec<T>) -> Option<Vec<T>> {
     Some(list).filter(|list| !list.is_empty())
 }
 
-/// Whether a Service with this selector would send traffic to the pod of a server of this ensemble.
+/// Whether a Service with this selector selects a pod with these labels.
 pub fn selects(selector: &BTreeMap<String, String>, pod: &Labels) -> bool {
     !selector.is_empty()
         && selector

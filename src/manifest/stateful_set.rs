@@ -16,8 +16,7 @@ use crate::ensemble::intent::labels;
 use crate::manifest::pod;
 use crate::manifest::pod::Role;
 
-/// Server `id` of the ensemble. `config` names the ConfigMap that it runs, `founders` are the ids that its first member
-/// list names.
+/// Builds the StatefulSet of one server.
 pub fn build(ensemble: &Ensemble, role: &Role<'_>) -> StatefulSet {
     let name = &ensemble.name;
     let id = role.id;
@@ -28,7 +27,7 @@ pub fn build(ensemble: &Ensemble, role: &Role<'_>) -> StatefulSet {
         spec: Some(StatefulSetSpec {
             replicas: Some(1),
             service_name: Some(name.peer_service(id)),
-            // A pod that never becomes ready must not keep its controller from making a better one.
+            // A pod that never becomes ready must not keep the controller from replacing it.
             pod_management_policy: Some("Parallel".to_owned()),
             update_strategy: Some(StatefulSetUpdateStrategy {
                 type_: Some("OnDelete".to_owned()),
@@ -43,8 +42,9 @@ pub fn build(ensemble: &Ensemble, role: &Role<'_>) -> StatefulSet {
     }
 }
 
-/// The server's disk. Its labels never change with the image: a claim's template cannot be edited. It says what Kubernetes
-/// would add, as the templates are one field: made by `kubectl apply`, they would differ from ours, a conflict.
+/// Builds the claim template. Claim templates are immutable, so the version label is omitted.
+/// Kubernetes' defaults are spelt out because the templates are one atomic field, which would
+/// otherwise conflict with a copy written by `kubectl apply`.
 fn claim(ensemble: &Ensemble, id: ServerId) -> Option<PersistentVolumeClaim> {
     let Storage::Claim { size, class } = &ensemble.storage else {
         return None;

@@ -1,4 +1,4 @@
-//! A right, why it is needed, and what a verb is without it. Knows no verb.
+//! A permission that a verb needs, its purpose, and the effect of a denial.
 
 pub(crate) const SETS: &str = "statefulsets.apps";
 pub(crate) const BUDGETS: &str = "poddisruptionbudgets.policy";
@@ -11,30 +11,30 @@ pub(crate) const ANNOUNCES: &str = "announces the change, so that only one runs 
 pub(crate) const RELIES: &str =
     "writes to the disks that it relies on, so that changes decided earlier fail";
 
-/// One right, and why a verb needs it.
+/// A permission and the reason why a verb needs it.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Need {
-    /// As kubectl names it with its group: `pods`, `pods/portforward`, `statefulsets.apps`.
+    /// The resource in kubectl syntax: `pods`, `pods/portforward`, `statefulsets.apps`.
     pub resource: &'static str,
     /// RBAC's verb, such as `list`.
     pub right: &'static str,
-    /// What becomes of the verb without it.
+    /// The verb's behaviour if the permission is denied.
     pub without: Without,
-    /// What it is for, in a clause.
+    /// The purpose, as a clause.
     pub why: &'static str,
 }
 
-/// What becomes of a verb that lacks a right.
+/// The behaviour of a verb that lacks a permission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Without {
-    /// It fails, and names the right.
+    /// The verb fails and names the permission.
     Fails,
-    /// It shows or says less, and names the right where something is missing for want of it.
+    /// The verb reports less, and names the permission where output is missing.
     Less,
 }
 
 impl Need {
-    /// `list poddisruptionbudgets.policy`, as findings and errors name it.
+    /// Formats the permission as in findings and errors: `list poddisruptionbudgets.policy`.
     pub fn rule(&self) -> String {
         format!("{} {}", self.right, self.resource)
     }
@@ -48,7 +48,7 @@ impl Need {
     }
 }
 
-/// A right without which the verb fails.
+/// Declares a permission without which the verb fails.
 pub(crate) const fn fails(resource: &'static str, right: &'static str, why: &'static str) -> Need {
     Need {
         resource,
@@ -58,7 +58,7 @@ pub(crate) const fn fails(resource: &'static str, right: &'static str, why: &'st
     }
 }
 
-/// A right without which it shows or says less.
+/// Declares a permission without which the verb reports less.
 pub(crate) const fn less(resource: &'static str, right: &'static str, why: &'static str) -> Need {
     Need {
         resource,
@@ -68,21 +68,21 @@ pub(crate) const fn less(resource: &'static str, right: &'static str, why: &'sta
     }
 }
 
-/// To find ensembles made by hand.
+/// The permission for discovering manually created ensembles.
 pub(crate) const BY_HAND: Need = less(
     "services",
     "list",
     "ensembles made by hand, which are found by their Services",
 );
 
-/// To keep connections to a stopping server from hanging.
+/// The permission for keeping connections to a stopping server from hanging.
 pub(crate) const ENDPOINTS: Need = less(
     "pods",
     "patch",
     "removes a terminating pod from its Services, so that no connection to it hangs",
 );
 
-/// To judge an ensemble.
+/// The permissions for assessing an ensemble's health.
 pub(crate) const JUDGES: &[Need] = &[
     fails("pods", "list", "the servers"),
     less(FORWARD, "get", ASKS),

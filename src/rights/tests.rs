@@ -1,4 +1,4 @@
-//! What a grant looks like, and that the table holds together.
+//! Tests for the generated RBAC objects and the consistency of the permission table.
 
 use super::*;
 
@@ -48,9 +48,10 @@ fn each_right_is_there_once_and_known() {
     }
 }
 
-/// A user who may list Secrets can read all of them: no verb needs it. Nor is any right granted that would allow taking over
-/// a pod. `restore` and `clone` make a pod, which gives no more power than the StatefulSets of `create`. The one exception
-/// is optional: the verbs that stop servers patch a terminating pod's labels, and RBAC cannot restrict a patch to labels.
+/// No verb needs to list Secrets, which would expose all of them, or any permission that allows
+/// taking over a pod. `restore` and `clone` create a pod, which gives no more power than the
+/// StatefulSets of `create`. The one exception is optional: the verbs that stop servers patch a
+/// terminating pod's labels, and RBAC cannot restrict a patch to labels.
 #[test]
 fn what_is_never_needed() {
     for (verb, need) in all_needs() {
@@ -80,7 +81,8 @@ fn several_verbs_are_one_role_in_any_order() {
     assert_eq!(verbs(&["exce".to_owned()], ALL), Err("exce"));
 }
 
-/// Whoever may forward a port is a client of the server: of this ensemble's alone. What is listed or made has no name yet.
+/// Port-forwarding gives client access to a server, so it is restricted to this ensemble. List and
+/// create requests cannot be restricted by name.
 #[test]
 fn of_one_ensemble() {
     let exec = Grant {
@@ -106,7 +108,7 @@ fn of_one_ensemble() {
     assert!(of("pods", "list").is_empty() && of("persistentvolumeclaims", "list").is_empty());
 }
 
-/// A binding that took another's name would take away what he was given.
+/// A binding that reused another's name would revoke the other subject's grant.
 #[test]
 fn every_holder_has_a_binding_of_his_own() {
     let holders = [

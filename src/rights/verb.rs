@@ -1,25 +1,25 @@
-//! What a verb is, defined in one place: help, completion, `rbac` and the documentation read it. Knows no verb.
+//! The metadata of a verb, from which help, completion, `rbac` and the documentation are generated.
 
 use crate::rights::need::Need;
 
-/// A verb of the plugin.
+/// The metadata of a plugin verb.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Verb {
-    /// As it is typed.
+    /// The name on the command line.
     pub name: &'static str,
-    /// Under which head the help names it.
+    /// The help heading under which the verb is listed.
     pub group: Group,
-    /// Where under that head, from 0; those of the same place stand as the command line has them.
+    /// The position under that heading, from 0. Ties keep the order of the command-line definition.
     pub place: u8,
-    /// For its `--help`: what for, and what to type behind `kubectl zk`.
+    /// The examples for `--help`: a description, and the arguments after `kubectl zk`.
     pub examples: &'static [(&'static str, &'static str)],
-    /// What it asks of the API server, in the order in which it does.
+    /// The permissions that the verb needs, in order of use.
     pub needs: &'static [Need],
-    /// What `-o` takes, as completion offers it.
+    /// The values that completion offers for `-o`.
     pub formats: &'static [&'static str],
 }
 
-/// The heads of the help.
+/// The headings under which the help lists verbs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
     /// Create, change and delete ensembles.
@@ -34,7 +34,7 @@ pub enum Group {
 pub(crate) const STEPS: &[&str] = &["json", "yaml", "name", "jsonpath=", "custom-columns="];
 
 impl Verb {
-    /// Whether it changes objects.
+    /// Whether the verb patches or deletes objects.
     pub fn changes(&self) -> bool {
         self.needs
             .iter()

@@ -1,4 +1,4 @@
-//! How announced changes are displayed, typed, written and read.
+//! Tests for the description, resume command and serialisation of announcements.
 
 use super::*;
 

@@ -1,8 +1,9 @@
-//! Connection strings for the tests of what is made of them.
+//! Connection string fixtures for tests.
 
 use super::*;
 
-/// A string of `host:port` and a chroot. The servers are numbered as they come.
+/// Builds a connection string from `host:port` pairs and a chroot. Servers are numbered in order
+/// from 1.
 pub(crate) fn string(hosts: &[&str], chroot: &str) -> ConnectString {
     let route = |(host, id): (&&str, u8)| {
         let (host, port) = host.rsplit_once(':').unwrap();

@@ -1,4 +1,4 @@
-//! What an intent may say, and better did not.
+//! Warnings about valid but risky settings in an intent.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
@@ -9,13 +9,12 @@ use crate::ensemble::intent::service::ServiceType;
 use crate::ensemble::intent::setting;
 
 impl Ensemble {
-    /// Warnings about what is allowed but unwise.
     pub(crate) fn advice(&self) -> Vec<String> {
         let size = self.replicas.advice().into_iter();
         size.chain(self.unwise()).collect()
     }
 
-    /// The same of all but the number of servers.
+    /// Returns all warnings except the one about the number of voters.
     pub fn unwise(&self) -> Vec<String> {
         let mut advice = Vec::new();
         if self.is_ephemeral() {
@@ -47,7 +46,7 @@ impl Ensemble {
         advice
     }
 
-    /// Warnings about values that are passed on as they are, but were probably meant otherwise.
+    /// Returns warnings about values that are passed through unchanged but are probably mistakes.
     fn likely_typos(&self) -> Vec<String> {
         let mut advice = Vec::new();
         for (key, value) in &self.config {

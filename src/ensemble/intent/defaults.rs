@@ -1,5 +1,5 @@
-//! The two defaults that are not the same everywhere: the image changes with the plugin's version, and the user depends on the
-//! cluster. An existing ensemble keeps those that it was created with. Must not know how a cluster is asked.
+//! The two defaults that vary: the image depends on the plugin version, and the user on the
+//! cluster. An existing ensemble keeps the defaults that it was created with.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::DEFAULT_IMAGE;
@@ -12,7 +12,7 @@ const FORMER_IMAGE: &str = "zookeeper:3.9.5";
 /// The same image with its registry.
 const FORMER_IMAGE_IN_FULL: &str = "docker.io/library/zookeeper:3.9.5";
 
-/// Which of the two settings the command line leaves to the plugin.
+/// The variable defaults that the command line does not override.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Omitted {
     /// `--image` was not given.
@@ -36,8 +36,9 @@ impl Omitted {
     }
 }
 
-/// The image for a new ensemble that takes its settings from a backup: the same release, by a name that every runtime pulls.
-/// A short name that the user chose stays, because their nodes may resolve it to a mirror.
+/// Returns the image for an ensemble created from a backup's settings: the same release, under a
+/// name that every runtime can pull. A short name chosen by the user is kept, because their nodes
+/// may resolve it to a mirror.
 pub(crate) fn image_from_backup(image: &str) -> &str {
     match image {
         FORMER_IMAGE => FORMER_IMAGE_IN_FULL,
@@ -45,8 +46,8 @@ pub(crate) fn image_from_backup(image: &str) -> &str {
     }
 }
 
-/// The user of a new ensemble for which none was given, in a namespace that assigns user ids or in one that does not. Without
-/// an assigned user, the official image would run as root, which its pods forbid.
+/// Returns the default user of a new ensemble. `is_assigned` is true if the namespace assigns user
+/// ids. Without any user, the official image would run as root, which the pods forbid.
 pub(crate) fn user(ensemble: &Ensemble, is_assigned: bool) -> Option<i64> {
     match ensemble.placement.run_as_user {
         Some(DEFAULT_USER) if is_assigned => None,

@@ -1,13 +1,13 @@
-//! The heap as flags of the JVM say it (JDK: the `java` command, "Extra Options"). Given twice, the last one
-//! counts; `zkEnv.sh` puts `--heap` first. Knows nothing of memory.
+//! Parses and validates heap sizes in JVM flags (JDK: the `java` command, "Extra Options"). The
+//! last occurrence of a flag wins, and `zkEnv.sh` puts `--heap` first.
 
-/// The flags of the most that the heap may be, and of what it begins with.
 const MOST: [&str; 2] = ["-Xmx", "-XX:MaxHeapSize="];
 const FIRST: [&str; 2] = ["-Xms", "-XX:InitialHeapSize="];
 
 const MEBIBYTE: i128 = 1 << 20;
 
-/// What the JVM takes the most of the heap from where no flag gives it; `--heap` always does.
+/// Flags that derive the maximum heap from the available memory. They apply only without an
+/// explicit maximum, which `--heap` always sets.
 const OF_MEMORY: [&str; 4] = [
     "-XX:MaxRAMPercentage=",
     "-XX:MaxRAMFraction=",
@@ -15,23 +15,24 @@ const OF_MEMORY: [&str; 4] = [
     "-XX:MinRAMFraction=",
 ];
 
-/// The JVM takes no smaller heap, in MiB.
+/// The smallest heap that the JVM accepts, in MiB.
 const LEAST: i128 = 2;
 
-/// A flag with which no server starts, or none for long.
+/// A heap flag with which a server would fail to start or run out of memory.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("--jvm-flags {flag}: {why}")]
 pub struct Unfit {
-    /// As it was given.
+    /// The flag as given.
     pub flag: String,
-    /// What is wrong with it.
+    /// The reason for rejecting the flag.
     pub why: String,
 }
 
-/// Checks the heap that these flags make, with `heap` MiB where they do not say, of which `limit` fit.
+/// Validates the heap flags. `heap` is the size that applies without a flag, and `limit` the
+/// largest that fits, both in MiB.
 ///
 /// # Errors
-/// The first flag that does not.
+/// Returns the first invalid flag.
 pub fn check(flags: &str, heap: i128, limit: i128) -> Result<(), Unfit> {
     let mut most = heap;
     for (names, is_most) in [(MOST, true), (FIRST, false)] {
@@ -60,7 +61,7 @@ pub fn check(flags: &str, heap: i128, limit: i128) -> Result<(), Unfit> {
     Ok(())
 }
 
-/// The most that these flags let the heap be, in MiB, if they say.
+/// Returns the maximum heap size in MiB, if the flags set one.
 pub fn given(flags: &str) -> Option<i128> {
     last(flags, MOST)?.1
 }
@@ -73,13 +74,14 @@ pub(crate) fn without_maximum(flags: &str) -> String {
     others.collect::<Vec<&str>>().join(" ")
 }
 
-/// The flags that change nothing.
+/// Returns the flags that have no effect because `--heap` sets the maximum.
 pub(crate) fn without_effect(flags: &str) -> impl Iterator<Item = &str> {
     let has_none = |flag: &str| OF_MEMORY.iter().any(|known| flag.starts_with(known));
     flags.split_whitespace().filter(move |it| has_none(it))
 }
 
-/// The last of these flags, and its size in MiB; none where that is no size.
+/// Returns the last flag that starts with one of `names`, with its size in MiB if that can be
+/// parsed.
 fn last<'a>(flags: &'a str, names: [&str; 2]) -> Option<(&'a str, Option<i128>)> {
     let size = |flag: &'a str| {
         let text = names.iter().find_map(|name| flag.strip_prefix(name))?;
@@ -88,7 +90,7 @@ fn last<'a>(flags: &'a str, names: [&str; 2]) -> Option<(&'a str, Option<i128>)>
     flags.split_whitespace().rev().find_map(size)
 }
 
-/// `512m`, `4G`, `536870912`, rounded up.
+/// Converts `512m`, `4G` or `536870912` to MiB, rounding up.
 fn mebibytes(text: &str) -> Option<i128> {
     let last = text.chars().next_back()?.to_ascii_lowercase();
     let (digits, unit) = match "kmgt".find(last) {
@@ -130,7 +132,7 @@ mod tests {
         }
     }
 
-    /// Of 1000 MiB, 900 can be heap; without a flag, 600 are.
+    /// With 1000 MiB of memory, the heap is 600 MiB by default and 900 MiB at most.
     #[test]
     fn a_heap_that_does_not_fit() {
         for flags in [

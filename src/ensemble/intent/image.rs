@@ -1,7 +1,7 @@
-//! An image's name, as container runtimes take it (`distribution/reference`): `[HOST[:PORT]/]PATH[:TAG][@DIGEST]`. Knows
-//! nothing of registries.
+//! Parses container image references (`distribution/reference`):
+//! `[HOST[:PORT]/]PATH[:TAG][@DIGEST]`.
 
-/// Images of ZooKeeper that are configured in another way than the official one.
+/// ZooKeeper images that are configured differently from the official one.
 const OTHERS: &[&str] = &[
     "bitnami/zookeeper",
     "bitnamilegacy/zookeeper",
@@ -9,13 +9,12 @@ const OTHERS: &[&str] = &[
     "confluentinc/cp-zookeeper",
 ];
 
-/// How many hexadecimal digits a SHA-256 has.
+/// The length of a SHA-256 digest in hexadecimal digits.
 const SHA256: usize = 64;
 
-/// The longest tag.
 const TAG: usize = 128;
 
-/// Whether a text may name an image: nothing else could be pulled.
+/// Whether `image` is a syntactically valid reference.
 pub(crate) fn is_valid(image: &str) -> bool {
     let (named, tag, digest) = parts(image);
     let (host, path) = match named.split_once('/') {
@@ -29,7 +28,7 @@ pub(crate) fn is_valid(image: &str) -> bool {
         && digest.is_none_or(is_digest)
 }
 
-/// Whether it is known to be an image that is not configured as the official one.
+/// Whether the image is known to be configured differently from the official one.
 pub(crate) fn is_other(image: &str) -> bool {
     let (named, ..) = parts(image);
     OTHERS.iter().any(|other| {
@@ -38,12 +37,12 @@ pub(crate) fn is_other(image: &str) -> bool {
     })
 }
 
-/// Whether it names no release, and so can be another one tomorrow.
+/// Whether the image has no digest, and either no tag or `latest`.
 pub(crate) fn is_loose(image: &str) -> bool {
     matches!(parts(image), (_, None | Some("latest"), None))
 }
 
-/// Whether it is the official image, by its short name or by its full one.
+/// Whether `image` is the short or fully qualified name of the official image.
 pub(crate) fn is_official(image: &str) -> bool {
     let (named, ..) = parts(image);
     let path = named.strip_prefix("docker.io/").unwrap_or(named);
@@ -55,12 +54,12 @@ pub(crate) fn tag(image: &str) -> Option<&str> {
     parts(image).1
 }
 
-/// The image of this release from the same place.
+/// Returns the same repository with `release` as its tag.
 pub(crate) fn of_release(image: &str, release: &str) -> String {
     format!("{}:{release}", parts(image).0)
 }
 
-/// The name with its host, the tag, and the digest.
+/// Splits a reference into repository (including the host), tag and digest.
 fn parts(image: &str) -> (&str, Option<&str>, Option<&str>) {
     let (named, digest) = match image.split_once('@') {
         Some((named, digest)) => (named, Some(digest)),
@@ -72,7 +71,7 @@ fn parts(image: &str) -> (&str, Option<&str>, Option<&str>) {
     }
 }
 
-/// What comes before the first slash is a host if it could not be part of a path.
+/// The first component is a host if it cannot be a path component.
 fn is_host(text: &str) -> bool {
     text == "localhost"
         || text.contains(['.', ':'])

@@ -1,5 +1,5 @@
-//! The labels of every object, and the selectors: the convention's `name: zookeeper-pod` and `server: N`, and
-//! Kubernetes' recommended ones. The only place where they are spelt.
+//! The label and annotation keys and the selectors of all objects: the convention's
+//! `name: zookeeper-pod` and `server: N`, and the Kubernetes recommended labels.
 
 use std::collections::BTreeMap;
 
@@ -39,39 +39,40 @@ pub const NAME: &str = "name";
 /// The value of [`NAME`].
 pub const POD: &str = "zookeeper-pod";
 
-/// The annotation of a disk whose ensemble has had a quorum: the ensemble's UUID.
+/// Disk annotation: the ensemble's UUID, set once the ensemble has had a quorum.
 pub(crate) const FOUNDED: &str = "kubectl-zk/founded";
 
-/// The annotation of a disk and of the identity: the ids that voted when it was written, `1,2,3`.
+/// Disk and identity annotation: the voter ids at the time of writing, such as `1,2,3`.
 pub(crate) const VOTERS: &str = "kubectl-zk/voters";
 
-/// The annotation of a disk that remembers its ensemble's intent, for when that is deleted.
+/// Disk annotation: a copy of the intent, in case its ConfigMap is deleted.
 pub(crate) const INTENT: &str = "kubectl-zk/intent";
 
-/// The annotation of a disk that is being filled with a backup, until it is: the UUID that the ensemble will have.
+/// Disk annotation: the UUID of the new ensemble, set while a backup is being written to the disk.
 pub(crate) const RESTORING: &str = "kubectl-zk/restoring";
 
-/// The annotation of a disk that was filled with a backup, until `create` has finished: the SHA-256 of the snapshot.
+/// Disk annotation: the SHA-256 of the restored snapshot, set until `create` completes.
 pub(crate) const RESTORED: &str = "kubectl-zk/restored";
 
-/// The annotation of the intent: the ids of servers that go for good, `4,5`, from before they are stopped until nothing is
-/// left of them.
+/// Intent annotation: the ids of servers being removed, such as `4,5`. It is set from before they
+/// are stopped until their removal is complete.
 pub(crate) const LEAVING: &str = "kubectl-zk/leaving";
 
-/// The annotation of an intent that `update` has written, until all servers run it: `true`.
+/// Intent annotation: `true` from when `update` writes the intent until all servers run with it.
 pub(crate) const UPDATING: &str = "kubectl-zk/updating";
 
-/// The annotation of the intent that announces a change, as JSON ([`Change`](crate::ensemble::change::Change)); on other
-/// objects, the id of the last change that relied on them: a request that was decided before finds another version.
+/// Intent annotation: the `Announcement` as JSON. On other objects it holds the id of the last
+/// change that fenced them, so that a request planned earlier fails on the resource version.
 pub const CHANGE: &str = "kubectl-zk/change";
 
-/// The annotation of a StatefulSet that was touched so that its controller tries again: when, in seconds since 1970.
+/// StatefulSet annotation: a timestamp in Unix seconds, written to make the controller retry.
 pub(crate) const RETRIED: &str = "kubectl-zk/retried";
 
-/// The annotation of an object that is not applied: the owner's labels and annotations on it, as JSON. It tells which to take off.
+/// Annotation of objects that are not managed by server-side apply: the user's labels and
+/// annotations as JSON, recorded so that they can be removed later.
 pub const ADDED: &str = "kubectl-zk/added";
 
-/// What every object of the ensemble carries.
+/// Returns the labels of every object of the ensemble.
 pub fn common(name: &EnsembleName) -> Labels {
     labels(&[
         (APPLICATION, ZOOKEEPER),
@@ -80,7 +81,8 @@ pub fn common(name: &EnsembleName) -> Labels {
     ])
 }
 
-/// What objects carry that may change with the image. Out of selectors and claims, which cannot change.
+/// Returns the common labels and the version label. The version changes with the image, so these
+/// labels must not be used in selectors or claim templates, which are immutable.
 pub(crate) fn versioned(ensemble: &Ensemble) -> Labels {
     let mut labels = common(&ensemble.name);
     if let Some(tag) = image::tag(&ensemble.image).filter(|tag| is_label_value(tag)) {
@@ -101,7 +103,8 @@ pub(crate) fn server_selector(name: &EnsembleName, id: ServerId) -> Labels {
     labels
 }
 
-/// The selector of a Service for these pods. The Services of an ensemble without a shutdown delay stay as its release made them.
+/// Returns the Service selector for these pods. An ensemble without a shutdown delay keeps the
+/// selectors of the release that created it.
 pub(crate) fn service_selector(ensemble: &Ensemble, mut pods: Labels) -> Labels {
     if ensemble.shutdown_delay_seconds.is_some() {
         pods.insert(APPLICATION.to_owned(), ZOOKEEPER.to_owned());
@@ -109,7 +112,7 @@ pub(crate) fn service_selector(ensemble: &Ensemble, mut pods: Labels) -> Labels 
     pods
 }
 
-/// A selector as the API wants it.
+/// Converts labels to a `LabelSelector`.
 pub fn matching(labels: Labels) -> LabelSelector {
     LabelSelector {
         match_labels: Some(labels),
@@ -117,7 +120,7 @@ pub fn matching(labels: Labels) -> LabelSelector {
     }
 }
 
-/// The metadata of an object that is applied: these labels, and what the owner adds.
+/// Builds the metadata of an applied object from `own` and the user's labels and annotations.
 pub(crate) fn with_owners(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta {
     ObjectMeta {
         annotations: Some(ensemble.annotations.clone()).filter(|it| !it.is_empty()),
@@ -128,12 +131,13 @@ pub(crate) fn with_owners(ensemble: &Ensemble, name: String, own: Labels) -> Obj
     }
 }
 
-/// The same of an object of which the API server does not record who wrote what: with [`ADDED`].
+/// Builds the metadata of an object without field ownership, tracking the user's labels and
+/// annotations in [`ADDED`].
 pub(crate) fn with_record(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta {
     with_added(ensemble, metadata(name, own))
 }
 
-/// These metadata with what the owner adds now, instead of what was added before.
+/// Replaces the previously recorded user labels and annotations with the current ones.
 pub(crate) fn with_added(ensemble: &Ensemble, mut metadata: ObjectMeta) -> ObjectMeta {
     let record = metadata
         .annotations
@@ -164,7 +168,7 @@ pub(crate) fn added(metadata: &ObjectMeta) -> Option<&String> {
     metadata.annotations.as_ref()?.get(ADDED)
 }
 
-/// The metadata of an object.
+/// Builds object metadata from a name and labels.
 pub fn metadata(name: String, labels: Labels) -> ObjectMeta {
     ObjectMeta {
         name: Some(name),
@@ -173,7 +177,7 @@ pub fn metadata(name: String, labels: Labels) -> ObjectMeta {
     }
 }
 
-/// Whether a text may be the key of a label or an annotation: `[DOMAIN/]NAME`.
+/// Whether `text` is a valid label or annotation key: `[DOMAIN/]NAME`.
 pub(crate) fn is_label_key(text: &str) -> bool {
     match text.split_once('/') {
         Some((domain, name)) => is_object_name(domain) && is_label_value(name),
@@ -181,7 +185,7 @@ pub(crate) fn is_label_key(text: &str) -> bool {
     }
 }
 
-/// Whether a text may name an object (RFC 1123 subdomain).
+/// Whether `text` is a valid object name (RFC 1123 subdomain).
 pub(crate) fn is_object_name(text: &str) -> bool {
     let valid = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     let part = |part: &str| {
@@ -193,12 +197,12 @@ pub(crate) fn is_object_name(text: &str) -> bool {
     text.len() <= 253 && text.split('.').all(part)
 }
 
-/// Whether a text may name a namespace (RFC 1123 label).
+/// Whether `text` is a valid namespace name (RFC 1123 label).
 pub(crate) fn is_namespace(text: &str) -> bool {
     text.len() <= 63 && !text.contains('.') && is_object_name(text)
 }
 
-/// Whether a text may be a label's value.
+/// Whether `text` is a valid, non-empty label value.
 pub(crate) fn is_label_value(text: &str) -> bool {
     let ends = |c: Option<char>| c.is_some_and(|c| c.is_ascii_alphanumeric());
     let valid = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
@@ -208,7 +212,7 @@ pub(crate) fn is_label_value(text: &str) -> bool {
         && ends(text.chars().last())
 }
 
-/// A selector as kubectl's `-l` takes it: `name=zookeeper-pod,server=1`.
+/// Formats a selector for `kubectl -l`: `name=zookeeper-pod,server=1`.
 pub fn query(selector: &Labels) -> String {
     let terms = selector.iter();
     let terms: Vec<String> = terms.map(|(key, value)| format!("{key}={value}")).collect();

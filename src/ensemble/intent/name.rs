@@ -1,4 +1,4 @@
-//! The name of an ensemble, and every name that is derived from it (design: "The world it makes").
+//! Ensemble names, and the object names derived from them.
 
 use std::fmt;
 use std::str::FromStr;
@@ -8,8 +8,8 @@ use serde::Serialize;
 
 use crate::ensemble::ServerId;
 
-/// The longest name: a StatefulSet of more than 52 characters never gets its pod, and `-server-255` takes 11 of them;
-/// 42 leaves one more to spare.
+/// The maximum name length. A StatefulSet with a name of more than 52 characters never gets its
+/// pod, and the suffix `-server-NN` takes 10.
 const LONGEST: usize = 42;
 
 /// A valid ensemble name: `[a-z]([-a-z0-9]*[a-z0-9])?`, at most 42 characters.
@@ -17,15 +17,15 @@ const LONGEST: usize = 42;
 #[serde(try_from = "String", into = "String")]
 pub struct EnsembleName(String);
 
-/// Why a text cannot name an ensemble.
+/// An error from parsing an ensemble name.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidName {
-    /// It is longer than 42 characters.
+    /// The name is longer than 42 characters.
     #[error(
         "{0:?} has {1} characters, but an ensemble's name may have at most {LONGEST} (Kubernetes limits the names derived from it)"
     )]
     TooLong(String, usize),
-    /// It has characters or a form that Kubernetes' names must not have.
+    /// The name is not a valid Kubernetes name that starts with a letter.
     #[error(
         "{0:?} is not a valid ensemble name: use lower-case letters, digits and '-', starting with a letter and not ending in '-'"
     )]
@@ -33,7 +33,8 @@ pub enum InvalidName {
 }
 
 impl EnsembleName {
-    /// The name of what another tool made, which is any that an object has. The plugin makes none of such a name.
+    /// Wraps the name of a third-party ensemble without validation, since it may be any object
+    /// name. The plugin never creates an ensemble under such a name.
     pub(crate) fn of_another(name: &str) -> Self {
         Self(name.to_owned())
     }
@@ -48,7 +49,7 @@ impl EnsembleName {
         format!("{self}-peer-{id}")
     }
 
-    /// The convention's second Service of a server.
+    /// A server's election Service, which the convention requires.
     pub(crate) fn election_service(&self, id: ServerId) -> String {
         format!("{self}-election-{id}")
     }
@@ -68,18 +69,19 @@ impl EnsembleName {
         format!("{self}-server-{id}-0")
     }
 
-    /// The pod that fills the first server's disk with a backup.
+    /// The helper pod that writes a backup to the first server's disk.
     pub(crate) fn restoring_pod(&self) -> String {
         format!("{self}-restore")
     }
 
-    /// The command that has its schedule make a backup `now`, in seconds since 1970.
+    /// Returns the command that triggers a scheduled backup immediately. `now`, in Unix seconds, is
+    /// used in the job's name.
     pub(crate) fn backup_now(&self, now: i64) -> String {
         let job = self.backup_job();
         format!("kubectl create job {job}-{now:x} --from=cronjob/{job}")
     }
 
-    /// The CronJob that makes backups, its account, and the ConfigMap in which they note the last one.
+    /// The backup CronJob, its service account, and the ConfigMap that records the last backup.
     pub(crate) fn backup_job(&self) -> String {
         format!("{self}-backup")
     }
@@ -94,7 +96,7 @@ impl EnsembleName {
         self.0.clone()
     }
 
-    /// The ConfigMap that seals the ensemble (design: "The seal").
+    /// The seal: the ConfigMap that records that bootstrap has completed.
     pub fn seal(&self) -> String {
         format!("{self}-founded")
     }
@@ -109,7 +111,7 @@ impl EnsembleName {
         format!("{self}-addresses")
     }
 
-    /// What the ConfigMaps with the servers' configuration begin with.
+    /// The name prefix of the ConfigMaps with the servers' configuration.
     pub(crate) fn config_prefix(&self) -> String {
         format!("{self}-config-")
     }

@@ -1,4 +1,4 @@
-//! Where an ensemble's pods may run, and as which user: a part of the intent.
+//! The scheduling constraints and user of an ensemble's pods.
 
 use std::collections::BTreeMap;
 
@@ -8,17 +8,17 @@ use serde::Serialize;
 /// The user of the official image.
 pub(crate) const DEFAULT_USER: i64 = 1000;
 
-/// Where pods may run, and as which user.
+/// The scheduling constraints and user of the pods.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Placement {
-    /// Whether servers keep apart from each other.
+    /// The anti-affinity between servers.
     #[serde(default)]
     pub anti_affinity: AntiAffinity,
-    /// The domains in which they keep apart.
+    /// The topology keys of the anti-affinity.
     #[serde(default = "default_topology_keys")]
     pub topology_keys: Vec<String>,
-    /// A domain over which they spread evenly.
+    /// The topology key over which servers are spread evenly.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub topology_spread: Option<String>,
     /// Labels that a node must have.
@@ -35,16 +35,16 @@ pub struct Placement {
     pub run_as_user: Option<i64>,
 }
 
-/// Whether servers keep apart.
+/// The strictness of the anti-affinity between servers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum AntiAffinity {
-    /// If it can be.
+    /// Servers are scheduled apart if possible.
     #[default]
     Preferred,
-    /// Or they do not run.
+    /// A server stays pending unless it can be scheduled apart.
     Required,
-    /// No matter.
+    /// No anti-affinity.
     None,
 }
 
@@ -52,13 +52,13 @@ pub enum AntiAffinity {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Toleration {
-    /// The taint's key; none: every taint.
+    /// The taint key. `None` matches every taint.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub key: Option<String>,
-    /// Its value; none: any.
+    /// The taint value. `None` matches every value.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub value: Option<String>,
-    /// Its effect; none: every effect.
+    /// The taint effect. `None` matches every effect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub effect: Option<String>,
 }

@@ -1,5 +1,4 @@
-//! Additions to the servers' pods (`--pod-template`): which fields may be set, and which must stay as they are. Knows fields by
-//! their names; the objects that have them are `manifest`'s.
+//! Validates and merges the user's additions to the server pods (`--pod-template`).
 
 pub mod references;
 
@@ -7,10 +6,11 @@ use serde::Deserialize;
 use serde::Serialize;
 use serde_json::Value;
 
-/// How a template calls the server's container, whose real name has the server's id.
+/// The name by which a template refers to the server container. The real name includes the server
+/// id.
 pub const SERVER: &str = "zookeeper";
 
-/// What may be set of a pod, with all that is below it.
+/// The pod fields that may be set, including their subfields.
 const OF_POD: [&str; 15] = [
     "metadata.annotations",
     "metadata.labels",
@@ -29,7 +29,7 @@ const OF_POD: [&str; 15] = [
     "spec.volumes",
 ];
 
-/// What may be set of the server's own container.
+/// The fields of the server container that may be set.
 const OF_SERVER: [&str; 6] = [
     "env",
     "name",
@@ -39,7 +39,7 @@ const OF_SERVER: [&str; 6] = [
     "volumeMounts",
 ];
 
-/// What has a flag of its own.
+/// Fields that are set by a dedicated flag.
 const FLAGS: [(&str, &str); 8] = [
     ("spec.imagePullSecrets", "--image-pull-secret"),
     ("spec.nodeSelector", "--node-selector"),
@@ -51,7 +51,7 @@ const FLAGS: [(&str, &str); 8] = [
     ("resources", "--cpu, --cpu-limit or --memory"),
 ];
 
-/// What variables begin with that the server, its start script or Java reads.
+/// Prefixes of the environment variables that the server, its start script or Java reads.
 const VARIABLES: [&str; 12] = [
     "ZK_",
     "ZOO",
@@ -67,10 +67,10 @@ const VARIABLES: [&str; 12] = [
     "HOSTNAME",
 ];
 
-/// What annotations begin with that commands write: the plugin's, and `kubectl rollout restart`.
+/// Prefixes of the annotations that the plugin and `kubectl rollout restart` write.
 const ANNOTATIONS: [&str; 2] = ["kubectl-zk/", "kubectl.kubernetes.io/"];
 
-/// The volumes of the server, and where they are mounted.
+/// The server's volumes and their mount paths.
 const VOLUMES: [(&str, &str); 6] = [
     ("data", "/data"),
     ("config", "/zk"),
@@ -80,27 +80,27 @@ const VOLUMES: [(&str, &str); 6] = [
     ("logs", "/logs"),
 ];
 
-/// Additions to a pod, as a part of a Kubernetes `PodTemplateSpec`, with nothing in it that the plugin relies on.
+/// A partial `PodTemplateSpec` that sets no field on which the plugin relies.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct PodTemplate(Value);
 
-/// Why a pod cannot have it.
+/// An error from validating a pod template.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidTemplate {
-    /// It is no template at all.
+    /// The document has neither `metadata` nor `spec`.
     #[error("a pod template has the fields metadata and spec, as in a Deployment")]
     Form,
-    /// A container, volume or the like without the name by which it is known.
+    /// A list element, such as a container or volume, lacks its merge key.
     #[error("every element of {0} needs a {1}")]
     Unnamed(String, &'static str),
-    /// It must stay as it is.
+    /// The field cannot be set.
     #[error("{0} cannot be set in a pod template{1}")]
     Fixed(String, String),
-    /// Kubernetes would read it as another one.
+    /// A mount path is not absolute and normalised, so Kubernetes would resolve it to another path.
     #[error("{0:?} is no full path: it must begin with / and have no empty, . or .. part")]
     Path(String),
-    /// The server has one of this name, or at this path.
+    /// The name or path is reserved for the server.
     #[error("{0} {1:?} is the server's own")]
     Own(&'static str, String),
 }
@@ -121,10 +121,10 @@ impl PodTemplate {
         Self(all.into())
     }
 
-    /// Takes what may be set.
+    /// Validates a template.
     ///
     /// # Errors
-    /// The first field that must stay as it is.
+    /// Returns the first problem, such as a field that cannot be set.
     pub fn new(template: Value) -> Result<Self, InvalidTemplate> {
         match problems(&template).into_iter().next() {
             Some(problem) => Err(problem),
@@ -132,13 +132,13 @@ impl PodTemplate {
         }
     }
 
-    /// The labels that it gives the pods.
+    /// Returns the keys of the labels that the template adds.
     pub(super) fn labels(&self) -> impl Iterator<Item = &String> {
         let labels = self.0["metadata"]["labels"].as_object();
         labels.into_iter().flat_map(serde_json::Map::keys)
     }
 
-    /// A pod's template with these additions; `container` is the name of the server's.
+    /// Merges these additions into `template`. `container` is the name of the server container.
     pub fn over(&self, mut template: Value, container: &str) -> Value {
         let mut more = self.0.clone();
         let containers = more.pointer_mut("/spec/containers");
@@ -148,7 +148,8 @@ impl PodTemplate {
                 own["name"] = container.into();
             }
         }
-        // Its older name outlives it in an object that was set by the newer one alone.
+        // Set the deprecated alias too. Otherwise it would remain in the object after
+        // `serviceAccountName` is removed.
         if let Some(account) = more.pointer("/spec/serviceAccountName").cloned() {
             more["spec"]["serviceAccount"] = account;
         }
@@ -258,7 +259,8 @@ impl Problems {
     }
 }
 
-/// As Kubernetes joins them (strategic merge): elements of lists by what names them, other lists as a whole.
+/// Merges like a Kubernetes strategic merge patch: lists with a merge key are merged by element,
+/// and other lists are replaced.
 fn merge(have: &mut Value, more: &Value, field: &str) {
     let key = match field {
         "containers" | "env" | "initContainers" | "volumes" => "name",

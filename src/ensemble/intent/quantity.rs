@@ -6,7 +6,7 @@ use std::str::FromStr;
 use serde::Deserialize;
 use serde::Serialize;
 
-/// A quantity that is more than nothing, in the words it was given in.
+/// A positive quantity that keeps its original notation.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Quantity {
@@ -14,7 +14,7 @@ pub struct Quantity {
     thousandths: i128,
 }
 
-/// Why a text is not a quantity.
+/// An error from parsing a quantity.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0:?} is not a quantity: a number above 0 with a suffix such as m, M, G, Mi or Gi")]
 pub struct InvalidQuantity(String);
@@ -35,7 +35,6 @@ impl Quantity {
         self.units() >> 20
     }
 
-    /// A quantity of so many mebibytes.
     pub(crate) fn of_mebibytes(number: i128) -> Self {
         Self {
             text: match number % 1024 {
@@ -47,7 +46,7 @@ impl Quantity {
     }
 }
 
-/// In thousandths.
+/// Returns the multiplier of a suffix, in thousandths.
 fn multiplier(suffix: &str) -> Option<i128> {
     let kilo = |power: u32| Some(1000_i128.pow(power + 1));
     let kibi = |power: u32| Some(1000_i128 << (10 * power));

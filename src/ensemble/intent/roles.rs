@@ -1,4 +1,4 @@
-//! Which servers an ensemble has, and what each is in it: servers 1 to N vote, the K after them observe.
+//! Assigns roles to server ids: servers 1 to N are voters, and the next K are observers.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -10,13 +10,13 @@ use crate::ensemble::ServerId;
 use crate::ensemble::Size;
 use crate::ensemble::membership::Role;
 
-/// The most observers: each is fed by the leader.
+/// The number of observers is limited because the leader replicates to each of them.
 pub(crate) const MOST_OBSERVERS: u8 = 16;
 
 /// Every server's role by its id.
 pub type Roles = BTreeMap<ServerId, Role>;
 
-/// The roles in an ensemble of so many voters and observers.
+/// Returns the roles for the given numbers of voters and observers.
 pub fn roles(voters: Size, observers: u8) -> Roles {
     let last = voters.get().saturating_add(observers.min(MOST_OBSERVERS));
     let role = |number| {
@@ -32,8 +32,9 @@ pub fn roles(voters: Size, observers: u8) -> Roles {
 }
 
 impl Ensemble {
-    /// The same, of the size that these voters had: they may say otherwise where a `scale` was cut off. There may be gaps below
-    /// the highest id. From a single server it still grows, as after `restore`.
+    /// Resizes the intent to match `voters`, which may differ after an interrupted `scale`. The ids
+    /// may have gaps below the highest. An ensemble that is still growing from a single bootstrap
+    /// server, as after `restore`, keeps its size.
     #[must_use]
     pub(crate) fn of_voters(self, voters: &BTreeSet<ServerId>) -> Self {
         let alone = voters.iter().copied().eq(Size::ONE.ids());
@@ -51,7 +52,8 @@ impl Ensemble {
 }
 
 impl Observed {
-    /// Whether the intent and the committed list name others: a `scale` is under way, or was cut off.
+    /// Whether a `scale` is in progress or was interrupted: the intent and the leader's member list
+    /// differ, or servers are being removed.
     pub(crate) fn is_scaling(&self) -> bool {
         let list = self.leader().and_then(|(_, leader)| leader.config.as_ref());
         let differs = match (self.ensemble(), list) {
@@ -71,17 +73,18 @@ impl Membership {
 }
 
 impl Ensemble {
-    /// Every desired server.
+    /// Returns the role of every desired server.
     pub fn roles(&self) -> Roles {
         roles(self.replicas, self.observers)
     }
 
-    /// Those that the first member list names.
+    /// Returns the ids in the bootstrap member list.
     pub(crate) fn founding(&self) -> impl Iterator<Item = ServerId> {
         self.founders.unwrap_or(self.replicas).ids()
     }
 
-    /// The same ensemble with this many voters and observers. It keeps the number of founders.
+    /// Returns a copy with the given numbers of voters and observers. The bootstrap member list
+    /// stays the same.
     #[must_use]
     pub fn scaled(&self, voters: Size, observers: u8) -> Self {
         let founders = self.founders.unwrap_or(self.replicas);
@@ -93,7 +96,7 @@ impl Ensemble {
         }
     }
 
-    /// The same ensemble, founded by its first server alone: the others join it.
+    /// Makes the first server bootstrap the ensemble alone. The others join later.
     #[must_use]
     pub(crate) fn founded_by_one(self) -> Self {
         Self {

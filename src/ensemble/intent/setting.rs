@@ -1,4 +1,4 @@
-//! The keys of `zoo.cfg`: which a user may set, which are fixed for the sake of the data, which look misspelt.
+//! Validates `zoo.cfg` settings, and rejects keys that are fixed for data safety or look misspelt.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use crate::ensemble::intent::setting_names::USED;
 use crate::ensemble::intent::setting_names::WANTS;
 use strsim::osa_distance;
 
-/// Why a setting is refused. The text says what to do instead.
+/// An error from validating a setting. The message suggests an alternative.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidSetting {
     /// Not of the form KEY=VALUE.
@@ -25,48 +25,48 @@ pub enum InvalidSetting {
     Fixed {
         /// The key that was given.
         key: String,
-        /// Why, and what to use instead.
+        /// The reason, and the alternative.
         instead: &'static str,
     },
-    /// The same key twice.
+    /// The key is set twice, to different values.
     #[error("{0} is set twice, to different values")]
     Twice(String),
-    /// A password, in clear, for all to read.
+    /// A password would be stored in plain text.
     #[error(
         "{0} would be readable in a ConfigMap, and there is no way yet to pass a password to the servers"
     )]
     Secret(String),
-    /// Words that the plugin itself asks are left out.
+    /// The whitelist omits four-letter words that the plugin needs.
     #[error("4lw.commands.whitelist must include {}: without them it is unknown which servers are in sync, and nothing can be changed safely", .0.join(", "))]
     Words(Vec<&'static str>),
-    /// Not what the key takes.
+    /// The value is invalid for the key.
     #[error("{key} must be {wanted}, not {value:?}")]
     Value {
         /// The key.
         key: String,
-        /// What was given.
+        /// The given value.
         value: String,
-        /// What it takes.
+        /// A description of the valid values.
         wanted: String,
     },
-    /// It makes no sense without another.
+    /// The setting requires another one that is not set.
     #[error("{0} needs {1}, which is not set")]
     Alone(&'static str, &'static str),
-    /// Each is valid, and no server starts with both.
+    /// Two valid settings conflict, so no server would start.
     #[error("{0}: no server would start")]
     Together(String),
-    /// In zoo.cfg it has no effect.
+    /// The key works only as a system property, not in `zoo.cfg`.
     #[error("ZooKeeper reads {0} only as a system property: use --jvm-flags=-D{0}=VALUE")]
     Property(String),
-    /// Nearly a key that ZooKeeper knows.
+    /// The key is a likely misspelling of a known key.
     #[error("ZooKeeper has no setting {0}, did you mean {1}?")]
     Misspelt(String, &'static str),
 }
 
-/// The user's settings, validated.
+/// Parses and validates `KEY=VALUE` lines.
 ///
 /// # Errors
-/// A line that is no setting, a fixed or a misspelt key, one key with two values.
+/// Fails on a malformed line, a fixed or misspelt key, an invalid value, or a key with two values.
 pub fn parse<'a>(
     lines: impl IntoIterator<Item = &'a str>,
 ) -> Result<BTreeMap<String, String>, InvalidSetting> {
@@ -84,7 +84,7 @@ pub fn parse<'a>(
     Ok(settings)
 }
 
-/// The defaults with the user's settings over them.
+/// Returns the defaults, overridden by the user's settings.
 pub(crate) fn effective(user: &BTreeMap<String, String>) -> BTreeMap<String, String> {
     let defaults = DEFAULTS
         .iter()
@@ -92,7 +92,8 @@ pub(crate) fn effective(user: &BTreeMap<String, String>) -> BTreeMap<String, Str
     defaults.chain(user.clone()).collect()
 }
 
-/// Whether ZooKeeper is known to have the key. It takes any other as a system property, silently.
+/// Whether ZooKeeper is known to support the key. ZooKeeper silently turns any other key into a
+/// system property.
 pub fn is_known(key: &str) -> bool {
     known().any(|known| known == key) || OPEN.iter().any(|begins| key.starts_with(begins))
 }
@@ -117,9 +118,6 @@ fn parse_line(line: &str) -> Result<(&str, &str), InvalidSetting> {
 }
 
 /// Checks that a new setting has only characters that reach the server unchanged.
-///
-/// # Errors
-/// The first character that does not.
 pub(crate) fn check_characters(key: &str, value: &str) -> Result<(), String> {
     if let Some(c) = key.chars().find(|c| !c.is_ascii() || *c == '=') {
         return Err(format!(
@@ -136,10 +134,10 @@ pub(crate) fn check_characters(key: &str, value: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// Flags for the server's JVM, validated: what no setting may change, no system property may either.
+/// Applies the rules for settings to the `-Dzookeeper.*` system properties in the JVM flags.
 ///
 /// # Errors
-/// A system property of ZooKeeper's that is fixed, or has a value that the setting could not have.
+/// Fails if a property is fixed or has an invalid value.
 pub(crate) fn check_jvm_flags(flags: &str) -> Result<(), InvalidSetting> {
     for flag in flags.split_whitespace() {
         let property = flag.strip_prefix("-Dzookeeper.").unwrap_or_default();
@@ -156,10 +154,8 @@ pub(crate) fn check_jvm_flags(flags: &str) -> Result<(), InvalidSetting> {
     Ok(())
 }
 
-/// That settings which want others have them, there or as system properties.
-///
-/// # Errors
-/// The first that is missing, or two that exclude each other.
+/// Checks dependencies and conflicts between settings. A system property also satisfies a
+/// dependency.
 pub(crate) fn check_together(
     user: &BTreeMap<String, String>,
     jvm_flags: &str,
@@ -179,7 +175,7 @@ pub(crate) fn check_together(
     wrong.map_or(Ok(()), |why| Err(InvalidSetting::Together(why)))
 }
 
-/// `QuorumPeerConfig`: unless they are set, a session lasts 2 to 20 ticks.
+/// Session timeouts default to between 2 and 20 ticks (`QuorumPeerConfig`).
 fn wrong_timeouts(all: &BTreeMap<String, String>) -> Option<String> {
     let number = |key: &str| all.get(key)?.parse::<i64>().ok().filter(|it| *it != -1);
     let tick = number("tickTime")?;
@@ -204,13 +200,14 @@ fn shared_port(all: &BTreeMap<String, String>) -> Option<String> {
     })
 }
 
-/// The fixed key of this name, and what to use instead.
+/// Looks up a fixed key and its alternative, ignoring case.
 fn fixed(key: &str) -> Option<&'static (&'static str, &'static str)> {
     let mut all = FIXED.iter();
     all.find(|(fixed, _)| fixed.eq_ignore_ascii_case(key))
 }
 
-/// What is asked before each step: which list, which leader, which servers are in sync.
+/// The four-letter words sent before each step to find the member list, the leader and the servers
+/// in sync.
 const ASKED: [&str; 3] = ["srvr", "mntr", "conf"];
 
 fn check_words(key: &str, value: &str) -> Result<(), InvalidSetting> {
@@ -225,7 +222,7 @@ fn check_words(key: &str, value: &str) -> Result<(), InvalidSetting> {
     }
 }
 
-/// A value with which no server starts, or that it would leave out.
+/// Rejects a value that would prevent startup or that the server would ignore.
 fn check_value(key: &str, value: &str) -> Result<(), InvalidSetting> {
     let number: Option<i64> = value.parse().ok();
     let wrong = |wanted: String| InvalidSetting::Value {
@@ -286,7 +283,7 @@ fn check(key: &str) -> Result<(), InvalidSetting> {
     }
 }
 
-/// The known key that an unknown one is a slip away from.
+/// Returns the known key of which an unknown key is a likely misspelling.
 fn nearly(key: &str) -> Option<&'static str> {
     if is_known(key) {
         return None;

@@ -1,6 +1,6 @@
-//! The keys of `zoo.cfg` by name, as tables. What is done with them is `setting`'s to say.
+//! Tables of `zoo.cfg` keys, which `setting` uses for validation.
 
-/// Keys that are fixed (design: "Fixed settings"), each with what to use instead.
+/// Keys that users cannot set, each with the reason or an alternative.
 pub(crate) const FIXED: &[(&str, &str)] = &[
     (
         "clientPort",
@@ -72,8 +72,8 @@ pub(crate) const DEFAULTS: &[(&str, &str)] = &[
     ("admin.serverPort", "8080"),
     ("autopurge.purgeInterval", "1"),
     ("autopurge.snapRetainCount", "3"),
-    // A server that looks for a leader waits twice as long each time, up to a minute, and once more after it has learnt a
-    // new member list (`FastLeaderElection.lookForLeader`).
+    // During an election, a server doubles its wait each round, up to a minute, and waits once more
+    // after it learns a new member list (`FastLeaderElection.lookForLeader`).
     ("fastleader.maxNotificationInterval", "800"),
     ("initLimit", "10"),
     ("maxClientCnxns", "60"),
@@ -86,8 +86,8 @@ pub(crate) const DEFAULTS: &[(&str, &str)] = &[
     ("tickTime", "2000"),
 ];
 
-/// What ZooKeeper reads as a system property alone, of another name than its settings': in zoo.cfg it has no effect.
-/// `jute.maxbuffer` is one, too.
+/// System properties without the `zookeeper.` prefix, which have no effect in `zoo.cfg`.
+/// `jute.maxbuffer` is another.
 pub(crate) const PROPERTIES: &[&str] = &[
     "follower.nodelay",
     "leader.nodelay",
@@ -97,10 +97,10 @@ pub(crate) const PROPERTIES: &[&str] = &[
     "znode.container.maxPerMinute",
 ];
 
-/// What begins the keys of which others, such as the provider that one chooses, know the rest.
+/// Prefixes of keys whose remainder is defined elsewhere, such as by the chosen provider.
 pub(crate) const OPEN: &[&str] = &["authProvider.", "metricsProvider."];
 
-/// Settings that are numbers, and what they may be at least: another value keeps a server from starting (`QuorumPeerConfig`).
+/// Numeric settings and their minimums. Other values prevent startup (`QuorumPeerConfig`).
 pub(crate) const NUMBERS: &[(&str, i64)] = &[
     ("autopurge.purgeInterval", 0),
     ("autopurge.snapRetainCount", 0),
@@ -119,7 +119,6 @@ pub(crate) const NUMBERS: &[(&str, i64)] = &[
     ("tickTime", 1),
 ];
 
-/// Settings that are ports.
 pub(crate) const PORTS: &[&str] = &[
     "admin.serverPort",
     "metricsProvider.httpPort",
@@ -127,10 +126,10 @@ pub(crate) const PORTS: &[&str] = &[
     "secureClientPort",
 ];
 
-/// Ports that a server has in use already: of clients, followers and elections.
+/// The client, peer and election ports.
 pub(crate) const USED: [i64; 3] = [2181, 2888, 3888];
 
-/// Settings that are `true` or `false`, and that keep a server from starting if they are neither (`QuorumPeerConfig`).
+/// Settings for which any value but `true` or `false` prevents startup (`QuorumPeerConfig`).
 pub(crate) const SWITCHES: &[&str] = &[
     "localSessionsEnabled",
     "localSessionsUpgradingEnabled",
@@ -140,7 +139,8 @@ pub(crate) const SWITCHES: &[&str] = &[
     "syncEnabled",
 ];
 
-/// Settings that keep servers from starting, or from each other, without these (administrator's guide: "Encryption").
+/// Settings and their prerequisites, without which servers cannot start or connect to each other
+/// (administrator's guide: "Encryption").
 pub(crate) const WANTS: &[(&str, &[&str])] = &[
     (
         "secureClientPort",
@@ -155,8 +155,8 @@ pub(crate) const WANTS: &[(&str, &[&str])] = &[
     ),
 ];
 
-/// Other keys that ZooKeeper knows, separated by white space: `hack/settings` makes the list from its source and its
-/// administrator's guide, of releases 3.8.6 and 3.9.5.
+/// The other keys that ZooKeeper supports, separated by white space. `hack/settings` generates the
+/// list from the source and administrator's guide of releases 3.8.6 and 3.9.5.
 pub(crate) const KNOWN: &str = "
     DigestAuthenticationProvider.digestAlg DigestAuthenticationProvider.enabled
     IPAuthenticationProvider.usexforwardedfor SASLAuthenticationProvider.superPassword

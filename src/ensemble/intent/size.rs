@@ -1,4 +1,4 @@
-//! How many servers vote, and what follows from it.
+//! The number of voters, and the resulting quorum size and fault tolerance.
 
 use std::fmt;
 use std::str::FromStr;
@@ -8,17 +8,18 @@ use serde::Serialize;
 
 use crate::ensemble::ServerId;
 
-/// A number of voters, from 1 to 9: more only slow every write down (ZooKeeper's administrator's guide).
+/// A number of voters from 1 to 9. More would only slow down writes (ZooKeeper's administrator's
+/// guide).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "u8", into = "u8")]
 pub struct Size(u8);
 
-/// Why a text or number is not a size.
+/// An error from parsing a number of voters.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("an ensemble has 1 to 9 voting servers, not {0:?}")]
 pub struct InvalidSize(String);
 
-/// How many of `voters` must agree.
+/// Returns the size of a majority of `voters`.
 pub fn quorum(voters: usize) -> usize {
     voters / 2 + 1
 }
@@ -27,7 +28,7 @@ impl Size {
     /// One server.
     pub const ONE: Self = Self(1);
 
-    /// The largest.
+    /// The maximum size.
     pub const MOST: Self = Self(9);
 
     /// The size as a plain number.
@@ -35,12 +36,12 @@ impl Size {
         self.0
     }
 
-    /// How many servers must agree.
+    /// Returns the size of a majority.
     pub fn quorum(self) -> usize {
         quorum(self.0.into())
     }
 
-    /// How many servers may be lost while the others serve on.
+    /// Returns the number of voters that may fail without loss of quorum.
     pub(crate) fn tolerance(self) -> usize {
         usize::from(self.0) - self.quorum()
     }
@@ -50,7 +51,7 @@ impl Size {
         (1..=self.0).filter_map(|number| ServerId::try_from(number).ok())
     }
 
-    /// Why this size is a poor choice, if it is.
+    /// Returns a warning if the number of voters is even.
     pub(crate) fn advice(self) -> Option<String> {
         self.0.is_multiple_of(2).then(|| {
             format!(

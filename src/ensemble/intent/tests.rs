@@ -1,4 +1,4 @@
-//! What goes together and what does not.
+//! Tests for the serialisation and validation of intents.
 
 use super::*;
 

@@ -1,5 +1,5 @@
-//! How votes are counted where some servers have more than others: by groups and weights (`QuorumHierarchical`). Elsewhere each
-//! voter has one vote, and a majority decides.
+//! Quorums with groups and weights (`QuorumHierarchical`). Without groups, each voter has one vote
+//! and a majority decides.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -7,17 +7,18 @@ use std::fmt;
 
 use crate::ensemble::ServerId;
 
-/// The groups, and the servers' weights; none where all votes are equal.
+/// The groups and weights of a hierarchical quorum. Empty for a simple majority quorum.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Votes {
     /// `group.1=1:2:3`
     groups: BTreeMap<u64, BTreeSet<ServerId>>,
-    /// `weight.1=10`; a server without a line has 1.
+    /// `weight.1=10`. The default weight is 1.
     weights: BTreeMap<ServerId, u64>,
 }
 
 impl Votes {
-    /// Reads a line `group.NUMBER=VALUE` or `weight.NUMBER=VALUE`; nothing of any other.
+    /// Adds a `group.NUMBER=VALUE` or `weight.NUMBER=VALUE` line. Returns `None` if it is
+    /// malformed.
     pub(crate) fn read(&mut self, kind: &str, number: &str, value: &str) -> Option<()> {
         if kind == "group" {
             let ids: Result<_, _> = value.split(':').map(|id| id.trim().parse()).collect();
@@ -34,13 +35,14 @@ impl Votes {
         self.groups.is_empty()
     }
 
-    /// How many of these servers may fail, whichever they are, while the others can decide; none if even all of them cannot. More
-    /// than half of the groups must agree, each with more than half of its weight; groups without any weight do not count.
+    /// Returns how many of `servers` may fail in the worst case without loss of quorum, or `None`
+    /// if they are not a quorum. A quorum needs more than half of the weight in more than half of
+    /// the groups. Groups of weight zero do not count.
     pub fn survive(&self, servers: &BTreeSet<ServerId>) -> Option<usize> {
         let weight = |id: &ServerId| self.weights.get(id).copied().unwrap_or(1);
         let total = |group: &BTreeSet<ServerId>| group.iter().map(weight).sum::<u64>();
         let groups = self.groups.values().filter(|group| 0 < total(group));
-        // How many must fail until the group no longer agrees: the heaviest first.
+        // The failures that cost the group its majority, heaviest server first.
         let needed = |group: &BTreeSet<ServerId>| {
             let mut weights: Vec<u64> = group.intersection(servers).map(weight).collect();
             weights.sort_unstable();
@@ -63,7 +65,7 @@ impl Votes {
     }
 }
 
-/// The lines as servers write them.
+/// Uses ZooKeeper's own format.
 impl fmt::Display for Votes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (number, group) in &self.groups {
@@ -91,7 +93,7 @@ mod tests {
         votes.survive(&servers.iter().map(|id| ServerId::any(*id)).collect())
     }
 
-    /// As Altinity's manifests have it: nobody serves without server 1, which serves alone.
+    /// As in Altinity's manifests: server 1 is a quorum by itself, and there is none without it.
     #[test]
     fn one_server_has_more_votes_than_the_others_together() {
         let lines = ["group.1=1:2:3", "weight.1=10", "weight.2=1", "weight.3=1"];
@@ -100,7 +102,8 @@ mod tests {
         assert_eq!(survive(&lines, &[2, 3]), None);
     }
 
-    /// Of three groups of three, one may be lost as a whole, and a server of each of the others.
+    /// Three groups of three tolerate the loss of one whole group and one server in each of the
+    /// others.
     #[test]
     fn most_groups_decide() {
         let lines = ["group.1=1:2:3", "group.2=4:5:6", "group.3=7:8:9"];

@@ -1,4 +1,4 @@
-//! What a server says when it is asked, or why it said nothing. Knows nothing of how it is asked, nor of other servers.
+//! The result of probing one server.
 
 use crate::ensemble::Membership;
 use crate::ensemble::Mode;
@@ -7,28 +7,28 @@ use crate::ensemble::ServerId;
 use crate::ensemble::Version;
 use crate::ensemble::Zxid;
 
-/// What a server says.
+/// The result of probing a server.
 #[derive(Clone, Debug)]
 pub enum Probe {
-    /// There was no pod to ask, or it does not run.
+    /// The pod does not exist or is not running.
     NotAsked,
-    /// The user may not ask it: the missing right.
+    /// The user lacks this permission to probe the server.
     Forbidden(Right),
-    /// Nothing listens where it serves its clients.
+    /// Nothing listens on the client port.
     Refused,
-    /// It could not be asked, or did not answer, with the reason: that says nothing of it.
+    /// The probe failed or got no response, for the given reason. The server's state is unknown.
     Unreachable(String),
-    /// It closes what comes from its own pod, which has as many connections as it may have, with the reason: that says nothing
-    /// of it.
+    /// The server closes connections from its own pod, which has reached the connection limit.
+    /// Holds the reason. The server's state is unknown.
     UsedUp(String),
-    /// It runs and does not serve: it looks for a quorum, or starts.
+    /// The server is running, but still starting or looking for a quorum.
     NotServing,
-    /// It serves.
+    /// The server is serving.
     Answered(Box<Answer>),
 }
 
 impl Probe {
-    /// Whether the server could not be asked: this says nothing about it.
+    /// Whether the probe failed in a way that leaves the server's state unknown.
     pub(crate) fn is_silence(&self) -> bool {
         matches!(
             self,
@@ -36,7 +36,7 @@ impl Probe {
         )
     }
 
-    /// Why it did not answer, if it was asked.
+    /// Returns the reason why a probed server did not respond.
     pub fn silence(&self) -> Option<&str> {
         match self {
             Self::Refused => Some("connection refused"),
@@ -46,65 +46,65 @@ impl Probe {
     }
 }
 
-/// A serving server's answers to `srvr`, `conf` and, of a leader or where all is asked for, `mntr`.
+/// A serving server's responses to `srvr` and `conf`, and to `mntr` for a leader or a full probe.
 #[derive(Clone, Debug)]
 pub struct Answer {
-    /// Its own id, if it tells. A standalone server says 0, whatever it is.
+    /// The id that the server reports. A standalone server always reports 0.
     pub id: Option<ServerId>,
-    /// Its role.
+    /// The server's mode.
     pub mode: Mode,
-    /// Its version.
+    /// The ZooKeeper version.
     pub version: Option<Version>,
-    /// The last transaction it has.
+    /// The last zxid.
     pub zxid: Zxid,
-    /// Average latency since it began to serve, in milliseconds.
+    /// The average latency since the server started serving, in milliseconds.
     pub latency: f64,
     /// Open client connections.
     pub connections: u64,
-    /// Requests that wait.
+    /// The number of outstanding requests.
     pub outstanding: u64,
-    /// Znodes.
+    /// The number of znodes.
     pub znodes: u64,
-    /// The configuration it uses; none if `conf` is not available.
+    /// The member list in use, or `None` if `conf` is unavailable.
     pub config: Option<Membership>,
-    /// Whether it ended a session for lack of SASL; only tried where `conf` is refused.
+    /// Whether the server closed a session for lack of SASL. Tested only if `conf` is refused.
     pub needs_sasl: bool,
-    /// What only `mntr` says.
+    /// The metrics from `mntr`.
     pub monitor: Option<Monitor>,
 }
 
-/// From `mntr`.
+/// Server metrics, mostly from `mntr`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Monitor {
-    /// Voters of the configuration.
+    /// The number of voters in the member list.
     pub quorum_size: Option<u64>,
-    /// A leader's followers in sync, those without a vote too.
+    /// A leader's followers in sync, including non-voting ones.
     pub synced_followers: Option<u64>,
-    /// A leader's followers in sync that have no vote.
+    /// A leader's non-voting followers in sync.
     pub synced_non_voting_followers: Option<u64>,
     /// A leader's observers in sync.
     pub synced_observers: Option<u64>,
     /// A leader's learners that are being brought into sync.
     pub pending_syncs: Option<u64>,
-    /// Watches.
+    /// The number of watches.
     pub watches: Option<u64>,
-    /// Bytes of all znodes, nearly.
+    /// The approximate size of all znodes, in bytes.
     pub data_size: Option<u64>,
-    /// Milliseconds since it began to serve.
+    /// Milliseconds since the server started serving.
     pub uptime: Option<u64>,
-    /// Bytes of its data directory (`dirs`).
+    /// The size of the data directory in bytes (`dirs`).
     pub disk: Option<u64>,
-    /// How many connections one address may have (`conf`).
+    /// The connection limit per client address (`conf`).
     pub most_connections: Option<u64>,
-    /// Open files, connections among them.
+    /// The number of open file descriptors, including connections.
     pub open_files: Option<u64>,
-    /// How many it may have.
+    /// The file descriptor limit.
     pub most_files: Option<u64>,
-    /// Milliseconds that one in a hundred of the latest writes took at least.
+    /// The 99th percentile latency of recent writes, in milliseconds.
     pub slow_write: Option<u64>,
-    /// Milliseconds that half of the latest syncs of its transaction log took at least.
+    /// The median duration of recent transaction log syncs, in milliseconds.
     pub slow_sync: Option<u64>,
-    /// Znodes that end with their sessions.
+    /// The number of ephemeral znodes.
     pub ephemerals: Option<u64>,
     /// Transactions whose digest differed from the leader's: must stay 0.
     pub digest_mismatches: Option<u64>,

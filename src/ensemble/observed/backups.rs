@@ -1,38 +1,40 @@
-//! What is known of an ensemble's scheduled backups.
+//! The observed state of an ensemble's scheduled backups.
 
 use serde::Deserialize;
 use serde::Serialize;
 
-/// The last backup that a schedule made, as its job noted it.
+/// The last scheduled backup, as recorded by its job.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LastBackup {
-    /// When it began, in seconds since 1970.
+    /// The start time, in Unix seconds.
     pub taken: i64,
-    /// The bytes of its file.
+    /// The file size in bytes.
     pub size: u64,
-    /// That file: a path in the job's pod, or in a bucket.
+    /// The file's location in the job's pod or in a bucket.
     pub place: String,
 }
 
-/// A schedule of backups, and what came of it. Times are in seconds since 1970.
+/// The status of a backup schedule. Times are in Unix seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Backups {
-    /// Whether none are made for now.
+    /// Whether the schedule is suspended.
     pub suspended: bool,
-    /// Whether one is being made.
+    /// Whether a backup is running.
     pub active: bool,
-    /// When the last one was due.
+    /// The time at which the last backup was due.
     pub due: Option<i64>,
-    /// When the last one was finished.
+    /// The time at which the last backup completed.
     pub made: Option<i64>,
-    /// By when the next one is due at the latest: Kubernetes notes nothing if it cannot create a job.
+    /// The latest time at which the next backup is due. Kubernetes records nothing if it cannot
+    /// create a job.
     pub next: Option<i64>,
 }
 
 /// A day, in seconds.
 pub(crate) const DAY: i64 = 24 * 60 * 60;
 
-/// How long it can be from one time of a crontab's line to the next, in seconds; none if it is rarer than monthly.
+/// Returns an upper bound on the seconds between two runs of a cron schedule, or `None` if it runs
+/// less often than monthly.
 pub(crate) fn longest_pause(schedule: &str) -> Option<i64> {
     let days = match schedule.split_whitespace().collect::<Vec<_>>()[..] {
         ["@hourly" | "@daily" | "@midnight"] | [_, _, "*", "*", "*"] => 1,

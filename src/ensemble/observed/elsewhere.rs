@@ -1,5 +1,4 @@
-//! Servers that are not where an ensemble's servers are expected: members outside the namespace, and standalone servers among
-//! several pods. Derived only from what was observed.
+//! Detects members outside the namespace, and standalone servers in an ensemble with several pods.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -20,14 +19,15 @@ pub(crate) fn run_standalone(ids: &[ServerId]) -> String {
     format!("{} {run} standalone, {what}", servers(ids.iter().copied()))
 }
 
-/// The namespace in a name of the cluster's DNS: `demo` of `zk-0.zk-hl.demo.svc.cluster.local`.
+/// Extracts the namespace from a cluster DNS name: `demo` from `zk-0.zk-hl.demo.svc.cluster.local`.
 pub(crate) fn namespace_of(host: &str) -> Option<&str> {
     let labels: Vec<&str> = host.split('.').collect();
     let at = labels.iter().rposition(|it| *it == "svc")?;
     labels[..at].last().copied().filter(|_| 2 <= at)
 }
 
-/// Whether a host of the member list is outside the namespace; none if its form does not say, as of an IP address.
+/// Whether a host in the member list is outside the namespace. Returns `None` if the host is
+/// ambiguous, such as an IP address.
 fn is_outside(host: &str, namespace: &str) -> Option<bool> {
     if host == ITSELF || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok() {
         return None;
@@ -38,15 +38,16 @@ fn is_outside(host: &str, namespace: &str) -> Option<bool> {
     match host.split('.').collect::<Vec<_>>()[..] {
         [_] => Some(false),
         [_, last] | [_, _, last] if last == namespace => Some(false),
-        // A pod and its Service, or a Service and its namespace.
+        // Either `pod.service` or `service.namespace`.
         [_, _] => None,
         _ => Some(true),
     }
 }
 
 impl Observed {
-    /// The members of another tool's ensemble that run outside this namespace, with their hosts. They cannot be asked, which does
-    /// not mean that they are down. Where the host does not say, the leader's count of its followers does.
+    /// Returns the members of a third-party ensemble that run outside this namespace, with their
+    /// hosts. They cannot be probed, but may be up. For an ambiguous host, the leader's follower
+    /// count decides.
     pub(crate) fn elsewhere(&self) -> BTreeMap<ServerId, &str> {
         let Some(list) = self.committed().filter(|_| self.maker.is_some()) else {
             return BTreeMap::new();
@@ -67,18 +68,19 @@ impl Observed {
         outside.collect()
     }
 
-    /// Whether a server follows, and no server that answered leads.
+    /// Whether a server is following although no responding server is the leader.
     pub(crate) fn follows_unseen_leader(&self) -> bool {
         let follows = |mode| matches!(mode, Mode::Follower | Mode::Observer);
         self.leaders().is_empty() && self.serving().any(|(_, answer)| follows(answer.mode))
     }
 
-    /// The voters outside this namespace, and how many of them are in sync; none if no server here knows that.
+    /// Returns the voters outside this namespace and, if the local servers reveal it, how many of
+    /// them are in sync.
     pub(crate) fn voters_elsewhere(&self) -> (Vec<ServerId>, Option<usize>) {
         let all = self.committed().map(voters).unwrap_or_default();
         let elsewhere = self.elsewhere().into_keys();
         let elsewhere: Vec<ServerId> = elsewhere.filter(|id| all.contains(id)).collect();
-        // The only voter that did not answer must be the leader.
+        // The only voter that did not respond must be the leader.
         let leads = elsewhere.len() == 1
             && all.len() == self.voters_in_sync().len() + 1
             && self.follows_unseen_leader();

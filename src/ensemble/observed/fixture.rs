@@ -1,4 +1,4 @@
-//! Small worlds for the tests of what is decided from them.
+//! Fixtures of observed state for tests.
 
 use super::*;
 use crate::ensemble::Membership;
@@ -100,7 +100,7 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
     }
 }
 
-/// As somebody made it by hand: without an intent, and without StatefulSets of the plugin's.
+/// Turns the fixture into a manually created ensemble, without an intent or managed StatefulSets.
 pub(crate) fn by_hand(seen: &mut Observed) {
     seen.intent = Intent::Absent;
     for member in seen.members.values_mut() {
@@ -108,7 +108,7 @@ pub(crate) fn by_hand(seen: &mut Observed) {
     }
 }
 
-/// The Services that `create` makes.
+/// Returns the Services of a newly created ensemble.
 fn routes(servers: &BTreeSet<ServerId>) -> BTreeMap<String, Route> {
     let route = |servers: BTreeSet<ServerId>, ports: &[i32]| Route {
         servers,
@@ -146,7 +146,7 @@ fn answer(leads: bool, config: &Membership, followers: u64) -> Answer {
     }
 }
 
-/// The answer of a server that serves.
+/// Panics unless the server is serving.
 pub(crate) fn answer_mut(member: &mut Member) -> &mut Answer {
     match &mut member.probe {
         Probe::Answered(answer) => answer,

@@ -1,4 +1,4 @@
-//! What others set in an ensemble's objects. Knows nothing of how that is seen, and not whether it is wrong.
+//! Drift: external edits to an ensemble's objects.
 
 use std::collections::BTreeMap;
 
@@ -7,56 +7,56 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 
-/// A field that somebody else set.
+/// A field that was set by another field manager.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Foreign {
-    /// The object, as `-o name` has it.
+    /// The object, in the format of `-o name`.
     pub object: String,
-    /// The server whose StatefulSet it is, if it is one.
+    /// The server, if the object is its StatefulSet.
     pub server: Option<ServerId>,
     /// The field's path: `spec.template.spec.nodeSelector`.
     pub field: String,
-    /// What it is of.
+    /// The category of the field.
     pub part: Part,
-    /// Who, as Kubernetes calls them (`metadata.managedFields[].manager`): `kubectl-patch`.
+    /// The field manager (`metadata.managedFields[].manager`), such as `kubectl-patch`.
     pub by: String,
-    /// When they last changed something in this object, in seconds since 1970.
+    /// The time of that manager's last change to the object, in Unix seconds.
     pub since: Option<i64>,
 }
 
-/// What a field is of.
+/// The category of an externally edited field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// The server's next pod.
+    /// A field that affects the server's next pod.
     Pod,
-    /// What is compared by its value: a server's image, and what has a rule of its own (replicas, selector, ports, the
-    /// budget's number).
+    /// A field that is compared by value: the server's image, or a field with a health rule of its
+    /// own (replicas, selector, ports, the budget's count).
     Value,
-    /// All else.
+    /// Any other field.
     Rest,
 }
 
-/// A pod that Services and the disruption budget take for a server.
+/// An unrelated pod that the ensemble's Services and disruption budget select.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stranger {
-    /// Its name.
+    /// The pod's name.
     pub pod: String,
-    /// What makes it again, as kubectl names it: `deployment/web`.
+    /// The pod's controller, such as `deployment/web`.
     pub owner: Option<String>,
 }
 
-/// An object of an ensemble that somebody gave another ensemble's label.
+/// An object whose instance label was changed or removed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Relabelled {
-    /// The object, as kubectl takes it: `service/zk-client`.
+    /// The object, such as `service/zk-client`.
     pub object: String,
-    /// What its label says now; nothing if it is gone.
+    /// The label's current value, or empty if it was removed.
     pub label: String,
 }
 
 impl Observed {
-    /// Whether a pod stands without what makes it, or without an intent, and neither is hidden: its labels may have been
-    /// changed.
+    /// Whether the intent or a live pod's StatefulSet was not found although no permission is
+    /// missing. Their labels may have been changed.
     pub(crate) fn lacks_objects(&self) -> bool {
         let stands = |member: &Member| member.pod.as_ref().is_some_and(|pod| !pod.deleting);
         let alone = |member: &Member| stands(member) && member.workload.is_none();
@@ -64,7 +64,8 @@ impl Observed {
         lacks && self.missing_rights.is_empty()
     }
 
-    /// Gives every object its own ensemble's label back; none where all have it.
+    /// Returns the command that restores the instance label of the relabelled objects, if there are
+    /// any.
     pub(crate) fn labels_back(&self) -> Option<String> {
         let objects = self.relabelled.iter().map(|it| it.object.as_str());
         let objects: Vec<&str> = objects.collect();
@@ -76,7 +77,8 @@ impl Observed {
         (!objects.is_empty()).then_some(command)
     }
 
-    /// The servers whose StatefulSet has an image that no update gave it, with that image.
+    /// Returns the servers whose StatefulSet has a different image from the intent, with that
+    /// image. Empty during an update.
     pub(crate) fn other_images(&self) -> BTreeMap<ServerId, String> {
         let Some(ensemble) = self.ensemble().filter(|_| !self.updating) else {
             return BTreeMap::new();
@@ -88,7 +90,7 @@ impl Observed {
         other.collect()
     }
 
-    /// Whether somebody changed what a server's next pod is made from: a restart would run that.
+    /// Whether a server's pod template was edited externally. A restart would roll out the edit.
     pub(crate) fn is_altered(&self, id: ServerId) -> bool {
         let mut fields = self.foreign.iter();
         let has_field = fields.any(|it| it.server == Some(id) && it.part == Part::Pod);

@@ -1,12 +1,13 @@
-//! What is seen of an ensemble's Secret. Must not know its password.
+//! The observed state of the identity Secret. It never includes the password.
 
 /// The Secret `NAME-identity`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Identity {
-    /// When it was created, or somebody else last changed its data, in seconds since 1970.
+    /// The time of creation or of the last external edit to the data, in Unix seconds.
     pub since: i64,
-    /// Who else wrote its data last, and the UUID that it has now; none if only the plugin did.
+    /// The last external editor of the data and the current UUID, or `None` if only the plugin has
+    /// written it.
     pub edited: Option<(String, String)>,
-    /// The keys that somebody removed.
+    /// The keys that have been removed.
     pub lacks: Vec<&'static str>,
 }

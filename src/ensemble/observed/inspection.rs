@@ -1,77 +1,80 @@
-//! What is known of an ensemble only if one looks closer: the znodes near the root, and what the AdminServers tell. Knows nothing
-//! of how that is seen.
+//! The results of a detailed inspection: the znodes near the root, disk usage and AdminServer
+//! reports.
 
 use std::collections::BTreeMap;
 
 use crate::ensemble::Zxid;
 
-/// The znodes near the root: the root, its children, and theirs.
+/// The root znode, its children and its grandchildren.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Znodes {
-    /// Those that were looked at.
+    /// The inspected znodes.
     pub seen: Vec<Znode>,
-    /// Why others were not, in the order in which they were met.
+    /// The reasons for skipping others, in traversal order.
     pub unseen: Vec<Unseen>,
 }
 
-/// Why znodes were not looked at.
+/// The reason why znodes were not inspected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Unseen {
-    /// The ACL of this path forbids it.
+    /// The ACL of this path denies access.
     Forbidden(String),
-    /// This path has so many children that they were not looked at.
+    /// This path has too many children. Holds their number.
     Children(String, usize),
-    /// The look reached its limit of znodes or of time.
+    /// The inspection reached its znode limit or time limit.
     Rest,
 }
 
-/// A node of ZooKeeper's data.
+/// An inspected znode.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Znode {
-    /// Its path.
+    /// The znode's path.
     pub path: String,
-    /// How many children it has.
+    /// The number of children.
     pub children: u64,
-    /// The encoded size of the list of its children, in bytes, if they were listed.
+    /// The encoded size of the child list in bytes, if the children were listed.
     pub list_size: Option<u64>,
-    /// The size of its data, in bytes.
+    /// The data size in bytes.
     pub size: u64,
-    /// Whether anyone may change or delete it, or what is below it; only told of the root's children.
+    /// Whether anyone may change or delete the znode or its descendants. Set only for children of
+    /// the root.
     pub is_open: bool,
 }
 
 /// The volumes of a server, or why they could not be measured.
 pub(crate) type Volumes = Result<Vec<Volume>, String>;
 
-/// A mounted claim. Sizes are in bytes, of allocated blocks.
+/// A mounted claim. Sizes are in bytes and count allocated blocks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Volume {
-    /// Where it is mounted.
+    /// The mount path.
     pub path: String,
-    /// What its own files take (`du`).
+    /// The space used by the volume's own files (`du`).
     pub files: u64,
-    /// What is used of its file system, which other volumes may share (`df`).
+    /// The space used on the file system, which other volumes may share (`df`).
     pub used: u64,
-    /// What the server may still write there.
+    /// The space available to the server.
     pub available: u64,
 }
 
-/// What a server's AdminServer tells.
+/// Diagnostics from a server's AdminServer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AdminReport {
-    /// Who has the most connections to it.
+    /// The client with the most connections.
     pub crowd: Crowd,
-    /// By how many seconds its clock is ahead of this machine's; none: it does not tell the time.
+    /// Seconds by which the server's clock is ahead of the local one, if the server reports its
+    /// time.
     pub ahead: Option<i64>,
-    /// The transaction at which it wrote its last snapshot, or read it; only asked if that can be far behind.
+    /// The zxid of the last snapshot written or loaded. Queried only if it could be far behind.
     pub snapshot: Option<Zxid>,
     /// The addresses of clients that have not pinged for most of their sessions' timeouts.
     pub silent: Vec<String>,
-    /// The digests of its data after every 128th of the latest transactions; asked only if a server counted a mismatch.
+    /// The data digests after every 128th recent transaction. Queried only if a server has counted
+    /// a mismatch.
     pub digests: BTreeMap<Zxid, i64>,
-    /// Who has its watches.
+    /// The session with the largest share of the watches.
     pub watches: Share,
-    /// Who has the ephemeral znodes; only a leader is asked.
+    /// The session with the largest share of the ephemeral znodes. Queried only on the leader.
     pub ephemerals: Share,
     /// The encoded size of the watched paths of the session in `watches`, in bytes.
     pub watch_bytes: u64,
@@ -79,30 +82,32 @@ pub struct AdminReport {
     pub ephemeral_bytes: u64,
     /// The watches that ZooKeeper counts but does not list by session, such as child watches.
     pub unlisted_watches: u64,
-    /// The `jute.maxbuffer` that it runs with; only asked if there is no intent to read it from.
+    /// The effective `jute.maxbuffer`. Queried only if there is no intent to read it from.
     pub max_buffer: Option<u32>,
 }
 
 impl AdminReport {
-    /// From how many transactions on a snapshot is old: ten times ZooKeeper's default `snapCount`.
+    /// The number of transactions after which a snapshot is stale: ten times ZooKeeper's default
+    /// `snapCount`.
     pub(crate) const FAR_BEHIND: u32 = 1_000_000;
 }
 
 /// The session that has the largest share of a server's watches, or of the ephemeral znodes, by the size of the paths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Share {
-    /// No session has any that could be listed.
+    /// No session has any listable entries.
     #[default]
     Few,
-    /// The session with this id has so many.
+    /// The session id and its number of entries.
     Of(i64, u64),
-    /// There are so many in all, and they were not listed: that would hold the server up, or it did not answer.
+    /// The total number of entries. They were not listed because that would stall the server, or
+    /// because it did not respond.
     Unlisted(u64),
 }
 
 impl Share {
-    /// From this number on, paths whose size could not be measured are reported: at 100 bytes each they fill the default
-    /// `jute.maxbuffer`.
+    /// The threshold for reporting paths whose size could not be measured. At 100 bytes each, this
+    /// many fill the default `jute.maxbuffer`.
     pub const MANY: u64 = 10_000;
 }
 
@@ -111,8 +116,8 @@ impl Share {
 pub struct Crowd {
     /// The address, with its pod if that was looked up; empty if nobody is connected.
     pub address: String,
-    /// Its connections.
+    /// The number of connections from the address.
     pub connections: u64,
-    /// How many one address may have (ZooKeeper: `maxClientCnxns`); 0: as many as it likes.
+    /// The limit per address (`maxClientCnxns`). 0 means unlimited.
     pub limit: u64,
 }

@@ -1,4 +1,4 @@
-//! Whose an ensemble is that another tool made. Knows nothing of how that is told.
+//! Observed state that is specific to third-party ensembles.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -10,69 +10,75 @@ use crate::ensemble::intent::labels::Labels;
 /// ZooKeeper's default for `admin.serverPort`.
 pub(crate) const ADMIN_PORT: u16 = 8080;
 
-/// Who made an ensemble, if neither the plugin nor somebody by the convention did.
+/// The managing tool and layout of an ensemble that neither is managed by the plugin nor follows
+/// the convention.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Maker {
-    /// `Helm release bn (chart zookeeper-13.8.8)`; none: somebody made it by hand.
+    /// The tool, such as `Helm release bn (chart zookeeper-13.8.8)`, or `None` for a manually
+    /// created ensemble.
     pub name: Option<String>,
-    /// How that tool changes it: `change the values of the release, with helm upgrade`.
+    /// A hint for making changes with that tool:
+    /// `change the values of the release, with helm upgrade`.
     pub how: Option<&'static str>,
-    /// How clients reach it; none if the Services were not seen, or it has no pod.
+    /// The way clients reach the servers, or `None` if the Services were not observed or there is
+    /// no pod.
     pub reach: Option<Reach>,
-    /// Whether peer Services of the convention have its name, too.
+    /// Whether the convention's peer Services also exist under the same ensemble name.
     pub has_namesake: bool,
-    /// Its servers whose ids nobody tells.
+    /// The servers whose ids were guessed because nothing reports them.
     pub guessed: BTreeSet<ServerId>,
-    /// Whether its pods stand for a list that nobody tells.
+    /// Whether the member list was inferred from the pods because no server reports it.
     pub is_counted: bool,
-    /// Its servers that call themselves `0.0.0.0` in their own lists.
+    /// The servers that appear as `0.0.0.0` in their own member lists.
     pub wildcards: BTreeSet<ServerId>,
-    /// Its servers that have no pod.
+    /// The servers that have no pod.
     pub without_pods: BTreeSet<ServerId>,
-    /// Its StatefulSets that restart their pods by themselves when the template changes.
+    /// The StatefulSets that restart their pods automatically when the template changes.
     pub rolling: BTreeSet<String>,
-    /// The id that one more pod would get, by the name of each StatefulSet that numbers several servers.
+    /// The server id that the next pod would get, for each StatefulSet that runs several servers.
     pub next_ids: BTreeMap<String, ServerId>,
-    /// Its servers that are told to let clients in without a login (bitnami's `ALLOW_ANONYMOUS_LOGIN`).
+    /// The servers that are configured to admit unauthenticated clients (Bitnami's
+    /// `ALLOW_ANONYMOUS_LOGIN`).
     pub anonymous: BTreeSet<ServerId>,
-    /// The labels of its servers' pods.
+    /// The labels of each server's pod.
     pub labels: BTreeMap<ServerId, Labels>,
-    /// The disruption budgets that select any of them; none if they were not seen. Only `check` looks at them.
+    /// The disruption budgets that select any server, or `None` if unknown. Observed only by
+    /// `check`.
     pub budgets: Option<Vec<Budget>>,
-    /// What its servers run with, as far as their AdminServers tell. Only `check` asks.
+    /// The system properties that the AdminServers report. Observed only by `check`.
     pub properties: BTreeMap<ServerId, Properties>,
 }
 
-/// How clients reach servers that another tool made.
+/// The way clients reach a third-party ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reach {
-    /// By a Service with an address.
+    /// Through a Service that has an address.
     Service,
-    /// At most by the names of the pods.
+    /// Only through the pods' DNS names, if at all.
     PodsOnly,
-    /// Not by the Service of this name: it has this selector.
+    /// The named Service selects no server. Holds its selector.
     NoServer(String, String),
-    /// Not by the Service of this name: this port of it leads elsewhere.
+    /// The given port of the named Service does not target the client port.
     OtherPort(String, i32),
 }
 
-/// A disruption budget that another tool made.
+/// A disruption budget of a third-party ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Budget {
-    /// Its name.
+    /// The budget's name.
     pub name: String,
-    /// The servers whose pods it selects.
+    /// The servers whose pods the budget selects.
     pub servers: BTreeSet<ServerId>,
-    /// How many pods it lets be evicted while all are ready.
+    /// The number of evictions allowed while all pods are ready.
     pub lets_go: usize,
 }
 
-/// Of a server's system properties, those that say who may use it.
+/// The system properties of a server that affect access control.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Properties {
-    /// Whether it ignores access lists (ZooKeeper: `PrepRequestProcessor.skipACL`).
+    /// Whether the server ignores ACLs (ZooKeeper: `PrepRequestProcessor.skipACL`).
     pub skips_acl: bool,
-    /// Whether its AdminServer listens at an address that other pods reach.
+    /// Whether the AdminServer listens on an address that other pods can reach.
     pub opens_admin: bool,
 }
 
@@ -83,14 +89,15 @@ impl Observed {
         pod.and_then(|it| it.admin_port).unwrap_or(ADMIN_PORT)
     }
 
-    /// Whether a server ought to have a pod and has none. Of others that nobody runs here, nothing is known.
+    /// Whether a third-party server should have a pod but has none. False for members that are not
+    /// run here, whose state is unknown.
     pub(crate) fn lacks_pod(&self, id: ServerId) -> bool {
         let maker = self.maker.as_ref();
         maker.is_some_and(|maker| maker.without_pods.contains(&id))
     }
 
-    /// Whether the plugin's StatefulSets exist without an intent: what is left when a delete and a create collide, or of an
-    /// ensemble whose ConfigMap someone deleted.
+    /// Whether managed StatefulSets exist without an intent. This happens when `delete` races with
+    /// `create`, or when the ConfigMap is deleted.
     pub(crate) fn has_lost_its_intent(&self) -> bool {
         let mut members = self.members.values();
         !self.is_ours() && members.any(|member| member.workload.is_some())

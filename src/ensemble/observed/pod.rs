@@ -1,4 +1,4 @@
-//! What Kubernetes says of a server's pod. Knows nothing of what the server says.
+//! The state of a server's pod as reported by Kubernetes.
 
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::pod_template::references::Reference;
@@ -7,106 +7,112 @@ use crate::ensemble::observed::tls;
 /// A server's pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pod {
-    /// Its name.
+    /// The pod's name.
     pub name: String,
-    /// Its uid: another pod of the same name has another.
+    /// The UID, which distinguishes pods of the same name.
     pub uid: String,
-    /// The version of the object that was seen (`resourceVersion`).
+    /// The observed `resourceVersion`.
     pub version: String,
-    /// Whether no volume outlives it: its data is gone when it is.
+    /// Whether the pod has no persistent volume, so that its data is deleted with it.
     pub has_no_disk: bool,
-    /// Where the server's container mounts claims to write to.
+    /// The mount paths of the server container's writable claims.
     pub mounts: Vec<String>,
-    /// Whether its server has no readiness probe.
+    /// Whether the server container has no readiness probe.
     pub has_no_probe: bool,
-    /// The CPU limit of its server, which a `LimitRange` or a webhook may have set.
+    /// The server's CPU limit, which a `LimitRange` or a webhook may have set.
     pub cpu_limit: Option<Quantity>,
-    /// The memory limit of its server.
+    /// The server's memory limit.
     pub memory_limit: Option<Quantity>,
-    /// Its container with the server.
+    /// The name of the server container.
     pub container: String,
-    /// Where that serves clients, if another tool made it: not all do so at 2181.
+    /// The client port of a third-party server, which is not always 2181.
     pub client_port: Option<u16>,
-    /// The port of its AdminServer, if the user or the pod names one.
+    /// The AdminServer port, if the user or the pod specifies one.
     pub admin_port: Option<u16>,
-    /// How it is spoken to at the port for clients, if not in plain text.
+    /// The TLS credentials for the client port, or `None` for plain text.
     pub tls: Option<tls::Tls>,
-    /// The node it is on.
+    /// The node to which the pod is assigned.
     pub node: Option<String>,
     /// `Pending`, `Running`, `Succeeded`, `Failed`, `Unknown`.
     pub phase: String,
-    /// Whether Kubernetes sends clients to it.
+    /// Whether the pod is ready.
     pub ready: bool,
-    /// Since when it does not, in seconds since 1970, if it does not.
+    /// The time since which the pod has been unready, in Unix seconds.
     pub unready_since: Option<i64>,
-    /// Whether the container of another stands before the server's: kubectl takes the first one if none is named.
+    /// Whether another container precedes the server's. kubectl defaults to the first container.
     pub after_others: bool,
-    /// What is the matter with the container of another, if it keeps the pod from being ready.
+    /// A sidecar or init container that keeps the pod from becoming ready.
     pub other: Option<Other>,
-    /// Whether it is being deleted.
+    /// Whether the pod is terminating.
     pub deleting: bool,
-    /// What must let go of it before it is gone.
+    /// The pod's finalizers.
     pub finalizers: Vec<String>,
-    /// When it was to be gone, in seconds since 1970, if it is being deleted.
+    /// The deletion deadline of a terminating pod, in Unix seconds.
     pub due: Option<i64>,
-    /// Why no node takes it.
+    /// The reason why the pod cannot be scheduled.
     pub unschedulable: Option<String>,
-    /// Whether room is being made for it: other pods are being evicted, or a cluster autoscaler adds a node.
+    /// Whether capacity is being provided for the pod, by evicting other pods or by an autoscaler
+    /// adding a node.
     pub makes_room: bool,
-    /// Why its node is not ready, as far as that may be seen.
+    /// The reason why the node is not ready, if it could be observed.
     pub node_trouble: Option<String>,
-    /// Why its container does not run: reason and message.
+    /// The reason and message of the container's waiting state.
     pub waiting: Option<(String, String)>,
-    /// The message of the event that explains why its container has not started: a warning, or an image pull in progress.
+    /// The message of the event that explains why the container has not started: a warning, or an
+    /// image pull in progress.
     pub event: Option<String>,
-    /// The Secrets and ConfigMaps that the ensemble's pod template names and that do not exist, if its container has not started.
+    /// The missing Secrets and ConfigMaps that the pod template refers to. Set only if the
+    /// container has not started.
     pub missing: Vec<Reference>,
-    /// The exception that its server logs repeatedly while it cannot join the quorum. Only `status` and `check` read the log.
+    /// The exception that the server logs repeatedly while it cannot join the quorum. Only `status`
+    /// and `check` read the log.
     pub exception: Option<String>,
-    /// Whether its container runs.
+    /// Whether the server container is running.
     pub running: bool,
-    /// Since when, in seconds since 1970.
+    /// The start time of the running container, in Unix seconds.
     pub running_since: Option<i64>,
-    /// Whether the container that runs passed its startup probe.
+    /// Whether the running container has passed its startup probe.
     pub was_started: bool,
-    /// Whether its node says that the container that runs fails its readiness probe.
+    /// Whether the kubelet reports that the running container fails its readiness probe.
     pub fails_probe: bool,
-    /// How often its container was started again.
+    /// The container's restart count.
     pub restarts: i32,
-    /// How its container ended last.
+    /// The container's last termination.
     pub last_end: Option<End>,
-    /// The revision of the template it was made from.
+    /// The revision of the template from which the pod was created.
     pub revision: Option<String>,
-    /// The image of its container.
+    /// The image of the server container.
     pub image: String,
-    /// When it was made, in seconds since 1970.
+    /// The creation time, in Unix seconds.
     pub created: Option<i64>,
-    /// What makes it again, as kubectl names it: `deployment/zookeeper-1`.
+    /// The pod's controller, such as `deployment/zookeeper-1`.
     pub owner: Option<String>,
-    /// The uid of its controller.
+    /// The controller's UID.
     pub owner_uid: Option<String>,
 }
 
-/// A container that is not the server's, as others inject them, in trouble.
+/// A failing container other than the server's, such as an injected sidecar.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Other {
-    /// Its name.
+    /// The container's name.
     pub name: String,
-    /// Which container, and what is the matter with it: `init container setup: it exited with code 4`.
+    /// A description of the container and its failure:
+    /// `init container setup: it exited with code 4`.
     pub what: String,
-    /// Whether it has run and ended, so that it has a log.
+    /// Whether the container has run and terminated, so that it has a log.
     pub has_ended: bool,
-    /// Whether the server's container waits for it, in vain: an init container that failed more than once, or cannot run.
+    /// Whether this is an init container that blocks the server because it cannot run or has failed
+    /// more than once.
     pub holds_up: bool,
 }
 
-/// How a container ended.
+/// The termination state of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct End {
-    /// Kubernetes' word: `Error`, `OOMKilled`, `Completed`.
+    /// The reason from Kubernetes: `Error`, `OOMKilled`, `Completed`.
     pub reason: String,
     /// The exit code.
     pub code: i32,
-    /// The termination message: of our start script one sentence.
+    /// The termination message. The plugin's start script writes one sentence.
     pub message: String,
 }

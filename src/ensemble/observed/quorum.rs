@@ -1,4 +1,4 @@
-//! What the servers' answers together say about the quorum. Derived only from what was observed; asks no one.
+//! Derives the state of the quorum from the servers' probe responses.
 
 use std::collections::BTreeSet;
 
@@ -15,16 +15,17 @@ use crate::ensemble::text::join;
 use crate::ensemble::text::servers;
 use crate::ensemble::zxid;
 
-/// Why a quorum is not verified (yet).
+/// The reason why the quorum could not be verified.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Unverified {
-    /// No server leads.
+    /// There is no leader.
     #[error("no server leads")]
     NoLeader,
-    /// No server that answers leads; these did not answer, and with them there may be a majority.
+    /// No responding server is the leader, but there may be a majority that includes these servers,
+    /// which could not be probed.
     #[error("{} could not be asked", servers(.0.iter().copied()))]
     Unasked(BTreeSet<ServerId>),
-    /// More than one says that it leads: a hand-off, or worse.
+    /// Several servers claim to be the leader, during a handover or a split brain.
     #[error("servers {0} both claim to be the leader")]
     TwoLeaders(String),
     /// The leader does not report its configuration.
@@ -41,20 +42,21 @@ pub enum Unverified {
     Unsynced {
         /// Voting followers in sync.
         synced: u64,
-        /// Voters but for the leader.
+        /// The number of voters other than the leader.
         wanted: u64,
     },
 }
 
 impl Observed {
-    /// The servers that serve, with their answers.
+    /// Returns the serving members with their responses.
     pub fn serving(&self) -> impl Iterator<Item = (&Member, &Answer)> {
         self.members
             .values()
             .filter_map(|member| Some((member, member.answer()?)))
     }
 
-    /// The servers that say that they lead. More than one is seen for a moment during a hand-off.
+    /// Returns the servers that claim to be the leader. During a handover there may briefly be more
+    /// than one.
     pub fn leaders(&self) -> Vec<&Member> {
         let leads = |mode| matches!(mode, Mode::Leader | Mode::Standalone);
         self.serving()
@@ -63,7 +65,7 @@ impl Observed {
             .collect()
     }
 
-    /// The only leader.
+    /// Returns the leader if there is exactly one.
     pub fn leader(&self) -> Option<(&Member, &Answer)> {
         match self.leaders()[..] {
             [leader] => Some((leader, leader.answer()?)),
@@ -81,11 +83,11 @@ impl Observed {
         })
     }
 
-    /// The leader of a verified quorum: one leader, every voter of its configuration serves by the same list at the same
-    /// version, and all of them are in sync.
+    /// Verifies the quorum and returns its leader. There must be exactly one leader, and every
+    /// voter in its member list must be serving, in sync, and using the same list and version.
     ///
     /// # Errors
-    /// The first of these that does not hold.
+    /// Returns the first condition that does not hold.
     pub fn verify(&self) -> Result<ServerId, Unverified> {
         let (leader, answer) = match &self.leaders()[..] {
             [] => return Err(Unverified::NoLeader),
@@ -113,7 +115,8 @@ impl Observed {
         }
     }
 
-    /// Why no quorum is seen, for a refusal: [`Self::verify`], unless servers that could not be asked may have one.
+    /// Returns the reason to report when no quorum is observed: the error of [`Self::verify`],
+    /// unless servers that could not be probed may have a quorum.
     pub(crate) fn unverified(&self) -> Unverified {
         let silent = self.members.values().filter(|it| it.is_unasked());
         let silent: BTreeSet<ServerId> = silent.map(|it| it.id).collect();
@@ -126,14 +129,16 @@ impl Observed {
         }
     }
 
-    /// Whether the other voters run, and are a majority that could fill a server's empty disk.
+    /// Whether enough other voters may be running to form a majority from which server `id` could
+    /// sync an empty disk.
     pub(crate) fn may_fill(&self, id: ServerId) -> bool {
         let runs =
             |it: &Member| it.is_unasked() || !matches!(it.probe, Probe::Refused | Probe::NotAsked);
         self.is_majority(|it| it.id != id && runs(it))
     }
 
-    /// Whether the servers that count are a majority of the voters: as the servers say, else as intended, else of all.
+    /// Whether the members that match `counts` are a majority of the voters. The voters are taken
+    /// from the committed member list, else from the intent, else they are all members.
     pub(super) fn is_majority(&self, counts: impl Fn(&Member) -> bool) -> bool {
         let all = match (self.committed(), self.ensemble()) {
             (Some(list), _) => voters(list),
@@ -144,12 +149,12 @@ impl Observed {
         size::quorum(all.len()) <= voting.filter(|it| counts(it)).count()
     }
 
-    /// A server's answer, if it serves.
+    /// Returns a server's probe response if it is serving.
     pub(crate) fn answer_of(&self, id: ServerId) -> Option<&Answer> {
         self.members.get(&id)?.answer()
     }
 
-    /// Whether a server serves with the same list as the leader, and in which role.
+    /// Whether a server is serving in `role` with the same member list as the leader.
     pub(crate) fn is_in_step(&self, id: ServerId, role: Role) -> bool {
         let list = self.leader().and_then(|(_, leader)| leader.config.as_ref());
         let plays = |answer: &Answer| match role {
@@ -160,7 +165,8 @@ impl Observed {
         list.is_some() && answer.is_some_and(|answer| answer.config.as_ref() == list)
     }
 
-    /// The servers of the leader's list that do not play their parts by it.
+    /// Returns the servers in the leader's member list that are not serving with that list in their
+    /// listed role.
     pub(crate) fn out_of_step(&self) -> BTreeSet<ServerId> {
         let list = self.leader().and_then(|(_, leader)| leader.config.as_ref());
         let lines = list.into_iter().flat_map(|list| &list.servers);
@@ -173,27 +179,30 @@ impl Observed {
         self.committed().is_some() || self.standalone().is_some()
     }
 
-    /// Whether a voter that could not be asked is out of sync: the leader counts no follower but those that say so themselves.
+    /// Whether a voter that could not be probed must be out of sync, because the responding
+    /// followers account for the leader's whole count.
     pub(crate) fn is_uncounted(&self, id: ServerId) -> bool {
         let list = self.leader().and_then(|(_, leader)| leader.config.as_ref());
         let votes = list.is_some_and(|list| list.voters().any(|(voter, _)| voter == id));
         votes && self.counted_beyond() == Some(0)
     }
 
-    /// How many voters the leader counts as in sync, itself with them, beyond those that say so themselves.
+    /// Returns the number of voters that the leader counts as in sync, including itself, minus
+    /// those confirmed by their own responses.
     pub(crate) fn counted_beyond(&self) -> Option<usize> {
         let (_, leader) = self.leader()?;
         let followers = usize::try_from(leader.voting_followers()?).ok()?;
         Some((followers + 1).saturating_sub(self.voters_in_sync().len()))
     }
 
-    /// The only server that leads, if it does so without an ensemble.
+    /// Returns the sole leader if it is in standalone mode.
     pub fn standalone(&self) -> Option<ServerId> {
         let (leader, answer) = self.leader()?;
         (answer.mode == Mode::Standalone).then_some(leader.id)
     }
 
-    /// The voters of the committed configuration that serve as such: a follower serves once it is in sync.
+    /// Returns the committed voters that are serving as voters. A follower serves only once it is
+    /// in sync.
     pub(crate) fn voters_in_sync(&self) -> BTreeSet<ServerId> {
         if let Some(id) = self.standalone() {
             return [id].into();
@@ -205,8 +214,9 @@ impl Observed {
         config.voters().map(|(id, _)| id).filter(serves).collect()
     }
 
-    /// How many transactions a server is behind the leader. None if they are in different epochs, whose counters cannot be
-    /// compared; but a leader that has none in its epoch yet has nothing that a follower could lack.
+    /// Returns the number of transactions by which a server trails the leader. Counters of
+    /// different epochs cannot be compared, so the result is then `None`, except that a follower
+    /// has no lag while the leader's epoch has no transactions.
     pub fn lag(&self, id: ServerId) -> Option<u64> {
         let (_, leader) = self.leader()?;
         let answer = self.answer_of(id)?;
@@ -216,12 +226,12 @@ impl Observed {
 }
 
 impl Answer {
-    /// Whether it takes part in the quorum.
+    /// Whether the server is in a voting mode.
     pub fn votes(&self) -> bool {
         matches!(self.mode, Mode::Leader | Mode::Follower | Mode::Standalone)
     }
 
-    /// A leader's followers in sync that have a vote.
+    /// Returns a leader's number of voting followers in sync.
     pub(crate) fn voting_followers(&self) -> Option<u64> {
         let monitor = self.monitor.as_ref()?;
         Some(

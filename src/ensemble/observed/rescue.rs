@@ -1,5 +1,5 @@
-//! Disks that go, and what keeps the data that is on them, as commands to type. Knows no rule: whether one is needed is for
-//! others to say.
+//! The observed state of the servers' disks, and hints for saving the data on disks that are being
+//! lost.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Size;
 
-/// No phase of Kubernetes'.
+/// A synthetic phase, which Kubernetes does not have.
 const GONE: &str = "Gone";
 
 /// A server's disk.
@@ -16,26 +16,29 @@ const GONE: &str = "Gone";
 pub struct Claim {
     /// The PersistentVolumeClaim's name.
     pub name: String,
-    /// Its uid: another disk of the same name has another.
+    /// The UID, which distinguishes claims of the same name.
     pub uid: String,
-    /// Its `resourceVersion`: a change that relies on the disk writes to it first.
+    /// The `resourceVersion`. A change that relies on the disk fences it by writing to the claim
+    /// first.
     pub version: String,
-    /// Whether it is being deleted: then it is gone once its pod is.
+    /// Whether the claim is terminating. It is then deleted as soon as its pod is.
     pub deleting: bool,
-    /// Whether it is marked as one of a founded ensemble: a disk that was made since is not, until all is well again.
+    /// Whether the claim has the bootstrap annotation. A claim created later lacks it until the
+    /// ensemble is healthy again.
     pub marked: bool,
-    /// The UUID in that mark.
+    /// The ensemble UUID in the bootstrap annotation.
     pub uuid: Option<String>,
     /// `Pending`, `Bound`, `Lost`; `Gone` if it was deleted under a running pod.
     pub phase: String,
-    /// Why it is not bound, from its newest event.
+    /// The reason why the claim is not bound, from its newest event.
     pub reason: Option<String>,
-    /// Its capacity, or what was asked for, as Kubernetes writes it.
+    /// The capacity, or else the requested size, as a Kubernetes quantity.
     pub size: String,
 }
 
 impl Claim {
-    /// One that is gone while its pod runs: someone removed the finalizer that protects it.
+    /// Returns a placeholder for a claim that was deleted under a running pod because its
+    /// protection finalizer was removed.
     pub(crate) fn gone(name: String) -> Self {
         Self {
             name,
@@ -45,19 +48,20 @@ impl Claim {
         }
     }
 
-    /// Whether there is no such object any more.
     pub(crate) fn is_gone(&self) -> bool {
         self.phase == GONE
     }
 
-    /// Whether what is on the disk outlives its pod: it is not being deleted, and has its volume.
+    /// Whether the data will outlive the pod: the claim is not terminating and has not lost its
+    /// volume.
     pub fn lasts(&self) -> bool {
         !self.deleting && self.phase != "Lost"
     }
 }
 
 impl Observed {
-    /// As it is once its disks are marked: without a member list, marks are left as they are.
+    /// Returns the state as it will be once the disks are annotated. Without a member list, nothing
+    /// changes.
     pub(crate) fn with_marks(mut self) -> Self {
         if self.committed().is_some() {
             let claims = self.members.values_mut().filter_map(|it| it.claim.as_mut());
@@ -66,22 +70,24 @@ impl Observed {
         self
     }
 
-    /// Whether it has had a quorum that was seen, or may have had one as far as can be told: it may hold data.
+    /// Whether the ensemble may hold data: it has had a verified quorum, or that cannot be ruled
+    /// out.
     pub(crate) fn may_be_founded(&self) -> bool {
         let marked = |member: &Member| member.claim.as_ref().is_some_and(|claim| claim.marked);
         let unseen = !self.sealed.is(&false) || !self.missing_rights.is_empty();
         unseen || self.members.values().any(marked)
     }
 
-    /// The servers whose disks are being deleted: their data is gone once their pods are. Such a disk counts as none.
+    /// Returns the servers whose claims are terminating or lost. Their data will not outlive their
+    /// pods, so they count as having no disk.
     pub(crate) fn losing_disks(&self) -> BTreeSet<ServerId> {
         let goes = |member: &Member| member.claim.as_ref().is_some_and(|claim| !claim.lasts());
         let members = self.members.values().filter(|it| goes(it));
         members.map(|member| member.id).collect()
     }
 
-    /// The servers that refuse their disks for having another UUID than the ensemble, by their own last words. Some claim's mark
-    /// shows that it is not the Secret that is wrong.
+    /// Returns the servers whose termination message rejects the disk for having another ensemble's
+    /// UUID. Some claim must be annotated with the expected UUID, which rules out a wrong Secret.
     pub(crate) fn refused_disks(&self) -> BTreeSet<ServerId> {
         let refuses = |member: &Member| {
             let pod = member.pod.as_ref().filter(|it| !it.stays_up(self.now))?;
@@ -96,7 +102,8 @@ impl Observed {
         self.members.values().filter_map(refuses).collect()
     }
 
-    /// Adds enough new servers to be a majority without those whose disks are being deleted; none if no size is that large.
+    /// Returns the `scale` command that adds enough voters to form a majority without those that
+    /// are losing their disks, or `None` if no allowed size suffices.
     pub(crate) fn grown(&self) -> Option<String> {
         let list = self.committed()?;
         let going = self.losing_disks();
@@ -118,7 +125,7 @@ impl Observed {
         ))
     }
 
-    /// Copies what is on a server's disk into a file here.
+    /// Returns the command that copies a server's data directory to a local file.
     pub fn copied(&self, id: ServerId) -> Option<String> {
         let pod = self.members.get(&id)?.pod.as_ref()?;
         let (name, container, namespace) = (&pod.name, &pod.container, &self.namespace);

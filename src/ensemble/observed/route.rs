@@ -1,4 +1,4 @@
-//! Services, and whom they lead to. Must not know what is to be done about one that leads elsewhere.
+//! The observed Services, and the servers to which they route.
 
 use std::collections::BTreeSet;
 
@@ -7,30 +7,31 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Fact;
 
-/// The ports of a line of the member list: followers connect to the leader, and servers elect one.
+/// The peer and election ports.
 pub const PORTS: [i32; 2] = [2888, 3888];
 
-/// A Service, and whom it leads to.
+/// A Service and its backends.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Route {
-    /// The servers whose pods it selects.
+    /// The servers whose pods the Service selects.
     pub servers: BTreeSet<ServerId>,
-    /// Its selector, as kubectl writes it: `name=zookeeper-pod,server=1`.
+    /// The selector in kubectl syntax: `name=zookeeper-pod,server=1`.
     pub selector: String,
-    /// Its ports, as numbers, that lead to the container's port of the same number, or of the convention's name for it.
+    /// The ports that target the same container port, by number or by its conventional name.
     pub ports: BTreeSet<i32>,
-    /// Whether it leads to ready pods only: a server is ready only once the others have found it.
+    /// Whether the Service routes only to ready pods. A server becomes ready only after its peers
+    /// have reached it.
     pub needs_ready: bool,
-    /// When it was made, in seconds since 1970.
+    /// The creation time, in Unix seconds.
     pub created: Option<i64>,
 }
 
-/// For how many seconds DNS may deny a Service that was made again.
+/// Seconds for which DNS may still report a recreated Service as nonexistent.
 const DENIED: i64 = 60;
 
 impl Observed {
-    /// The leader's Service, if it was made again, and a server that started at this time may have missed it: the start script
-    /// looks addresses up once.
+    /// Returns the leader's peer Service if it was recreated and a server that started at `started`
+    /// may have missed the new address. The start script resolves addresses only once.
     pub(crate) fn missed_service(&self, started: i64) -> Option<String> {
         let (Fact::Known(routes), (leader, _)) = (&self.routes, self.leader()?) else {
             return None;
@@ -40,8 +41,8 @@ impl Observed {
         (leader.pod.as_ref()?.created? < created && started < created + DENIED).then_some(name)
     }
 
-    /// The voters with a pod to which their own Services, by which the others find them, do not lead. None where Services
-    /// cannot be seen.
+    /// Returns the voters that have a pod to which their peer Service does not route correctly.
+    /// Empty if the Services are unknown.
     pub(crate) fn misled(&self) -> BTreeSet<ServerId> {
         let (Fact::Known(routes), Some(list)) = (&self.routes, self.committed()) else {
             return BTreeSet::new();
@@ -58,7 +59,7 @@ impl Observed {
 }
 
 impl Route {
-    /// Whether it has the ports by which the other servers connect.
+    /// Whether the Service exposes the peer and election ports.
     pub(crate) fn has_ports(&self) -> bool {
         PORTS.iter().all(|port| self.ports.contains(port))
     }

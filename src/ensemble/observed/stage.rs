@@ -1,32 +1,32 @@
-//! How far a server has come, from its pod and its own answer. Must not know why it is not further.
+//! Derives a server's lifecycle stage from its pod and its probe result.
 
 use std::fmt;
 
 use crate::ensemble::Member;
 use crate::ensemble::observed::Probe;
 
-/// How far a server has come.
+/// The lifecycle stage of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Stage {
-    /// It has no pod.
+    /// The server has no pod.
     NoPod,
-    /// Its pod has no node.
+    /// The pod is not scheduled.
     Pending,
-    /// Its node pulls the image and mounts the volumes.
+    /// The node is pulling the image and mounting the volumes.
     Preparing,
-    /// Its container is down, and will be started again.
+    /// The container has terminated and will be restarted.
     Crashed,
-    /// Its container runs, its port does not answer yet.
+    /// The container is running, but its port does not respond yet.
     Starting,
-    /// It runs and cannot be asked, with the reason.
+    /// The server is running but cannot be probed, for the given reason.
     Unreachable(String),
-    /// It answers, and looks for a quorum.
+    /// The server responds and is looking for a quorum.
     Looking,
-    /// It serves, in ZooKeeper's word for its role.
+    /// The server is serving in the given mode.
     Serving(&'static str),
-    /// Its pod is being deleted, and it does not serve any more.
+    /// The pod is terminating and the server has stopped serving.
     Stopping,
-    /// It may not be asked.
+    /// The user lacks permission to probe the server.
     Unknown,
 }
 
@@ -48,12 +48,12 @@ impl fmt::Display for Stage {
 }
 
 impl Member {
-    /// Whether it may serve at any moment, seconds before its pod shows that.
+    /// Whether the server may start serving at any moment, seconds before its pod status shows it.
     pub(crate) fn is_about_to_serve(&self) -> bool {
         matches!(self.stage(), Stage::Starting | Stage::Looking)
     }
 
-    /// How far it has come.
+    /// Returns the server's lifecycle stage.
     pub fn stage(&self) -> Stage {
         let Some(pod) = &self.pod else {
             return Stage::NoPod;
@@ -62,7 +62,7 @@ impl Member {
             (Probe::Answered(answer), _) => Stage::Serving(answer.mode.as_str()),
             (Probe::NotServing, _) => Stage::Looking,
             (Probe::Forbidden(_), _) => Stage::Unknown,
-            // One that cannot be reached may be on a node that is gone, where nobody stops it.
+            // An unreachable server may be on a lost node, where no kubelet stops it.
             (Probe::Refused | Probe::NotAsked, _) if pod.deleting && pod.node_trouble.is_none() => {
                 Stage::Stopping
             }

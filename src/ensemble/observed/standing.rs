@@ -1,5 +1,4 @@
-//! The state of an announced change: driven, left alone, or over, as the observed state shows. Knows what each verb is for;
-//! not which changes may run together.
+//! Derives from the observed state whether an announced change is running, abandoned or complete.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -10,20 +9,20 @@ use crate::ensemble::change::Change;
 use crate::ensemble::change::Verb;
 use crate::ensemble::observed::Fact;
 
-/// How an announced change stands.
+/// The state of an announced change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stand {
-    /// A command drives it.
+    /// A command holds the change lease.
     Driven,
-    /// No command drives it any more, but what it began may finish by itself.
+    /// No command holds the lease, but the change may complete by itself.
     Settling,
-    /// No command drives it any more.
+    /// No command holds the lease, and the change is incomplete.
     Left,
-    /// No command drives it any more, and the observed state shows it to be done.
+    /// No command holds the lease, and the change is complete.
     Over,
 }
 
-/// How a change stands that may have been left alone: what the world shows to be done is done.
+/// Classifies a change. An abandoned change is complete if the observed state matches its goal.
 pub(crate) fn stand(change: &Change, seen: &Observed) -> Stand {
     match (change.is_driven(seen.now), is_over(&change.aim, seen)) {
         (true, _) => Stand::Driven,
@@ -33,11 +32,11 @@ pub(crate) fn stand(change: &Change, seen: &Observed) -> Stand {
     }
 }
 
-/// The command that takes a change back, where one does.
+/// Returns the command that reverts a change, if there is one.
 pub fn back(aim: &Aim, seen: &Observed) -> Option<String> {
     let name = &seen.name;
     match aim.verb {
-        // Until the intent is written, that would undo the update before.
+        // Before the intent is written, `--undo` would revert the previous update.
         Verb::Update if seen.updating => Some(format!("kubectl zk update {name} --undo")),
         Verb::Delete => Some(format!("kubectl zk create {name}")),
         Verb::Restore | Verb::Quorum if seen.change.as_ref()?.seeded.is_none() => {
@@ -59,7 +58,8 @@ pub fn back(aim: &Aim, seen: &Observed) -> Option<String> {
     }
 }
 
-/// Whether the world shows what it was for. What deletes an ensemble is over only when that is gone.
+/// Whether the observed state matches the goal. A deletion is complete only when the ensemble no
+/// longer exists.
 fn is_over(aim: &Aim, seen: &Observed) -> bool {
     let settled = || seen.verify().is_ok() && seen.out_of_step().is_empty();
     let old = |id: &ServerId| seen.members.get(id).is_some_and(Member::is_old);
@@ -86,13 +86,13 @@ fn is_over(aim: &Aim, seen: &Observed) -> bool {
     }
 }
 
-/// It serves in step, on a disk that stays.
+/// Whether the server is serving with the leader's member list, and is not losing its disk.
 fn has_come_back(id: ServerId, seen: &Observed) -> bool {
     let serves = seen.answer_of(id).is_some() && !seen.out_of_step().contains(&id);
     serves && seen.leader().is_some() && !seen.losing_disks().contains(&id)
 }
 
-/// Whether the replaced server may still come into sync by itself: it is there, and nothing keeps it that stays.
+/// Whether a replaced server may still sync by itself: its StatefulSet exists and it is not stuck.
 fn settles(aim: &Aim, seen: &Observed) -> bool {
     let comes = |id: &ServerId| {
         let member = seen.members.get(id).filter(|it| it.workload.is_some());
@@ -117,7 +117,7 @@ mod tests {
         }
     }
 
-    /// A replaced server that can come up is waited for; one that cannot, or is back, is not.
+    /// A replaced server is waited for only if it can still start and has not rejoined yet.
     #[test]
     fn a_replacement_that_nobody_drives() {
         let id = ServerId::try_from(3).unwrap();

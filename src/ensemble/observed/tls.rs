@@ -1,9 +1,9 @@
-//! That a server is spoken to by TLS, and as whom. Knows nothing of TLS itself, and never shows the key.
+//! The client credentials for a TLS connection to a server. The key is never printed.
 
 use std::fmt;
 use std::sync::Arc;
 
-/// A client's certificates and its private key, as PEM; empty where the server wants none.
+/// A client's certificates and private key in PEM format. Empty if the server requires none.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Tls(pub(crate) Arc<[u8]>);
 

@@ -1,4 +1,5 @@
-//! Why a server does not serve, in one sentence, and whether that can resolve itself. Derived only from what was observed.
+//! Diagnoses from the observed state why a server is not serving, and whether the cause is
+//! transient.
 
 pub(crate) mod admission;
 pub(crate) mod exception;
@@ -19,18 +20,18 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::trouble::said::Unread;
 
-/// How long a pod may be without a node, or without its container, before that is unusual, in seconds: a scheduler
-/// that waits for a volume, or for another pod to go, says "unschedulable" for a moment, too.
+/// Seconds for which a pod may normally lack a node or a container. The scheduler also reports
+/// "unschedulable" briefly while it waits for a volume or for another pod to terminate.
 const PATIENCE: i64 = 12;
 
-/// Why a server does not serve.
+/// The reason why a server is not serving.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trouble {
     /// One sentence without its full stop.
     pub what: String,
-    /// Whether waiting is in vain.
+    /// Whether the problem will persist without intervention.
     pub lasting: bool,
-    /// What to type to see or fix it.
+    /// A command that investigates or fixes the problem.
     pub fix: Option<String>,
 }
 
@@ -53,7 +54,8 @@ impl Trouble {
 }
 
 impl Member {
-    /// Why it does not serve; nothing if it does, or if it only needs a moment. It is one of those that were `seen`.
+    /// Diagnoses this member of `seen`. Returns `None` if it is serving or is expected to serve
+    /// shortly.
     pub fn trouble(&self, seen: &Observed) -> Option<Trouble> {
         if self.answer().is_some() {
             return None;
@@ -119,8 +121,9 @@ impl Member {
         }
     }
 
-    /// Data that the server itself rejects. If that may have a harmless cause, no disk is given up for it; if it is damaged,
-    /// the others have all the data.
+    /// Diagnoses data that the server failed to load. The fix discards the disk only if the data is
+    /// damaged, in which case the other servers have a full copy, and never if the cause may be
+    /// harmless.
     fn unread(&self, pod: &Pod, seen: &Observed) -> Option<Trouble> {
         let end = pod.last_end.as_ref().filter(|_| !pod.stays_up(seen.now))?;
         let (what, fix) = match end.unread()? {
@@ -153,7 +156,8 @@ impl Member {
         })
     }
 
-    /// A scheduler that lost the API server may not have heard yet of a claim that is there.
+    /// Makes a missing-claim error transient if the claim exists. A scheduler that lost its
+    /// connection to the API server may have a stale cache.
     fn outdated(&self, pod: &Pod, trouble: Trouble) -> Trouble {
         let why = pod.unschedulable.as_deref().unwrap_or_default();
         let is_there = self.claim.as_ref().is_some_and(|claim| {
@@ -167,7 +171,8 @@ impl Member {
         }
     }
 
-    /// A pod whose disk is bound to nodes that cannot take it waits for one of them to come back: its data comes with it.
+    /// Adds a hint for a pod whose volume is bound to nodes that cannot run it. Waiting for one of
+    /// them to return keeps the data.
     fn bound(&self, pod: &Pod, seen: &Observed, trouble: Trouble) -> Trouble {
         let why = pod.unschedulable.as_deref().unwrap_or_default();
         match self.replacement(seen).filter(|_| said::is_bound(why)) {
@@ -183,7 +188,8 @@ impl Member {
         }
     }
 
-    /// The command that gives it an empty disk, for the plugin's own ensembles, if the others can fill that.
+    /// Returns the `replace` command if the ensemble is managed and the other servers can resync an
+    /// empty disk.
     fn replacement(&self, seen: &Observed) -> Option<String> {
         let (id, workload) = (self.id, self.workload.as_ref()?);
         let name = workload.name.strip_suffix(&format!("-server-{id}"))?;
@@ -191,8 +197,9 @@ impl Member {
         seen.may_fill(id).then_some(replace)
     }
 
-    /// Its data is of no use. Where the others cannot fill an empty disk, each way on may lose writes: it is named, and is no hint.
-    /// A single server has no others to wait for, and its own disk is newer than any backup.
+    /// Diagnoses a server whose data is unusable. If the others cannot resync an empty disk, every
+    /// recovery may lose writes, so it is mentioned in the message but not offered as the fix. A
+    /// single server has no peers to wait for, and its disk is newer than any backup.
     fn without_data(&self, pod: &Pod, seen: &Observed, what: String) -> Trouble {
         if !seen.is_ours() || seen.may_fill(self.id) {
             let (lasting, fix) = (true, self.replacement(seen));
@@ -246,7 +253,8 @@ impl Observed {
         self.raising_max_buffer(lengths?.into_iter().max()?)
     }
 
-    /// The command that lets the servers read a record of this length, for the plugin's own ensembles.
+    /// Returns the command that lets the servers of a managed ensemble read a record of `length`
+    /// bytes.
     fn raising_max_buffer(&self, length: u32) -> Option<String> {
         let flag = max_buffer::flag(&self.ensemble()?.jvm_flags, length);
         Some(format!("kubectl zk update {} {flag}", self.name))

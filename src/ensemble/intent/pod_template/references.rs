@@ -1,4 +1,4 @@
-//! The Secrets and ConfigMaps that a pod template requires. Must not know whether they exist.
+//! The Secrets and ConfigMaps that a pod template requires.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -15,7 +15,7 @@ pub enum Reference {
 }
 
 impl Reference {
-    /// Whether a message of the kubelet says that it does not exist.
+    /// Whether a kubelet message reports this object as not found.
     pub(crate) fn is_missing_in(&self, message: &str) -> bool {
         let (kind, name) = match self {
             Self::Secret(name) => ("secret", name),
@@ -34,8 +34,9 @@ impl fmt::Display for Reference {
     }
 }
 
-/// What the volumes and environment variables of a pod template require. A template with an inline CSI volume requires no Secret
-/// in advance: the Secrets Store CSI driver creates Secrets only when the pod mounts that volume.
+/// Returns the objects that the volumes and environment variables of a pod template require. A
+/// template with an inline CSI volume requires no Secret in advance: the Secrets Store CSI driver
+/// creates Secrets only when the pod mounts that volume.
 pub(crate) fn required(template: &Value) -> BTreeSet<Reference> {
     let mut found = BTreeSet::new();
     collect(&template["spec"], &mut found);

@@ -1,4 +1,4 @@
-//! What may be added to a pod, and what must stay.
+//! Tests for allowed and reserved pod template fields.
 
 use super::*;
 use serde_json::json;

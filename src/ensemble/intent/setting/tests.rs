@@ -1,4 +1,4 @@
-//! Keys and values that are taken, and that are refused.
+//! Tests for accepted and rejected `zoo.cfg` settings.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! A pod that the API server refuses to create: whether the controller's next attempt may succeed, and what to type.
+//! Diagnoses pods that the API server refuses to create.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -7,14 +7,14 @@ use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::said;
 use crate::ensemble::observed::trouble::transient;
 
-/// How OpenShift refuses a pod. The objections of each constraint follow in brackets.
+/// OpenShift's message for a rejected pod. The objections of each constraint follow in brackets.
 const NO_CONSTRAINT: &str = "unable to validate against any security context constraint";
 
-/// What OpenShift says of each constraint that the pod's service account may not use.
+/// OpenShift's objection for a constraint that the pod's service account may not use.
 const UNUSABLE: &str = "not usable by user or serviceaccount";
 
 impl Workload {
-    /// The trouble of a StatefulSet whose last event has this message.
+    /// Diagnoses a failed pod creation from the message of the StatefulSet's last event.
     pub(super) fn refused(&self, why: &str, seen: &Observed) -> Trouble {
         let reason = said::of_creation(why);
         if said::is_too_soon(why) || transient::is_transient(reason) {
@@ -45,7 +45,8 @@ fn names_user(objections: &str) -> bool {
     objections.contains("runAsUser") || objections.contains("fsGroup")
 }
 
-/// The user is fixed at creation, so the ensemble is deleted and created again. That is not offered once it may hold data.
+/// The user cannot be changed after creation, so the fix is to recreate the ensemble. That is not
+/// offered if the ensemble may hold data.
 fn without_constraint(objections: &str, seen: &Observed, describe: String) -> Trouble {
     let list = objections.trim_start_matches([':', ' ', '[']);
     let list = list.strip_suffix(']').unwrap_or(list);
@@ -64,7 +65,7 @@ fn without_constraint(objections: &str, seen: &Observed, describe: String) -> Tr
     if !has_user || !names_user(list) {
         return Trouble::lasting(what, describe);
     }
-    // An ensemble that was never sealed has data, too, once a server has run.
+    // An unsealed ensemble also has data once a server has run.
     let has_run = |member: &Member| member.pod.as_ref().is_some_and(|pod| !pod.never_ran());
     if seen.may_be_founded() || seen.members.values().any(has_run) {
         let grant =
@@ -83,7 +84,7 @@ fn without_constraint(objections: &str, seen: &Observed, describe: String) -> Tr
     )
 }
 
-/// Whether a quota refuses a server of a founded ensemble for not asking for processor time.
+/// Whether a quota rejects a server of a sealed ensemble because it has no CPU request.
 fn wants_cpu(why: &str, seen: &Observed) -> bool {
     let has_none = seen.ensemble().is_some_and(|it| it.cpu.is_none());
     has_none && seen.sealed.is(&true) && why.contains("requests.cpu for: zookeeper-server-")

@@ -1,12 +1,13 @@
-//! Finds the exception that keeps a running server out of the quorum in the end of its log. Knows Java's stack traces and
-//! ZooKeeper's messages, and nothing of servers.
+//! Searches the tail of a server's log for the exception that keeps it out of the quorum.
 
 use crate::ensemble::observed::trouble::max_buffer;
 
-/// What a follower throws if it has accepted a later epoch than the leader proposes (`Learner.registerWithLeader`).
+/// Thrown by a follower that has accepted a later epoch than the leader proposes
+/// (`Learner.registerWithLeader`).
 const LATER_EPOCH: &str = "is less than accepted epoch";
 
-/// What a server logs whenever a peer or a client goes away, or a client sends too much: none of it keeps a server out of the quorum.
+/// Messages logged when a peer or client disconnects, or a client sends too much data. None of them
+/// keeps a server out of the quorum.
 const UNRELATED: [&str; 12] = [
     "Len error",
     "java.net.",
@@ -22,10 +23,12 @@ const UNRELATED: [&str; 12] = [
     "Leader is shut",
 ];
 
-/// The end of `Peer state changed: following - broadcast`, and of the same for `leading`: earlier exceptions are over.
+/// The end of `Peer state changed: following - broadcast` and of its `leading` variant. Exceptions
+/// before such a line are resolved.
 const JOINED: &str = "ing - broadcast";
 
-/// The exception of a line, unless it is only about a connection: `java.io.IOException: Unreasonable length = 2331048`.
+/// Extracts the exception from a log line, ignoring connection errors:
+/// `java.io.IOException: Unreasonable length = 2331048`.
 pub(crate) fn of_line(line: &str) -> Option<&str> {
     let line = line.trim_end();
     let line = line.strip_prefix("Caused by: ").unwrap_or(line);

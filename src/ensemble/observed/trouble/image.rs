@@ -1,4 +1,4 @@
-//! An image that a node cannot pull: whether the kubelet's next attempt may succeed, and what to type if it cannot.
+//! Diagnoses image pull failures.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Other;
@@ -41,7 +41,7 @@ impl Pod {
         Some(Trouble { what, lasting, fix })
     }
 
-    /// Whether no later attempt will get past the error in this message.
+    /// Whether retrying cannot resolve the pull error in `message`.
     pub(super) fn is_final_pull(&self, message: &str, now: i64) -> bool {
         let why = self.pull_error(message);
         transient::is_refused_pull(why)
@@ -76,7 +76,7 @@ impl Pod {
 }
 
 impl Other {
-    /// Whether the kubelet failed to pull its image, and will retry.
+    /// Whether the kubelet failed to pull this container's image and will retry.
     pub(super) fn fails_to_pull(&self) -> bool {
         let reason = self.what.split(": ").nth(1);
         reason.is_some_and(|it| RETRIED.contains(&it))

@@ -1,4 +1,4 @@
-//! A server that runs and has no quorum: what its log says about the cause, and what to type.
+//! Diagnoses running servers that cannot join a quorum.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -9,11 +9,12 @@ use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::exception;
 use crate::ensemble::observed::trouble::max_buffer;
 
-/// How long a majority of servers may look for a quorum before that is no ordinary election, in seconds.
+/// Seconds for which a majority may look for a quorum before the election counts as stuck.
 const ELECTION: i64 = 60;
 
 impl Member {
-    /// A server whose log repeats an exception. Without a known remedy, the exception is only quoted.
+    /// Diagnoses a server whose log repeats an exception. Without a known remedy, the exception is
+    /// only quoted.
     pub(super) fn cannot_join(&self, pod: &Pod, seen: &Observed) -> Option<Trouble> {
         let thrown = pod.exception.as_deref()?;
         let what = "it is running and cannot join";
@@ -25,7 +26,8 @@ impl Member {
             ));
         }
         if exception::is_later_epoch(thrown) {
-            // A quorum that serves without it has every acknowledged write, unless its disks were lost or restored.
+            // A quorum that serves without this server has every acknowledged write, unless its
+            // disks were lost or restored.
             let caveat =
                 "if the other servers' disks were lost or restored, back up its disk first";
             let replace = self.replacement(seen).filter(|_| seen.leader().is_some());
@@ -42,8 +44,8 @@ impl Member {
         })
     }
 
-    /// Whether it is looking for a quorum while no server leads, and an election will not end that: its log repeats an
-    /// exception, or a majority of the servers has been looking for too long.
+    /// Whether this server is in an election that will not finish: no server is serving, and either
+    /// its log repeats an exception or a majority has been looking for too long.
     pub(crate) fn fails_to_elect(&self, seen: &Observed) -> bool {
         let has_looked_long = |member: &Self| {
             let pod = member.pod.as_ref();
@@ -57,7 +59,8 @@ impl Member {
             && (throws || has_looked_long(self) && seen.is_majority(has_looked_long))
     }
 
-    /// One that has no address of the leader looks for ever.
+    /// Diagnoses a server that is looking for a quorum. Without the leader's address it will never
+    /// find one.
     pub(super) fn looking(&self, pod: &Pod, seen: &Observed) -> Trouble {
         let what = "it is running and looking for a quorum";
         let started = pod

@@ -1,21 +1,24 @@
-//! `jute.maxbuffer`, the longest record that `ZooKeeper` reads: what it says of a longer one, and the flags that let it pass.
-//! Knows no server.
+//! Recognises errors about `jute.maxbuffer`, ZooKeeper's record size limit, and computes the JVM
+//! flags that raise the limit.
 
 use crate::ensemble::shell;
 
 /// The system property as a flag of the JVM.
 const PROPERTY: &str = "-Djute.maxbuffer=";
 
-/// Its value unless the system property is set.
+/// ZooKeeper's default limit, in bytes.
 pub(crate) const DEFAULT: u32 = 0xf_ffff;
 
-/// No record is as long: `ZooKeeper` keeps its data in memory, and would read noise where such a length stands.
+/// A length this large indicates corruption. ZooKeeper keeps its data in memory, so no real record
+/// is as long.
 const ABSURD: u32 = 1 << 30;
 
-/// The largest possible value: `ZooKeeper` adds the allowance to it in 32 bits, where twice a gibibyte is negative.
+/// The largest limit to suggest. ZooKeeper adds the allowance in 32-bit arithmetic, where twice 1
+/// GiB overflows.
 const MOST: u32 = 1 << 29;
 
-/// How long the record is that was too long to be read, in `ZooKeeper`'s words (`BinaryInputArchive.checkLength`).
+/// Extracts the length of an oversized record from ZooKeeper's message
+/// (`BinaryInputArchive.checkLength`).
 pub(super) fn length(said: &str) -> Option<u32> {
     let words = ["Unreasonable length = ", "Len error "];
     let mut found = words.iter().filter_map(|words| said.split_once(words));
@@ -25,17 +28,18 @@ pub(super) fn length(said: &str) -> Option<u32> {
     (number < ABSURD).then_some(number)
 }
 
-/// The flag of `kubectl zk update` that lets a record of that length pass, with all other flags that are set.
+/// Returns the `--jvm-flags` argument that allows a record of `length` bytes and keeps the other
+/// flags.
 ///
-/// What is read from a disk may be longer than `jute.maxbuffer` by `zookeeper.jute.maxbuffer.extrasize`, which is the same
-/// size again unless it was set to less; what clients send and receive may not. So the suggested size ignores that
-/// allowance, but leaves room of its own, as only the first record that is too long is reported, and others may be longer:
-/// the next power of two above twice the length.
+/// Records on disk may exceed `jute.maxbuffer` by `zookeeper.jute.maxbuffer.extrasize`, which
+/// defaults to the same size again, but client requests and responses may not. The suggested limit
+/// therefore ignores that allowance. It is twice the length, rounded up to a power of two, because
+/// only the first oversized record is reported and others may be longer.
 pub(crate) fn flag(have: &str, length: u32) -> String {
     format!("--jvm-flags={}", shell::word(&raised(have, length)))
 }
 
-/// The value of that flag.
+/// Returns the JVM flags with the limit raised for a record of `length` bytes.
 pub(crate) fn raised(have: &str, length: u32) -> String {
     let set = among(have);
     let wanted = length.saturating_mul(2).min(MOST).next_power_of_two();
@@ -50,14 +54,14 @@ pub(crate) fn raised(have: &str, length: u32) -> String {
     flags.join(" ")
 }
 
-/// What the flags of the JVM set it to.
+/// Returns the limit that the JVM flags set, if any.
 pub(crate) fn among(flags: &str) -> Option<u32> {
     let flags = flags.split_whitespace();
     let mut set = flags.filter_map(|flag| flag.strip_prefix(PROPERTY));
     parse(set.next_back()?)
 }
 
-/// A value of the system property, which `ZooKeeper` reads with Java's `Integer.getInteger`: it may be hexadecimal or octal.
+/// Parses the property like Java's `Integer.getInteger`, which accepts hexadecimal and octal too.
 pub(crate) fn parse(value: &str) -> Option<u32> {
     let prefixes = [("0x", 16), ("0X", 16), ("#", 16), ("0", 8), ("", 10)];
     let mut readings = prefixes.iter();
@@ -66,7 +70,7 @@ pub(crate) fn parse(value: &str) -> Option<u32> {
     u32::from_str_radix(digits, radix).ok()
 }
 
-/// The bytes that a path or a name takes in a list in `ZooKeeper`'s encoding: a length of four bytes, and its UTF-8.
+/// Returns the size of a string in ZooKeeper's encoding: a four-byte length followed by UTF-8.
 pub(crate) fn encoded_size(text: &str) -> u64 {
     4 + text.len() as u64
 }
@@ -106,7 +110,7 @@ mod tests {
             told("-XX:+UseZGC  -Djute.maxbuffer=100 -Dit='s'", 3_000_090),
             r"--jvm-flags='-XX:+UseZGC -Dit='\''s'\'' -Djute.maxbuffer=8388608'"
         );
-        // The pod may be older than what is set by now.
+        // The pod may predate the current setting.
         assert_eq!(
             told("-Djute.maxbuffer=50000000", 3_000_090),
             "--jvm-flags=-Djute.maxbuffer=50000000"

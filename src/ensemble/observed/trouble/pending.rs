@@ -1,4 +1,4 @@
-//! A pod that has not started: which of the things that it waits for are only slow, and which will never come.
+//! Diagnoses pending pods, distinguishing slow dependencies from permanent failures.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -11,8 +11,9 @@ use crate::ensemble::observed::trouble::transient;
 const PROVISIONING: i64 = 300;
 
 impl Member {
-    /// Whether it needs attention: waiting is in vain, or its pod has waited for a node, a volume or an image for longer than
-    /// is usual. Commands still wait for the latter until their timeout.
+    /// Whether the server needs attention: its problem is permanent, or its pod has waited
+    /// unusually long for a node, a volume or an image. In the latter case, commands still wait
+    /// until their timeout.
     pub(crate) fn is_stuck(&self, seen: &Observed) -> bool {
         let is_overdue = |pod: &Pod| {
             let is_provided = pod.makes_room
@@ -29,22 +30,24 @@ impl Member {
             .is_some_and(|trouble| trouble.lasting || pod.is_some_and(is_overdue))
     }
 
-    /// Whether its pod waits for a node or a volume, or for another attempt to pull an image.
+    /// Whether the pod is waiting for a node, a volume or an image pull retry.
     pub(crate) fn waits_for_cluster(&self) -> bool {
         self.pod.as_ref().is_some_and(|pod| {
             pod.unschedulable.is_some() || self.waits_for_volume(pod) || pod.fails_to_pull()
         })
     }
 
-    /// Whether the claim is what keeps the pod off the nodes. With `WaitForFirstConsumer`, the scheduler reports nothing while the
-    /// volume is provisioned, and a claim is also pending for as long as no node has room for the pod.
+    /// Whether the claim prevents the pod from being scheduled. With `WaitForFirstConsumer`, the
+    /// scheduler reports nothing while the volume is provisioned, and a claim also stays pending
+    /// while no node has capacity for the pod.
     fn waits_for_volume(&self, pod: &Pod) -> bool {
         let is_pending = self.claim.as_ref().is_some_and(|it| it.phase == "Pending");
         let why = pod.unschedulable.as_deref();
         is_pending && pod.node.is_none() && why.is_none_or(said::is_of_binding)
     }
 
-    /// A claim without a volume. Provisioners retry after a warning, so only a missing StorageClass is final.
+    /// Diagnoses an unbound claim. Provisioners retry after a warning, so only a missing
+    /// StorageClass is permanent.
     pub(super) fn unbound(&self, pod: &Pod, seen: &Observed) -> Option<Trouble> {
         let claim = self.claim.as_ref().filter(|it| it.phase != "Bound")?;
         let is_late = pod.node.is_none() && pod.is_late(seen.now);
@@ -69,7 +72,8 @@ impl Member {
 }
 
 impl Pod {
-    /// Secrets and ConfigMaps of the pod template that do not exist: nothing in the cluster is expected to create them.
+    /// Diagnoses missing Secrets and ConfigMaps of the pod template. Nothing in the cluster is
+    /// expected to create them.
     pub(super) fn missing_references(&self) -> Option<Trouble> {
         let names: Vec<String> = self.missing.iter().map(ToString::to_string).collect();
         let verb = match names.len() {
@@ -84,7 +88,8 @@ impl Pod {
         ))
     }
 
-    /// No node takes it. An autoscaler may add one, whether or not it has said so, and other pods may make room.
+    /// Diagnoses an unschedulable pod. This is usually transient: an autoscaler may add a node
+    /// without reporting it, and other pods may free capacity.
     pub(super) fn placement(&self, now: i64) -> Option<Trouble> {
         let message = self.unschedulable.as_ref()?;
         let why = said::first_sentence(message);

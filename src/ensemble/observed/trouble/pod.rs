@@ -1,4 +1,4 @@
-//! What keeps a pod from running, by Kubernetes' facts about it. Knows nothing of what its server says.
+//! Diagnoses from a pod's Kubernetes status why it is not running.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Other;
@@ -8,41 +8,44 @@ use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::said;
 use crate::ensemble::observed::trouble::transient;
 
-/// The start script's exit code for what cannot heal by itself (`EX_CONFIG` of sysexits.h).
+/// The start script's exit code for permanent errors (`EX_CONFIG` in sysexits.h).
 pub(super) const REFUSED: i32 = 78;
 
-/// How long a kubelet may not know of a new Service after it lost the API server, in seconds: it asks again after up to 30
-/// s, plus up to the same time at random (client-go, `Reflector`), and each start of the container looks again.
+/// Seconds for which a kubelet that lost the API server may be unaware of a new Service. It retries
+/// after up to 30 s plus as much jitter (client-go, `Reflector`), and each container start repeats
+/// the lookup.
 const LATE_SERVICE: i64 = 120;
 
-/// How long a server that cannot read its data runs at most before it ends, in seconds: its port is open for a moment.
+/// Seconds within which a server that cannot read its data exits. Its port is briefly open until
+/// then.
 const READING: i64 = 30;
 
-/// How long a server may take to load its data before it is taken to hang, in seconds.
+/// Seconds for which a server may load its data before it is considered hung.
 const LOADING: i64 = 300;
 
 impl Pod {
-    /// Seconds since it was made.
+    /// Returns the pod's age in seconds.
     pub(super) fn age(&self, now: i64) -> i64 {
         self.created.map_or(0, |created| now - created)
     }
 
-    /// Whether it should be up by now.
+    /// Whether the pod is old enough that it should have started.
     pub(crate) fn is_late(&self, now: i64) -> bool {
         PATIENCE < self.age(now)
     }
 
-    /// Whether its containers have ended for good: a pod that was evicted, or is complete.
+    /// Whether the pod is in a terminal phase, because it was evicted or has completed.
     pub(crate) fn has_ended(&self) -> bool {
         ["Succeeded", "Failed"].contains(&self.phase.as_str())
     }
 
-    /// Whether its server has been up before, or long enough that its silence means something.
+    /// Whether the server is ready or has passed its startup probe, so that a missing response is
+    /// significant.
     pub(crate) fn has_started(&self) -> bool {
         self.ready || self.was_started
     }
 
-    /// Whether its container runs for longer than one that ends again and again.
+    /// Whether the container has been running for longer than it would in a crash loop.
     pub(crate) fn stays_up(&self, now: i64) -> bool {
         let since = self.running_since.unwrap_or_default();
         self.running && self.has_started() && READING < now - since
@@ -57,7 +60,8 @@ impl Pod {
             .or_else(|| self.setup(now))
     }
 
-    /// Something that may pass; what is known of its node, and where to look.
+    /// Builds a transient diagnosis that points at the node if that is not ready, and otherwise at
+    /// the pod.
     pub(super) fn silent(&self, what: String) -> Trouble {
         let (what, fix) = match (&self.node, &self.node_trouble) {
             (Some(node), Some(why)) => (
@@ -73,13 +77,14 @@ impl Pod {
         }
     }
 
-    /// Whether the container that runs has been ready: then it has loaded its data.
+    /// Whether the running container has ever been ready, and so has loaded its data.
     pub(crate) fn was_ready(&self) -> bool {
         let times = self.running_since.zip(self.unready_since);
         self.ready || times.is_some_and(|(started, unready)| started < unready)
     }
 
-    /// Whether its server may still be loading its data: it accepts connections then, and answers none.
+    /// Whether the server may still be loading its data, during which it accepts connections but
+    /// does not respond.
     pub(super) fn may_load(&self, now: i64) -> bool {
         !self.was_ready()
             && self
@@ -87,7 +92,7 @@ impl Pod {
                 .is_some_and(|since| now < since + LOADING)
     }
 
-    /// Where to look for what is the matter with the container of another.
+    /// Returns the command for investigating a failing sidecar or init container.
     pub(crate) fn look_at(&self, other: &Other) -> String {
         if other.has_ended {
             format!("kubectl logs {} -c {}", self.name, other.name)
@@ -100,7 +105,8 @@ impl Pod {
         format!("kubectl describe pod {}", self.name)
     }
 
-    /// Its container has ended, and it is not gone: no other pod of the name can be made.
+    /// Diagnoses a terminated pod that a finalizer holds. No replacement with the same name can be
+    /// created.
     fn held(&self, now: i64) -> Option<Trouble> {
         let held = self.deleting && !self.running && self.last_end.is_some();
         let finalizers = self.finalizers.join(" and ");
@@ -124,9 +130,9 @@ impl Pod {
         ))
     }
 
-    /// A refusal of our start script is final at once, unless its kubelet did not know all Services yet, which it learns
-    /// after a while; of other crashes, the second one is. After a restart, it still reports why it refused, until it comes
-    /// up.
+    /// Diagnoses a terminated container. A refusal by the start script is permanent at once, unless
+    /// the kubelet may not know all Services yet. Other crashes are permanent from the second one.
+    /// A refusal is still reported after a restart, until the server is up.
     fn crash(&self, now: i64) -> Option<Trouble> {
         let end = self.last_end.as_ref()?;
         if self.running && (end.code != REFUSED || self.has_started()) {
@@ -149,24 +155,25 @@ impl Pod {
         })
     }
 
-    /// The log of the container that ended.
+    /// Returns the command that prints the log of the terminated container.
     pub(crate) fn logs(&self) -> String {
         let previous = if self.running { " --previous" } else { "" };
         format!("{}{previous}", self.log())
     }
 
-    /// The server's log.
+    /// Returns the command that prints the server's log.
     pub(super) fn log(&self) -> String {
         format!("kubectl logs {}", self.with_container())
     }
 
-    /// The command that ends the server's container. It starts again in the same pod, with the same settings and data.
+    /// Returns the command that kills the server container, which then restarts in the same pod
+    /// with the same settings and data.
     pub(crate) fn end_container(&self, namespace: &str) -> String {
         let pod = self.with_container();
         format!("kubectl exec {pod} -n {namespace} -- bash -c 'kill 1'")
     }
 
-    /// kubectl takes the first container unless it is told another.
+    /// kubectl defaults to the first container.
     fn with_container(&self) -> String {
         if self.after_others {
             format!("{} -c {}", self.name, self.container)
@@ -175,7 +182,8 @@ impl Pod {
         }
     }
 
-    /// A container that cannot be made (a missing Secret, say), or that its node does not make.
+    /// Diagnoses a container that cannot be created, for example because a Secret is missing, or
+    /// that the node has not created yet.
     fn setup(&self, now: i64) -> Option<Trouble> {
         let patient = !self.is_late(now);
         let none = (String::new(), String::new());
@@ -205,7 +213,7 @@ impl Pod {
                 None => what,
             }));
         }
-        // `create` makes the identity again, as the disks remember it.
+        // `create` recreates the identity from the disks' annotations.
         let fix = match said::lost_identity(message) {
             Some(ensemble) => format!("kubectl zk create {ensemble}"),
             None => self.describe(),
@@ -217,18 +225,17 @@ impl Pod {
         })
     }
 
-    /// Whether its kubelet did not find the ensemble's identity when it last looked.
+    /// Whether the kubelet last reported the identity Secret as missing.
     pub(crate) fn lacks_identity(&self) -> bool {
         let waiting = self.waiting.as_ref();
         waiting.is_some_and(|(_, message)| said::lost_identity(message).is_some())
     }
 
-    /// Whether its container has never run.
     pub(crate) fn never_ran(&self) -> bool {
         !self.running && self.last_end.is_none()
     }
 
-    /// Whether it has a node, and its container never ran.
+    /// Whether the pod is scheduled but its container has never run.
     pub(crate) fn is_unmade(&self) -> bool {
         self.node.is_some() && self.never_ran()
     }

@@ -1,9 +1,9 @@
-//! What Kubernetes, containerd and Java say, made one short sentence. Knows their words, and nothing of servers.
+//! Classifies and shortens error messages from Kubernetes, containerd and Java.
 
 use crate::ensemble::observed::End;
 use crate::ensemble::observed::trouble::max_buffer;
 
-/// What Java prints after the cause, and other uninformative lines.
+/// Lines that Java prints after the cause, and other uninformative lines.
 const NOISE: [&str; 6] = [
     "Error: Could not create the Java Virtual Machine.",
     "Error: A fatal exception has occurred. Program will exit.",
@@ -13,11 +13,12 @@ const NOISE: [&str; 6] = [
     "Exiting JVM with code ",
 ];
 
-/// Where `ZooKeeper` reads its data when it starts (`QuorumPeer.loadDataBase`): what it throws there is of the data, but for
-/// [`ELSEWHERE`] and what Java calls an error, such as too small a heap.
+/// The stack frame in which ZooKeeper loads its data on startup. An exception there indicates bad
+/// data, except for `ENVIRONMENT_ERRORS` and Java `Error`s such as an exhausted heap.
 const READS_DATA: &str = "QuorumPeer.loadDataBase(";
 
-/// What is said there of the disk, of rights, and of an older release than the one that wrote.
+/// Load failures caused by the disk, by permissions, or by running an older release than the one
+/// that wrote the data.
 const ELSEWHERE: [&str; 9] = [
     "No space left on device",
     "Disk quota exceeded",
@@ -30,44 +31,45 @@ const ELSEWHERE: [&str; 9] = [
     "Unsupported Txn with type=",
 ];
 
-/// What Java says before it ends for want of memory, outside of ZooKeeper's log.
+/// Printed by Java, outside ZooKeeper's log, before it exits for lack of memory.
 pub(crate) const OUT_OF_MEMORY: &str = "java.lang.OutOfMemoryError";
 
-/// Each snapshot is tried, and what was wrong with it only logged (`FileSnap.deserialize`).
+/// Thrown after every snapshot has been tried. The individual causes are only logged
+/// (`FileSnap.deserialize`).
 const SNAPSHOTS: &str = "Not able to find valid snapshots";
 
-/// What `FileTxnSnapLog` throws before it reads anything.
+/// Thrown by `FileTxnSnapLog` before it reads anything.
 const UNWRITABLE: &str = "Cannot write to data directory";
 
-/// So many bytes of a log's end become the termination message, from the middle of a line on (the kubelet's
-/// `MaxContainerTerminationMessageLogLength`).
+/// The size of the log tail that becomes the termination message, which may start mid-line (the
+/// kubelet's `MaxContainerTerminationMessageLogLength`).
 const LOG_END: usize = 2048;
 
-/// Why a server could not read its data.
+/// The reason why a server could not load its data.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Unread<'a> {
     /// A record is longer than `jute.maxbuffer` allows.
     TooLong {
-        /// Of so many bytes.
+        /// The record length in bytes.
         length: u32,
-        /// In its own words.
+        /// The server's message.
         said: &'a str,
     },
-    /// None of its snapshots, for one reason or the other.
+    /// No snapshot could be read, for an unknown reason.
     Snapshots(&'a str),
-    /// It may not write there.
+    /// The data directory is not writable.
     Unwritable,
-    /// It is damaged.
+    /// The data is corrupt.
     Damaged(&'a str),
 }
 
-/// `0/3 nodes are available: 3 Insufficient cpu` of the scheduler's longer story.
+/// Shortens a scheduler message to `0/3 nodes are available: 3 Insufficient cpu`.
 pub(super) fn first_sentence(message: &str) -> &str {
     let first = message.split(". ").next().unwrap_or(message);
     first.trim_end_matches('.')
 }
 
-/// What the API server said to the StatefulSet's controller: `create Pod P in StatefulSet S failed error: …`.
+/// Extracts the API server's error from `create Pod P in StatefulSet S failed error: …`.
 pub(super) fn of_creation(message: &str) -> &str {
     let said = message
         .split_once(" failed error: ")
@@ -78,7 +80,7 @@ pub(super) fn of_creation(message: &str) -> &str {
         .map_or(said, |(_, said)| said)
 }
 
-/// The quota that forbids it: `exceeded quota: Q, …` or `failed quota: Q: …`.
+/// Extracts the quota name from `exceeded quota: Q, …` or `failed quota: Q: …`.
 pub(crate) fn quota(message: &str) -> Option<&str> {
     let (_, rest) = message.split_once("quota: ")?;
     rest.split([',', ':'])
@@ -86,14 +88,15 @@ pub(crate) fn quota(message: &str) -> Option<&str> {
         .filter(|name| !name.is_empty() && !name.contains(' '))
 }
 
-/// Whether a `LimitRange` forbids it: `maximum memory usage per Container is 256Mi, but limit is 384Mi`.
+/// Whether the message is a `LimitRange` violation:
+/// `maximum memory usage per Container is 256Mi, but limit is 384Mi`.
 pub(super) fn is_of_limits(message: &str) -> bool {
     [" usage per ", " ratio per "]
         .iter()
         .any(|it| message.contains(it))
 }
 
-/// The end of the kubelet's and containerd's chain: what was not found, or not reached.
+/// Extracts the root cause from the error chain of the kubelet and containerd.
 pub(super) fn of_pull(message: &str) -> &str {
     let chain = [
         "ErrImagePull: ",
@@ -109,8 +112,8 @@ pub(super) fn of_pull(message: &str) -> &str {
     })
 }
 
-/// The line of a termination message, or of a log's end, that says most: what an exception was caused by, or the last that
-/// is no stack frame and no noise.
+/// Returns the most informative line of a termination message or log tail: an out-of-memory error,
+/// an exception's cause, or the last line that is neither a stack frame nor noise.
 fn of_end(message: &str) -> &str {
     let tells = |line: &str| {
         let frame = line.starts_with("at ") || line.starts_with("... ");
@@ -123,7 +126,8 @@ fn of_end(message: &str) -> &str {
     let cause = lines
         .clone()
         .find_map(|line| line.strip_prefix("Caused by: "));
-    // zkServer.sh has Java kill itself then, and the last line is the shell's.
+    // zkServer.sh makes Java kill itself when it runs out of memory, so the last line comes from
+    // the shell.
     let memory = lines
         .clone()
         .find_map(|line| line.get(line.find(OUT_OF_MEMORY)?..));
@@ -134,7 +138,8 @@ fn of_end(message: &str) -> &str {
 }
 
 impl End {
-    /// Why its data could not be read, if that is why it ended: of two causes the one that harms nothing.
+    /// Returns the data load error that caused the termination, if any. Of two possible causes, the
+    /// harmless one is preferred.
     pub(super) fn unread(&self) -> Option<Unread<'_>> {
         if self.message.contains(UNWRITABLE) {
             return Some(Unread::Unwritable);
@@ -157,12 +162,12 @@ impl End {
         })
     }
 
-    /// Whether Java's heap was full, or the container's memory.
+    /// Whether the server ran out of Java heap or container memory.
     pub(crate) fn lacked_memory(&self) -> bool {
         self.reason == "OOMKilled" || self.why().ends_with("Java heap space")
     }
 
-    /// Why it ended, in one line.
+    /// Returns the cause of the termination in one line.
     pub fn why(&self) -> &str {
         match (of_end(&self.message), self.reason.as_str()) {
             (_, "OOMKilled") => "it exceeded its memory limit",
@@ -172,14 +177,15 @@ impl End {
     }
 }
 
-/// `java.lang.OutOfMemoryError: Java heap space`, with or without the thread that died of it.
+/// Matches a Java `Error` such as `java.lang.OutOfMemoryError: Java heap space`, with or without a
+/// thread prefix.
 fn is_error(line: &str) -> bool {
     let thrown = line.split(": ").next().unwrap_or(line);
     thrown.ends_with("Error")
 }
 
-/// Whether the start script missed a Service: a kubelet that was cut off from the API server learns of new ones late, and
-/// each start of the container looks again.
+/// Whether the start script could not find a Service. A kubelet that was cut off from the API
+/// server learns of new Services late, and each container start repeats the lookup.
 pub(super) fn is_too_early(message: &str) -> bool {
     message.starts_with("no Service address for server ")
 }
@@ -194,7 +200,7 @@ pub(super) fn is_too_soon(message: &str) -> bool {
     words.iter().any(|words| message.contains(words))
 }
 
-/// Whether nodes are refused because a disk is bound to others (the scheduler's words).
+/// Whether the scheduler rejects nodes because of a volume's node affinity.
 pub(super) fn is_bound(message: &str) -> bool {
     let words = [
         "volume node affinity conflict",
@@ -209,7 +215,7 @@ pub(super) fn is_of_binding(message: &str) -> bool {
         || message.contains("PreBind plugin \"VolumeBinding\"")
 }
 
-/// The ensemble whose identity is missing: of `secret "zk-identity" not found`.
+/// Extracts the ensemble name from `secret "zk-identity" not found`.
 pub(super) fn lost_identity(message: &str) -> Option<&str> {
     let (_, rest) = message.split_once("secret \"")?;
     rest.split_once("-identity\" not found")

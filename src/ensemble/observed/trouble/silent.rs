@@ -1,4 +1,5 @@
-//! A server that runs and does not answer: whether it loads its data, has no connection left, or hangs.
+//! Diagnoses a running server that does not respond: it may be loading data, at its connection
+//! limit, or hung.
 
 use crate::ensemble::Member;
 use crate::ensemble::Membership;
@@ -9,7 +10,8 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::trouble::Trouble;
 
 impl Member {
-    /// One that its node says is well, and that neither answers nor follows, hangs: only another process mends that.
+    /// A server is hung if its node reports no problem, but it neither responds nor follows the
+    /// leader. Only a restart fixes that.
     pub(super) fn silent(&self, pod: &Pod, seen: &Observed, why: &str) -> Trouble {
         let what = format!("it does not answer: {why}");
         if matches!(self.probe, Probe::UsedUp(_)) && !seen.is_uncounted(self.id) {
@@ -17,7 +19,7 @@ impl Member {
             let lift = format!(
                 "; to lift the limit: kubectl zk update {name} --config maxClientCnxns=0 -n {namespace}"
             );
-            // An update needs a leader that answers.
+            // An update needs a responding leader.
             let may_lift = seen.is_ours() && seen.leader().is_some();
             return Trouble {
                 what: what + if may_lift { &lift } else { "" },
@@ -36,7 +38,7 @@ impl Member {
                 ..Trouble::passing(format!("{what}; it may still be loading its data"))
             };
         }
-        // A restart would run what somebody else wants.
+        // A restart would roll out external edits.
         let may_restart = silent && well && seen.is_ours() && !seen.is_altered(self.id);
         match self.hangs(pod, seen).filter(|_| may_restart) {
             Some((sign, fix)) => Trouble {
@@ -47,7 +49,8 @@ impl Member {
         }
     }
 
-    /// What else shows that it hangs, and what starts it again. `restart` waits for the only server.
+    /// Returns further evidence that the server is hung, and the command that restarts it. For a
+    /// single server that is not `restart`, which would wait for it.
     fn hangs(&self, pod: &Pod, seen: &Observed) -> Option<(&'static str, String)> {
         let restart = format!("kubectl zk restart {} --id {}", seen.name, self.id);
         if seen.is_uncounted(self.id) {

@@ -1,4 +1,4 @@
-//! Each cause by the facts that show it.
+//! Tests that each cause is diagnosed from its symptoms.
 
 mod admission;
 mod data;
@@ -28,7 +28,7 @@ fn member(pod: Pod) -> Member {
     member
 }
 
-/// The trouble of a server of `zk`, so many seconds after 1970.
+/// Diagnoses a server of the ensemble `zk` at `now`, in Unix seconds.
 fn trouble(member: &Member, now: i64) -> Option<Trouble> {
     let mut seen = fixture::ensemble(3, 0);
     for other in seen.members.values_mut() {

@@ -1,5 +1,4 @@
-//! Which errors of Kubernetes, container runtimes and registries may go away when they are retried. Knows their messages, and
-//! nothing of servers.
+//! Classifies errors from Kubernetes, container runtimes and registries as transient or permanent.
 
 /// Timeouts, throttling, conflicts and server errors, in lower case.
 const TRANSIENT: [&str; 21] = [
@@ -27,7 +26,7 @@ const TRANSIENT: [&str; 21] = [
     "unable to find annotation openshift.io/",
 ];
 
-/// How a registry refuses an image, or a node refuses the registry.
+/// Messages with which a registry refuses an image, or a node rejects the registry.
 const REFUSALS: [&str; 13] = [
     "not found",
     "denied",
@@ -56,7 +55,7 @@ fn contains_any(message: &str, phrases: &[&str]) -> bool {
     phrases.iter().any(|phrase| message.contains(phrase))
 }
 
-/// Whether the error is one that a retry may get past. A policy that denies a request may use any words.
+/// Whether a retry may succeed. Policy denials are excluded because they may contain any text.
 pub(super) fn is_transient(message: &str) -> bool {
     let is_denial = contains_any(message, &["denied the request", "denied request"]);
     !is_denial && contains_any(message, &TRANSIENT)

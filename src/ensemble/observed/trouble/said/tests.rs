@@ -1,4 +1,4 @@
-//! Words of real schedulers, controllers, kubelets and servers.
+//! Tests with messages from real schedulers, controllers, kubelets and servers.
 
 use super::*;
 
@@ -64,7 +64,6 @@ fn damaged_data() {
     assert_eq!(end(&absurd).unread(), Some(Unread::Damaged(said)));
 }
 
-/// As ZooKeeper 3.9.5 ends: a long record in a log; in all snapshots; a heap that the data does not fit into.
 #[test]
 fn a_folder_that_may_not_be_written() {
     let message = "FileTxnSnapLog$DatadirException: Cannot write to data directory /data/version-2\nUnable to access datadir, exiting abnormally";

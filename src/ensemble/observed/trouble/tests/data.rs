@@ -1,9 +1,9 @@
-//! Data that is not read, and disks that are out of reach: no disk is given up where nothing is wrong with it.
+//! Tests for unreadable data and unreachable disks. An intact disk is never discarded.
 
 use super::*;
 use crate::ensemble::observed::Intent;
 
-/// The end of a server that could not read its data, in `ZooKeeper`'s words.
+/// Returns a member that terminated with this data load error.
 fn unread(said: &str) -> Member {
     let message = format!(
         "java.lang.RuntimeException: Unable to run quorum server \n\tat org.apache.zookeeper.server.quorum.QuorumPeer.loadDataBase(QuorumPeer.java:1204)\nCaused by: java.io.IOException: {said}\n\tat A.b(A.java:1)\n"
@@ -54,7 +54,8 @@ fn snapshots_that_cannot_be_read_have_two_causes() {
     assert_eq!(fix.as_deref(), Some("kubectl logs zk-server-1-0"));
 }
 
-/// Its port is open for a moment in each round. One that runs for longer has read it, and hangs for another reason.
+/// The port is briefly open in each round of the crash loop. A server that runs for longer has
+/// loaded its data and hangs for another reason.
 #[test]
 fn damaged_data_is_told_between_two_crashes_too() {
     let between = |since| {
@@ -76,7 +77,7 @@ fn damaged_data_is_replaced() {
     assert_eq!(fix.as_deref(), Some("kubectl zk replace zk --id 1"));
 }
 
-/// `replace` would refuse, and name `status`.
+/// `replace` would refuse and refer back to `status`.
 #[test]
 fn no_empty_disk_where_nobody_could_fill_it() {
     let damaged = unread("CRC check failed");
@@ -97,7 +98,8 @@ fn a_single_server_is_repaired_from_its_own_disk() {
     assert_eq!(trouble.fix.unwrap(), "kubectl zk repair zk --quorum");
 }
 
-/// A node that is cordoned comes back, and the data with it: the disk is given up only for one that does not.
+/// A cordoned node returns with its data. The disk is discarded only if the node is permanently
+/// lost.
 #[test]
 fn a_disk_that_is_bound_to_other_nodes() {
     let mut bound = unread("");

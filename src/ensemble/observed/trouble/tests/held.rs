@@ -1,4 +1,4 @@
-//! A pod that has ended and is not gone.
+//! Tests for terminated pods that a finalizer holds.
 
 use super::*;
 

@@ -31,7 +31,7 @@ fn only_a_repeated_cause_counts() {
     assert_eq!(exception::repeated(&joined), None);
 }
 
-/// The trouble of server 3, which repeats this exception while so many others serve.
+/// Diagnoses server 3, which repeats the exception `thrown` while `serving` others are serving.
 fn throwing(thrown: &str, serving: u8) -> (Trouble, bool) {
     let mut seen = fixture::ensemble(3, serving);
     let last = seen.members.values_mut().next_back().unwrap();

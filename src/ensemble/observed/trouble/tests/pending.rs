@@ -1,4 +1,5 @@
-//! What is only slow is waited for, however long it takes; what cannot pass is final.
+//! Tests that slow dependencies stay transient however long they take, and that permanent failures
+//! do not.
 
 use super::*;
 use crate::ensemble::observed::Other;

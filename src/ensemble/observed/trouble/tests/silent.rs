@@ -1,4 +1,4 @@
-//! Servers that do not answer, and those that another container holds up.
+//! Tests for unresponsive servers, and for servers blocked by another container.
 
 use super::*;
 use crate::ensemble::membership::Role;
@@ -21,7 +21,7 @@ fn a_silent_server_on_a_node_that_is_not_ready() {
     assert_eq!(fix.as_deref(), Some("kubectl describe node n1"));
 }
 
-/// What the last of three servers is told as, which could not be asked, where the leader counts so many followers.
+/// Diagnoses the unreachable third server while the leader reports `counted` followers.
 fn told(counted: u64, change: impl Fn(&mut Member)) -> (String, Option<String>) {
     let mut seen = fixture::ensemble(3, 3);
     let (leader, last) = (
@@ -75,7 +75,7 @@ fn a_server_hangs_if_the_leader_has_lost_it_and_its_node_is_well() {
     assert_eq!(told(1, away), unknown, "its node may be away");
 }
 
-/// A container that somebody injected before the server's.
+/// An injected container runs before the server's.
 #[test]
 fn another_container_holds_it_up() {
     let mut held = waiting("PodInitializing", "");

@@ -1,4 +1,4 @@
-//! How far a server has come while it starts, and while it ends.
+//! Tests for the lifecycle stages during startup and shutdown.
 
 use super::*;
 
@@ -19,7 +19,7 @@ fn stages_of_a_start() {
     assert_eq!(member.stage(), Stage::Looking);
 }
 
-/// A node that does not answer stops nothing.
+/// An unresponsive node does not stop its containers.
 #[test]
 fn stages_of_an_end() {
     let mut member = member(Pod {
