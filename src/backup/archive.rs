@@ -1,4 +1,4 @@
-//! Writes the file of a backup: a compressed tar archive of `manifest.json` and the snapshot.
+//! Writes a backup file: a compressed tar archive of `manifest.json` and the snapshot.
 
 use std::fs::File;
 use std::io;
@@ -21,26 +21,25 @@ use crate::view::backup::Source;
 use crate::zookeeper::copy::exact;
 use crate::zookeeper::copy::exact::History;
 
-/// How much of a file has the manifest for certain, which comes first: more than one block of zstd.
+/// The number of leading bytes that is certain to contain the manifest, which is the first entry.
+/// Larger than one zstd block.
 pub(crate) const BEGINNING: u64 = 256 << 10;
 
-/// How much is written before somebody may end it.
+/// The number of bytes written between cancellation points.
 const PIECE: usize = 1 << 20;
 
-/// What a tar archive is made of.
+/// The tar block size.
 const BLOCK: u64 = 512;
 
-/// A backup that is not packed.
+/// A backup that is not yet archived.
 pub(crate) struct Backup {
     pub(crate) manifest: BackupView,
-    /// In a file that has no name, at its beginning.
+    /// An unnamed file, positioned at its start.
     pub(crate) snapshot: File,
 }
 
-/// Writes a backup, piece by piece: between two of them others get their turn, and it may be dropped.
-///
-/// # Errors
-/// It cannot be written, or the snapshot not be read.
+/// Writes a backup archive. Yields after each chunk, so that other tasks can run and the future can
+/// be cancelled.
 pub(crate) async fn write<W: Write>(
     output: W,
     time: u64,
@@ -78,7 +77,8 @@ fn header(name: &str, size: u64, time: u64) -> io::Result<Header> {
     Ok(header)
 }
 
-/// Makes a backup of `tree` after all transactions of `history`, in an unnamed file in `folder`. `digest` is the server's own.
+/// Replays `history` on `tree` into an unnamed file in `folder`. `digest` is the digest that the
+/// server computed.
 pub(crate) fn replay(
     source: Source<'_>,
     tree: &mut File,
@@ -95,7 +95,7 @@ pub(crate) fn replay(
     })
 }
 
-/// Returns the manifest of a file as [`write()`] made it, without checking the data.
+/// Returns the manifest of a file written by [`write()`], without checking the data.
 pub(crate) fn manifest(file: impl Read) -> Option<BackupView> {
     let mut archive = tar::Archive::new(decompress(file).ok()?.1);
     let first = archive.entries().ok()?.raw(true).next()?.ok()?;

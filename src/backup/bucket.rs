@@ -1,4 +1,4 @@
-//! A bucket that the user named, and what is said where it cannot be used. Must not know what is in it.
+//! Opens the S3 bucket that the user named, and turns its errors into messages with hints.
 
 use std::path::Path;
 
@@ -10,26 +10,20 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::backup::Endpoint;
 
-/// The address that stands in the place of a path, if one does.
-///
-/// # Errors
-/// It only begins as one.
+/// Parses `path` as an `s3://` address. Returns `None` for an ordinary path.
 pub(crate) fn address(path: &Path) -> Result<Option<Address>, Error> {
     let text = path.to_string_lossy();
     let wrong = |why| Error::new(Kind::Usage, format!("invalid address {text:?}: {why}"));
     Address::of(&text).map_err(wrong)
 }
 
-/// Its bucket.
-///
-/// # Errors
-/// There are no credentials, or the settings of the AWS tools make no sense.
+/// Opens the bucket of `address` with the AWS settings and credentials of this process.
 pub(crate) async fn open(address: &Address, endpoint: &Endpoint) -> Result<Bucket, Error> {
     let opened = Bucket::open(address, endpoint.url.as_ref(), Env::from_process()).await;
     opened.map_err(|why| failed("use", address, why))
 }
 
-/// `cannot read s3://…`, with the cause.
+/// Builds an error such as `cannot read s3://…`, with its cause and a hint.
 pub(crate) fn failed(what: &str, address: &Address, why: BucketError) -> Error {
     let error = |kind| Error::new(kind, format!("cannot {what} {address}"));
     match why {

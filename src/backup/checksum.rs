@@ -1,4 +1,4 @@
-//! The size and the SHA-256 of a file, counted while it is read or written. Must not know what is in it.
+//! Computes the size and SHA-256 of a file while it is read or written.
 
 use std::io;
 use std::io::BufWriter;
@@ -13,20 +13,18 @@ use ring::digest::SHA256;
 use crate::ensemble::text::hex;
 use crate::view::backup::FileView;
 
-/// How much a pipe holds.
+/// The capacity of a pipe.
 const PIECE: usize = 64 << 10;
 
-/// Writes or reads through, and sums up what passed.
+/// A reader or writer that counts and hashes the bytes passing through it.
 pub(crate) struct Sha256Stream<T> {
     through: T,
     size: u64,
     sum: digest::Context,
 }
 
-/// Has `make` write to `file`. Another thread sums up and writes meanwhile: that takes as long as making a snapshot.
-///
-/// # Errors
-/// The file cannot be written; else what `make` fails with.
+/// Lets `make` write to `file`. Hashing and writing run on another thread, because they take as
+/// long as generating a snapshot.
 pub(crate) fn written<W: Write + Send, T, E: From<io::Error>>(
     file: W,
     make: impl FnOnce(&mut dyn Write) -> Result<T, E>,
@@ -36,7 +34,7 @@ pub(crate) fn written<W: Write + Send, T, E: From<io::Error>>(
         let writing = thread::Builder::new().spawn_scoped(scope, || copied(from, file))?;
         let result = make(&mut to);
         drop(to);
-        // First, as `make` only finds the pipe closed when the disk is full.
+        // Report the writer's error first: when the disk is full, `make` sees only a closed pipe.
         let file = writing.join().unwrap_or_else(|why| resume_unwind(why))?;
         Ok((result?, file))
     })
@@ -57,7 +55,7 @@ impl<T> Sha256Stream<T> {
         }
     }
 
-    /// What passed, under this name.
+    /// Returns the inner stream, and a manifest entry with `name`, the size and the hash.
     pub(crate) fn into_file(self, name: String) -> (T, FileView) {
         let file = FileView {
             name,
@@ -97,7 +95,7 @@ impl<W: Write> Write for Sha256Stream<W> {
 mod tests {
     use super::*;
 
-    /// The third example of FIPS 180-2: a million times `a`.
+    /// The third test vector of FIPS 180-2: one million repetitions of `a`.
     fn million(output: &mut dyn Write) -> io::Result<u64> {
         io::copy(&mut io::repeat(b'a').take(1_000_000), output)
     }

@@ -33,14 +33,14 @@ pub(crate) enum Compression {
     Zstd,
 }
 
-/// Compresses what is written to it.
+/// A writer that compresses its input.
 pub(super) enum Compressor<W: Write> {
     Gzip(GzEncoder<W>),
     Zstd(zstd::Encoder<'static, W>),
 }
 
 impl Compression {
-    /// The one that a file's name promises.
+    /// Returns the method that the file extension implies.
     pub(crate) fn of(path: &Path) -> Self {
         match path.extension().and_then(|it| it.to_str()) {
             Some("zst" | "tzst") => Self::Zstd,
@@ -48,7 +48,7 @@ impl Compression {
         }
     }
 
-    /// How the name of such a tar archive ends.
+    /// Returns the file extension of a tar archive with this compression.
     pub(crate) fn extension(self) -> &'static str {
         match self {
             Self::Gzip => "tgz",
@@ -56,7 +56,8 @@ impl Compression {
         }
     }
 
-    /// Both at a quick level: a backup is written more often than read.
+    /// Wraps `output` in an encoder. Both methods use a fast level, because backups are written
+    /// more often than read.
     pub(super) fn to<W: Write>(self, output: W) -> io::Result<Compressor<W>> {
         Ok(match self {
             Self::Gzip => Compressor::Gzip(GzEncoder::new(output, flate2::Compression::fast())),

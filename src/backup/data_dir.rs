@@ -25,14 +25,14 @@ use crate::zookeeper::copy::file::write_initial_tree;
 use crate::zookeeper::copy::transaction::follows;
 use crate::zookeeper::copy::tree::Part;
 
-/// A server tries as many (`FileSnap.deserialize`).
+/// The same limit as the server's (`FileSnap.deserialize`).
 const MAX_SNAPSHOTS: usize = 100;
 
-/// What reading the files showed, apart from the tree.
+/// The flaws and metadata found while reading a data directory.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Diagnosis {
     pub(crate) flaws: Vec<Flaw>,
-    /// Things to mention that do not put the result in doubt.
+    /// Messages that do not put the result in doubt.
     pub(crate) warnings: Vec<String>,
     /// The epoch of the last leader with which the server was in sync, or 0.
     pub(crate) current_epoch: u32,

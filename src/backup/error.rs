@@ -67,7 +67,7 @@ pub(crate) enum ReadError {
     Snapshot(BadSnapshot),
     #[error(transparent)]
     Log(BadLog),
-    /// A damaged record after so many intact bytes of a log.
+    /// A damaged log record, preceded by `intact` valid bytes.
     #[error("{why}")]
     LogRecord {
         why: BadLog,
@@ -118,7 +118,8 @@ impl ReadError {
         }
     }
 
-    /// The error for the user. `what` says what failed, and `path` is what the user named.
+    /// Converts to a user-facing error. `what` describes the failed operation, and `path` is the
+    /// user's argument.
     pub(crate) fn explain(self, what: String, path: &Path) -> Error {
         let hints = self.hints(path);
         let error = match self {

@@ -1,4 +1,4 @@
-//! The reasons why data that can be read may still not be all that the server had.
+//! Signs that readable data may be incomplete.
 
 use crate::zookeeper::copy::log::Ending;
 
@@ -62,7 +62,7 @@ pub(crate) fn describe(flaws: &[Flaw]) -> String {
     listed.join("; ")
 }
 
-/// Says how to get complete data.
+/// Returns a hint for obtaining complete data.
 pub(crate) fn remedy(flaws: &[Flaw]) -> &'static str {
     match flaws.first() {
         Some(Flaw::NoLog) => {

@@ -99,7 +99,7 @@ fn wrapper(listing: &Listing, is_folder: bool) -> Result<Layout<'_>, ReadError> 
         .collect();
     match readable[..] {
         [] => Err(ReadError::NoData(listing.examples.clone())),
-        // The names that `backup` gives sort by time.
+        // The file names that `backup` generates sort by time.
         _ if is_folder => {
             let newest = readable.iter().rev().take(LISTED);
             Err(ReadError::Archives(

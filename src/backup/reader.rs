@@ -1,4 +1,4 @@
-//! The one reader of ZooKeeper data, whatever form it comes in.
+//! Reads ZooKeeper data from a backup, a data directory or a snapshot.
 
 use std::io;
 use std::io::Read;
@@ -311,7 +311,7 @@ impl Summary {
     }
 }
 
-/// Opens a source and scans it once, for the verbs that only look.
+/// Opens a source and scans it once, for read-only verbs.
 pub(crate) fn scan(
     ui: &Ui,
     source: &BackupSource,

@@ -27,18 +27,15 @@ use crate::ui::Progress;
 use crate::ui::Ui;
 use crate::ui::format::age::size;
 
-/// A file or a folder.
+/// A file or folder to read ZooKeeper data from.
 pub(crate) struct BackupSource {
-    /// As the user wrote it.
+    /// The path as the user wrote it.
     pub(crate) path: PathBuf,
     kept: Option<File>,
 }
 
 impl BackupSource {
-    /// What the user named: a path, `-` for standard input, or `s3://BUCKET/KEY`.
-    ///
-    /// # Errors
-    /// It cannot be fetched, or not be kept.
+    /// Opens a path, `-` for standard input, or `s3://BUCKET/KEY`.
     pub(crate) async fn new(ui: &Ui, path: &Path, endpoint: &Endpoint) -> Result<Self, Error> {
         let source = Self::at(path);
         let is_stream = path
@@ -60,7 +57,7 @@ impl BackupSource {
         ))
     }
 
-    /// A file or folder of this machine.
+    /// Wraps a local file or folder.
     pub(crate) fn at(path: &Path) -> Self {
         Self {
             path: path.to_owned(),
@@ -68,7 +65,7 @@ impl BackupSource {
         }
     }
 
-    /// A file that is open, and what to call it.
+    /// Wraps an open file. `name` is used in messages.
     pub(crate) fn of(name: impl Into<PathBuf>, file: File) -> Self {
         Self {
             path: name.into(),
@@ -76,10 +73,7 @@ impl BackupSource {
         }
     }
 
-    /// The file, from its beginning.
-    ///
-    /// # Errors
-    /// It cannot be opened.
+    /// Returns the file, positioned at its start.
     pub(crate) fn open(&self) -> io::Result<File> {
         let Some(kept) = &self.kept else {
             return File::open(&self.path);
@@ -102,12 +96,11 @@ impl BackupSource {
         why.explain(format!("cannot restore from {}", self.name()), &self.path)
     }
 
-    /// Whether it is a folder.
     pub(crate) fn is_folder(&self) -> bool {
         self.kept.is_none() && self.path.is_dir()
     }
 
-    /// What a message calls it.
+    /// Returns the name to use in messages.
     pub(crate) fn name(&self) -> String {
         file::name(&self.path)
     }
@@ -124,7 +117,7 @@ pub(super) fn spool(mut input: impl Read) -> io::Result<File> {
     copy.finish()
 }
 
-/// Shows how much has been read.
+/// A reader that reports its progress.
 pub(super) struct Metered<'a, R> {
     input: R,
     progress: Progress<'a>,
@@ -183,7 +176,8 @@ pub(crate) async fn fetch(
     Ok(copy.finish()?)
 }
 
-/// Whoever has lost the cluster may have no other tool that lists a bucket. The names that `backup` gives sort by time.
+/// Builds an error that lists the folder: a user who has lost the cluster may have no other tool to
+/// list a bucket. The file names that `backup` generates sort by time.
 fn is_a_folder(address: &Address, mut names: Vec<String>) -> Error {
     names.sort_unstable();
     let text = match names.len() {

@@ -65,7 +65,7 @@ pub(super) fn flaws(
     Ok(flaws)
 }
 
-/// By the content, or else by a name such as `log.100000001.part`.
+/// Reads the first zxid from the content, or else from a name such as `log.100000001.part`.
 fn first_zxid(entry: &Entry) -> Option<i64> {
     entry.first_zxid.or_else(|| {
         let digits = entry

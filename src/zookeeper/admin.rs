@@ -1,6 +1,7 @@
-//! The `AdminServer`'s commands: one GET over a stream that the caller opened.
+//! An AdminServer client. Each command is one GET over a stream that the caller opened.
 //!
-//! Its errors come as HTTP 200 with an `error` in the JSON, or as HTTP 500 with a page of HTML.
+//! The server reports errors as HTTP 200 with an `error` field in the JSON, or as HTTP 500 with an
+//! HTML page.
 
 use std::io;
 use std::time::Duration;
@@ -22,31 +23,31 @@ use crate::zookeeper::http::field;
 use crate::zookeeper::http::head;
 use crate::zookeeper::http::response;
 
-/// The longest response that is read: as long as the longest four-letter answer.
+/// The response size limit, the same as for four-letter words.
 const LONGEST_RESPONSE: usize = 8 << 20;
-/// How much of a snapshot is read at once.
+/// The read buffer size for snapshots.
 const PIECE: usize = 64 << 10;
-/// How much of an unexpected body an error shows.
+/// The number of characters of an unexpected body that an error quotes.
 const SHOWN: usize = 200;
 
-/// Why there is no result.
+/// An AdminServer command failed.
 #[derive(Debug, thiserror::Error)]
 pub enum AdminError {
-    /// Not the name of a command; nothing was sent.
+    /// The command name is invalid. Nothing was sent.
     #[error("{0:?} is not a valid AdminServer command: use lower-case letters, digits and _")]
     Name(String),
-    /// The server starts, or has no quorum.
+    /// The server is starting or has no quorum.
     #[error("the server is not serving requests")]
     NotServing,
-    /// The command says why it failed.
+    /// The command reported an error.
     #[error("the AdminServer answered: {0}")]
     Command(String),
-    /// HTTP's own status, and how the page begins. Without a quorum `monitor` ends in a 500.
+    /// An HTTP error. Without a quorum, `monitor` returns 500.
     #[error("the AdminServer answered HTTP {status}: {text}")]
     Status {
         /// The status code.
         status: u16,
-        /// How the page begins, tags left out.
+        /// The start of the page, without tags.
         text: String,
     },
     /// The result is not JSON.
@@ -55,7 +56,7 @@ pub enum AdminError {
     /// Not an HTTP response.
     #[error(transparent)]
     Http(#[from] NotHttp),
-    /// The server closed without a word: the `AdminServer` may be off, or want TLS.
+    /// The connection closed without a response. The AdminServer may be disabled or require TLS.
     #[error("the AdminServer closed the connection without an answer")]
     Empty,
     /// No complete response in time.
@@ -66,7 +67,8 @@ pub enum AdminError {
     Broken(#[from] io::Error),
 }
 
-/// The result of `GET /commands/NAME`: a JSON object with `command`, `error` (null) and what was asked for.
+/// Sends `GET /commands/NAME`. Returns a JSON object with `command`, `error` (null) and the
+/// requested data.
 pub async fn command<S>(stream: S, name: &str, deadline: Duration) -> Result<Value, AdminError>
 where
     S: AsyncRead + AsyncWrite + Unpin,
@@ -75,7 +77,7 @@ where
     Ok(result)
 }
 
-/// The same, and what time it is there, to the second.
+/// Like `command`, but also returns the server's time, to the second.
 pub(crate) async fn dated<S>(
     mut stream: S,
     name: &str,
@@ -108,7 +110,7 @@ where
     read(stream, Vec::new()).await
 }
 
-/// The response that begins with these bytes.
+/// Reads the rest of a response that starts with `bytes`.
 async fn read(
     stream: &mut (impl AsyncRead + Unpin),
     mut bytes: Vec<u8>,
@@ -126,15 +128,16 @@ async fn read(
     }
 }
 
-/// Has the server make a snapshot, and writes it to `output` as it comes (ZooKeeper 3.9: `SnapshotCommand`). Gives the last
-/// transaction before it began. `user` is `NAME:PASSWORD`; the server may send nothing for as long as `silence`.
+/// Requests a snapshot and streams it to `output` (ZooKeeper 3.9: `SnapshotCommand`). Returns the
+/// last zxid before the snapshot began. `user` is `NAME:PASSWORD`, and `silence` is the idle
+/// timeout.
 pub async fn snapshot(
     mut stream: impl AsyncRead + AsyncWrite + Unpin,
     user: &SecretString,
     silence: Duration,
     output: &mut impl io::Write,
 ) -> Result<i64, AdminError> {
-    // To this version of HTTP no server answers in chunks.
+    // HTTP/1.0 rules out a chunked response.
     let request = format!(
         "GET /commands/snapshot?streaming=true HTTP/1.0\r\nAuthorization: digest {}\r\n\r\n",
         user.expose_secret()
@@ -159,7 +162,8 @@ pub async fn snapshot(
     }
 }
 
-/// The transaction and the size of the snapshot that follows, and its first bytes. Only that size tells a cut from its end.
+/// Reads the response head, and returns the snapshot's zxid, size and first bytes. Only the size
+/// can reveal a truncated transfer.
 async fn announced(
     stream: &mut (impl AsyncRead + Unpin),
 ) -> Result<(i64, u64, Vec<u8>), AdminError> {
@@ -199,7 +203,7 @@ fn result(response: Response) -> Result<Value, AdminError> {
     }
 }
 
-/// How a page begins, on one line and without tags.
+/// Returns the start of an HTML page, on one line and without tags.
 fn beginning(page: &[u8]) -> String {
     let page = String::from_utf8_lossy(page);
     let pieces = page

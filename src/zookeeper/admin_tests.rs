@@ -1,4 +1,4 @@
-//! Commands to admin servers that answer whole, in pieces, wrongly or not at all.
+//! Tests AdminServer commands with complete, fragmented, malformed and missing responses.
 
 use super::*;
 use tokio::io::DuplexStream;

@@ -1,4 +1,4 @@
-//! What a server answers when it will not, and what may happen to a session.
+//! Server error codes and session errors.
 
 use std::fmt;
 use std::time::Duration;
@@ -7,7 +7,8 @@ use crate::zookeeper::wire::Malformed;
 
 macro_rules! codes {
     ($($name:ident = $number:literal, $meaning:literal;)*) => {
-        /// A server's answer other than "ok": `org.apache.zookeeper.KeeperException.Code`, its names and numbers.
+        /// A server error code, named and numbered as in
+        /// `org.apache.zookeeper.KeeperException.Code`.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
         pub enum Code {
             $(#[doc = $meaning] $name,)*
@@ -27,7 +28,7 @@ macro_rules! codes {
                 }
             }
 
-            /// What it says, in one sentence.
+            /// Returns a one-sentence description.
             pub fn meaning(self) -> &'static str {
                 match self {
                     $(Self::$name => $meaning,)*
@@ -81,7 +82,7 @@ codes! {
     ThrottledOp = -127, "the server is overloaded and dropped the request";
 }
 
-/// `NoNode (-101)`: what one searches for.
+/// Uses the searchable form `NoNode (-101)`.
 impl fmt::Display for Code {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -91,63 +92,61 @@ impl fmt::Display for Code {
     }
 }
 
-/// Why a request was not answered with what was asked for.
+/// A request in a session failed.
 #[derive(Debug, thiserror::Error)]
 pub enum SessionError {
-    /// The server answered, and said no. The session lives on.
+    /// The server returned an error code. The session remains usable, except after `AuthFailed`.
     #[error("the server answered {0}: {meaning}", meaning = .0.meaning())]
     Server(Code),
-    /// The session is over, and its ephemeral nodes with it. The request was not done.
+    /// The session has expired and its ephemeral znodes are deleted. The request was not executed.
     #[error("the session has expired; open a new one")]
     SessionExpired,
-    /// The session was resumed at another server. The request was not done.
+    /// The session was resumed on another server. The request was not executed.
     #[error("the session has moved to another server")]
     SessionMoved,
-    /// The server closed the connection instead of opening a session: it starts, has no quorum,
-    /// or is behind what this client has seen ([`ConnectOptions::last_zxid_seen`]).
-    ///
-    /// [`ConnectOptions::last_zxid_seen`]: crate::zookeeper::session::ConnectOptions::last_zxid_seen
+    /// The server closed the connection instead of opening a session. It is starting, has no
+    /// quorum, or is behind the client's `ConnectOptions::last_zxid_seen`.
     #[error(
         "the server closed the connection instead of opening a session: it is not serving (starting, without a quorum, or behind)"
     )]
     NotServing,
-    /// The stream ended or failed. Whether the request was done is unknown.
+    /// The stream ended or failed. The outcome is unknown.
     #[error("the connection to the server was lost during {during}")]
     ConnectionLost {
         /// The request.
         during: &'static str,
-        /// What the stream said.
+        /// The I/O error.
         source: std::io::Error,
     },
-    /// No answer in time. Whether the request was done is unknown.
+    /// The request timed out. The outcome is unknown.
     #[error("the server did not answer {during} within {within:?}")]
     DeadlinePassed {
         /// The request.
         during: &'static str,
-        /// How long it had.
+        /// The timeout.
         within: Duration,
     },
-    /// An answer that is none. Whether the request was done is unknown.
+    /// The reply is malformed. The outcome is unknown.
     #[error("the server's answer to {during} is malformed")]
     Malformed {
         /// The request.
         during: &'static str,
-        /// What is wrong with it.
+        /// The defect in the reply.
         source: BadReply,
     },
-    /// An earlier request failed or was given up half-way: what comes next on the stream may be its answer.
-    /// This request was not sent.
+    /// The request was not sent, because the reply to an earlier failed or cancelled request may
+    /// still arrive.
     #[error("an earlier request on this connection was not answered; open a new session")]
     Unusable,
 }
 
-/// What is wrong with a reply.
+/// A defect in a reply.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadReply {
     /// A field cannot be read.
     #[error(transparent)]
     Field(#[from] Malformed),
-    /// Longer than anything a server sends, or of negative length: most likely not a `ZooKeeper` server.
+    /// The length is negative or too large. The peer is probably not a ZooKeeper server.
     #[error("a reply of {0} bytes")]
     Length(i32),
     /// The reply to another request.
@@ -158,7 +157,7 @@ pub enum BadReply {
         /// The request that the reply names.
         got: i32,
     },
-    /// `/zookeeper/config` does not hold a membership.
+    /// `/zookeeper/config` does not contain a valid member list.
     #[error("the configuration cannot be read: {0}")]
     Config(String),
 }

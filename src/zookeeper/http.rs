@@ -1,31 +1,31 @@
-//! Just enough of HTTP/1.1 to read one response in memory, or its head alone.
+//! A minimal HTTP/1.1 response parser.
 
-/// A response.
+/// An HTTP response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Response {
     /// The status code.
     pub status: u16,
-    /// What time it is there, as it was sent (RFC 9110: `Date`).
+    /// The unparsed `Date` header (RFC 9110).
     pub date: Option<String>,
     /// The body, chunks joined.
     pub body: Vec<u8>,
 }
 
-/// Why bytes are not a response.
+/// The input is not a valid HTTP response.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not an HTTP response: {0}")]
 pub struct NotHttp(&'static str);
 
-/// How a body ends.
+/// The framing of a body.
 enum Body {
     Length(usize),
     Chunked,
     UntilEnd,
 }
 
-/// The response in `bytes`; `None` while more is to come.
+/// Parses a response, or returns `None` if more input is needed.
 ///
-/// `ended` says that the stream is at its end. A body that lacks bytes then is an error, not a short body.
+/// If the stream has `ended`, an incomplete response is an error.
 pub fn response(bytes: &[u8], ended: bool) -> Result<Option<Response>, NotHttp> {
     let read = read(bytes, ended)?;
     match (read, ended) {
@@ -34,7 +34,8 @@ pub fn response(bytes: &[u8], ended: bool) -> Result<Option<Response>, NotHttp> 
     }
 }
 
-/// The head of the response in `bytes`, and what has come of its body; `None` while more of the head is to come.
+/// Splits the input into the head and the start of the body. Returns `None` if the head is
+/// incomplete.
 pub(crate) fn head(bytes: &[u8]) -> Result<Option<(&str, &[u8])>, NotHttp> {
     let Some(end) = find(bytes, b"\r\n\r\n") else {
         return Ok(None);
@@ -65,7 +66,7 @@ fn status(head: &str) -> Result<u16, NotHttp> {
         .ok_or(NotHttp("it has no status line"))
 }
 
-/// The value of a field of a head.
+/// Returns the value of a header field.
 pub(crate) fn field<'a>(head: &'a str, name: &str) -> Option<&'a str> {
     let mut fields = head.lines().skip(1).filter_map(|line| line.split_once(':'));
     let (_, value) = fields.find(|(key, _)| key.eq_ignore_ascii_case(name))?;
@@ -85,7 +86,8 @@ fn framing(head: &str) -> Result<Body, NotHttp> {
     }
 }
 
-/// The chunks of `rest` joined; `None` while the last one, of length 0, is to come. Trailers are not waited for.
+/// Decodes a chunked body, or returns `None` if the final empty chunk is missing. Does not wait for
+/// trailers.
 fn dechunk(mut rest: &[u8]) -> Result<Option<Vec<u8>>, NotHttp> {
     let mut body = Vec::new();
     while let Some(end) = find(rest, b"\r\n") {

@@ -1,6 +1,4 @@
-//! The requests we send and the replies they get, in memory. Longer than 300 lines: one table of requests.
-//!
-//! Knows each message's fields. Does not know streams, time, or which reply belongs to which request.
+//! Encodes the requests and decodes the replies of the client protocol.
 
 pub mod batch;
 pub mod record;
@@ -22,138 +20,138 @@ pub(crate) const PING_XID: i32 = -2;
 /// The xid of authentication, both ways.
 pub(crate) const AUTH_XID: i32 = -4;
 
-/// The node that holds the membership.
+/// The znode that holds the member list.
 pub(crate) const CONFIG_NODE: &str = "/zookeeper/config";
 
 /// One request. It has no `Debug`, as one of them holds a password.
 #[derive(Clone, Copy)]
 pub enum Request<'a> {
-    /// Shows that the client lives.
+    /// Keeps the session alive.
     Ping,
-    /// Adds a user to the session.
+    /// Authenticates the session with the digest scheme.
     AuthDigest {
         /// The user's name; `super` is the superuser.
         user: &'a str,
         /// The user's password.
         password: &'a str,
     },
-    /// Makes a node.
+    /// Creates a znode.
     Create {
-        /// Where.
+        /// The znode's path.
         path: &'a str,
-        /// Its data; null is not empty.
+        /// The initial data. Null differs from empty.
         data: Option<&'a [u8]>,
-        /// Its access list.
+        /// The initial ACL.
         acl: &'a [Acl],
-        /// How long it lives, and whether it is numbered.
+        /// Whether the znode is ephemeral or sequential.
         mode: CreateMode,
     },
-    /// Removes a node without children.
+    /// Deletes a znode that has no children.
     Delete {
-        /// Which.
+        /// The znode's path.
         path: &'a str,
-        /// Only if its data has this version; −1 is any.
+        /// The expected data version, or −1 for any.
         version: i32,
     },
-    /// Asks for a node's `Stat`.
+    /// Reads a znode's `Stat`.
     Exists {
-        /// Which.
+        /// The znode's path.
         path: &'a str,
     },
-    /// Asks for a node's data.
+    /// Reads a znode's data.
     GetData {
-        /// Which.
+        /// The znode's path.
         path: &'a str,
     },
-    /// Replaces a node's data.
+    /// Replaces a znode's data.
     SetData {
-        /// Which.
+        /// The znode's path.
         path: &'a str,
-        /// The data; null is not empty.
+        /// The new data. Null differs from empty.
         data: Option<&'a [u8]>,
-        /// Only if its data has this version; −1 is any.
+        /// The expected data version, or −1 for any.
         version: i32,
     },
-    /// Asks for a node's access list.
+    /// Reads a znode's ACL.
     GetAcl {
-        /// Which.
+        /// The znode's path.
         path: &'a str,
     },
-    /// Replaces a node's access list.
+    /// Replaces a znode's ACL.
     SetAcl {
-        /// Which.
+        /// The znode's path.
         path: &'a str,
-        /// Its access list.
+        /// The new ACL.
         acl: &'a [Acl],
-        /// Only if its access list has this version; −1 is any.
+        /// The expected ACL version, or −1 for any.
         version: i32,
     },
-    /// Asks for the names of a node's children, and its `Stat`.
+    /// Reads the names of a znode's children and its `Stat`.
     GetChildren2 {
-        /// Which.
+        /// The znode's path.
         path: &'a str,
     },
-    /// Asks how many nodes are below a node, at any depth; since ZooKeeper 3.6.
+    /// Counts a znode's descendants. Requires ZooKeeper 3.6.
     GetAllChildrenNumber {
-        /// Which.
+        /// The znode's path.
         path: &'a str,
     },
-    /// Has the server catch up with the leader.
+    /// Makes the server catch up with the leader.
     Sync {
         /// Any path.
         path: &'a str,
     },
-    /// Several at once, as a `Batch` has them.
+    /// Executes the encoded requests of a `Batch` atomically.
     Multi(&'a Encoder),
     /// Changes the ensemble's members.
     Reconfig(&'a Reconfig),
-    /// Ends the session, and with it its ephemeral nodes.
+    /// Closes the session and deletes its ephemeral znodes.
     CloseSession,
 }
 
-/// How long a node lives, and whether its name gets a number.
+/// Whether a new znode is ephemeral or sequential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CreateMode {
-    /// Until it is deleted.
+    /// The znode exists until it is deleted.
     Persistent,
-    /// Until the session ends.
+    /// The znode is deleted when the session ends.
     Ephemeral,
-    /// Until it is deleted; its name ends in a number.
+    /// Persistent, with a sequence number appended to the name.
     PersistentSequential,
-    /// Until the session ends; its name ends in a number.
+    /// Ephemeral, with a sequence number appended to the name.
     EphemeralSequential,
 }
 
-/// A change of the ensemble's members.
+/// A reconfiguration request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reconfig {
-    /// What changes.
+    /// The change to the member list.
     pub change: Change,
-    /// Only if the configuration has this version ([`Membership::version`]).
+    /// The expected configuration version ([`Membership::version`]).
     pub expected_version: Option<u64>,
 }
 
-/// What changes in the ensemble.
+/// A change to the member list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// Some servers come, are changed in place, or go.
+    /// Adds, updates or removes individual servers.
     Incremental {
-        /// Those that come; one that is a member already gets this line instead of its own.
+        /// The servers to add. An existing member's line is replaced.
         joining: BTreeMap<ServerId, ServerLine>,
-        /// Those that go.
+        /// The servers to remove.
         leaving: Vec<ServerId>,
     },
-    /// These servers and no others; the version in it is not looked at.
+    /// Replaces the whole member list. The list's version is ignored.
     Members(Membership),
 }
 
 impl Request<'_> {
-    /// The servers' name for it (`org.apache.zookeeper.ZooDefs.OpCode`), for errors.
+    /// Returns the operation's name in `org.apache.zookeeper.ZooDefs.OpCode`, for errors.
     pub fn name(&self) -> &'static str {
         self.operation().0
     }
 
-    /// The whole request as it goes on the wire, answered under the same `xid`.
+    /// Encodes the request as a frame. The reply will carry the same `xid`.
     pub(crate) fn frame(&self, xid: i32) -> Vec<u8> {
         let mut encoder = Encoder::default();
         encoder.int(xid).int(self.operation().1);
@@ -236,7 +234,8 @@ impl CreateMode {
 }
 
 impl Reconfig {
-    /// Null, not an empty text, stands for "none of these": the server tells the two forms apart by it.
+    /// An absent list is null rather than empty. The server uses that to distinguish incremental
+    /// from full reconfiguration.
     fn encode<'e>(&self, encoder: &'e mut Encoder) -> &'e mut Encoder {
         let version = self.expected_version.map_or(-1, u64::cast_signed);
         let [joining, leaving, members] = self.change.texts();
@@ -249,7 +248,7 @@ impl Reconfig {
 }
 
 impl Change {
-    /// What joins, what leaves, and all members.
+    /// Returns the joining, leaving and full member lists.
     fn texts(&self) -> [Option<String>; 3] {
         match self {
             Self::Incremental { joining, leaving } => {
@@ -271,18 +270,17 @@ fn comma_list<T: ToString>(items: impl IntoIterator<Item = T>) -> Option<String>
 
 /// The first message on a connection, which has no xid.
 pub(crate) struct Connect<'a> {
-    /// How long the session may be silent, in milliseconds; the server chooses within its bounds.
+    /// The requested session timeout, which the server clamps to its limits.
     pub timeout_ms: i32,
-    /// The session to go on with, or none for a new one.
+    /// The session to resume, or `None` for a new one.
     pub resume: Option<&'a Credentials>,
     /// The last zxid the client saw: a server that is behind it refuses.
     pub last_zxid_seen: i64,
-    /// Whether a server without a quorum will do.
+    /// Whether a read-only server is acceptable.
     pub read_only: bool,
 }
 
 impl Connect<'_> {
-    /// The whole message as it goes on the wire.
     pub(crate) fn frame(&self) -> Vec<u8> {
         let id = self.resume.map_or(0, |credentials| credentials.id);
         let password = self

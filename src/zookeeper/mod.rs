@@ -1,15 +1,16 @@
-//! Floor 1: `ZooKeeper`'s wire, over any stream of bytes. Knows no Kubernetes, no files, no environment.
+//! ZooKeeper's protocols and formats, over any byte stream. This layer does not use Kubernetes,
+//! files or the environment.
 //!
 //! Read in this order:
-//! 1. [`wire`]: jute, bytes in memory.
-//! 2. [`message`]: what is asked and what is answered, still in memory.
-//! 3. [`error`]: how a server says no, and how a session ends.
-//! 4. [`session`]: a client session, one request at a time, over a stream that the caller opened.
-//! 5. [`four_letter`]: the words of the client port, and what their answers mean.
-//! 6. [`http`], [`admin`]: the `AdminServer`'s commands.
-//! 7. [`copy`]: all data, as a leader sends it to an observer.
+//! 1. `jute`: the binary encoding.
+//! 2. [`message`]: requests and replies.
+//! 3. [`error`]: error codes and session errors.
+//! 4. [`session`]: a client session with one request at a time.
+//! 5. [`four_letter`]: four-letter words and their responses.
+//! 6. [`http`], [`admin`]: AdminServer commands.
+//! 7. `snapshot`: snapshots, transaction logs and the observer protocol.
 //!
-//! The caller decides where to connect, which server to ask and what follows from the answer.
+//! The caller chooses the server, opens the stream and acts on the response.
 
 pub mod admin;
 pub mod copy;

@@ -1,21 +1,21 @@
-//! How far the data of a server without a quorum goes, by the votes in its log (`FastLeaderElection.WorkerReceiver`): no four-letter
-//! word tells it then. Must not know what is decided by it.
+//! Parses a server's epoch and last zxid from the election votes in its log
+//! (`FastLeaderElection.WorkerReceiver`). No four-letter word reports them without a quorum.
 
 use crate::ensemble::ServerId;
 use crate::ensemble::Zxid;
 use crate::ensemble::zxid::hexadecimal;
 
-/// What a server offers in an election.
+/// A server's proposal in a leader election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Vote {
-    /// That of the last leader that it was in sync with.
+    /// The epoch of the last leader that the server was in sync with.
     pub(crate) epoch: u64,
-    /// Its last transaction.
+    /// The server's last zxid.
     pub(crate) zxid: Zxid,
 }
 
-/// What a line of a log tells of the vote for this server. A voter begins each election with its own; an observer, or one without
-/// data, has none, whatever it had in an earlier election.
+/// Updates the last known vote for this server from a log line. A new election resets it: a voter
+/// starts by voting for itself, but an observer or a server without data has no vote.
 pub(crate) fn after(last: Option<Vote>, id: ServerId, line: &str) -> Option<Vote> {
     of(id, line).or(last.filter(|_| !line.contains("New election. My id")))
 }

@@ -1,30 +1,30 @@
-//! jute, the encoding of `ZooKeeper`'s messages: big-endian numbers, and lengths before what varies.
+//! Jute, the encoding of ZooKeeper's messages: big-endian numbers and length-prefixed fields.
 //!
-//! Knows bytes in memory only: no stream, no message. Any bytes whatever decode to a value or to [`Malformed`].
+//! Any input decodes to a value or to [`Malformed`].
 
-/// Why bytes are not what they should be.
+/// A decoding error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Malformed {
     /// Fewer bytes than the record needs.
     #[error("{needed} bytes were expected, {left} are left")]
     Truncated {
-        /// How many bytes the next field takes.
+        /// The size of the next field.
         needed: usize,
-        /// How many there are.
+        /// The number of bytes remaining.
         left: usize,
     },
     /// A length or count below −1.
     #[error("a length of {0}")]
     Length(i32),
-    /// A text that is not UTF-8.
+    /// A string that is not UTF-8.
     #[error("a text that is not UTF-8")]
     Text,
-    /// A kind of record that nobody knows.
+    /// An unknown record type.
     #[error("a record of the unknown kind {0}")]
     Kind(i32),
 }
 
-/// Bytes to send, filled field by field.
+/// Encodes fields into a buffer.
 #[derive(Default)]
 pub struct Encoder {
     bytes: Vec<u8>,
@@ -46,7 +46,7 @@ impl Encoder {
         self.raw(&[u8::from(value)])
     }
 
-    /// Appends a `buffer`; `None` is null, which is not the empty one.
+    /// Appends a `buffer`. `None` is null, which differs from empty.
     pub fn buffer(&mut self, value: Option<&[u8]>) -> &mut Self {
         match value {
             None => self.int(-1),
@@ -68,53 +68,53 @@ impl Encoder {
         self
     }
 
-    /// All that was appended.
+    /// Returns the encoded bytes.
     pub fn bytes(&self) -> &[u8] {
         &self.bytes
     }
 
-    /// All that was appended, behind its length: what goes on the wire.
+    /// Returns the encoded bytes with a length prefix.
     pub(crate) fn frame(&self) -> Vec<u8> {
         let mut frame = Self::default();
         frame.buffer(Some(&self.bytes));
         frame.bytes
     }
 
-    /// Begins anew, with the room that it has.
+    /// Empties the buffer and keeps its capacity.
     pub(crate) fn clear(&mut self) {
         self.bytes.clear();
     }
 
-    /// A length beyond `i32` cannot be said; servers refuse frames of more than 1 MiB long before.
+    /// Saturates at `i32::MAX`, far above the 1 MiB at which servers reject a frame.
     fn length(&mut self, length: usize) -> &mut Self {
         self.int(i32::try_from(length).unwrap_or(i32::MAX))
     }
 
-    /// Appends what is encoded already.
+    /// Appends bytes that are already encoded.
     pub(crate) fn raw(&mut self, bytes: &[u8]) -> &mut Self {
         self.bytes.extend_from_slice(bytes);
         self
     }
 }
 
-/// Bytes received, read field by field.
+/// Decodes fields from a buffer.
 #[derive(Clone, Debug)]
 pub struct Decoder<'a> {
     rest: &'a [u8],
 }
 
 impl<'a> Decoder<'a> {
-    /// Starts at the first of `bytes`, a frame without its length.
+    /// Creates a decoder for a frame without its length prefix.
     pub fn new(bytes: &'a [u8]) -> Self {
         Self { rest: bytes }
     }
 
-    /// Whether all is read. Newer servers may send fields that we do not know, at the end.
+    /// Whether all bytes are consumed. Newer servers may append unknown fields.
     pub fn is_empty(&self) -> bool {
         self.rest.is_empty()
     }
 
-    /// How many bytes are not read yet.
+    /// Returns the number of unread bytes.
     pub fn left(&self) -> usize {
         self.rest.len()
     }
@@ -146,9 +146,9 @@ impl<'a> Decoder<'a> {
         text.transpose().map_err(|_| Malformed::Text)
     }
 
-    /// Reads a `vector`, each item by `read`; null is empty.
+    /// Reads a `vector`, decoding each item with `read`. Null is treated as empty.
     ///
-    /// A count that the bytes left cannot hold ends at the first item they lack: nothing is reserved for it.
+    /// Nothing is preallocated, so a false count fails without using memory.
     pub(crate) fn vector<T>(
         &mut self,
         mut read: impl FnMut(&mut Self) -> Result<T, Malformed>,

@@ -1,6 +1,7 @@
-//! The data from a server's AdminServer (ZooKeeper 3.9), where it takes no observer. Such a snapshot is exact only if no client
-//! writes while it is made, which its digest tells. Each one also stays on the server's disk until that is purged, so few are asked
-//! for. Must not know why it takes no observer.
+//! Fetches a snapshot from the AdminServer (ZooKeeper 3.9) of a server that accepts no observer.
+//!
+//! The snapshot is exact only if no client writes while it is taken, which its digest shows. Each
+//! snapshot also stays on the server's disk until the next purge, so few are requested.
 
 use std::fs::File;
 use std::io;
@@ -28,23 +29,22 @@ use crate::zookeeper::copy::file::BadSnapshot;
 use crate::zookeeper::copy::file::Reader;
 use crate::zookeeper::copy::tree::Part;
 
-/// How many snapshots are asked for at most.
+/// The maximum number of snapshots to request.
 const TRIES: u32 = 3;
 
-/// How long between two: a server refuses one that follows another at once.
+/// The delay between requests. A server refuses a request that immediately follows another.
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// A port-forward ends at the pod's loopback address.
+/// The hint for an unreachable quorum port. A port-forward connects to the pod's loopback address.
 const LISTENS: &str =
     "its servers need quorumListenOnAllIPs=true (bitnami's listenOnAllIPs), and no TLS among them";
 
-/// What helps where the AdminServer was not found.
+/// The hint for a closed AdminServer port.
 const OTHER_PORT: &str = "if admin.serverPort is another port, name it: --admin-port PORT";
 
-/// What helps where no server can send its data.
+/// The hint for an ensemble in which no server can send its data.
 const COPY: &str = "copy the dataDir and dataLogDir of a server; backup --from, create --from and backup diff read such a folder";
 
-/// Why there is no snapshot.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum NoSnapshot {
     #[error(transparent)]
@@ -57,7 +57,7 @@ pub(super) enum NoSnapshot {
     Io(#[from] io::Error),
 }
 
-/// The first that is exact, or else the last.
+/// Returns the first exact snapshot, or the last one if none is exact.
 pub(super) async fn snapshot(
     context: &Context<'_>,
     name: &EnsembleName,
@@ -79,7 +79,8 @@ pub(super) async fn snapshot(
     Ok(last)
 }
 
-/// Has it apply what others have acknowledged. One that opens no session, as with SASL, is behind by no more than its own queue.
+/// Makes the server apply all acknowledged writes. A server that refuses the session, as with SASL,
+/// lags by at most its own queue.
 async fn sync(server: Access<'_>) {
     if let Ok(mut session) = server.session().await {
         drop(session.sync("/").await);
@@ -109,7 +110,7 @@ async fn one(
     Ok(Received { tree, since, holds })
 }
 
-/// The transaction after which the tree was so, if there is one.
+/// Returns the zxid at which the snapshot is exact, if any.
 fn moment(tree: &mut File) -> Result<Option<i64>, BadSnapshot> {
     tree.rewind()?;
     let mut reader = Reader::new(tree)?;
@@ -119,7 +120,7 @@ fn moment(tree: &mut File) -> Result<Option<i64>, BadSnapshot> {
     Ok(digest.map(|it| it.zxid))
 }
 
-/// Neither way gives the data.
+/// Builds the error for when both the observer protocol and the AdminServer failed.
 pub(super) fn neither(
     leader: &Leader,
     port: u16,
@@ -134,7 +135,7 @@ pub(super) fn neither(
         Kind::Cluster,
         format!("cannot copy the data of server {id}: {cause}"),
     );
-    // The container runtime reports a closed port in several lines about itself.
+    // The container runtime reports a closed port with several lines of internal detail.
     let is_closed = match &second {
         NoSnapshot::Admin(AdminError::Broken(why)) => {
             why.kind() == io::ErrorKind::ConnectionRefused

@@ -1,4 +1,4 @@
-//! Which server leads, by the servers' own words: only it has all data, and only it takes observers.
+//! Finds the leader by querying the servers. Only the leader has all data and accepts observers.
 
 use std::collections::BTreeSet;
 
@@ -21,21 +21,19 @@ use crate::error::Kind;
 use crate::zookeeper::four_letter::srvr::Srvr;
 use crate::zookeeper::four_letter::word::Word;
 
-/// The server that leads, or is alone.
+/// The leader, or a standalone server.
 pub(super) struct Leader {
     pub(super) id: ServerId,
     pub(super) pod: Pod,
     pub(super) version: Option<Version>,
-    /// Whether it runs standalone, and so takes no observer.
+    /// A standalone server accepts no observer.
     pub(super) is_alone: bool,
-    /// What tells its ensemble from another of the same name: the uid of the first pod's controller, or of that pod.
+    /// The UID of the first pod's controller, or else of that pod. Distinguishes ensembles of the
+    /// same name.
     pub(super) uid: Option<String>,
 }
 
-/// Asks them all at once.
-///
-/// # Errors
-/// None leads, or none can be asked.
+/// Queries all servers concurrently and returns the leader.
 pub(super) async fn leader(context: &Context<'_>, seen: &Observed) -> Result<Leader, Error> {
     let dial = context.cluster.dial(&seen.namespace);
     let servers = with_pods(seen, &[])?;
@@ -122,7 +120,7 @@ fn none(
     }
 }
 
-/// The leader is one of the voters outside this namespace.
+/// Builds the error for a leader that runs outside this namespace.
 fn led_from_elsewhere(seen: &Observed, begins: &str) -> Error {
     let (ids, _) = seen.voters_elsewhere();
     let hosts = seen.elsewhere();
@@ -133,7 +131,7 @@ fn led_from_elsewhere(seen: &Observed, begins: &str) -> Error {
         servers(ids.into_iter()),
         hosts.join(", ")
     );
-    // A host is a server's text: only a valid name goes into a command.
+    // Host names come from a server, so only a valid name may go into a suggested command.
     let is_name = |it: &&str| it.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
     let namespaces = hosts.into_iter().filter_map(namespace_of).filter(is_name);
     let hints = namespaces.collect::<BTreeSet<_>>().into_iter().map(|it| {
@@ -147,7 +145,8 @@ fn led_from_elsewhere(seen: &Observed, begins: &str) -> Error {
         .fold(Error::new(Kind::Refused, text), Error::hint)
 }
 
-/// How to have what a server that runs has on its disk, by kubectl's own means: no verb runs anything in a pod.
+/// Returns a hint for copying a running server's disk. The hint uses `kubectl exec`, because no
+/// verb executes commands in a pod.
 fn left(context: &Context<'_>, seen: &Observed) -> Option<String> {
     let name = &seen.name;
     let ours = |pod: &Pod| pod.running && pod.name.starts_with(&format!("{name}-server-"));

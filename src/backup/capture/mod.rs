@@ -1,5 +1,5 @@
-//! A copy of an ensemble's data with its manifest: from the leader as to an observer, else from an AdminServer, or from a server's
-//! disk. Must not know what becomes of it.
+//! Captures an ensemble's data and builds its manifest. The data comes from the leader through the
+//! observer protocol, from an AdminServer as a fallback, or from a server's disk.
 
 mod admin;
 mod leader;
@@ -36,31 +36,28 @@ use crate::poll;
 use crate::rights::verb::Verb;
 use crate::view::backup::Source;
 
-/// How often it begins when another server leads in the meantime.
+/// The maximum number of attempts when the leader changes during a capture.
 const TRIES: u32 = 3;
 
-/// How long it takes at most until another one leads.
+/// The time to wait for a new leader.
 const ELECTION: Duration = Duration::from_secs(60);
 
-/// A copy that is to be made.
+/// The parameters of a capture.
 pub(crate) struct Copying<'a> {
     pub(crate) context: &'a Context<'a>,
     pub(crate) name: &'a EnsembleName,
-    /// The verb that it is for.
+    /// The verb that requested the capture.
     pub(crate) verb: &'a Verb,
-    /// Where there is room for the data, twice.
+    /// A directory with space for twice the data.
     pub(crate) folder: &'a Path,
-    /// When it began.
+    /// The start time of the capture.
     pub(crate) now: Timestamp,
 }
 
 impl Copying<'_> {
-    /// Of the ensemble as it serves.
-    ///
-    /// # Errors
-    /// There is no such ensemble, none of its servers leads, or the data does not come in time.
+    /// Captures the data of a serving ensemble from its leader.
     pub(crate) async fn of_leader(&self, timeout: Duration) -> Result<Backup, Error> {
-        // Before the long part: if it may not be seen, that is said at once.
+        // Read the settings before the transfer, so that a missing permission is reported at once.
         let mut source = self.source(false).await;
         let received = tokio::time::timeout(timeout, Box::pin(self.received())).await;
         let (leader, received) = received.unwrap_or_else(|_| Err(late(self.name)))?;
@@ -69,10 +66,7 @@ impl Copying<'_> {
         self.made(source, received)
     }
 
-    /// Of what a server has on its disk.
-    ///
-    /// # Errors
-    /// It is damaged, or something else.
+    /// Builds a backup from a copy of a server's disk.
     pub(crate) async fn of_disk(&self, disk: &BackupSource) -> Result<(Backup, Summary), Error> {
         let source = self.source(true).await;
         let failed = |why: ReadError| {
@@ -82,7 +76,7 @@ impl Copying<'_> {
             )
         };
         let dataset = Dataset::open(self.context.ui, disk).map_err(failed)?;
-        // It would get today's date and this ensemble's settings.
+        // An existing backup would wrongly get today's date and this ensemble's settings.
         if dataset.form == Form::Backup {
             let text = format!("{} is a backup already, not a server's data", disk.name());
             return Err(
@@ -113,7 +107,8 @@ impl Copying<'_> {
         Ok(backup)
     }
 
-    /// Begins again where the leader went away: another leads soon. One that refuses twice takes no observer.
+    /// Receives the data, and starts over with the next leader if the leader is lost. Falls back to
+    /// the AdminServer if the server is standalone or refuses an observer twice in a row.
     async fn received(&self) -> Result<(Leader, Received), Error> {
         let (context, mut refused, mut tries) = (self.context, None, 0);
         let dial = context.cluster.dial(&context.cluster.namespace);
@@ -139,7 +134,7 @@ impl Copying<'_> {
             if tries == TRIES || error.kind != Kind::Cluster {
                 return Err(error);
             }
-            // One that takes no observer is only asked once more.
+            // The retry after a first refusal is silent.
             if refused.is_none() || before.is_some() {
                 context.ui.status(&format!("{error}: beginning again"));
             }
@@ -170,8 +165,9 @@ impl Copying<'_> {
         }
     }
 
-    /// How the ensemble is meant to be, and the uid of the object that says so; nothing if it was made by hand, or cannot be seen.
-    /// With `from_disk`, it may be gone.
+    /// Returns the desired state and the UID of the intent ConfigMap, or nothing if the ensemble
+    /// was manually created or its intent cannot be read. With `from_disk`, the ensemble may no
+    /// longer exist.
     async fn settings(&self, from_disk: bool) -> (Option<Value>, Option<String>) {
         let (cluster, name) = (self.context.cluster, self.name);
         let why = match cluster.intent(name).await {

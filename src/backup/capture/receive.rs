@@ -1,5 +1,5 @@
-//! Receives all data of an ensemble from its leader, as an observer for a moment. Keeps the tree in a file that has no name and is
-//! gone when the process ends.
+//! Receives all data of an ensemble by briefly joining its leader as an observer. The tree is
+//! stored in an unnamed file, which disappears when the process exits.
 
 use std::fs::File;
 use std::io;
@@ -22,23 +22,22 @@ use crate::zookeeper::copy::tree::Head;
 use crate::zookeeper::copy::tree::Part;
 use crate::zookeeper::error::SessionError;
 
-/// How long a leader may send nothing.
+/// The time for which a leader may send nothing.
 pub(super) const SILENCE: Duration = Duration::from_secs(30);
 
-/// A node that is nowhere.
+/// A znode that does not exist.
 const NOWHERE: &str = "/zookeeper/nowhere";
 
-/// What came.
+/// The data received from a server.
 pub(super) struct Received {
-    /// The tree, a snapshot of no single moment.
+    /// A fuzzy snapshot of the tree.
     pub(super) tree: File,
-    /// What was committed since it began.
+    /// The transactions committed since the snapshot began.
     pub(super) since: Since,
-    /// Of a tree without transactions: whether it is of one moment.
+    /// Whether the tree is exact. Set only for an AdminServer snapshot, which has no transactions.
     pub(super) holds: Option<bool>,
 }
 
-/// Why it did not.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum NotReceived {
     #[error("its port for followers cannot be reached: {0}")]
@@ -56,13 +55,14 @@ pub(super) enum NotReceived {
 }
 
 impl NotReceived {
-    /// Whether the leader may never let it begin.
+    /// Whether the transfer could not start, which may be permanent.
     pub(super) fn is_refusal(&self) -> bool {
         !matches!(self, Self::Learner(_) | Self::Disk(..))
     }
 }
 
-/// Receives everything that was acknowledged before. `folder` has room for the data.
+/// Receives every write that was acknowledged before the call. `folder` must have space for the
+/// data.
 pub(super) async fn receive(
     ui: &Ui,
     server: Access<'_>,
@@ -81,10 +81,11 @@ pub(super) async fn receive(
         ..Since::default()
     };
     let tree = tree(ui, &mut learner, folder).await?;
-    // Its beginning is a transaction with the digest of the whole tree, unless sessions are local.
+    // Creating a session is a transaction that carries the digest of the whole tree, unless
+    // sessions are local.
     let mut session = server.session().await?;
     since.session = session.credentials().id;
-    // What cannot be done is a transaction too, later than all that was acknowledged before.
+    // A failed write is also a transaction, ordered after all acknowledged writes.
     match session.delete(NOWHERE, -1).await {
         Ok(()) | Err(SessionError::Server(_)) => {}
         Err(error) => return Err(NoSession::Session(error).into()),
@@ -93,7 +94,7 @@ pub(super) async fn receive(
     while learner.last() < last {
         since.transactions.push(learner.transaction().await?);
     }
-    // If it fails, the session ends by itself.
+    // If closing fails, the session expires.
     let _ = session.close().await;
     let holds = None;
     Ok(Received { tree, since, holds })
@@ -124,7 +125,7 @@ async fn tree(
     Ok(tree.end().map_err(full)?.0)
 }
 
-/// Says how much has come.
+/// Reports the progress of the transfer.
 struct Meter<'a> {
     progress: Progress<'a>,
     nodes: u64,

@@ -1,4 +1,4 @@
-//! The list of the files in a folder or an archive, with what their names and first bytes say about them.
+//! Lists the files of a folder or an archive, and classifies them by name and first bytes.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -36,9 +36,9 @@ const COMPRESSED_SUFFIXES: [&str; 5] = ["gz", "snappy", "zst", "xz", "bz2"];
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Role {
     Manifest,
-    /// Holds the last transaction before the server began to write it.
+    /// Holds the last zxid before the server began to write the snapshot.
     Snapshot(i64),
-    /// Holds its first transaction.
+    /// Holds the first zxid of the log.
     Log(i64),
     CurrentEpoch,
     Other,
@@ -50,7 +50,7 @@ pub(crate) enum Location {
     Index(usize),
     /// A canonical path on this machine.
     Path(PathBuf),
-    /// The target of a link that leads nowhere.
+    /// The target of a dangling link.
     Link(String),
 }
 

@@ -1,8 +1,7 @@
-//! Builds the one client that everything in `cluster` uses.
+//! Builds the Kubernetes client that all of `cluster` uses.
 //!
-//! Knows how kube's layers go together. Its own `Client::try_from` leaves Nagle's
-//! algorithm on (47 ms for a LIST instead of 4.5 ms), retries for minutes, and
-//! sends no `User-Agent`.
+//! kube's layers are assembled here because `Client::try_from` leaves Nagle's algorithm on (47 ms
+//! for a LIST instead of 4.5 ms), retries for minutes, and sends no `User-Agent`.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -45,17 +44,17 @@ use crate::cluster::access::warnings::Warnings;
 use crate::cluster::fault::Fault;
 use crate::cluster::fault::config_error::BadConfig;
 
-/// How long a TCP connection may take to be made (kube's default).
+/// The TCP connect timeout (kube's default).
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// A way to an API server, and what is known of it before the first request.
+/// An API server client and its resolved connection details.
 #[derive(Clone)]
 pub struct Connected {
     /// The client; cheap to clone.
     pub client: Client,
     /// The namespace to work in.
     pub namespace: String,
-    /// The kubeconfig's context; empty where none was used.
+    /// The kubeconfig context, or empty if none was used.
     pub context: String,
     /// The API server's URL.
     pub server: String,
@@ -87,12 +86,12 @@ pub async fn connect(connection: &Connection, env: &Env) -> Result<Connected, Fa
     })
 }
 
-/// kubectl's form: `kubectl-zk/VERSION (OS/ARCH)`.
+/// Returns the user agent in kubectl's format: `kubectl-zk/VERSION (OS/ARCH)`.
 pub(crate) fn user_agent() -> String {
     format!("kubectl-zk/{} ({})", env!("CARGO_PKG_VERSION"), platform())
 }
 
-/// What this program was built for, in Go's words: `linux/amd64`.
+/// Returns the build target with Go's names, such as `linux/amd64`.
 pub fn platform() -> String {
     let arch = match std::env::consts::ARCH {
         "x86_64" => "amd64",
@@ -130,10 +129,8 @@ fn client(settings: &Settings, warnings: Warnings, login: Option<Login>) -> Resu
     Ok(Client::new(service, settings.namespace.clone()))
 }
 
-/// The connections to any other server, which these certificates may vouch for; none: those of the system.
-///
-/// # Errors
-/// The proxy's address makes no sense, or the system has no certificates.
+/// Builds an HTTP client for a server other than the API server. It trusts the CA certificates in
+/// `authority`, or the system's if that is `None`.
 pub(crate) fn client_for(
     server: &Uri,
     authority: Option<Vec<Vec<u8>>>,
@@ -147,7 +144,7 @@ pub(crate) fn client_for(
     transport(&config)
 }
 
-/// The connection pool: TCP without delay, through the proxy if there is one, then TLS.
+/// Builds the connection pool: TCP with `TCP_NODELAY`, an optional proxy, then TLS.
 fn transport(config: &Config) -> Result<Client, Fault> {
     let mut http = HttpConnector::new();
     http.enforce_http(false);
@@ -216,7 +213,7 @@ fn kube_config(settings: &Settings) -> Result<Config, BadConfig> {
     Ok(config)
 }
 
-/// The certificates that may sign the server's, as DER; none: those of the system.
+/// Returns the configured CA certificates as DER, or `None` to use the system's.
 fn authority(settings: &Settings) -> Result<Option<Vec<Vec<u8>>>, BadConfig> {
     let cluster = &settings.cluster;
     let (path, read) = match (
@@ -243,10 +240,7 @@ fn authority(settings: &Settings) -> Result<Option<Vec<Vec<u8>>>, BadConfig> {
     })
 }
 
-/// The certificates of a PEM file, as DER.
-///
-/// # Errors
-/// It has none, or a damaged one.
+/// Converts the certificates of a PEM file to DER. Fails if there is none or one is malformed.
 pub(crate) fn certificates(pem: &[u8]) -> Result<Vec<Vec<u8>>, String> {
     let parsed = CertificateDer::pem_slice_iter(pem).map(|it| it.map(|der| der.to_vec()));
     let all: Result<Vec<_>, _> = parsed.collect();
@@ -254,10 +248,10 @@ pub(crate) fn certificates(pem: &[u8]) -> Result<Vec<Vec<u8>>, String> {
     all.ok_or_else(|| "it contains no certificate".to_owned())
 }
 
-/// Chooses rustls' cryptography for this process, the first time.
+/// Installs the process-wide rustls crypto provider, unless one is installed.
 fn install_crypto() {
     if rustls::crypto::CryptoProvider::get_default().is_none() {
-        // It can only fail because another thread was first, which is as good.
+        // This fails only if another thread installed the provider first.
         let _ = rustls::crypto::ring::default_provider().install_default();
     }
 }

@@ -1,7 +1,7 @@
-//! What this process was started with, read once.
+//! A snapshot of the process environment.
 //!
-//! Everything else in `cluster` gets its environment from here, so that every
-//! rule about it can be tested without touching the real one.
+//! The rest of `cluster` reads its environment from here, so that tests need not change the real
+//! one.
 
 use std::collections::BTreeMap;
 use std::ffi::OsStr;
@@ -9,21 +9,20 @@ use std::ffi::OsString;
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
 
-/// Where a pod finds its service account: `token`, `ca.crt` and `namespace`.
+/// The mount point of a pod's service account files: `token`, `ca.crt` and `namespace`.
 const SERVICE_ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 
-/// The environment variables, and what belongs to them.
+/// The environment variables and related process state.
 #[derive(Clone, Debug)]
 pub struct Env {
     vars: BTreeMap<OsString, OsString>,
-    /// Whether standard input is a terminal: a credential plugin gets it only then.
+    /// Whether standard input is a terminal. Only then does a credential plugin inherit it.
     pub stdin_is_terminal: bool,
     /// The directory of the pod's service account, if this is a pod.
     pub service_account: PathBuf,
 }
 
 impl Env {
-    /// The environment of this process.
     pub(crate) fn from_process() -> Self {
         Self {
             vars: std::env::vars_os().collect(),
@@ -32,7 +31,7 @@ impl Env {
         }
     }
 
-    /// The same, without a terminal for prompts.
+    /// Prevents credential plugins from prompting on the terminal.
     #[must_use]
     pub(crate) fn without_a_terminal(self) -> Self {
         Self {
@@ -41,7 +40,7 @@ impl Env {
         }
     }
 
-    /// An environment of these variables alone, without a terminal.
+    /// Creates an environment with only these variables and no terminal.
     pub fn of<const N: usize>(vars: [(&str, &str); N]) -> Self {
         let vars = vars.map(|(name, value)| (OsString::from(name), OsString::from(value)));
         Self {
@@ -57,19 +56,19 @@ impl Env {
         (!value.is_empty()).then_some(value)
     }
 
-    /// The first of these variables that has a value which is text.
+    /// Returns the value of the first of these variables that is non-empty, valid UTF-8.
     pub fn any(&self, names: &[&str]) -> Option<&str> {
         names.iter().find_map(|name| self.os(name)?.to_str())
     }
 
-    /// `~/.kube/config`, where kubectl looks when nothing else is said.
+    /// Returns kubectl's default path, `~/.kube/config`.
     pub(crate) fn default_kubeconfig(&self) -> Option<PathBuf> {
         let home = self.os("HOME").or_else(|| self.os("USERPROFILE"))?;
         Some(PathBuf::from(home).join(".kube").join("config"))
     }
 }
 
-/// The user and the machine: `ada@laptop`.
+/// Returns the local user and host name, such as `ada@laptop`.
 pub(crate) fn user_here(env: &Env) -> String {
     let user = env
         .any(&["USER", "LOGNAME", "USERNAME"])

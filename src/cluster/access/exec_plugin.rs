@@ -1,8 +1,8 @@
-//! Credential plugins: `users[].user.exec` of a kubeconfig.
+//! Runs credential plugins (`users[].user.exec` in a kubeconfig) with the
+//! `client.authentication.k8s.io` protocol (KEP-541).
 //!
-//! Knows the protocol `client.authentication.k8s.io` (KEP-541). kube would run the
-//! plugin three times for one client, and hand it our standard input even if that
-//! is a pipe with the user's data; client-go does neither.
+//! kube would run the plugin three times per client, and pass it standard input even if that is a
+//! pipe with the user's data. client-go does neither.
 
 use std::process::ExitStatus;
 use std::process::Stdio;
@@ -22,21 +22,21 @@ use crate::cluster::access::plugin_policy;
 use crate::cluster::fault::connection;
 use crate::cluster::fault::plugin_error::BadCredentials;
 
-/// How long a plugin may take that cannot ask anybody. Cloud plugins take about a
-/// second; with a shorter limit those behind a slow proxy would fail.
+/// The timeout of a non-interactive plugin. Cloud plugins take about a second, but a shorter limit
+/// would break those behind a slow proxy.
 const ALONE: Duration = Duration::from_secs(60);
 
-/// How long a plugin may take that can wait for its user, in a browser perhaps.
+/// The timeout of an interactive plugin, which may wait for a browser login.
 const WITH_USER: Duration = Duration::from_secs(600);
 
-/// What a plugin gave.
+/// The credential that a plugin returned.
 #[derive(Clone, Debug)]
 pub struct Credential {
     /// A bearer token.
     pub token: Option<SecretString>,
     /// A certificate and its key, both PEM.
     pub certificate: Option<(String, SecretString)>,
-    /// When it ends, if the plugin says so.
+    /// The expiry time, if the plugin reported one.
     pub expires: Option<Timestamp>,
 }
 
@@ -81,7 +81,7 @@ pub async fn run(
     parse(&output.stdout, exec).map_err(|why| BadCredentials::Invalid { command: name, why })
 }
 
-/// Our standard input goes to the plugin only if it is a terminal, as with client-go.
+/// As in client-go, the plugin inherits standard input only if that is a terminal.
 fn is_interactive(exec: &ExecConfig, env: &Env) -> Result<bool, BadCredentials> {
     match exec.interactive_mode {
         Some(ExecInteractiveMode::Never) => Ok(false),
@@ -169,7 +169,7 @@ struct PrintedStatus {
     client_key_data: Option<String>,
 }
 
-/// Reads what a plugin printed (JSON or YAML). The error tells where, never what: it is a secret.
+/// Parses a plugin's JSON or YAML output. Errors never quote the credentials in it.
 fn parse(stdout: &[u8], exec: &ExecConfig) -> Result<Credential, String> {
     let Ok(printed) = serde_saphyr::from_slice::<Printed>(stdout) else {
         return Err("decoding stdout: it is not an ExecCredential".to_owned());

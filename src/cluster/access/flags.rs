@@ -1,12 +1,10 @@
-//! kubectl's connection flags as plain values.
-//!
-//! Knows their names and nothing of where they were typed: `cli` fills this in.
+//! kubectl's connection flags as plain values, filled in by `cli`.
 
 use std::fmt;
 use std::path::PathBuf;
 use std::time::Duration;
 
-/// What a user may say about the connection, each field named after kubectl's flag.
+/// The connection flags. Each field is named after kubectl's flag.
 #[derive(Clone, Default)]
 pub struct Connection {
     /// `--kubeconfig`: one file, which must exist.
@@ -41,14 +39,15 @@ pub struct Connection {
     pub tls_server_name: Option<String>,
     /// `--insecure-skip-tls-verify`
     pub insecure_skip_tls_verify: bool,
-    /// `--request-timeout`: zero means none, absent means ours (see `send`).
+    /// `--request-timeout`: zero disables the timeout, and `None` selects the default (see
+    /// `sender`).
     pub request_timeout: Option<Duration>,
     /// `--disable-compression`
     pub disable_compression: bool,
 }
 
 impl fmt::Debug for Connection {
-    /// Shows which connection is meant, and never the token.
+    /// Redacts the token.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Connection")
             .field("kubeconfig", &self.kubeconfig)

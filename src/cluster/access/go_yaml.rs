@@ -1,18 +1,18 @@
-//! The text of a kubeconfig as Go reads it: what is null is absent, an empty text is no text, and base64 may have line breaks
-//! (`sigs.k8s.io/yaml`, `encoding/json`, `encoding/base64`). Must not know what any of it is for.
+//! Normalizes kubeconfig text to match Go's parsing: null and empty strings count as absent, and
+//! base64 may contain line breaks (`sigs.k8s.io/yaml`, `encoding/json`, `encoding/base64`).
 
 use serde_json::Map;
 use serde_json::Value;
 use serde_saphyr::DuplicateKeyPolicy;
 
-/// The lists of a kubeconfig, and what an entry of each holds beside its name.
+/// The lists of a kubeconfig, each with the key that its entries have besides `name`.
 const LISTS: [(&str, &str); 3] = [
     ("clusters", "cluster"),
     ("users", "user"),
     ("contexts", "context"),
 ];
 
-/// What only Go's own tools look at.
+/// Keys that only Go tools read.
 const UNREAD: [&str; 2] = ["extensions", "preferences"];
 
 /// Rewrites the text for a parser that takes null and empty strings for values, and that refuses a repeated key, of which
@@ -85,12 +85,12 @@ fn of_entry(named: &mut Map<String, Value>, entry: &str) {
     }
 }
 
-/// Leaves what is there and is looked at.
+/// Removes null fields and ignored keys.
 fn present(fields: &mut Map<String, Value>) {
     fields.retain(|key, value| !value.is_null() && !UNREAD.contains(&key.as_str()));
 }
 
-/// In lists and maps of texts null is an empty one.
+/// Replaces null by an empty string in lists and maps of strings.
 fn texts(value: &mut Value) {
     let inner: Box<dyn Iterator<Item = &mut Value>> = match value {
         Value::Array(items) => Box::new(items.iter_mut()),

@@ -1,6 +1,5 @@
-//! What a pod's service account says of the API server: client-go's in-cluster configuration.
-//!
-//! Knows the files and variables that the kubelet gives a pod, and which flags go over them.
+//! client-go's in-cluster configuration: the API server address and credentials from the files and
+//! variables that the kubelet gives a pod.
 
 use kube::config::AuthInfo;
 use kube::config::Cluster;
@@ -17,7 +16,7 @@ fn server(env: &Env) -> Option<(&str, &str)> {
     token.then_some((host, port))
 }
 
-/// The namespace of the pod, if this is one.
+/// Returns the pod's namespace, if this process runs in a pod.
 pub(crate) fn namespace(env: &Env) -> Option<String> {
     server(env)?;
     let read = || std::fs::read_to_string(env.service_account.join("namespace")).ok();
@@ -26,7 +25,7 @@ pub(crate) fn namespace(env: &Env) -> Option<String> {
     namespace.filter(|text| !text.is_empty())
 }
 
-/// The service account of the pod that this process runs in, unless a server was named.
+/// Returns the in-cluster configuration, unless a flag names a server, context or cluster.
 pub(crate) fn chosen(connection: &Connection, env: &Env) -> Option<Chosen> {
     let (host, port) = server(env)?;
     let named =

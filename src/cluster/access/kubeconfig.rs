@@ -1,8 +1,7 @@
-//! The kubeconfig as client-go loads it.
+//! Loads and merges kubeconfig files like client-go's `ClientConfigLoadingRules`.
 //!
-//! Knows which files count and how they merge (client-go's `ClientConfigLoadingRules`);
-//! what of it is used is for `config` to say. kube's own loader differs: it fails
-//! on missing files of a list, and an empty `current-context` wins.
+//! kube's own loader differs: it fails if a listed file is missing, and lets an empty
+//! `current-context` win.
 
 use std::collections::BTreeSet;
 use std::path::MAIN_SEPARATOR;
@@ -22,10 +21,10 @@ use crate::cluster::fault::config_error::BadConfig;
 use crate::cluster::fault::connection;
 use crate::manifest::yaml;
 
-/// What the files say, merged, or nothing where there is no file.
+/// Returns the merged kubeconfig, or `None` if no file exists. In order of precedence:
 ///
-/// 1. `--kubeconfig`: this file alone, and it must exist.
-/// 2. `KUBECONFIG`: a list; missing files are skipped, the first to say something wins.
+/// 1. `--kubeconfig`: only this file, which must exist.
+/// 2. `KUBECONFIG`: a list. Missing files are skipped, and the first file to set a value wins.
 /// 3. `~/.kube/config`.
 pub fn load(connection: &Connection, env: &Env) -> Result<Option<Kubeconfig>, BadConfig> {
     if let Some(path) = &connection.kubeconfig {
@@ -46,27 +45,27 @@ pub fn load(connection: &Connection, env: &Env) -> Result<Option<Kubeconfig>, Ba
     Ok(merged)
 }
 
-/// The part of a kubeconfig that one connection uses, before the other flags.
+/// The selected context, cluster and user of a kubeconfig, before flag overrides.
 #[derive(Clone, Debug, Default)]
 pub struct Chosen {
-    /// The context's name; empty where there is none.
+    /// The context name, or empty.
     pub context: String,
-    /// Its namespace, if it has one.
+    /// The context's namespace.
     pub namespace: Option<String>,
-    /// The cluster's name; empty where there is none.
+    /// The cluster name, or empty.
     pub cluster_name: String,
-    /// Where the API server is.
+    /// The API server's address and TLS settings.
     pub cluster: Cluster,
-    /// The user's name; empty where there is none.
+    /// The user name, or empty.
     pub user_name: String,
-    /// Our identity to it.
+    /// The user's credentials.
     pub user: AuthInfo,
 }
 
-/// Chooses by `--context`, `--cluster` and `--user`, each of which must exist.
+/// Selects the entries named by `--context`, `--cluster` and `--user`, each of which must exist.
 ///
-/// Without them: `current-context`, and its cluster and user; a user that the
-/// context names and the file lacks is anonymous, as it is for client-go.
+/// The defaults are `current-context` and its cluster and user. As in client-go, a context's user
+/// that is missing from the file is anonymous.
 pub fn choose(kubeconfig: &Kubeconfig, connection: &Connection) -> Result<Chosen, BadConfig> {
     let current = kubeconfig
         .current_context
@@ -103,7 +102,7 @@ fn files(env: &Env) -> Vec<PathBuf> {
     }
 }
 
-/// One file; nothing if it does not exist.
+/// Reads one file, or returns `None` if it does not exist.
 fn read(path: &Path) -> Result<Option<Kubeconfig>, BadConfig> {
     if !path.exists() {
         return Ok(None);
@@ -162,7 +161,8 @@ fn resolve_paths(config: &mut Kubeconfig, dir: &Path) {
     }
 }
 
-/// What client-go would not read: another kind of object, or a name that is there twice.
+/// Returns the reason why client-go would reject the file: a wrong kind or version, or a duplicate
+/// name.
 fn odd(read: &Kubeconfig) -> Option<String> {
     let other = |said: &Option<String>, own: &str| {
         said.as_deref()

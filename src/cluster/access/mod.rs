@@ -1,5 +1,4 @@
-//! The connection to the API server, established like kubectl does it: flags, kubeconfig, credentials, proxies. Must not
-//! know what is requested there.
+//! Connects to the API server as kubectl does: flags, kubeconfig, credentials and proxies.
 
 pub mod client;
 pub mod env;

@@ -1,12 +1,11 @@
-//! What `NO_PROXY` exempts: the entries of Go's `httpproxy`.
-//!
-//! Pure; knows names, domains, addresses and networks, with or without a port.
+//! Matches `NO_PROXY` entries like Go's `httpproxy`: names, domains, addresses and networks, with
+//! an optional port.
 
 use std::net::IpAddr;
 
 use http::Uri;
 
-/// Whether an entry of `no_proxy` is about this server. (`proxy` sees to this machine itself.)
+/// Whether an entry of `no_proxy` matches the server. The `proxy` module handles localhost.
 pub(crate) fn is_exempt(server: &Uri, no_proxy: &str) -> bool {
     let host = server.host().unwrap_or_default().to_ascii_lowercase();
     let host = host.trim_matches(['[', ']']);
@@ -20,7 +19,7 @@ pub(crate) fn is_exempt(server: &Uri, no_proxy: &str) -> bool {
         .any(|entry| matches(&entry, host, port))
 }
 
-/// One entry of `NO_PROXY`; one that makes no sense matches nothing.
+/// Matches one entry. A malformed entry matches nothing.
 fn matches(entry: &str, host: &str, port: u16) -> bool {
     if entry.is_empty() {
         return false;
@@ -40,7 +39,7 @@ fn matches(entry: &str, host: &str, port: u16) -> bool {
     }
 }
 
-/// `x.y` covers itself and what is below it; `.x.y` and `*.x.y` only what is below.
+/// `x.y` matches itself and its subdomains; `.x.y` and `*.x.y` match only subdomains.
 fn is_in_domain(host: &str, domain: &str) -> bool {
     let domain = domain
         .strip_prefix('*')
@@ -79,7 +78,7 @@ fn in_network(host: &str, network: &str, bits: &str) -> Option<bool> {
     }
 }
 
-/// `host:port`, `[v6]:port`, `[v6]`, or a host alone, which may be a bare IPv6 address.
+/// Splits `host:port`, `[v6]:port`, `[v6]`, or a bare host, which may be an IPv6 address.
 fn with_port(entry: &str) -> (&str, Option<&str>) {
     if let Some((address, rest)) = entry
         .strip_prefix('[')

@@ -1,6 +1,4 @@
-//! Flags over a kubeconfig's cluster and user: client-go's `DirectClientConfig`.
-//!
-//! Pure; knows which flag drops which of the kubeconfig's words.
+//! Applies flags over a kubeconfig's cluster and user, like client-go's `DirectClientConfig`.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -11,7 +9,8 @@ use secrecy::SecretString;
 
 use crate::cluster::access::flags::Connection;
 
-/// client-go's `getCluster`: a flag about the server's identity replaces all that was said of it.
+/// As in client-go's `getCluster`, a flag for server verification replaces all CA settings of the
+/// kubeconfig.
 pub(crate) fn cluster(cluster: &mut Cluster, flags: &Connection) {
     if flags.insecure_skip_tls_verify || flags.certificate_authority.is_some() {
         cluster.insecure_skip_tls_verify = Some(flags.insecure_skip_tls_verify);
@@ -29,7 +28,7 @@ pub(crate) fn cluster(cluster: &mut Cluster, flags: &Connection) {
     }
 }
 
-/// client-go's `getAuthInfo`; a token by flag beats a plugin, but not a token's file.
+/// As in client-go's `getAuthInfo`, `--token` overrides a plugin but not a token file.
 pub(crate) fn user(user: &mut AuthInfo, flags: &Connection) {
     if let Some(token) = &flags.token {
         user.token = Some(SecretString::from(token.clone()));

@@ -1,6 +1,5 @@
-//! Which credential plugins the user lets run: `~/.kube/kuberc`, as kubectl reads it (KEP-3104).
-//!
-//! Knows `credentialPluginPolicy` and its list; the rest of the file is about kubectl's own commands.
+//! Enforces `credentialPluginPolicy` and its allowlist from `~/.kube/kuberc` (KEP-3104). The rest
+//! of that file concerns kubectl's own commands.
 
 use std::path::Path;
 use std::path::PathBuf;
@@ -23,9 +22,9 @@ struct Allowed {
     name: String,
 }
 
-/// Whether this plugin may run.
+/// Fails unless the policy allows this plugin.
 ///
-/// Names are compared as what `PATH` makes of them. A kuberc that cannot be read allows nothing.
+/// Names are compared after resolution through `PATH`. An unreadable kuberc denies all plugins.
 pub(crate) fn allow(command: &str, env: &Env) -> Result<(), BadCredentials> {
     let Some(path) = kuberc(env).filter(|path| path.exists()) else {
         return Ok(());
@@ -66,7 +65,7 @@ fn kuberc(env: &Env) -> Option<PathBuf> {
     }
 }
 
-/// The file that a command is; itself where `PATH` does not have it.
+/// Resolves a command through `PATH`, or returns it unchanged if it is not found.
 fn look_up(command: &str, env: &Env) -> PathBuf {
     let paths = env.os("PATH").filter(|_| !command.contains('/'));
     let mut places = paths.into_iter().flat_map(std::env::split_paths);

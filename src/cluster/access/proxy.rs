@@ -1,7 +1,7 @@
-//! Through which proxy a server is reached: the rules of Go's `httpproxy`, as kubectl has them.
+//! Selects a proxy by the rules of Go's `httpproxy`, as kubectl does.
 //!
-//! kube's own rules match `NO_PROXY` against the proxy instead of the server, and
-//! fail on entries they cannot read; so it is decided here.
+//! kube's own rules match `NO_PROXY` against the proxy instead of the server, and fail on entries
+//! that they cannot parse.
 
 use std::net::IpAddr;
 
@@ -12,11 +12,11 @@ use crate::cluster::access::kubeconfig::Chosen;
 use crate::cluster::access::no_proxy::is_exempt;
 use crate::cluster::fault::config_error::BadConfig;
 
-/// The proxy for `server`, if any.
+/// Returns the proxy for `server`, if any. In order of precedence:
 ///
-/// 1. `proxy-url` of the kubeconfig, whatever `NO_PROXY` says.
-/// 2. None for this machine itself, and for what `NO_PROXY` lists.
-/// 3. `HTTPS_PROXY` for https, `HTTP_PROXY` for http; each also in lower case.
+/// 1. `proxy-url` in the kubeconfig, regardless of `NO_PROXY`.
+/// 2. No proxy for localhost and for hosts in `NO_PROXY`.
+/// 3. `HTTPS_PROXY` for https and `HTTP_PROXY` for http, in upper or lower case.
 pub fn choose(server: &Uri, chosen: &Chosen, env: &Env) -> Result<Option<Uri>, BadConfig> {
     let proxy_url = chosen.cluster.proxy_url.as_deref();
     if let Some(url) = proxy_url.filter(|url| !url.is_empty()) {
@@ -44,14 +44,14 @@ pub fn choose(server: &Uri, chosen: &Chosen, env: &Env) -> Result<Option<Uri>, B
     parse(url).map(Some).ok_or_else(|| invalid(url))
 }
 
-/// User and password of a proxy's address, with their percent escapes resolved.
+/// Returns the percent-decoded user and password of a proxy URL.
 pub(crate) fn user_info(proxy: &Uri) -> Option<(String, String)> {
     let (info, _) = proxy.authority()?.as_str().rsplit_once('@')?;
     let (user, password) = info.split_once(':').unwrap_or((info, ""));
     Some((unescape(user), unescape(password)))
 }
 
-/// The address may hold a password.
+/// Strips the user info, which may contain a password.
 fn shown(url: &str) -> String {
     url.rsplit_once('@')
         .map_or(url, |(_, host)| host)

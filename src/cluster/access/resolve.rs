@@ -1,7 +1,5 @@
-//! The API server's address and our identity to it: from kubeconfig, flags and environment together.
-//!
-//! Knows client-go's precedence (`DirectClientConfig`); it opens no connection
-//! and runs no plugin.
+//! Resolves the API server's address and the credentials from kubeconfig, flags and environment,
+//! with the precedence of client-go's `DirectClientConfig`. Opens no connection and runs no plugin.
 
 use std::path::PathBuf;
 
@@ -25,11 +23,11 @@ use crate::cluster::access::validate;
 use crate::cluster::fault::config_error::BadConfig;
 use crate::ensemble::intent::labels::is_namespace;
 
-/// Puts together kubeconfig, flags and environment.
+/// Combines kubeconfig, flags and environment.
 ///
-/// 1. The kubeconfig's context, or in a pod without a kubeconfig its service account.
-/// 2. Flags override it.
-/// 3. Namespace: `-n`, the context's, the pod's own, `default`.
+/// 1. The base is the kubeconfig context, or the service account in a pod without a kubeconfig.
+/// 2. Flags override the base.
+/// 3. The namespace comes from `-n`, the context or the pod, and is otherwise `default`.
 pub fn settings(connection: &Connection, env: &Env) -> Result<Settings, BadConfig> {
     let mut chosen = chosen(connection, env)?;
     overrides::cluster(&mut chosen.cluster, connection);
@@ -67,10 +65,8 @@ pub fn settings(connection: &Connection, env: &Env) -> Result<Settings, BadConfi
     })
 }
 
-/// The namespace to work in, as [`settings`] finds it, for what needs no cluster. Where `-n` says it no file is read.
-///
-/// # Errors
-/// The kubeconfig, or what the flags name of it.
+/// Returns the namespace for commands that need no cluster: that of `-n`, that of the context, or
+/// `default`. With `-n`, no file is read.
 pub fn namespace(connection: &Connection, env: &Env) -> Result<String, BadConfig> {
     let said = connection.namespace.clone();
     match said.filter(|namespace| !namespace.is_empty()) {
@@ -93,10 +89,11 @@ fn chosen(connection: &Connection, env: &Env) -> Result<Chosen, BadConfig> {
     }
 }
 
-/// A token's file beats the token itself, which is there for when it cannot be read.
+/// A token file takes precedence over an inline token, which is the fallback if the file is
+/// unreadable.
 ///
-/// One that ends in a newline is read here: kube would put that into its header. Any other (a pod's own) stays a file, and
-/// is read again when it changes.
+/// A file that ends in a newline is read here, because kube would put the newline into the header.
+/// Any other file, such as a pod's, is left to kube, which rereads it when it changes.
 fn read_token(user: &mut AuthInfo) -> Result<(), BadConfig> {
     let Some(path) = user.token_file.clone().map(PathBuf::from) else {
         return Ok(());
@@ -116,7 +113,7 @@ fn read_token(user: &mut AuthInfo) -> Result<(), BadConfig> {
     Ok(())
 }
 
-/// Whether the token can stand in a header: kube panics where it cannot.
+/// Rejects a token that is not a valid header value, on which kube would panic.
 fn check_token(user: &AuthInfo) -> Result<(), BadConfig> {
     let token = user.token.as_ref().map(ExposeSecret::expose_secret);
     match token.map(HeaderValue::from_str) {
@@ -127,7 +124,8 @@ fn check_token(user: &AuthInfo) -> Result<(), BadConfig> {
     }
 }
 
-/// The server as a URL; without a scheme it is http, whatever is said about TLS (client-go looks at the scheme first).
+/// Parses the server URL. The default scheme is http regardless of TLS settings, because client-go
+/// checks the scheme first.
 fn server(chosen: &Chosen) -> Result<Uri, BadConfig> {
     let Some(server) = chosen
         .cluster

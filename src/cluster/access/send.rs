@@ -1,7 +1,6 @@
-//! How a request is sent: with a deadline, a bounded retry, and an ear for warnings.
+//! Sends API requests with a deadline and bounded retries, and collects their warnings.
 //!
-//! Knows HTTP and which requests may be repeated; it knows nothing of the objects
-//! in them. Everything that a [`kube::Client`] asks passes through [`Sender::send`].
+//! Every request of the [`kube::Client`] passes through [`Sender::send`].
 
 use std::error::Error as _;
 use std::future::poll_fn;
@@ -27,38 +26,39 @@ use crate::cluster::access::warnings::Warnings;
 use crate::cluster::fault::Fault;
 use crate::cluster::fault::connection;
 
-/// The deadline of a request where `--request-timeout` says nothing (kubectl has
-/// none, and hangs for minutes on a server that drops packets). Longer than an
-/// API server's own 10 s for webhooks, shorter than a user's patience.
+/// The default for `--request-timeout`. kubectl has none, and hangs for minutes if packets are
+/// dropped. It is longer than the API server's 10 s timeout for webhooks.
 pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// How often a refused GET is repeated: with these waits, for some 1.4 s.
+/// The number of retries of a GET. The backoff adds up to 1.4 s.
 const RETRIES: u32 = 3;
 
-/// The wait before the first repetition; it doubles. client-go's is 1 s flat, from `Retry-After`.
+/// The delay before the first retry, doubled each time. client-go waits a constant 1 s, from
+/// `Retry-After`.
 const FIRST_WAIT: Duration = Duration::from_millis(200);
 
 /// Sends requests over one transport.
 #[derive(Clone)]
 pub struct Sender {
-    /// The connection pool, without manners.
+    /// The bare connection pool, without middleware.
     pub transport: kube::Client,
     /// Host and port, for errors.
     pub server: Arc<str>,
-    /// The deadline of a whole request with its repetitions; of a stream, until it starts. None: never.
+    /// The timeout of a request including its retries, or of a stream until it starts. `None`
+    /// disables it.
     pub deadline: Option<Duration>,
-    /// Where warnings are kept.
+    /// Collects the API server's warnings.
     pub warnings: Warnings,
-    /// A plugin's token, if we use one.
+    /// The token source, if a credential plugin is used.
     pub login: Option<Arc<Login>>,
 }
 
 impl Sender {
     /// Sends one request.
     ///
-    /// A GET that the server puts off (429, 503, 504) is repeated, as it says by
-    /// `Retry-After` or else after a short wait, if the deadline allows it. What may
-    /// have had an effect (a change, exec) is sent once. Faults come as [`Fault`].
+    /// A GET that receives 429, 503 or 504 is retried after `Retry-After` or a short backoff, if
+    /// the deadline allows. Requests with possible side effects (writes, exec) are sent once.
+    /// Errors are of type [`Fault`].
     pub async fn send(self, request: Request<Body>) -> Result<Response<Body>, BoxError> {
         let Some(after) = self.deadline else {
             return Ok(self.repeat(request, None).await?);
@@ -129,7 +129,8 @@ impl Sender {
     async fn upgrade(&self, mut request: Request<Body>) -> kube::Result<Response<Body>> {
         let captured = capture_connection(&mut request);
         let mut sending = pin!(self.transport.send(request));
-        // At every step: before the pool has the connection back, and also if hyper changes to another one.
+        // Poison on every poll: before the connection returns to the pool, and also if hyper
+        // switches to another one.
         poll_fn(|context| {
             let sent = sending.as_mut().poll(context);
             if let Some(connection) = &*captured.connection_metadata() {
@@ -140,7 +141,7 @@ impl Sender {
         .await
     }
 
-    /// Reads an answer to its end, so that the deadline holds for all of it.
+    /// Buffers the response body, so that the deadline covers it too.
     async fn whole(&self, response: Response<Body>) -> Result<Response<Body>, Fault> {
         let (head, body) = response.into_parts();
         let bytes = body
@@ -151,12 +152,12 @@ impl Sender {
     }
 
     fn lost(&self, error: &kube::Error) -> Fault {
-        // kube's own words, `ServiceError: …`, say nothing.
+        // Skip kube's uninformative `ServiceError: …` wrapper.
         connection::fault(&self.server, error.source().unwrap_or(error))
     }
 }
 
-/// A copy of a request that may be sent again.
+/// Returns a copy of the request if it is safe to retry.
 fn repeatable(request: &Request<Body>) -> Option<Request<()>> {
     if request.method() != Method::GET || request.headers().contains_key(UPGRADE) {
         return None;
@@ -168,7 +169,7 @@ fn repeatable(request: &Request<Body>) -> Option<Request<()>> {
     Some(copy)
 }
 
-/// How long to wait before asking again; none where the answer is to be taken as it is.
+/// Returns the delay before a retry, or `None` if the response is final.
 fn wait(response: &Response<Body>, attempt: u32) -> Option<Duration> {
     match response.status() {
         StatusCode::TOO_MANY_REQUESTS
@@ -185,7 +186,7 @@ fn retry_after(headers: &HeaderMap) -> Option<Duration> {
     Some(Duration::from_secs(seconds))
 }
 
-/// Whether the answer is read as it comes: a WebSocket, a watch, a log line by line.
+/// Whether the response is streamed: a WebSocket, a watch or a log.
 fn is_stream(request: &Request<Body>) -> bool {
     let query = request.uri().query().unwrap_or_default();
     let streams = |pair: &str| {

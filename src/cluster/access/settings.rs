@@ -1,4 +1,4 @@
-//! All that is needed to connect. Knows no way to it.
+//! The resolved connection settings.
 
 use std::time::Duration;
 
@@ -6,24 +6,24 @@ use http::Uri;
 use kube::config::AuthInfo;
 use kube::config::Cluster;
 
-/// All that is needed to connect.
+/// Everything needed to connect to the API server.
 #[derive(Clone, Debug)]
 pub struct Settings {
-    /// The context's name; empty where none was used.
+    /// The context name, or empty if none was used.
     pub context: String,
     /// The namespace to work in.
     pub namespace: String,
-    /// The names of the kubeconfig's cluster and user; empty where there is none.
+    /// The name of the kubeconfig cluster, or empty.
     pub cluster_name: String,
-    /// As above.
+    /// The name of the kubeconfig user, or empty.
     pub user_name: String,
-    /// The API server.
+    /// The API server's URL.
     pub server: Uri,
-    /// The same, as the kubeconfig and the flags have it.
+    /// The kubeconfig cluster entry, with flags applied.
     pub cluster: Cluster,
-    /// Our identity; a plugin, if there is one, has not been run yet.
+    /// The credentials. A credential plugin has not been run yet.
     pub user: AuthInfo,
-    /// Through which proxy.
+    /// The proxy to use, if any.
     pub proxy: Option<Uri>,
     /// `--request-timeout`.
     pub request_timeout: Option<Duration>,

@@ -25,10 +25,7 @@ use rustls::sign::SingleCertAndKey;
 use secrecy::ExposeSecret as _;
 use secrecy::SecretString;
 
-/// TLS around a connector, as the configuration asks for it.
-///
-/// # Errors
-/// A certificate, the key or the server's name cannot be used.
+/// Wraps a connector in TLS as configured.
 pub(super) fn connector<C>(config: &Config, inner: C) -> Result<HttpsConnector<C>, kube::Error> {
     let builder = HttpsConnectorBuilder::new().with_tls_config(client_config(config)?);
     let mut builder = builder.https_or_http();
@@ -40,8 +37,8 @@ pub(super) fn connector<C>(config: &Config, inner: C) -> Result<HttpsConnector<C
     Ok(builder.enable_http1().wrap_connector(inner))
 }
 
-/// kube's configuration. If rustls cannot parse the client certificate, it is kube's for an anonymous user, and the
-/// certificate is added afterwards.
+/// Builds kube's TLS configuration. If rustls cannot parse the client certificate, builds an
+/// anonymous configuration and adds the certificate afterwards.
 fn client_config(config: &Config) -> Result<ClientConfig, kube::Error> {
     let refusal = match config.rustls_client_config() {
         Err(kube::Error::RustlsTls(RustlsTlsError::InvalidPrivateKey(why)))
@@ -78,10 +75,8 @@ fn read(user: &AuthInfo) -> Option<(Vec<CertificateDer<'static>>, PrivateKeyDer<
     Some((chain.ok()?, PrivateKeyDer::from_pem_slice(&key).ok()?))
 }
 
-/// What a client presents to a server, whichever version of X.509 its certificate has.
-///
-/// # Errors
-/// The key is unusable, or it does not belong to the first certificate.
+/// Builds a client identity from a certificate of any X.509 version. Fails if the key is unusable
+/// or does not match the first certificate.
 pub(crate) fn identity(
     chain: Vec<CertificateDer<'static>>,
     key: PrivateKeyDer<'static>,

@@ -1,7 +1,5 @@
-//! Our identity to the server, for as long as a command runs.
-//!
-//! Knows when a plugin's token ends, and asks for the next one: a rolling restart
-//! can outlive a token of 15 minutes. How a plugin is run is for `credentials`.
+//! Caches a credential plugin's token and refreshes it on expiry: a rolling restart can outlast a
+//! 15-minute token.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
@@ -20,10 +18,11 @@ use crate::cluster::access::exec_plugin;
 use crate::cluster::access::exec_plugin::Credential;
 use crate::cluster::fault::plugin_error::BadCredentials;
 
-/// A token that ends within this is not used any more: a request takes time, and clocks differ (client-go's and kube's choice).
+/// A token is refreshed this long before it expires, to allow for latency and clock skew (as in
+/// client-go and kube).
 const MARGIN: SignedDuration = SignedDuration::from_secs(10);
 
-/// A plugin's token, renewed when it ends.
+/// A plugin's token, refreshed when it expires.
 pub struct Login {
     exec: ExecConfig,
     cluster: Cluster,
@@ -31,10 +30,10 @@ pub struct Login {
     current: Mutex<Credential>,
 }
 
-/// Runs the user's plugin once, if there is one, and takes it out of the user.
+/// Removes the credential plugin, if any, from `user` and runs it once.
 ///
-/// A token by itself (in the kubeconfig or by flag) beats the plugin, and so does a password. A certificate
-/// is put into the user; a token is the login's to give.
+/// A static token or a password takes precedence over the plugin. A returned certificate is stored
+/// in `user`, and a returned token in the `Login`.
 pub async fn login(
     user: &mut AuthInfo,
     cluster: &Cluster,
@@ -64,8 +63,8 @@ pub async fn login(
 }
 
 impl Login {
-    /// The `Authorization` header for a request that is sent now. Runs the plugin
-    /// again if the token has ended; requests meanwhile wait for it.
+    /// Returns the current `Authorization` header. Reruns the plugin if the token has expired,
+    /// while other requests wait.
     pub async fn header(&self) -> Result<HeaderValue, BadCredentials> {
         let mut current = self.current.lock().await;
         if current
@@ -95,8 +94,8 @@ mod tests {
 
     use std::path::Path;
 
-    /// A plugin that counts its runs, and prints what is in `answer`. A shell reads it: a file just written may be
-    /// "busy" to exec, while another test's child still holds it open.
+    /// Writes a plugin that counts its runs and prints `answer`. It is run through a shell:
+    /// executing a new file can fail as "busy" while another test's child process holds it open.
     fn plugin(dir: &Path, answer: &str) -> AuthInfo {
         std::fs::write(dir.join("answer"), answer).unwrap();
         let script = "cd \"$(dirname \"$0\")\"\necho run >>runs\ncat >stdin\n\

@@ -1,6 +1,7 @@
-//! What client-go refuses before it connects: clusters and users that say too much, too little, or name files that are not there.
+//! Rejects clusters and users with conflicting settings, missing settings or missing files.
 //!
-//! Knows its `ConfirmUsable` (`client-go/tools/clientcmd/validation.go`) and its words; it connects to nothing.
+//! The rules and messages are those of client-go's `ConfirmUsable`
+//! (`client-go/tools/clientcmd/validation.go`).
 
 use std::io;
 use std::path::Path;
@@ -16,19 +17,19 @@ use crate::cluster::access::kubeconfig::Chosen;
 use crate::cluster::access::settings::Settings;
 use crate::cluster::fault::config_error::BadConfig;
 
-/// The versions of the plugins' protocol that client-go speaks.
+/// The credential plugin API versions that client-go supports.
 const EXEC_VERSIONS: [&str; 2] = [
     "client.authentication.k8s.io/v1",
     "client.authentication.k8s.io/v1beta1",
 ];
 
-/// Whether what was chosen makes sense, files aside.
+/// Validates the selected cluster and user, without opening files.
 pub(crate) fn check(chosen: &Chosen) -> Result<(), BadConfig> {
     cluster(&chosen.cluster_name, &chosen.cluster)?;
     user(&chosen.user_name, &chosen.user)
 }
 
-/// Whether the files that are named can be opened.
+/// Checks that the referenced files can be opened.
 pub(crate) fn files(settings: &Settings) -> Result<(), BadConfig> {
     let Settings { cluster, user, .. } = settings;
     let (cluster_name, user_name) = (&settings.cluster_name, &settings.user_name);
@@ -54,7 +55,7 @@ pub(crate) fn files(settings: &Settings) -> Result<(), BadConfig> {
     Ok(())
 }
 
-/// Why a file cannot be opened, as Go says it.
+/// Formats a failure to open a file as Go does.
 pub(crate) fn words(path: &Path, error: &io::Error) -> String {
     let why = match error.kind() {
         io::ErrorKind::NotFound => "no such file or directory".to_owned(),
@@ -142,7 +143,7 @@ fn plugin(name: &str, exec: &ExecConfig) -> Result<(), BadConfig> {
     })
 }
 
-/// Whether something of a user is to be impersonated, but no user.
+/// Whether a UID, groups or extra fields are impersonated without a user.
 fn incomplete(user: &AuthInfo) -> bool {
     let groups = user
         .impersonate_groups
@@ -155,7 +156,7 @@ fn incomplete(user: &AuthInfo) -> bool {
     !said(user.impersonate.as_ref()) && (groups || extra || said(user.impersonate_uid.as_ref()))
 }
 
-/// The user as far as plain HTTP lets client-go know it: credentials would be there for all to read.
+/// Keeps only the impersonation settings. client-go sends no credentials over plain HTTP.
 pub(crate) fn without_credentials(user: AuthInfo) -> AuthInfo {
     AuthInfo {
         impersonate: user.impersonate,
@@ -166,7 +167,8 @@ pub(crate) fn without_credentials(user: AuthInfo) -> AuthInfo {
     }
 }
 
-/// What kube reads otherwise than client-go: a user without a password has an empty one, a key alone is nothing.
+/// Applies client-go's defaults where kube differs: a missing password is empty, and a key without
+/// a certificate is ignored.
 pub(crate) fn complete(user: &mut AuthInfo) {
     if user.username.is_some() && user.password.is_none() {
         user.password = Some(SecretString::from(String::new()));
@@ -176,7 +178,7 @@ pub(crate) fn complete(user: &mut AuthInfo) {
     }
 }
 
-/// The providers that client-go has no more, or that we have not.
+/// Rejects every auth provider: each is either removed from client-go or unsupported here.
 pub(crate) fn provider(user: &AuthInfo) -> Result<(), BadConfig> {
     let Some(provider) = &user.auth_provider else {
         return Ok(());

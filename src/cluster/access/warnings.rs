@@ -1,6 +1,4 @@
-//! The API server's warnings: `Warning:` headers (RFC 7234 §5.5).
-//!
-//! Knows how to read them and to hold each once; showing them is for `ui`.
+//! Parses and deduplicates the API server's `Warning:` headers (RFC 7234 §5.5).
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -10,7 +8,7 @@ use std::sync::PoisonError;
 use http::HeaderMap;
 use http::header::WARNING;
 
-/// A list that every request of a client adds to. Clones share it.
+/// The warnings from all requests of a client. Clones share the list.
 #[derive(Clone, Debug, Default)]
 pub struct Warnings(Arc<Mutex<Heard>>);
 
@@ -21,12 +19,12 @@ struct Heard {
 }
 
 impl Warnings {
-    /// What came since the last call. A text is handed out once in a client's life.
+    /// Returns the warnings received since the last call. Each text is returned once per client.
     pub fn drain(&self) -> Vec<String> {
         std::mem::take(&mut self.lock().fresh)
     }
 
-    /// Takes the warnings out of an answer's headers.
+    /// Records the warnings in response headers.
     pub(crate) fn hear(&self, headers: &HeaderMap) {
         for value in headers.get_all(WARNING) {
             let mut rest = value.to_str().unwrap_or_default();
@@ -49,7 +47,8 @@ impl Warnings {
     }
 }
 
-/// The text of `299 - "text"`, the only form that an API server sends, and what comes after it and its comma.
+/// Parses `299 - "text"`, the only form that an API server sends. Returns the text and the input
+/// after the next comma.
 fn text(value: &str) -> Option<(String, &str)> {
     let (_, quoted) = value.trim_start().strip_prefix("299 ")?.split_once('"')?;
     let mut text = String::new();

@@ -1,4 +1,4 @@
-//! `s3://BUCKET/KEY`, as the AWS tools write it. Knows no server.
+//! Parses `s3://BUCKET/KEY` addresses.
 
 use std::fmt;
 
@@ -12,15 +12,12 @@ pub(crate) struct Address {
     pub(super) bucket: String,
     /// Without a slash at either end.
     pub(crate) key: Path,
-    /// Whether it is the whole bucket, or ends with a slash.
+    /// Whether the address names the whole bucket or ends with a slash.
     pub(crate) is_folder: bool,
 }
 
 impl Address {
-    /// None of a text that does not begin as one.
-    ///
-    /// # Errors
-    /// It only begins as one.
+    /// Returns `None` if the text does not start with `s3://`, and an error if the rest is invalid.
     pub(crate) fn of(text: &str) -> Result<Option<Self>, &'static str> {
         let Some(rest) = text.strip_prefix(SCHEME) else {
             return Ok(None);
@@ -40,7 +37,7 @@ impl Address {
         }))
     }
 
-    /// The file of this name in the folder.
+    /// Returns the address of a file in this folder.
     pub(crate) fn join(&self, name: &str) -> Self {
         let key = Path::parse(format!("{}/{name}", self.key));
         Self {

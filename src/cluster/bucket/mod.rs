@@ -1,5 +1,5 @@
-//! Files in a bucket of S3, or of any server that speaks its protocol. They travel in pieces, so memory stays flat, and each piece
-//! has a deadline and is tried again. Must not know what is in them.
+//! A client for S3 and compatible servers. Objects are transferred in parts, so memory use is
+//! constant. Each part has a deadline and is retried.
 
 pub(crate) mod address;
 mod provider;
@@ -31,37 +31,36 @@ use crate::cluster::bucket::provider::Provider;
 use crate::cluster::bucket::settings::Settings;
 use crate::cluster::bucket::transport::Transport;
 
-/// How much travels with one request. S3 takes 10,000 parts, each but the last of 5 MiB or more.
+/// The number of bytes per request. S3 allows 10,000 parts, all but the last of at least 5 MiB.
 const PIECE: u64 = 8 << 20;
 
-/// How often a request is repeated.
 const RETRIES: usize = 3;
 
-/// How long it may take to remove half an upload: whoever ended the command is waiting.
+/// The timeout for aborting a partial upload. It is short because the user who interrupted the
+/// command is waiting.
 const FAREWELL: Duration = Duration::from_secs(5);
 
-/// A bucket.
 pub(crate) struct Bucket {
     store: AmazonS3,
-    /// The same with checksums if `store` sends none, and the reverse. Object Lock requires them, and some servers refuse them.
+    /// Like `store`, with the opposite checksum setting. Object Lock requires checksums, and some
+    /// servers reject them.
     fallback: AmazonS3,
 }
 
-/// Why a bucket cannot be used. No secret is in the words.
+/// An S3 failure. Messages contain no secrets.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum BucketError {
-    /// Nothing says who we are.
     #[error(
         "no AWS credentials were found in the environment or in ~/.aws, and the machine gave none: {0}"
     )]
     NoCredentials(String),
-    /// The environment, or the files of the AWS tools.
+    /// The environment or the AWS configuration files are invalid.
     #[error("{0}")]
     Settings(String),
-    /// The server refuses, or cannot be reached.
+    /// The server rejected the request or is unreachable.
     #[error("{0}")]
     Server(String),
-    /// The file on this machine.
+    /// Reading or writing the local file failed.
     #[error(transparent)]
     Io(#[from] io::Error),
 }
@@ -79,7 +78,7 @@ impl From<object_store::Error> for BucketError {
     }
 }
 
-/// The innermost cause: those around it repeat it.
+/// Returns the message of the innermost error, which the outer errors only repeat.
 fn cause(error: &(dyn std::error::Error + 'static)) -> String {
     let last = std::iter::successors(Some(error), |it| it.source()).last();
     let words = last.unwrap_or(error).to_string();
@@ -90,10 +89,8 @@ fn cause(error: &(dyn std::error::Error + 'static)) -> String {
 }
 
 impl Bucket {
-    /// The bucket of this address, with credentials, region and endpoint as the AWS tools find them; `endpoint` goes before theirs.
-    ///
-    /// # Errors
-    /// The settings make no sense, or there are no credentials.
+    /// Opens a bucket, resolving credentials, region and endpoint as the AWS tools do. `endpoint`
+    /// overrides the configured one.
     pub(crate) async fn open(
         address: &Address,
         endpoint: Option<&Uri>,
@@ -130,11 +127,9 @@ impl Bucket {
         Ok(Self { store, fallback })
     }
 
-    /// Uploads a file from where it stands. The key has it once all has arrived, and what it had before until then. `sent` is told
-    /// how many bytes have. If `stop` ends first, that is given.
-    ///
-    /// # Errors
-    /// The server's, or the file's.
+    /// Uploads a file from its current position. The object is replaced only when the upload is
+    /// complete. `sent` receives the number of bytes uploaded so far. If `stop` completes first,
+    /// returns its output.
     pub(crate) async fn put<T>(
         &self,
         key: &Path,
@@ -154,10 +149,7 @@ impl Bucket {
         }
     }
 
-    /// Downloads a file. `came` is told how many bytes have, and of how many.
-    ///
-    /// # Errors
-    /// The server's, or the file's.
+    /// Downloads an object. `came` receives the number of bytes downloaded so far and the total.
     pub(crate) async fn get(
         &self,
         key: &Path,
@@ -173,10 +165,7 @@ impl Bucket {
         Ok(())
     }
 
-    /// The first bytes of a file, at most so many; none if there is no such file.
-    ///
-    /// # Errors
-    /// The server's.
+    /// Returns the first `most` bytes of an object, or `None` if it does not exist.
     pub(crate) async fn beginning(
         &self,
         key: &Path,
@@ -188,10 +177,7 @@ impl Bucket {
         }
     }
 
-    /// The names of the files in a folder that are not empty.
-    ///
-    /// # Errors
-    /// The server's.
+    /// Lists the names of the non-empty objects in a folder.
     pub(crate) async fn names(&self, folder: &Path) -> Result<Vec<String>, BucketError> {
         let files = self.store.list_with_delimiter(Some(folder)).await?.objects;
         let files = files.iter().filter(|it| 0 < it.size);
@@ -199,10 +185,7 @@ impl Bucket {
         Ok(names.map(str::to_owned).collect())
     }
 
-    /// Deletes a file, if it is there.
-    ///
-    /// # Errors
-    /// The server's.
+    /// Deletes an object if it exists.
     pub(crate) async fn remove(&self, key: &Path) -> Result<(), BucketError> {
         match self.store.delete(key).await {
             Err(object_store::Error::NotFound { .. }) => Ok(()),
@@ -211,7 +194,7 @@ impl Bucket {
     }
 }
 
-/// One attempt, which leaves no parts behind.
+/// Makes one upload attempt, and aborts it if it does not complete.
 async fn upload<T>(
     store: &AmazonS3,
     key: &Path,
@@ -224,7 +207,7 @@ async fn upload<T>(
         done = send(store, key, file, &mut upload, sent) => done.map(|()| None),
         stopped = stop => Ok(Some(stopped)),
     };
-    // Parts that are never joined cost money until someone removes them.
+    // The parts of an incomplete upload are billed until they are deleted.
     if let Some(mut upload) = upload.filter(|_| !matches!(result, Ok(None))) {
         drop(tokio::time::timeout(FAREWELL, upload.abort()).await);
     }

@@ -1,5 +1,5 @@
-//! Where credentials come from when no keys are given: a web identity, the container's endpoint, or the instance metadata
-//! service, in the order of the AWS tools. Contacts nobody.
+//! Selects the credential provider when no keys are configured, in the order of the AWS tools: a
+//! web identity, the container endpoint, then the instance metadata service. Sends no requests.
 
 use std::net::IpAddr;
 use std::time::Duration;
@@ -12,7 +12,7 @@ use crate::cluster::access::env::Env;
 /// The instance metadata service, by IPv4 and by IPv6.
 const METADATA: [&str; 2] = ["http://169.254.169.254", "http://[fd00:ec2::254]"];
 
-/// How long that service may take by default: outside AWS nothing answers.
+/// The default timeout is short, because nothing responds outside AWS.
 const METADATA_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The hosts of the ECS and EKS agents, which give credentials without TLS.
@@ -23,10 +23,11 @@ const FULL_URI: &str = "AWS_CONTAINER_CREDENTIALS_FULL_URI";
 const TOKEN: &str = "AWS_CONTAINER_AUTHORIZATION_TOKEN";
 const TOKEN_FILE: &str = "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE";
 
-/// Who gives the credentials.
+/// The source of the credentials.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Provider {
-    /// The library needs nothing more than the settings: keys, a web identity, or a container's endpoint in a form that it knows.
+    /// A source that `object_store` handles by itself: keys, a web identity, or a container
+    /// endpoint in a form that it supports.
     Library,
     /// A container's endpoint whose token is not in a file, as in AWS `CloudShell`.
     Container {
@@ -35,15 +36,13 @@ pub(super) enum Provider {
     },
     /// The instance metadata service.
     Metadata { url: Uri, timeout: Duration },
-    /// Nobody: `AWS_EC2_METADATA_DISABLED` rules out the last resort.
+    /// No source: `AWS_EC2_METADATA_DISABLED` rules out the last fallback.
     Disabled,
 }
 
 impl Provider {
-    /// The provider where there are no keys. `setting` gives a variable, or else a key of the profile.
-    ///
-    /// # Errors
-    /// A setting makes no sense. Its value is not repeated.
+    /// Selects the provider when no keys are configured. `setting` looks up a variable, and then a
+    /// profile key. Errors do not quote the invalid value.
     pub(super) fn without_keys(
         env: &Env,
         setting: impl Fn(&[&str], &str) -> Option<String>,
@@ -72,7 +71,7 @@ impl Provider {
     }
 }
 
-/// Whether a switch of the AWS tools is on.
+/// Parses a boolean AWS setting.
 pub(super) fn is_true(value: Option<&str>) -> bool {
     value.is_some_and(|it| it.trim().eq_ignore_ascii_case("true"))
 }
@@ -152,7 +151,8 @@ mod tests {
         assert_eq!(chosen([moved, DISABLED]), Ok(Provider::Disabled));
     }
 
-    /// With half of a provider's settings, the library would go on to the instance metadata service.
+    /// With incomplete provider settings, `object_store` would fall back to the instance metadata
+    /// service.
     #[test]
     fn incomplete_settings_do_not_get_past_the_switch() {
         for half in [

@@ -1,5 +1,5 @@
-//! Credentials, region and endpoint, in the order of the AWS tools: the environment, then the profile in their two files. If neither
-//! has keys, `provider` chooses who is asked for them. Contacts nobody.
+//! Reads credentials, region and endpoint in the order of the AWS tools: the environment, then the
+//! profile. If neither has keys, `credential_provider` selects their source. Sends no requests.
 
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
@@ -14,14 +14,15 @@ use crate::cluster::access::file;
 use crate::cluster::bucket::provider::Provider;
 use crate::cluster::bucket::provider::is_true;
 
-/// The names of keys in a profile, and in capitals in the environment.
+/// The credential settings of a profile. The environment variables have the same names in upper
+/// case.
 const KEYS: [&str; 3] = [
     "aws_access_key_id",
     "aws_secret_access_key",
     "aws_session_token",
 ];
 
-/// What makes a profile get its keys in ways that only the AWS tools know.
+/// Profile settings for credential sources that only the AWS tools support.
 const INDIRECT: [&str; 5] = [
     "role_arn",
     "sso_session",
@@ -30,7 +31,7 @@ const INDIRECT: [&str; 5] = [
     "login_session",
 ];
 
-/// The other variables of the AWS tools that the library knows, in lower case.
+/// Other AWS variables that `object_store` supports, in lower case.
 const PASSED_ON: [&str; 7] = [
     "aws_role_arn",
     "aws_role_session_name",
@@ -41,17 +42,18 @@ const PASSED_ON: [&str; 7] = [
     "aws_container_authorization_token_file",
 ];
 
-/// The library asks a container's endpoint only if it has a token file. It gets an empty one, and the transport sends the token.
+/// `object_store` queries a container endpoint only if it has a token file. It gets an empty one,
+/// and the transport sends the token.
 const EMPTY_FILE: &str = if cfg!(windows) { "NUL" } else { "/dev/null" };
 
 const CHECKSUMS: &str = "AWS_REQUEST_CHECKSUM_CALCULATION";
 
 type Profile = BTreeMap<String, String>;
 
-/// How S3 is reached.
+/// The S3 connection settings.
 pub(super) struct Settings {
     pub(super) builder: AmazonS3Builder,
-    /// The file with the certificates that may sign the server's; none: those of the system.
+    /// The path of the CA bundle, or `None` to use the system's certificates.
     pub(super) authority: Option<String>,
     pub(super) provider: Provider,
     /// Whether an upload is tried with checksums first.
@@ -59,10 +61,8 @@ pub(super) struct Settings {
 }
 
 impl Settings {
-    /// Reads them.
-    ///
-    /// # Errors
-    /// A profile is named that does not exist, or its keys cannot be had.
+    /// Fails if a setting is invalid, the selected profile does not exist, or its credential source
+    /// is unsupported.
     pub(super) fn read(env: &Env, bucket: &str, endpoint: Option<&Uri>) -> Result<Self, String> {
         let profile = profile(env)?;
         let either = |variables: &[&str], key: &str| {
@@ -113,7 +113,7 @@ impl Settings {
     }
 }
 
-/// Which of the endpoints of AWS are meant.
+/// The settings that select an AWS endpoint.
 struct Aws<'a> {
     region: &'a str,
     fips: bool,
@@ -146,7 +146,7 @@ impl Aws<'_> {
     }
 }
 
-/// What the library must be told to ask this provider.
+/// Returns the setting that makes `object_store` use this provider.
 fn for_library(provider: &Provider) -> Option<(&'static str, Option<String>)> {
     let (key, value) = match provider {
         Provider::Container { .. } => ("container_authorization_token_file", EMPTY_FILE.to_owned()),
@@ -169,8 +169,8 @@ fn prefers_checksums(setting: Option<&str>) -> Result<bool, String> {
     }
 }
 
-/// Without the line's end that `echo` leaves in a Secret. The library panics at what cannot be part of a request; the value may
-/// be a secret, and is not repeated.
+/// Validates a value, and trims the newline that `echo` leaves in a Secret. `object_store` panics
+/// on values that are invalid in a request. Errors do not quote the value, which may be secret.
 fn checked(key: AmazonS3ConfigKey, value: &str) -> Result<(AmazonS3ConfigKey, String), String> {
     let value = value.trim();
     let is_url = |it: Uri| {
@@ -197,7 +197,8 @@ fn variable(env: &Env, key: &str) -> Option<String> {
     env.any(&[&key.to_uppercase()]).map(str::to_owned)
 }
 
-/// All from one place. A profile whose keys cannot be had is not passed over: the machine's role is another identity.
+/// Takes all keys from one source. A profile with an unsupported credential source is an error,
+/// because falling back to the machine's role would change the identity.
 fn keys(env: &Env, profile: &Profile) -> Result<[(&'static str, Option<String>); 3], String> {
     let has = |key| variable(env, key).is_some();
     if has(KEYS[0]) || has("aws_web_identity_token_file") {
@@ -211,7 +212,7 @@ fn keys(env: &Env, profile: &Profile) -> Result<[(&'static str, Option<String>);
     }
 }
 
-/// The chosen profile of both files; `credentials` goes before `config`.
+/// Merges the selected profile from both files. `credentials` overrides `config`.
 fn profile(env: &Env) -> Result<Profile, String> {
     let chosen = env.any(&["AWS_PROFILE", "AWS_DEFAULT_PROFILE"]);
     let name = chosen.unwrap_or("default");

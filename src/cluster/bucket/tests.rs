@@ -1,5 +1,5 @@
-//! What is sent, to servers that each test starts on the loopback interface. Every environment here either disables the instance
-//! metadata service or moves it to such a server.
+//! Tests S3 requests against servers on the loopback interface. Every environment here either
+//! disables the instance metadata service or redirects it to such a server.
 
 use super::*;
 
@@ -18,10 +18,10 @@ const KEY: (&str, &str) = ("AWS_ACCESS_KEY_ID", "tester");
 const SECRET: (&str, &str) = ("AWS_SECRET_ACCESS_KEY", "secret");
 const CREDENTIALS: &str = r#"{"AccessKeyId":"provided","SecretAccessKey":"s","Token":"t","Expiration":"2099-01-01T00:00:00Z"}"#;
 
-/// The SHA-256 of `abc`, as S3 wants it.
+/// The S3 checksum header for `abc`.
 const CHECKSUM: &str = "x-amz-checksum-sha256: ungWv48Bz+pBQUDeXa4iI7ADYaOWF3qctBD/YfIAFa0=";
 
-/// The status with any more headers, and the body.
+/// The status with any extra headers, and the body.
 type Answer = (&'static str, &'static str);
 
 const OK: Answer = ("200 OK\r\netag: \"1\"", "");
@@ -173,7 +173,7 @@ async fn instance_metadata_is_asked_where_it_was_moved_unless_it_is_disabled() {
     .await;
     let moved = ("AWS_EC2_METADATA_SERVICE_ENDPOINT", metadata.url.as_str());
     let patient = ("AWS_METADATA_SERVICE_TIMEOUT", "60");
-    // Before any request: the library must not be left with its own default.
+    // Check before any request that `object_store` will not use its default metadata endpoint.
     let builder = Settings::read(&Env::of([moved]), "b", None)
         .unwrap()
         .builder;

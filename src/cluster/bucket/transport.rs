@@ -1,5 +1,5 @@
-//! Sends the library's requests by the same HTTP client, proxies and TLS as those to the API server, each with a deadline. Must not
-//! know what they are for.
+//! Sends the requests of `object_store` with a deadline, using the same HTTP client, proxy rules
+//! and TLS as for the API server.
 
 use std::sync::Arc;
 use std::sync::Mutex;
@@ -31,24 +31,21 @@ use crate::cluster::access::env::Env;
 use crate::cluster::access::file;
 use crate::cluster::bucket::provider::Provider;
 
-/// How long a request may take: one piece, over a slow line.
+/// The request timeout, long enough for one part over a slow connection.
 const DEADLINE: Duration = Duration::from_secs(120);
 
-/// The way to S3, and to whatever gives credentials.
+/// The HTTP transport for S3 and the credential providers.
 #[derive(Clone)]
 pub(super) struct Transport {
     env: Env,
     authority: Option<Vec<Vec<u8>>>,
     provider: Provider,
-    /// The server that was asked last, and the connections to it.
+    /// The most recently used server and its connection pool.
     last: Arc<Mutex<Option<(String, Client)>>>,
 }
 
 impl Transport {
-    /// `authority` is a file of certificates.
-    ///
-    /// # Errors
-    /// It cannot be read.
+    /// `authority` is the path of a CA bundle.
     pub(super) fn new(
         env: Env,
         authority: Option<&str>,
@@ -129,7 +126,8 @@ fn in_this_region(response: HttpResponse) -> Result<HttpResponse, HttpError> {
     }
 }
 
-/// The code and the message of a refusal. The rest may repeat the request, and a session's token with it.
+/// Extracts the code and message of an error response. The rest may echo the request, including a
+/// session token.
 fn reason(body: &[u8]) -> Bytes {
     let text = String::from_utf8_lossy(body);
     let part = |tag| {
@@ -168,7 +166,7 @@ impl HttpService for Transport {
     }
 }
 
-/// Not its environment, in which keys are.
+/// Omits the environment, which contains keys.
 impl std::fmt::Debug for Transport {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("Transport")

@@ -1,5 +1,5 @@
-//! Writes down the addresses that the Services of an ensemble have, for servers that start; and makes a Service again at the
-//! address that it had. Knows not when.
+//! Records the cluster IPs of an ensemble's Services in a ConfigMap that servers read at startup,
+//! and recreates a Service with its former IP.
 
 use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::Service;
@@ -20,16 +20,16 @@ use crate::ensemble::intent::labels::added;
 use crate::manifest::addresses;
 use crate::manifest::addresses::Addresses;
 
-/// What is written down, and what should be.
+/// The live and the desired addresses ConfigMap.
 pub(crate) struct AddressFile {
-    /// The ConfigMap that is there.
+    /// The live ConfigMap.
     pub there: Option<ConfigMap>,
-    /// The one that the Services make; none where none has an address.
+    /// The ConfigMap derived from the Services, or `None` if none has an address.
     pub wanted: Option<ConfigMap>,
 }
 
 impl AddressFile {
-    /// What is to be done to it: nothing, if no Service has an address.
+    /// Returns the expected result of an apply, or `None` if no Service has an address.
     fn change(&self) -> Option<Change> {
         let wanted = self.wanted.as_ref()?;
         Some(match &self.there {
@@ -39,7 +39,7 @@ impl AddressFile {
         })
     }
 
-    /// The addresses of Services that are gone.
+    /// Returns the recorded addresses of Services that no longer exist.
     pub(crate) fn former(&self) -> Addresses {
         let [mut there, now] = [&self.there, &self.wanted]
             .map(|it| it.as_ref().map(addresses::read).unwrap_or_default());
@@ -49,17 +49,15 @@ impl AddressFile {
 }
 
 impl Cluster {
-    /// What is written down of an ensemble's Services.
-    ///
-    /// # Errors
-    /// Any fault; that the ConfigMap is another ensemble's.
+    /// Reads the addresses ConfigMap and the Services. Fails if the ConfigMap belongs to another
+    /// ensemble.
     pub(crate) async fn written(&self, ensemble: &Ensemble) -> Result<AddressFile, Fault> {
-        // First: what is written after it must not rest on older Services.
+        // Read the ConfigMap first, so that an update is never based on an older list of Services.
         let there = self.get(&ensemble.name.addresses()).await?;
         self.written_in(ensemble, there).await
     }
 
-    /// The same, of the ConfigMap that was just read.
+    /// Like `address_file`, for a ConfigMap that was just read.
     pub(super) async fn written_in(
         &self,
         ensemble: &Ensemble,
@@ -85,11 +83,8 @@ impl Cluster {
         Ok(AddressFile { there, wanted })
     }
 
-    /// Writes down the addresses of an ensemble's Services, if they are not. The file is ours alone: what somebody wrote into
-    /// it goes.
-    ///
-    /// # Errors
-    /// Any fault; a conflict where another was quicker.
+    /// Updates the addresses ConfigMap if it is out of date, overwriting external edits. A
+    /// concurrent write causes a conflict.
     pub(crate) async fn write_addresses(
         &self,
         ensemble: &Ensemble,
@@ -119,7 +114,7 @@ impl Cluster {
     }
 }
 
-/// Whether it says the same, and is found by its labels.
+/// Whether the live ConfigMap has the desired addresses, labels and user-added metadata.
 pub(crate) fn is_same(there: &ConfigMap, wanted: &ConfigMap) -> bool {
     let text = |map: &ConfigMap| map.data.as_ref()?.get(addresses::ADDRESSES).cloned();
     let (have, want) = (there.metadata.labels.as_ref(), &wanted.metadata.labels);
@@ -128,10 +123,8 @@ pub(crate) fn is_same(there: &ConfigMap, wanted: &ConfigMap) -> bool {
     labelled && added(&there.metadata) == added(&wanted.metadata) && text(there) == text(wanted)
 }
 
-/// Makes a Service. One that is made again gets the address that it had and that the member list has, if that is still free.
-///
-/// # Errors
-/// That of `make`.
+/// Creates a Service through `make`. A recreated Service gets its former cluster IP, which the
+/// member list contains, if that is still free.
 pub(crate) async fn at_former_address<T>(
     service: &Service,
     former: &Addresses,

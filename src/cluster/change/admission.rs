@@ -1,5 +1,6 @@
-//! Whether the API server would take a server's pod and its disk. It takes a StatefulSet even where it never takes its pods: quotas,
-//! limits and the namespace's security standard are held against pods alone.
+//! Checks by dry run whether the API server would admit a server's pod and claim. A StatefulSet is
+//! accepted even if its pods never will be, because quotas, limits and the Pod Security Standard
+//! apply only to the pods.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use kube::api::PostParams;
@@ -10,18 +11,12 @@ use crate::cluster::fault::Fault;
 use crate::manifest::first_pod;
 
 impl Cluster {
-    /// Has the API server judge the pod, and makes none.
-    ///
-    /// # Errors
-    /// It would refuse it; a right is missing; any other fault.
+    /// Creates the StatefulSet's pod in a dry run.
     pub(crate) async fn admit_pod(&self, set: &StatefulSet) -> Result<(), Fault> {
         self.admit(first_pod::pod(set)).await
     }
 
-    /// The same for its disk.
-    ///
-    /// # Errors
-    /// As for the pod.
+    /// Creates the StatefulSet's claim in a dry run.
     pub(crate) async fn admit_disk(&self, set: &StatefulSet) -> Result<(), Fault> {
         self.admit(first_pod::disk(set)).await
     }

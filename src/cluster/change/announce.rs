@@ -1,5 +1,7 @@
-//! Announces changes, and writes to what they rely on. An announcement is an annotation of the intent, written by
-//! compare-and-set: of two concurrent ones, one learns that it came second. Knows how; not which change may be announced.
+//! Stores the announcement of a change, and fences the objects that the change relies on.
+//!
+//! The announcement is an annotation on the intent. It is written by compare-and-set, so only one
+//! of two concurrent writers succeeds.
 
 use std::collections::BTreeMap;
 
@@ -29,7 +31,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::change::Change;
 use crate::ensemble::intent::labels;
 
-/// An announced change, by which requests are held to it.
+/// Identifies an announced change, so that requests can be made conditional on it.
 #[derive(Clone, Copy, Debug)]
 pub struct Held<'a> {
     /// The ensemble.
@@ -38,22 +40,21 @@ pub struct Held<'a> {
     pub id: &'a str,
 }
 
-/// What a change relies on, besides disks.
+/// The kinds of objects that a change fences.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Relied {
-    /// Disks alone.
+    /// Only disks.
     Disks,
-    /// StatefulSets, too.
+    /// Disks and StatefulSets.
     Servers,
-    /// Services, configuration and seal, too: all that another command may be about to delete.
+    /// Also Services, configuration and the seal: everything that another command may be about to
+    /// delete.
     All,
 }
 
 impl Cluster {
-    /// Announces a change in place of what was announced when it was looked at, or, with none, clears it.
-    ///
-    /// # Errors
-    /// Any fault but that someone else was quicker; [`Fault::NotFound`] where there is no intent.
+    /// Replaces the announcement `before` by `change`, or clears it if `change` is `None`. Returns
+    /// `Stale` after a concurrent write, and [`Fault::NotFound`] if the intent does not exist.
     pub(crate) async fn announce(
         &self,
         name: &EnsembleName,
@@ -68,7 +69,7 @@ impl Cluster {
         }
     }
 
-    /// The same in an intent that was just read.
+    /// Like `announce`, for an intent that was just read.
     async fn announce_in(
         &self,
         now: &ConfigMap,
@@ -89,10 +90,8 @@ impl Cluster {
         }
     }
 
-    /// Announces what `by` makes of a change of ours, or clears it; none where another one is announced.
-    ///
-    /// # Errors
-    /// Any fault; [`Fault::NotFound`] where there is no intent.
+    /// Replaces or clears our announcement according to `by`. Returns `None` if it is no longer the
+    /// current one, and [`Fault::NotFound`] if the intent does not exist.
     pub(crate) async fn replace_announced(
         &self,
         ours: Held<'_>,
@@ -105,19 +104,19 @@ impl Cluster {
         }
     }
 
-    /// The change that is announced now.
+    /// Returns the current announcement.
     ///
     /// # Errors
-    /// Any fault; [`Fault::NotFound`] where there is no intent.
+    /// [`Fault::NotFound`] if the intent does not exist.
     pub async fn announced(&self, name: &EnsembleName) -> Result<Option<Change>, Fault> {
         let now = self.api::<ConfigMap>().get(&name.intent()).await?;
         Ok(assemble::change(&now))
     }
 
-    /// Whether our change is the announced one still.
+    /// Checks that our change is still announced.
     ///
     /// # Errors
-    /// Any fault; [`Fault::Conflict`] where it is not.
+    /// [`Fault::Conflict`] if it is not.
     pub async fn hold(&self, held: Held<'_>) -> Result<(), Fault> {
         let announced = match self.announced(held.name).await {
             Err(fault) if fault.is_not_found() => None,
@@ -133,7 +132,7 @@ impl Cluster {
         }
     }
 
-    /// The same, of what is done for a change.
+    /// Checks the fence, if there is one.
     pub(crate) async fn hold_if(&self, held: Option<Held<'_>>) -> Result<(), Fault> {
         match held {
             Some(held) => self.hold(held).await,
@@ -141,18 +140,16 @@ impl Cluster {
         }
     }
 
-    /// Whether a change is known to be no longer announced. A conflict alone does not tell: it may have other causes.
+    /// Whether the change is known to be no longer announced. A conflict on a write does not prove
+    /// that, because it may have other causes.
     pub(crate) async fn has_ended(&self, held: Option<Held<'_>>) -> bool {
         self.hold_if(held)
             .await
             .is_err_and(|fault| fault.is_stale())
     }
 
-    /// Writes to everything that a change relies on, so that whatever was decided before by what was seen then, and arrives
-    /// late, fails with a conflict. What bears this id already is left alone.
-    ///
-    /// # Errors
-    /// Any fault but that an object is gone.
+    /// Annotates every object in scope, so that a delayed request based on an earlier observation
+    /// fails with a conflict. Skips objects that already carry this ID or no longer exist.
     pub async fn fence(&self, held: Held<'_>, relied: Relied) -> Result<(), Fault> {
         self.mark::<PersistentVolumeClaim>(held).await?;
         if Relied::Servers <= relied {
@@ -192,8 +189,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Our identity, as the API server reports it: every authenticated user may ask (`system:basic-user`). Otherwise this
-    /// machine's user.
+    /// Returns the user name that the API server reports, which any authenticated user may request
+    /// (`system:basic-user`). Falls back to the local user.
     pub async fn who(&self) -> String {
         let api: Api<SelfSubjectReview> = Api::all(self.client.clone());
         let params = PostParams::default();
@@ -206,7 +203,7 @@ impl Cluster {
     }
 }
 
-/// As it stands in the annotation.
+/// Serializes an announcement as an annotation value.
 pub fn annotation(change: &Change) -> String {
     serde_json::to_string(change).unwrap_or_default()
 }

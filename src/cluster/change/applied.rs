@@ -1,5 +1,5 @@
-//! Server-side apply, and whether it made the object: the answer's code says so (201 for 200), and kube's `Api` keeps it to
-//! itself. Knows how to send it; not what it means.
+//! Sends a server-side apply request and reports whether it created the object. Only the status
+//! code shows that (201 instead of 200), and kube's `Api` does not expose it.
 
 use http::Request;
 use http::StatusCode;
@@ -15,20 +15,17 @@ use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
 
-/// What is read of an answer: all else is as it was sent, or of no interest.
+/// The only part of the response that is needed.
 #[derive(Deserialize)]
 struct Described {
     metadata: ObjectMeta,
 }
 
-/// kube's word for a body that is no `Status`.
+/// The reason that kube reports for an error body that is not a `Status`.
 const NO_STATUS: &str = "Failed to parse error data";
 
 impl Cluster {
-    /// Applies an object. Gives its metadata as they are then, and whether it was not there before.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Applies an object. Returns its new metadata and whether it was created.
     pub(crate) async fn applied<K: Object>(
         &self,
         object: &K,

@@ -1,5 +1,5 @@
-//! Makes objects: server-side apply in the order in which they need each other, and what is made once by POST.
-//! Knows how to make them; not whether they should be.
+//! Creates an ensemble's objects by server-side apply in dependency order, and its create-once
+//! objects by POST.
 
 mod late;
 
@@ -28,10 +28,8 @@ use crate::manifest::addresses::Addresses;
 use crate::manifest::config_map;
 
 impl Cluster {
-    /// Creates the intent, and thereby takes the name: of two concurrent commands, one learns that it came second.
-    ///
-    /// # Errors
-    /// [`Fault::AlreadyExists`], or any other.
+    /// Creates the intent, which reserves the ensemble's name. The second of two concurrent
+    /// commands gets [`Fault::AlreadyExists`].
     pub(crate) async fn take_name(
         &self,
         intent: &ConfigMap,
@@ -40,10 +38,7 @@ impl Cluster {
         self.post(intent, making).await
     }
 
-    /// Makes the identity, unless it is there.
-    ///
-    /// # Errors
-    /// Any fault but that it is there.
+    /// Creates the identity Secret unless it exists.
     pub(crate) async fn make_identity(
         &self,
         secret: &Secret,
@@ -58,10 +53,7 @@ impl Cluster {
         }
     }
 
-    /// Makes the seal, unless it is there.
-    ///
-    /// # Errors
-    /// Any fault but that it is there.
+    /// Creates the seal unless it exists.
     pub async fn seal(&self, ensemble: &Ensemble, making: ApplyOptions<'_>) -> Result<Made, Fault> {
         let seal = config_map::seal(ensemble);
         match self.post(&seal, making).await {
@@ -73,11 +65,9 @@ impl Cluster {
         }
     }
 
-    /// Applies everything but the intent and the servers: a container sees only the Services and ConfigMaps that exist when it
-    /// is made.
-    ///
-    /// # Errors
-    /// The first fault; what was made stays.
+    /// Applies all objects except the intent and the StatefulSets. They come first because a
+    /// container sees only the Services and ConfigMaps that exist when it is created. Stops at the
+    /// first error, without rollback.
     pub async fn apply(
         &self,
         ensemble: &Ensemble,
@@ -85,7 +75,7 @@ impl Cluster {
         before: &Versions,
         making: ApplyOptions<'_>,
     ) -> Result<Vec<Made>, Fault> {
-        // Destructured without `..`: a new kind of object must find its place here.
+        // Destructured without `..`, so that a new kind of object must be handled here.
         let Objects {
             intent: _,
             budget,
@@ -112,7 +102,7 @@ impl Cluster {
         }
         made.push(self.made(config, before, next).await?);
         let addresses = self.write_addresses(ensemble, making).await?;
-        // A Service that is not kept has no address.
+        // A dry run stores no Services, so there are no addresses to read.
         let foretold = making.dry_run.then(|| Made {
             object: format!("configmap/{}", ensemble.name.addresses()),
             change: Change::Created,
@@ -121,10 +111,7 @@ impl Cluster {
         Ok(made)
     }
 
-    /// Applies the servers.
-    ///
-    /// # Errors
-    /// The first fault; what was made stays.
+    /// Applies the StatefulSets. Stops at the first error, without rollback.
     pub(crate) async fn apply_servers(
         &self,
         objects: &Objects,
@@ -139,10 +126,8 @@ impl Cluster {
         Ok(made)
     }
 
-    /// That the change is announced still, unless that was seen right before.
-    ///
-    /// # Errors
-    /// Any fault; [`Fault::Conflict`] where it is not.
+    /// Checks the fence, unless it was just checked. Fails with [`Fault::Conflict`] if the change
+    /// is no longer announced.
     pub(crate) async fn hold_before(&self, making: ApplyOptions<'_>) -> Result<(), Fault> {
         if making.seen {
             Ok(())
@@ -186,7 +171,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// With force, what others set goes first.
+    /// Reverts external edits if `force` is set. Returns whether there were any.
     async fn take_back_if<K: Object>(
         &self,
         object: &K,
@@ -199,7 +184,7 @@ impl Cluster {
         }
     }
 
-    /// Applies an object, and says what became of it since it was looked at.
+    /// Applies an object, and reports how it changed relative to the observed version.
     async fn made<K: Object>(
         &self,
         object: &K,
@@ -226,7 +211,7 @@ impl Cluster {
         })
     }
 
-    /// Applies an object. Gives its metadata as they are then, and whether it was not there before.
+    /// Applies an object within the fence. Returns its new metadata and whether it was created.
     pub(crate) async fn apply_one<K: Object>(
         &self,
         object: &K,

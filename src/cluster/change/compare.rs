@@ -1,5 +1,5 @@
-//! Compares an ensemble's objects with their desired state. A dry run asks the API server what it would store: so its
-//! defaults are no difference. Changes nothing. Longer than 300 lines, as each kind has its case.
+//! Compares an ensemble's objects with their desired state, without changing them. A dry run shows
+//! what the API server would store, so its defaults do not count as differences.
 
 use k8s_openapi::api::apps::v1::ControllerRevision;
 use k8s_openapi::api::apps::v1::StatefulSet;
@@ -39,47 +39,45 @@ use crate::manifest::Objects;
 /// How an object differs from its desired state.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Compared {
-    /// As `-o name` has it.
+    /// The object in `-o name` format.
     pub object: String,
-    /// Whether it exists, and should.
+    /// The kind of difference.
     pub state: State,
     /// Each field that differs: the current value, and the desired one.
     pub fields: Vec<Difference>,
-    /// Whether it must be recreated, and would lose fields that others set.
+    /// Whether the object must be recreated and would lose externally set fields.
     pub loses_fields: bool,
     /// The server whose pod template differs, and the desired template.
     pub template: Option<(ServerId, Box<PodTemplateSpec>)>,
 }
 
-/// Whether an object exists, and should.
+/// The kind of difference between an object and its desired state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
-    /// It is missing.
+    /// The object is missing.
     Missing,
-    /// It is there and differs.
+    /// The object exists and differs.
     Differs,
-    /// It exists and should not.
+    /// The object exists and should not.
     Unwanted,
 }
 
-/// How it is found out what an object would be.
+/// The method for predicting the result of an apply.
 #[derive(Clone, Copy, Debug)]
 pub enum By {
-    /// The API server says what it would store.
+    /// A server-side dry run.
     DryRun {
-        /// Also of fields that others own.
+        /// Includes fields that other managers own.
         force: bool,
     },
-    /// From the object as it is, for those who may only look. The defaults of new fields are missing, and so is a NetworkPolicy
-    /// that may not be read.
+    /// A local merge with the live object, for read-only users. Omits the defaults of new fields,
+    /// and a NetworkPolicy that the user may not read.
     Reading,
 }
 
 impl Cluster {
-    /// The objects that differ from the desired ensemble. Nothing is changed.
-    ///
-    /// # Errors
-    /// Any fault; what the API server would not accept.
+    /// Returns the objects that differ from the desired state. Fails if the API server rejects a
+    /// dry run.
     pub async fn compare(&self, desired: &Ensemble, by: By) -> Result<Vec<Compared>, Fault> {
         let Objects {
             intent: _,
@@ -112,7 +110,7 @@ impl Cluster {
         Ok(compared.into_iter().flatten().collect())
     }
 
-    /// Whoever may run `status` may list most kinds, and get none.
+    /// Reads an object. The permissions for `status` allow `list` on most kinds, but not `get`.
     async fn read<K: Object>(&self, name: &str, by: By) -> Result<Option<K>, Fault> {
         if matches!(by, By::DryRun { .. }) || K::kind(&()) == NetworkPolicy::kind(&()) {
             return self.get(name).await;
@@ -157,7 +155,7 @@ impl Cluster {
         }))
     }
 
-    /// A StatefulSet's claim templates cannot be changed, so they are compared apart.
+    /// A StatefulSet's claim templates are immutable, so they are compared separately.
     async fn compare_set(&self, mut set: StatefulSet, by: By) -> Result<Option<Compared>, Fault> {
         let live: Option<StatefulSet> = self.read(&set.name_any(), by).await?;
         let live = live.filter(|live| live.metadata.deletion_timestamp.is_none());
@@ -189,11 +187,8 @@ impl Cluster {
         }))
     }
 
-    /// Whether a revision, as the label of a pod has it, is of this template: its controller takes it up again then, and the pod
-    /// is of no older one (Kubernetes: `ControllerRevision`).
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Whether the `ControllerRevision` named by a pod's label has this template. If so, the
+    /// controller reuses that revision, and the pod is not outdated.
     pub(crate) async fn is_revision_of(
         &self,
         revision: &str,
@@ -215,7 +210,8 @@ impl Cluster {
         }))
     }
 
-    /// What an object would be after it is applied, and, with force, taken back from others; whether they set something.
+    /// Predicts the object after an apply, which with force also reverts external edits. Also
+    /// returns whether there are such edits to revert.
     async fn wished<K: Object>(&self, object: &K, live: &K, by: By) -> Result<(K, bool), Fault> {
         let (taken, force) = match by {
             By::Reading => {
@@ -230,14 +226,14 @@ impl Cluster {
         };
         let wished = match self.dry(object, force).await {
             Ok(applied) => without_theirs(&applied, &taken),
-            // Only once it is taken back.
+            // The apply is valid only after the external edits are reverted.
             Err(fault) if is_refusal(&fault) => taken,
             Err(fault) => return Err(fault),
         };
         typed(wished).map(|it| (it, true))
     }
 
-    /// What the API server would make of an object.
+    /// Returns the result of a dry-run apply.
     async fn dry<K: Object>(&self, object: &K, force: bool) -> Result<K, Fault> {
         let params = PatchParams {
             dry_run: true,
@@ -269,7 +265,7 @@ fn value<K: Object>(object: &K) -> Value {
     serde_json::to_value(object).unwrap_or_default()
 }
 
-/// `taken`: others set something in it, even if to the same value.
+/// `taken` means that another manager set a field, even if to the same value.
 fn differs<K: Object>(object: &K, live: &K, wished: &K, taken: bool) -> Option<Compared> {
     let fields = differences(&compared(live), &compared(wished));
     (taken || !fields.is_empty()).then(|| Compared {
@@ -279,14 +275,15 @@ fn differs<K: Object>(object: &K, live: &K, wished: &K, taken: bool) -> Option<C
     })
 }
 
-/// An object that was applied, with the values that what is still others' has once it is taken back.
+/// Returns the applied object, with the fields that other managers still own set to their values in
+/// `taken`.
 fn without_theirs<K: Object>(applied: &K, taken: &Value) -> Value {
     let mut wished = value(applied);
     restore(&mut wished, &foreign(applied.meta()), taken);
     wished
 }
 
-/// An object without what the API server itself writes.
+/// Strips the fields that the API server maintains.
 fn compared<K: Object>(object: &K) -> Value {
     let mut value = value(object);
     if let Some(object) = value.as_object_mut() {

@@ -1,4 +1,4 @@
-//! What is recorded on the disks of a founded ensemble, and which ensemble they belong to. Knows how; not when.
+//! Reads and writes the annotations that record which bootstrapped ensemble a disk belongs to.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -20,20 +20,19 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Claim;
 use crate::manifest::identity;
 
-/// How often disks are marked that others write to meanwhile: their controllers do, while they are new.
+/// The number of attempts on conflict. Controllers write to claims while they are new.
 const MARKING_TRIES: usize = 5;
 
-/// What is written on the disks of a founded ensemble.
+/// The annotations on the disks of a bootstrapped ensemble.
 #[derive(Clone, Debug)]
 pub(crate) struct DiskMark<'a> {
     /// The ensemble's UUID.
     pub uuid: &'a str,
-    /// The voters.
     pub voters: BTreeSet<ServerId>,
     /// The intent, as JSON: empty if it is not known.
     pub intent: &'a str,
-    /// Whether the voters are those of the committed configuration. If not, and any disk is marked, nothing is touched: one
-    /// without a mark was made since, and is empty.
+    /// Whether the voters come from the committed configuration. If not, and any disk is marked,
+    /// nothing is written: an unmarked disk was created later and is empty.
     pub committed: bool,
     /// The claim of server 1 when the voters were observed.
     pub first_claim: Option<&'a Claim>,
@@ -65,10 +64,7 @@ impl DiskMark<'_> {
 }
 
 impl Cluster {
-    /// Marks the disks as those of a founded ensemble: `create` over them will never found another.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Marks the disks as bootstrapped, so that `create` never bootstraps a new ensemble on them.
     pub(crate) async fn mark_disks(
         &self,
         name: &EnsembleName,
@@ -83,7 +79,7 @@ impl Cluster {
         self.mark_disks_once(name, disk_mark).await
     }
 
-    /// The same, of the disks as they are now: one that was written to meanwhile is a conflict.
+    /// Makes one attempt. A concurrent write to a claim causes a conflict.
     async fn mark_disks_once(
         &self,
         name: &EnsembleName,
@@ -101,7 +97,8 @@ impl Cluster {
             return Ok(());
         }
         let mut marks = disk_mark.annotations();
-        // Where all disks agree, a Secret that differs is what is wrong: their marks are the only way to mend it.
+        // If all disks agree on a UUID, a differing Secret is wrong, and only these marks can
+        // repair it.
         if let Some(agreed) = uuids
             .first()
             .filter(|it| uuids.len() == 1 && !it.is_empty())
@@ -127,10 +124,10 @@ impl Cluster {
         Ok(())
     }
 
-    /// The ensemble's UUID, as its Secret has it, or else as its disks remember it.
+    /// Returns the ensemble's UUID from its Secret, or else from its disks.
     ///
     /// # Errors
-    /// Any fault; [`Fault::NotFound`] without the Secret and without a mark.
+    /// [`Fault::NotFound`] if there is neither a Secret nor a marked disk.
     pub async fn uuid(&self, name: &EnsembleName) -> Result<String, Fault> {
         let found = self.api::<Secret>().get(&name.identity()).await;
         let secret = match found.map_err(Fault::from) {
@@ -154,7 +151,6 @@ impl Cluster {
         Ok(claims.iter().find_map(mark))
     }
 
-    /// The ensemble's disks.
     async fn disks(&self, name: &EnsembleName) -> Result<Vec<PersistentVolumeClaim>, Fault> {
         let selector = format!(
             "{}={},{}={name}",

@@ -1,4 +1,5 @@
-//! Changes the intent by compare-and-set: of two commands at once the one that looked before the other wrote does nothing.
+//! Updates the intent by compare-and-set, so that a command with a stale observation writes
+//! nothing.
 
 use std::collections::BTreeSet;
 
@@ -21,20 +22,18 @@ use crate::ensemble::intent::labels;
 use crate::manifest::config_map;
 use crate::manifest::identity;
 
-/// Whether a compare-and-set was done.
+/// The result of a compare-and-set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Written {
-    /// It was.
+    /// The write succeeded.
     Done,
-    /// Someone else has changed it since it was looked at.
+    /// The object has changed since it was observed.
     Stale,
 }
 
 impl Cluster {
-    /// Writes the intent, and which servers go for good, if both still are as they were seen.
-    ///
-    /// # Errors
-    /// Any fault except that someone else was quicker.
+    /// Writes the intent and the set of servers to be removed permanently, if neither has changed
+    /// since it was observed.
     pub(crate) async fn set_intent(
         &self,
         seen: &Observed,
@@ -50,11 +49,8 @@ impl Cluster {
             .await
     }
 
-    /// Writes the intent, and keeps the observed one as the previous one, if it has not changed since. An intent whose own
-    /// update was not finished is no way back: the one before it stays.
-    ///
-    /// # Errors
-    /// Any fault except that someone else was quicker.
+    /// Writes the intent if it is unchanged, and saves the observed one for rollback. An intent
+    /// whose own update did not finish is not a rollback target, so its predecessor is kept.
     pub(crate) async fn write_desired(
         &self,
         seen: &Observed,
@@ -66,9 +62,6 @@ impl Cluster {
     }
 
     /// Records that all servers run the observed intent, if it has not changed since.
-    ///
-    /// # Errors
-    /// Any fault except that someone else was quicker.
     pub(crate) async fn end_update(
         &self,
         seen: &Observed,
@@ -115,7 +108,7 @@ impl Cluster {
     }
 }
 
-/// Whether it is the same announcement: its signs of life may be younger.
+/// Compares announcements by ID, ignoring lease renewals.
 fn is_same(one: Option<&Change>, other: Option<&Change>) -> bool {
     one.map(|change| &change.id) == other.map(|change| &change.id)
 }

@@ -1,22 +1,23 @@
-//! How objects are made, and what became of them. Knows nothing of how that is done.
+//! The options and results of applying objects.
 
 use crate::cluster::change::announce::Held;
 
-/// How to make objects.
+/// Options for creating or applying objects.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ApplyOptions<'a> {
-    /// Take over fields that others manage.
+    /// Takes over fields that other managers own.
     pub force: bool,
-    /// Let the server check everything and keep nothing.
+    /// Validates on the server without persisting anything.
     pub dry_run: bool,
-    /// The change that it is done for: nothing is made any more once another one is announced.
+    /// The fence of the current change. Nothing is applied once another change is announced.
     pub held: Option<Held<'a>>,
-    /// That it is announced still was seen right before.
+    /// Whether the fence was just checked.
     pub(crate) seen: bool,
 }
 
 impl ApplyOptions<'_> {
-    /// How to make what comes right after this one: after something was created, the announcement is looked at.
+    /// Returns the options for the next apply. The fence is checked after each creation, so the
+    /// next check can be skipped.
     pub(crate) fn after(self, made: &Made) -> Self {
         Self {
             seen: made.change == Change::Created && self.held.is_some(),
@@ -25,22 +26,22 @@ impl ApplyOptions<'_> {
     }
 }
 
-/// What became of an object.
+/// The effect of an apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// It was not there.
+    /// The object did not exist.
     Created,
-    /// It was there, and another.
+    /// The object was modified.
     Configured,
-    /// It was there, and the same.
+    /// The object was already as desired.
     Unchanged,
 }
 
-/// An object and what became of it.
+/// An object and the effect of applying it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Made {
     /// `statefulset.apps/zk-server-1`
     pub object: String,
-    /// What became of it.
+    /// The effect of the apply.
     pub change: Change,
 }

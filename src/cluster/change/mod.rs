@@ -1,4 +1,4 @@
-//! Objects made, changed and removed. Must not know why.
+//! Creates, updates and deletes an ensemble's objects.
 
 pub(crate) mod addresses;
 pub(crate) mod admission;

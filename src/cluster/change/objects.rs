@@ -1,5 +1,4 @@
-//! Changes an ensemble's objects to their desired state, including disks and intent. Knows nothing about servers, nor what
-//! differs.
+//! Updates an ensemble's objects and disks to their desired state.
 
 use std::collections::BTreeSet;
 
@@ -34,28 +33,23 @@ use crate::manifest::config_map;
 
 /// Whether a StatefulSet can be applied.
 enum SetState {
-    /// It is there.
     Present,
-    /// Another one exists, and is being deleted.
+    /// The old StatefulSet is being deleted.
     Deleting,
-    /// None is there.
     Absent,
 }
 
-/// What became of objects that were to be changed.
+/// The outcome of updating objects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Applied {
-    /// All are as desired.
+    /// All objects are as desired.
     All,
-    /// These are still being deleted, to be recreated.
+    /// These objects are still being deleted, and must then be recreated.
     Deleting(Vec<String>),
 }
 
 impl Cluster {
-    /// Changes these objects to the desired state.
-    ///
-    /// # Errors
-    /// The first fault; earlier changes stay.
+    /// Updates the named objects to the desired state. Stops at the first error, without rollback.
     pub(crate) async fn apply_changed(
         &self,
         desired: &Ensemble,
@@ -103,10 +97,8 @@ impl Cluster {
         Ok(Applied::All)
     }
 
-    /// The disks of these servers that are smaller than desired. The API server decides whether they may grow.
-    ///
-    /// # Errors
-    /// Any fault; that their class does not let them grow.
+    /// Returns the servers whose disks are smaller than `size`. Fails if a dry run shows that their
+    /// StorageClass does not allow expansion.
     pub(crate) async fn small_disks(
         &self,
         desired: &Ensemble,
@@ -122,10 +114,7 @@ impl Cluster {
         Ok(small)
     }
 
-    /// What the largest of its disks asks for; none where it has none.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns the largest storage request of the ensemble's claims, if it has any.
     pub(crate) async fn largest_disk(
         &self,
         ensemble: &Ensemble,
@@ -134,7 +123,7 @@ impl Cluster {
         Ok(claims.iter().filter_map(|(_, claim)| asked(claim)).max())
     }
 
-    /// The disks that its servers have.
+    /// Returns the existing claims of the ensemble's servers.
     async fn claims(
         &self,
         ensemble: &Ensemble,
@@ -147,10 +136,7 @@ impl Cluster {
         Ok(claims)
     }
 
-    /// Has the disks of these servers grow to this size.
-    ///
-    /// # Errors
-    /// The first fault.
+    /// Requests the expansion of these servers' disks to `size`.
     pub(crate) async fn grow_disks(
         &self,
         name: &EnsembleName,
@@ -166,10 +152,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// The intent before the last `update`.
-    ///
-    /// # Errors
-    /// Any fault; that it cannot be read.
+    /// Returns the desired state before the last `update`.
     pub(crate) async fn intent_before(
         &self,
         name: &EnsembleName,
@@ -188,10 +171,7 @@ impl Cluster {
         data.get(config_map::BEFORE).map(read).transpose()
     }
 
-    /// Deletes configurations that no StatefulSet names; gives their names.
-    ///
-    /// # Errors
-    /// The first fault.
+    /// Deletes all configuration ConfigMaps except the desired one, and returns their names.
     pub(crate) async fn remove_old_configs(
         &self,
         desired: &Ensemble,
@@ -287,7 +267,7 @@ impl Cluster {
     }
 }
 
-/// The size that a disk asks for, if it can be read.
+/// Returns the storage request of a claim, if it can be parsed.
 fn asked(claim: &PersistentVolumeClaim) -> Option<Quantity> {
     requested(claim)?.parse().ok()
 }

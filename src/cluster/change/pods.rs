@@ -1,5 +1,7 @@
-//! Deletes pods and disks, each by its uid and version: an object that took the name in the meantime stays, and so does one
-//! that another change has come to rely on. Knows how; not which server is next.
+//! Evicts and deletes pods, deletes claims, and marks pod templates for a restart.
+//!
+//! Deletions are conditional on UID and resource version, so they spare a replacement of the same
+//! name and an object that another change has fenced.
 
 use std::collections::BTreeSet;
 
@@ -24,11 +26,8 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
 
 impl Cluster {
-    /// Changes the templates of these servers to carry this mark, a time, so that their pods have an older template. With
-    /// `OnDelete`, this deletes no pod.
-    ///
-    /// # Errors
-    /// The first fault; those before stay marked.
+    /// Sets the restart timestamp on these servers' pod templates, which makes their pods outdated.
+    /// With `OnDelete`, this deletes no pod. Stops at the first error, without rollback.
     pub(crate) async fn mark_templates(
         &self,
         name: &EnsembleName,
@@ -41,10 +40,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Marks the templates of recreated StatefulSets like their pods, so that these do not count as older.
-    ///
-    /// # Errors
-    /// The first fault.
+    /// Copies each pod's restart timestamp to the template of its recreated StatefulSet, so that
+    /// the pod does not count as outdated.
     pub(crate) async fn keep_marks(
         &self,
         name: &EnsembleName,
@@ -60,7 +57,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// By a patch, not by an apply: what is applied does not name the mark, and would take it away.
+    /// Uses a merge patch. If an apply set the annotation, the next apply without it would remove
+    /// it.
     async fn mark_template(
         &self,
         name: &EnsembleName,
@@ -78,12 +76,13 @@ impl Cluster {
         Ok(())
     }
 
-    /// Has a pod go, if the disruption budget allows it.
+    /// Evicts a pod if the disruption budget allows. Succeeds if the pod does not exist.
     ///
     /// # Errors
-    /// Any fault but that it is gone; `Fault::is_stale` where it was changed since, or another has its name.
+    /// `Fault::is_stale` if the pod was modified or replaced.
     pub async fn evict(&self, pod: &observed::Pod) -> Result<(), Fault> {
-        // `Api::evict` of kube 5.0 writes `delete_options`, which the API server does not know: the uid would not count.
+        // `Api::evict` in kube 5.0 sends `delete_options`, which the API server ignores, so the UID
+        // would not be checked.
         let eviction = json!({
             "apiVersion": "policy/v1",
             "kind": "Eviction",
@@ -96,11 +95,11 @@ impl Cluster {
         unless_gone(evicted.map(drop))
     }
 
-    /// Has a pod go, after so many seconds at most, if not after its own; with 0, without its node's word that its containers
-    /// ended.
+    /// Deletes a pod if it exists. `grace` overrides its grace period in seconds; 0 does not wait
+    /// for the node to confirm that the containers have stopped.
     ///
     /// # Errors
-    /// Any fault but that it is gone; `Fault::is_stale` where it was changed since, or another has its name.
+    /// `Fault::is_stale` if the pod was modified or replaced.
     pub(crate) async fn delete_pod(
         &self,
         pod: &observed::Pod,
@@ -113,11 +112,8 @@ impl Cluster {
         self.delete_exactly::<Pod>(&pod.name, &params).await
     }
 
-    /// Removes a terminating pod from the endpoints of its Services, by removing a label that they select by. The uid keeps
-    /// the patch from applying to the pod that replaces it.
-    ///
-    /// # Errors
-    /// Any fault, also that the pod is gone or replaced.
+    /// Removes a terminating pod from the endpoints of its Services by deleting a selector label.
+    /// Fails if the pod no longer exists or was replaced, which the UID detects.
     pub(crate) async fn remove_from_services(&self, pod: &observed::Pod) -> Result<(), Fault> {
         let patch = json!({"metadata": {"uid": pod.uid, "labels": {labels::APPLICATION: null}}});
         let api = self.api::<Pod>();
@@ -126,10 +122,10 @@ impl Cluster {
         Ok(())
     }
 
-    /// Has a disk go, once no pod uses it.
+    /// Deletes a claim if it exists. The deletion completes once no pod uses the claim.
     ///
     /// # Errors
-    /// Any fault but that it is gone; `Fault::is_stale` where it was changed since, or another has its name.
+    /// `Fault::is_stale` if the claim was modified or replaced.
     pub async fn delete_claim(&self, claim: &observed::Claim) -> Result<(), Fault> {
         let params = exactly(&claim.uid, &claim.version);
         self.delete_exactly::<PersistentVolumeClaim>(&claim.name, &params)
@@ -146,7 +142,7 @@ impl Cluster {
     }
 }
 
-/// Only if it is this one, as it was seen.
+/// Returns delete parameters with UID and resource version preconditions.
 pub(crate) fn exactly(uid: &str, version: &str) -> DeleteParams {
     DeleteParams {
         preconditions: Some(Preconditions {

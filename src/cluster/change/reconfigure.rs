@@ -1,5 +1,5 @@
-//! Changes the member list, and commits writes, as the superuser: over a session with one server. Knows which answers mean
-//! "look again" and which mean "never"; decides nothing else.
+//! Changes the member list and commits barrier writes in a superuser session with one server, and
+//! classifies failures as transient or permanent.
 
 use k8s_openapi::api::core::v1::Secret;
 use secrecy::SecretString;
@@ -21,22 +21,23 @@ use crate::zookeeper::message::Reconfig;
 use crate::zookeeper::message::record::Acl;
 use crate::zookeeper::session::ConnectOptions;
 
-/// The temporary node of the barrier. It is ephemeral, numbered, and away from all data.
+/// The path prefix of the barrier's ephemeral sequential znode, outside user data.
 const BARRIER: &str = "/zookeeper/kubectl-zk-";
 
-/// Why a change is not known to be done.
+/// A reconfiguration or barrier write failed, or its outcome is unknown.
 #[derive(Debug, thiserror::Error)]
 pub enum Undone {
-    /// The password could not be had.
+    /// The superuser's password could not be read.
     #[error("{0}")]
     Password(Fault),
     /// The server could not be reached.
     #[error("{0}")]
     Unreachable(Unreachable),
-    /// Only looking again tells: the outcome is not known, or someone else was quicker, or it is too early.
+    /// The caller must observe again: the outcome is unknown, another change came first, or the
+    /// ensemble is not ready.
     #[error("{0}")]
     Look(SessionError),
-    /// It will not be done however often it is tried.
+    /// A permanent failure.
     #[error("{0}")]
     Never(SessionError),
 }
@@ -52,7 +53,7 @@ impl Undone {
         }
     }
 
-    /// Whether the server does not take us for the superuser.
+    /// Whether the server rejected the superuser's credentials.
     pub(crate) fn is_denied(&self) -> bool {
         matches!(
             self,
@@ -88,10 +89,10 @@ impl From<SessionError> for Undone {
 }
 
 impl Cluster {
-    /// The superuser's password.
+    /// Returns the superuser's password.
     ///
     /// # Errors
-    /// Any fault; [`Fault::Answer`] where the Secret has none.
+    /// [`Fault::Answer`] if the Secret contains none.
     pub async fn password(&self, name: &EnsembleName) -> Result<SecretString, Fault> {
         let secret: Secret = self.api().get(&name.identity()).await?;
         let data = secret.data.unwrap_or_default();
@@ -101,10 +102,10 @@ impl Cluster {
         text.map(SecretString::from).ok_or_else(missing)
     }
 
-    /// Asks a server to change the member list, unless it is too late for it.
+    /// Changes the member list through server `via`, with the deadline `by`.
     ///
     /// # Errors
-    /// It is not known to be done: read the list again before anything else.
+    /// The change may still have been applied. Read the member list again before anything else.
     pub async fn reconfigure(
         &self,
         name: &EnsembleName,
@@ -115,17 +116,15 @@ impl Cluster {
         in_time(by, async {
             let mut session = self.superuser(name, via).await?;
             session.reconfig(change).await?;
-            // Whether the server heard the farewell changes nothing for us.
+            // A failure to close the session does not affect the result.
             let _ = session.close().await;
             Ok(())
         })
         .await
     }
 
-    /// Commits an ordinary write through a server (`ZooKeeper`, "Dynamic reconfiguration": committed is not yet activated).
-    ///
-    /// # Errors
-    /// It is not known to be committed.
+    /// Commits an ordinary write through a server, because a committed configuration is not yet
+    /// activated (ZooKeeper, "Dynamic reconfiguration"). After an error, the outcome is unknown.
     pub(crate) async fn barrier(
         &self,
         name: &EnsembleName,
@@ -144,7 +143,6 @@ impl Cluster {
         .await
     }
 
-    /// A session of the superuser.
     async fn superuser(&self, name: &EnsembleName, via: ServerId) -> Result<Opened, Undone> {
         let password = self.password(name).await.map_err(Undone::Password)?;
         let dial = self.dial(&self.namespace);
@@ -154,7 +152,7 @@ impl Cluster {
     }
 }
 
-/// Gives up what is not done by then: its outcome is not known.
+/// Abandons `change` at the deadline, which leaves its outcome unknown.
 async fn in_time(
     by: Instant,
     change: impl Future<Output = Result<(), Undone>>,

@@ -1,5 +1,7 @@
-//! Removes objects, each by its uid and version: an object that took the name in the meantime stays, and so does one that
-//! another change has come to rely on and therefore written to.
+//! Lists and deletes an ensemble's objects.
+//!
+//! Deletions are conditional on UID and resource version, so they spare a replacement of the same
+//! name and an object that another change has fenced.
 
 use std::fmt;
 use std::fmt::Debug;
@@ -28,21 +30,21 @@ use crate::cluster::observe::lists;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 
-/// The kinds of objects that an ensemble has, in the order of their deletion: servers first, the intent last, so that in
-/// between it is still visible what the rest belongs to.
+/// The kinds of an ensemble's objects, in deletion order. Servers are first. The intent is last, so
+/// that a partly deleted ensemble can still be identified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// Servers; their pods go with them.
+    /// A server's StatefulSet. Its pod is deleted with it.
     StatefulSet,
-    /// Services.
+    /// A Service.
     Service,
     /// The network policy.
     NetworkPolicy,
-    /// The budget.
+    /// The disruption budget.
     Budget,
-    /// Disks: data.
+    /// A PersistentVolumeClaim.
     Disk,
-    /// The identity: data's other half.
+    /// The identity Secret, which belongs with the data.
     Identity,
     /// Configuration, seal and, last, the intent.
     ConfigMap,
@@ -51,15 +53,15 @@ pub enum Kind {
 /// One object of an ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Thing {
-    /// Its kind.
+    /// The object's kind.
     pub kind: Kind,
-    /// Its name.
+    /// The object's name.
     pub name: String,
-    /// Its uid.
+    /// The object's UID.
     pub uid: String,
-    /// Its version (`resourceVersion`).
+    /// The object's `resourceVersion`.
     pub version: String,
-    /// Whether it is being deleted.
+    /// Whether the object is terminating.
     pub going: bool,
     /// `service/zk-client`
     described: String,
@@ -72,17 +74,14 @@ impl fmt::Display for Thing {
 }
 
 impl Thing {
-    /// Whether data is deleted with it.
+    /// Whether deleting the object destroys data.
     pub(crate) fn is_data(&self) -> bool {
         matches!(self.kind, Kind::Disk | Kind::Identity)
     }
 }
 
 impl Cluster {
-    /// Everything that carries the ensemble's labels, in the order of deletion.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns all objects with the ensemble's labels, in deletion order.
     pub async fn things(&self, name: &EnsembleName) -> Result<Vec<Thing>, Fault> {
         let mut things = self.of_kind::<StatefulSet>(name, Kind::StatefulSet).await?;
         things.extend(self.of_kind::<Service>(name, Kind::Service).await?);
@@ -98,7 +97,7 @@ impl Cluster {
             self.of_kind::<PersistentVolumeClaim>(name, Kind::Disk)
                 .await?,
         );
-        // The Secret is asked for by name: a right to list Secrets would show those of others.
+        // Get the Secret by name: permission to list Secrets would expose unrelated ones.
         if let Some(secret) = self
             .get::<Secret>(&name.identity())
             .await?
@@ -107,17 +106,17 @@ impl Cluster {
             things.push(thing(&secret, Kind::Identity));
         }
         let mut maps = self.of_kind::<ConfigMap>(name, Kind::ConfigMap).await?;
-        // A schedule outlives its ensemble, so that one that is created again is backed up, too.
+        // A backup schedule outlives its ensemble, so that a recreated ensemble is backed up too.
         maps.retain(|map| map.name != name.backup_job());
         maps.sort_by_key(|map| (map.name == name.intent(), map.name == name.seal()));
         things.extend(maps);
         Ok(things)
     }
 
-    /// Removes one object, if it is still as it was seen.
+    /// Deletes an object if it exists.
     ///
     /// # Errors
-    /// Any fault but that it is gone; `Fault::is_stale` where it was changed since, or is another.
+    /// `Fault::is_stale` if the object was modified or replaced since it was observed.
     pub async fn remove(&self, thing: &Thing, dry_run: bool) -> Result<(), Fault> {
         match thing.kind {
             Kind::StatefulSet => self.delete::<StatefulSet>(thing, dry_run).await,
@@ -130,10 +129,7 @@ impl Cluster {
         }
     }
 
-    /// The ensemble's pods that are still there.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns the ensemble's remaining pods.
     pub(crate) async fn pods_left(&self, name: &EnsembleName) -> Result<Vec<String>, Fault> {
         let api: Api<Pod> = self.api();
         let selector = format!(
@@ -146,11 +142,8 @@ impl Cluster {
         Ok(pods.iter().map(described).collect())
     }
 
-    /// A StatefulSet of the ensemble's servers that is labelled as another ensemble's, and which one: someone relabelled its
-    /// objects, and its labels do not find all of them.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Finds a StatefulSet of this ensemble that is labelled as another's, and returns its name and
+    /// that label. After such relabelling, the label selector misses some objects.
     pub async fn relabelled(&self, name: &EnsembleName) -> Result<Option<(String, String)>, Fault> {
         let sets: Vec<StatefulSet> = lists::list(&self.api(), &ListParams::default()).await?;
         let is_server = |set: &StatefulSet| {
@@ -167,7 +160,7 @@ impl Cluster {
         Ok(sets.iter().find_map(other))
     }
 
-    /// Those of a kind that carry the ensemble's labels.
+    /// Returns the objects of one kind that have the ensemble's labels.
     pub(crate) async fn of_kind<K: Object>(
         &self,
         name: &EnsembleName,
@@ -195,7 +188,7 @@ impl Cluster {
     }
 }
 
-/// The objects of an ensemble.
+/// Selects an ensemble's objects by label.
 pub(crate) fn ours(name: &EnsembleName) -> ListParams {
     let (by, manager, instance) = (labels::MANAGED_BY, labels::MANAGER, labels::INSTANCE);
     ListParams::default().labels(&format!("{by}={manager},{instance}={name}"))

@@ -1,4 +1,4 @@
-//! A disk that is filled with a backup before its ensemble exists. Knows the objects, not what is written.
+//! Manages the claim and the helper pod with which a backup is restored before its ensemble exists.
 
 mod filler;
 pub(crate) mod site;
@@ -28,18 +28,18 @@ use crate::ensemble::intent::labels;
 use crate::manifest::restore::claim;
 use crate::manifest::restore::pod_name;
 
-/// What there is in the place of the disk.
+/// The result of preparing the disk for a restore.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Prepared {
-    /// It, to be filled by this run and by no other.
+    /// This run owns the claim and may fill it.
     Disk,
-    /// It changed a moment ago, or is being deleted: look again.
+    /// The claim has just changed or is being deleted. The caller should retry.
     Changes,
-    /// It, begun with another size or StorageClass.
+    /// An unfinished restore created the claim with another size or StorageClass.
     Differs,
-    /// One with data.
+    /// The claim already has data.
     Filled,
-    /// One of which nothing is known.
+    /// The claim is of unknown origin.
     Other,
 }
 
@@ -50,10 +50,8 @@ pub(crate) struct HelperPod {
 }
 
 impl Cluster {
-    /// Makes the disk, or takes over the one that an earlier run made: whoever marked it last fills it.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Creates the claim, or takes over that of an earlier run. The run that marked it last owns
+    /// it.
     pub(crate) async fn prepare_disk(
         &self,
         claim: &PersistentVolumeClaim,
@@ -81,7 +79,7 @@ impl Cluster {
         Ok(found)
     }
 
-    /// Writes these annotations to a disk as it was seen; false if it has changed since.
+    /// Annotates a claim. Returns false if it has changed since it was read.
     async fn annotate(&self, claim: &PersistentVolumeClaim, marks: &Value) -> Result<bool, Fault> {
         let patch = json!({"metadata": {
             "uid": claim.uid(),
@@ -100,10 +98,7 @@ impl Cluster {
         }
     }
 
-    /// Makes the pod that fills it; gives its uid.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Creates the helper pod and returns its UID.
     pub(crate) async fn begin_filling(&self, pod: &Pod) -> Result<String, Fault> {
         let made = self
             .api::<Pod>()
@@ -112,20 +107,15 @@ impl Cluster {
         Ok(made.uid().unwrap_or_default())
     }
 
-    /// How far it is; none if it is gone.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns the state of the helper pod with this UID, or `None` if it no longer exists.
     pub async fn filler(&self, ensemble: &Ensemble, uid: &str) -> Result<Option<Filler>, Fault> {
         let pod: Option<Pod> = self.get(&pod_name(&ensemble.name)).await?;
         let same = pod.filter(|pod| pod.uid().as_deref() == Some(uid));
         Ok(same.map(|pod| filler(&pod)))
     }
 
-    /// Deletes the helper pod if it has this uid. A pod that has finished its work gets no grace period.
-    ///
-    /// # Errors
-    /// Any fault, except that the pod is gone or has been replaced.
+    /// Deletes the helper pod if it exists and has this UID. A pod that has finished its work gets
+    /// no grace period.
     pub(crate) async fn delete_helper_pod(
         &self,
         name: &EnsembleName,
@@ -146,10 +136,8 @@ impl Cluster {
         }
     }
 
-    /// The helper pod of any run. A pod of the same name that the plugin did not create does not count.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns the helper pod of any run. Ignores a pod of the same name that the plugin did not
+    /// create.
     pub(crate) async fn helper_pod(&self, name: &EnsembleName) -> Result<Option<HelperPod>, Fault> {
         let pod: Option<Pod> = self.get(&pod_name(name)).await?;
         let ours = |pod: &Pod| {
@@ -163,10 +151,8 @@ impl Cluster {
         }))
     }
 
-    /// Deletes the helper pod if it keeps the claim of an unfinished restore from being deleted. No run owns such a claim.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Deletes the helper pod if it blocks the deletion of an unfinished restore's claim. No run
+    /// owns such a claim.
     pub(crate) async fn release_deleted_claim(&self, name: &EnsembleName) -> Result<(), Fault> {
         // The pod is read first, so that it cannot belong to a claim that is created later.
         let Some(pod) = self.helper_pod(name).await? else {
@@ -183,11 +169,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// The UUID on the first disk, if that is as desired, was filled with the data of this mark, and `create` has not begun
-    /// with it, or not finished.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns the UUID on the first disk if the disk matches the desired state, holds the backup
+    /// identified by `mark`, and `create` has not yet started or finished.
     pub(crate) async fn awaits_create(
         &self,
         desired: &Ensemble,
@@ -204,7 +187,7 @@ impl Cluster {
             return Ok(None);
         };
         let awaits = match self.announced(name).await {
-            // The disks of a deleted ensemble have their identity beside them.
+            // The retained disks of a deleted ensemble would be accompanied by its identity Secret.
             Err(fault) if fault.is_not_found() => self.things(name).await?.len() == 1,
             change => change?.is_some_and(|it| it.aim.verb == Verb::Create),
         };
@@ -215,10 +198,7 @@ impl Cluster {
             .cloned())
     }
 
-    /// Takes the backup's mark off the first disk: from now on, clients change its data.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Removes the backup's mark from the first disk, because clients will now change the data.
     pub(crate) async fn forget_backup(&self, name: &EnsembleName) -> Result<(), Fault> {
         let patch = Patch::Merge(json!({"metadata": {"annotations": {labels::RESTORED: null}}}));
         let api = self.api::<PersistentVolumeClaim>();
@@ -231,10 +211,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Whether the disk is still that of the run with this UUID.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Whether the run with this UUID still owns the claim.
     pub(crate) async fn is_taken(&self, claim: &str, uuid: &str) -> Result<bool, Fault> {
         Ok(self.taken_disk(claim, uuid).await?.is_some())
     }
@@ -252,11 +229,9 @@ impl Cluster {
         Ok(there.filter(ours))
     }
 
-    /// Marks the disk as that of a founded ensemble that had one voter: `create` goes on with it. Gives whether it was still the
-    /// disk of this run, which is that of this UUID; nothing if it has just changed.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Marks the disk as bootstrapped with one voter, so that `create` can continue from it.
+    /// Returns whether the run with this UUID still owned the claim, or `None` after a concurrent
+    /// write.
     pub(crate) async fn mark_filled(
         &self,
         claim: &str,
@@ -291,7 +266,8 @@ fn prepared(there: &PersistentVolumeClaim, wanted: &PersistentVolumeClaim) -> Pr
     }
 }
 
-/// Where no class was asked for, the cluster put in its default.
+/// Compares size and StorageClass. If no class was requested, any matches, because the cluster
+/// fills in its default.
 fn fits(there: &PersistentVolumeClaim, wanted: &PersistentVolumeClaim) -> bool {
     let (Some(there), Some(wanted)) = (&there.spec, &wanted.spec) else {
         return false;
@@ -301,7 +277,7 @@ fn fits(there: &PersistentVolumeClaim, wanted: &PersistentVolumeClaim) -> bool {
     has_class && size(there) == size(wanted)
 }
 
-/// The API server writes a size in its own way: `1536Mi` for `1.5Gi`.
+/// Parses the size, because the API server normalizes it: `1.5Gi` becomes `1536Mi`.
 fn size(claim: &PersistentVolumeClaimSpec) -> Option<i128> {
     let requests = claim.resources.as_ref()?.requests.as_ref()?;
     let size: Quantity = requests.get("storage")?.0.parse().ok()?;

@@ -1,5 +1,5 @@
-//! Has the controllers try again at once what failed before: left alone they wait longer and longer, up to minutes, and
-//! until then the old cause still shows. Knows how; not whether.
+//! Makes controllers retry a failed server immediately. Their backoff otherwise grows to minutes,
+//! during which the old failure is still reported.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::Pod;
@@ -15,10 +15,8 @@ use crate::ensemble::Member;
 use crate::ensemble::intent::labels;
 
 impl Cluster {
-    /// A server that does not run gets a new pod; one without a pod has its StatefulSet touched, which its controller sees.
-    ///
-    /// # Errors
-    /// Any fault: nothing is lost by it but time.
+    /// Deletes the pod of a server that is not running. If there is no pod, annotates the
+    /// StatefulSet to trigger its controller. A failure only delays the retry.
     pub async fn retry(&self, member: &Member) -> Result<(), Fault> {
         if let Some(pod) = &member.pod {
             let preconditions = Preconditions {

@@ -1,4 +1,4 @@
-//! The objects that make an ensemble's backups on a schedule, and the record of the last backup. Must not know what is in them.
+//! Manages the objects of a backup schedule and the record of the last backup.
 
 use std::fmt;
 
@@ -31,16 +31,17 @@ use crate::manifest::backup_job::Store;
 use crate::rights::Holder;
 use crate::rights::binding_name;
 
-/// An object that has the name of one of a schedule.
+/// An existing object with a name that the backup schedule uses.
 pub(crate) struct Scheduled {
     kind: ApiResource,
     name: String,
     uid: Option<String>,
-    /// Whether it is one.
+    /// Whether the object belongs to the schedule.
     pub(crate) is_ours: bool,
 }
 
-/// Their kinds, in the order of deletion. The CronJob is last: earlier versions labelled no Role, and it vouches for one.
+/// Returns the kinds of a schedule's objects in deletion order. The CronJob is last, because it
+/// proves ownership of the Role, which earlier versions did not label.
 fn kinds() -> [ApiResource; 5] {
     [
         ApiResource::erase::<RoleBinding>(&()),
@@ -52,7 +53,7 @@ fn kinds() -> [ApiResource; 5] {
 }
 
 impl Cluster {
-    /// What has the names of the schedule's objects, in the order of deletion.
+    /// Returns the existing objects that have the schedule's names, in deletion order.
     pub(crate) async fn scheduled(&self, ensemble: &EnsembleName) -> Result<Vec<Scheduled>, Fault> {
         let (mut all, mut has_job) = (Vec::new(), false);
         for kind in kinds().into_iter().rev() {
@@ -91,7 +92,7 @@ impl Cluster {
         }
     }
 
-    /// The claim or the Secret that its jobs would wait for, if it is known to be missing.
+    /// Returns the claim or Secret that the schedule's jobs need, if it is known to be missing.
     pub(crate) async fn lacks_for(&self, schedule: &Schedule<'_>) -> Option<String> {
         let (kind, name) = match schedule.store {
             Store::Claim(claim) => (ApiResource::erase::<PersistentVolumeClaim>(&()), &**claim),
@@ -101,7 +102,8 @@ impl Cluster {
         there.is_none().then(|| format!("{} {name:?}", kind.kind))
     }
 
-    /// Applies the objects. The last, which is the CronJob, is tried out first: only the API server can judge its times.
+    /// Applies the objects. The last one, the CronJob, gets a dry run first, because only the API
+    /// server can validate its schedule.
     pub(crate) async fn apply_schedule(&self, documents: &[Value]) -> Result<(), Fault> {
         let params = PatchParams::apply(labels::MANAGER).force();
         let tried = documents.last().map(|it| (it, params.clone().dry_run()));
@@ -112,7 +114,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Has the API server validate the objects without storing them.
+    /// Validates the objects with a server-side dry run.
     pub(crate) async fn check_schedule(&self, documents: &[Value]) -> Result<(), Fault> {
         let params = PatchParams::apply(labels::MANAGER).force().dry_run();
         for document in documents {
@@ -135,7 +137,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Removes one, unless another has taken its name; the jobs of a CronJob go with it.
+    /// Deletes an object unless it has been replaced. Deleting the CronJob also deletes its Jobs.
     pub(crate) async fn remove_scheduled(&self, object: &Scheduled) -> Result<(), Fault> {
         let params = DeleteParams::background().preconditions(Preconditions {
             uid: object.uid.clone(),
@@ -148,7 +150,7 @@ impl Cluster {
         }
     }
 
-    /// Notes a backup where `status` finds it.
+    /// Records the last backup for `status`.
     pub(crate) async fn record_backup(
         &self,
         name: &EnsembleName,

@@ -1,4 +1,4 @@
-//! Makes and removes single servers of an ensemble that there is.
+//! Creates and deletes individual servers of an existing ensemble.
 
 use std::collections::BTreeSet;
 
@@ -22,10 +22,7 @@ use crate::manifest::Objects;
 use crate::manifest::guard;
 
 impl Cluster {
-    /// Has the disruption budget keep all of so many servers but one.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Sets the disruption budget so that all but one of `servers` must stay available.
     pub(crate) async fn set_budget(
         &self,
         ensemble: &Ensemble,
@@ -37,10 +34,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Makes these servers: configuration and Services first, as a container sees only what is there when it is made.
-    ///
-    /// # Errors
-    /// The first fault; what was made stays.
+    /// Creates these servers. Configuration and Services come first, because a container sees only
+    /// those that exist when it is created. Stops at the first error, without rollback.
     pub(crate) async fn start_servers(
         &self,
         ensemble: &Ensemble,
@@ -59,10 +54,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// The StatefulSets of these servers, as they are now.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns the current StatefulSets of these servers.
     pub(crate) async fn sets_of(
         &self,
         name: &EnsembleName,
@@ -73,10 +65,7 @@ impl Cluster {
             .await
     }
 
-    /// What is left of servers that are gone, as it is now: the Services of some, the disks of some.
-    ///
-    /// # Errors
-    /// Any fault.
+    /// Returns the Services and claims that these removed servers left behind.
     pub(crate) async fn remains_of(
         &self,
         name: &EnsembleName,
@@ -92,10 +81,7 @@ impl Cluster {
         Ok(things)
     }
 
-    /// Deletes these, as they were seen.
-    ///
-    /// # Errors
-    /// The first fault: a conflict, too, where one was changed since.
+    /// Deletes the objects. Fails with a conflict if one has changed since it was observed.
     pub(crate) async fn remove_all(&self, things: &[Thing]) -> Result<(), Fault> {
         for thing in things {
             self.remove(thing, false).await?;
@@ -103,7 +89,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Those of these names that are this ensemble's.
+    /// Returns the ensemble's objects that have one of these names.
     async fn named<K: Object>(
         &self,
         name: &EnsembleName,
@@ -119,7 +105,7 @@ impl Cluster {
     }
 }
 
-/// Of an ensemble's objects those of these servers, with the configuration they run.
+/// Keeps only the Services and StatefulSets of these servers.
 fn only(objects: Objects, ids: &BTreeSet<ServerId>) -> Objects {
     let of_them = |metadata: &ObjectMeta| {
         let id = facts::server_id(metadata);

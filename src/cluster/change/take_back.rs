@@ -1,9 +1,9 @@
-//! Takes an object back from others: applying it leaves alone what it does not name, and what it names stays theirs, too.
-//! Knows how to; not whether.
+//! Reverts external edits and reclaims field ownership. An apply alone is not enough: it ignores
+//! fields that it omits, and shares ownership of those that it sets to the same value.
 //!
-//! One write gives the fields that they set the values that they are to have, and takes out the others: each alone might be
-//! invalid. It is done under a name of its own, which is forgotten after the object was applied: a value that is changed
-//! later would be a conflict with it.
+//! A single patch resets the desired fields and removes the others, because either step alone might
+//! be invalid. The patch uses its own field manager, which is removed after the apply so that later
+//! changes do not conflict with it.
 
 use std::collections::BTreeSet;
 
@@ -28,7 +28,7 @@ use crate::cluster::observe::facts::foreign::forget;
 use crate::cluster::observe::facts::foreign::restore;
 use crate::ensemble::intent::labels;
 
-/// Who does it, for the API server's books.
+/// The field manager of the reverting patch.
 const BY: &str = "kubectl-zk-take-back";
 
 /// The managers of `kubectl apply`, with `--server-side` and without.
@@ -37,13 +37,14 @@ const KUBECTL_APPLY: [&str; 2] = ["kubectl", "kubectl-client-side-apply"];
 /// RFC 6902.
 const JSON_PATCH: &str = "application/json-patch+json";
 
-/// Kinds of which every verb that changes them has the right to `list`.
+/// The kinds that every modifying verb has permission to `list`.
 const LISTED: [&str; 2] = ["Service", "StatefulSet"];
 
-/// How often it is tried: its controller writes into an object that was just changed.
+/// The number of attempts on conflict. A controller writes to an object right after it changes.
 const TRIES: usize = 5;
 
-/// Where an object is. What follows is the same for all kinds, and once in the binary.
+/// The API location of an object. It is untyped, so that the code below is compiled once for all
+/// kinds.
 struct Place {
     kind: ApiResource,
     path: String,
@@ -51,10 +52,8 @@ struct Place {
 }
 
 impl Cluster {
-    /// Takes back what others set in the object, if they did: whether they did.
-    ///
-    /// # Errors
-    /// Any fault; a conflict if others go on changing it.
+    /// Reverts external edits, and returns whether there were any. Fails with a conflict if the
+    /// object keeps changing.
     pub(crate) async fn take_back<K: Object>(
         &self,
         object: &K,
@@ -66,10 +65,7 @@ impl Cluster {
             .await
     }
 
-    /// Forgets by whom it was taken back, once it is applied.
-    ///
-    /// # Errors
-    /// Any fault; a conflict if others go on changing it.
+    /// Removes the field manager of the reverting patch. Call it after the apply.
     pub(crate) async fn forget_who<K: Object>(
         &self,
         name: &str,
@@ -81,11 +77,10 @@ impl Cluster {
         Ok(())
     }
 
-    /// Takes over an object of which `kubectl apply` applied what `create --dry-run` printed. It was just `applied` again without
-    /// a conflict, so all values that both name are the same. No value changes: a later one is no conflict any more.
+    /// Adopts an object that `kubectl apply` created from the output of `create --dry-run`.
     ///
-    /// # Errors
-    /// Any fault; a conflict if others go on changing it.
+    /// The object was just applied without a conflict, so both managers agree on all shared fields.
+    /// Removing kubectl's manager changes no value, and prevents later conflicts.
     pub(crate) async fn take_over<K: Object>(
         &self,
         applied: &ObjectMeta,
@@ -94,7 +89,7 @@ impl Cluster {
         if by_kubectl(applied).is_empty() {
             return Ok(());
         }
-        // What was applied since may have other values.
+        // A more recent `kubectl apply` may have set other values.
         let steps = |live: &DynamicObject| match by_kubectl(&live.metadata) {
             entries if entries != by_kubectl(applied) => Vec::new(),
             entries => {
@@ -106,10 +101,8 @@ impl Cluster {
         self.patched(&place, held, &steps).await.map(drop)
     }
 
-    /// What an object would be if it was taken back; none if nothing of it is others', or there is none.
-    ///
-    /// # Errors
-    /// Any fault but that the API server would not take it.
+    /// Predicts the object after its external edits are reverted. Returns `None` if it has none or
+    /// does not exist.
     pub(crate) async fn taken_back<K: Object>(&self, object: &K) -> Result<Option<Value>, Fault> {
         let wanted = serde_json::to_value(object).unwrap_or_default();
         self.would_be(&self.place::<K>(object.name_any()), &wanted)
@@ -125,13 +118,15 @@ impl Cluster {
             return Ok(None);
         }
         match self.patch(place, steps, true).await {
-            // The API server's defaults are missing then; whether it takes it shows when it is done.
+            // The local result lacks the API server's defaults. The real patch will show whether it
+            // is accepted.
             Err(fault) if is_refusal(&fault) => Ok(Some(given_back)),
             patched => Ok(serde_json::to_value(patched?).ok()),
         }
     }
 
-    /// Does these steps to exactly the version that they were made for. Gives whether there were any.
+    /// Applies JSON patch operations to the exact version that they were computed for. Returns
+    /// whether there were any.
     async fn patched(
         &self,
         place: &Place,
@@ -173,7 +168,8 @@ impl Cluster {
         Ok(self.client.request(request).await?)
     }
 
-    /// An object as it is, with fields that we do not know. `create` may list these kinds, and get the others.
+    /// Reads the live object, including unknown fields. `create` may list the kinds in `LISTED`,
+    /// and get the others.
     async fn live(&self, place: &Place) -> Result<Option<DynamicObject>, Fault> {
         let Place { kind, name, .. } = place;
         let api: Api<DynamicObject> =
@@ -195,7 +191,8 @@ impl Cluster {
     }
 }
 
-/// What `kubectl apply` manages, if it applied the plugin's own label, too.
+/// Returns the managed fields entries of `kubectl apply` that include the plugin's managed-by
+/// label.
 fn by_kubectl(metadata: &ObjectMeta) -> Vec<&ManagedFieldsEntry> {
     let label = format!("f:{}", labels::MANAGED_BY);
     let is_whole = |entry: &ManagedFieldsEntry| {
@@ -211,12 +208,13 @@ fn by_kubectl(metadata: &ObjectMeta) -> Vec<&ManagedFieldsEntry> {
         .collect()
 }
 
-/// Whether the API server will not take an object as it is.
+/// Whether the API server rejected the object itself.
 pub(crate) fn is_refusal(fault: &Fault) -> bool {
     !fault.is_forbidden() && !fault.may_pass()
 }
 
-/// The steps that give an object back, the fields and the books, and what it is then.
+/// Returns the JSON patch that reverts external edits and removes their managers, and the resulting
+/// object.
 fn given_back(live: &DynamicObject, wanted: &Value) -> (Vec<Value>, Value) {
     let fields = foreign(&live.metadata);
     let mut object = serde_json::to_value(live).unwrap_or_default();

@@ -1,5 +1,6 @@
-//! What server-side apply cannot change: the owner's labels and annotations on the intent, the seal, the identity and the disks, and
-//! the claim templates of StatefulSets. Must not read or write anything else of the identity.
+//! Handles changes that server-side apply cannot make: user-defined labels and annotations on the
+//! intent, the seal, the identity Secret and the claims, and the claim templates of StatefulSets.
+//! Only the metadata of the Secret may be read or written here.
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::ConfigMap;
@@ -28,17 +29,17 @@ use crate::ensemble::difference::differences;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 
-/// An object that is made once.
+/// An object that is created once and never applied.
 pub(super) struct Unapplied {
-    /// As `-o name` has it.
+    /// The object in `-o name` format.
     pub(super) object: String,
-    /// Where the API server has its kind.
+    /// The URL path of the object's collection.
     path: String,
     metadata: ObjectMeta,
 }
 
 impl Unapplied {
-    /// Its labels and annotations that are not as desired.
+    /// Returns the labels and annotations that differ from the desired state.
     pub(super) fn differences(&self, desired: &Ensemble) -> Vec<Difference> {
         let both = |it: ObjectMeta| {
             let (labels, notes) = (
@@ -80,7 +81,7 @@ fn replacing(have: Option<&Labels>, want: Option<Labels>) -> Value {
 }
 
 impl Cluster {
-    /// Those that exist.
+    /// Returns the ensemble's existing create-once objects.
     pub(super) async fn unapplied(
         &self,
         desired: &Ensemble,
@@ -118,7 +119,7 @@ impl Cluster {
         }
     }
 
-    /// Gives those among `objects` the desired labels and annotations.
+    /// Sets the desired labels and annotations on the create-once objects named in `objects`.
     pub(super) async fn relabel(
         &self,
         desired: &Ensemble,
@@ -150,13 +151,12 @@ impl Cluster {
     }
 }
 
-/// The size that a disk asks for.
 pub(super) fn requested(claim: &PersistentVolumeClaim) -> Option<String> {
     let resources = claim.spec.as_ref()?.resources.as_ref()?;
     Some(resources.requests.as_ref()?.get("storage")?.0.clone())
 }
 
-/// What differs in the claim templates: for that, a StatefulSet is recreated.
+/// Returns the differences in the claim templates, which require recreating the StatefulSet.
 pub(super) fn claim_differences(live: &StatefulSet, wished: &StatefulSet) -> Vec<Difference> {
     let differs = |field: &str, of: fn(&PersistentVolumeClaim) -> Option<String>| {
         let value = |set: &StatefulSet| {

@@ -1,4 +1,4 @@
-//! What the API server means by a `Status`: pure mapping from its reasons to [`Fault`].
+//! Maps the API server's `Status` responses to [`Fault`].
 
 use kube::core::Status;
 use kube::core::response::StatusDetails;
@@ -7,7 +7,6 @@ use crate::cluster::fault::Fault;
 use crate::cluster::fault::Owner;
 use crate::cluster::fault::denied::Denied;
 
-/// The fault that this answer is.
 pub(crate) fn fault(status: Status) -> Fault {
     let Status {
         code,
@@ -39,7 +38,7 @@ pub(crate) fn fault(status: Status) -> Fault {
     }
 }
 
-/// kube puts this before a body that is no `Status`, such as a load balancer's page.
+/// The reason that kube reports for a body that is not a `Status`, such as a load balancer's page.
 const NO_STATUS: &str = "Failed to parse error data";
 
 fn other(code: u16, reason: String, message: String) -> Fault {
@@ -60,7 +59,7 @@ fn other(code: u16, reason: String, message: String) -> Fault {
     }
 }
 
-/// What client-go takes a code for that comes without a `Status`.
+/// Returns the reason that client-go infers from an HTTP code without a `Status`.
 fn said_by(code: u16) -> &'static str {
     match code {
         403 => "Forbidden",
@@ -73,7 +72,7 @@ fn said_by(code: u16) -> &'static str {
     }
 }
 
-/// The words of an answer that is no `Status`: a kubelet's line, or a load balancer's page.
+/// Summarizes a body that is not a `Status`, such as a kubelet's message or a load balancer's page.
 fn page(code: u16, body: &str) -> String {
     let line = body.lines().map(str::trim).find(|line| !line.is_empty());
     match line {

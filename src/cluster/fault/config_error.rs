@@ -1,18 +1,18 @@
-//! Why there is no usable configuration, in kubectl's and client-go's words.
+//! Configuration errors, with the messages of kubectl and client-go.
 
 use std::path::PathBuf;
 
-/// Why a text names no namespace.
+/// The rule for namespace names, for error messages.
 pub(crate) const NOT_A_NAMESPACE: &str =
     "at most 63 lower-case letters, digits and '-', no '-' first or last";
 
-/// Why there is no usable configuration.
+/// The connection configuration is unusable.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadConfig {
-    /// `--kubeconfig` names no file.
+    /// The file named by `--kubeconfig` does not exist.
     #[error("stat {}: no such file or directory", .0.display())]
     NoFile(PathBuf),
-    /// A file that cannot be read, or is no kubeconfig.
+    /// A file is unreadable or is not a kubeconfig.
     #[error("error loading config file \"{}\": {why}", .path.display())]
     Unreadable {
         /// The file.
@@ -25,37 +25,37 @@ pub enum BadConfig {
     Unknown {
         /// `context`, `cluster` or `user`.
         kind: &'static str,
-        /// What was asked for.
+        /// The requested name.
         name: String,
-        /// What there is.
+        /// The names that exist.
         known: Vec<String>,
     },
-    /// Nothing says where the API server is.
+    /// No API server is configured.
     #[error("no API server is configured: {0}")]
     NoServer(&'static str),
-    /// The context's namespace cannot be one's name.
+    /// The namespace name is invalid.
     #[error("invalid namespace {0:?}: {NOT_A_NAMESPACE}")]
     InvalidNamespace(String),
-    /// The server's address is no URL.
+    /// The server address is not a valid URL.
     #[error("host must be a URL or a host:port pair: {0:?}")]
     InvalidServer(String),
-    /// The kubeconfig's proxy is no URL, or of an unknown kind.
+    /// The kubeconfig's `proxy-url` is invalid or has an unsupported scheme.
     #[error("invalid 'proxy-url' {url:?} for cluster {cluster:?}: {why}")]
     ProxyUrl {
-        /// The address, less its password.
+        /// The URL without credentials.
         url: String,
         /// The cluster's name.
         cluster: String,
         /// The reason.
         why: String,
     },
-    /// The environment's proxy is no URL, or of an unknown kind.
+    /// A proxy variable is invalid or has an unsupported scheme.
     #[error("invalid proxy address {0:?}: want http://, https:// or socks5://")]
     InvalidProxy(String),
-    /// Both a certificate authority and no verification.
+    /// A certificate authority is set while verification is disabled.
     #[error("specifying a root certificates file with the insecure flag is not allowed")]
     InsecureWithAuthority,
-    /// What client-go would refuse as well, in its words.
+    /// A validation error, with client-go's message.
     #[error("{0}")]
     Refused(String),
     /// A certificate, key or token that cannot be used.
@@ -63,17 +63,17 @@ pub enum BadConfig {
     Material {
         /// Such as `certificate-authority`.
         what: &'static str,
-        /// The file; `data` for what is written in the kubeconfig itself.
+        /// The file, or `data` for a value embedded in the kubeconfig.
         path: PathBuf,
         /// The reason.
         why: String,
     },
-    /// Anything else that the kube crate objects to.
+    /// Any other configuration that kube rejects.
     #[error("invalid configuration: {0}")]
     Unusable(String),
 }
 
-/// What is said of auth providers alone.
+/// Phrases that occur only in errors about auth providers.
 const PROVIDERS: [&str; 3] = ["auth plugin has", "Auth Provider", "auth-provider"];
 
 fn unknown(kind: &str, name: &str) -> String {
@@ -87,7 +87,7 @@ fn unknown(kind: &str, name: &str) -> String {
 }
 
 impl BadConfig {
-    /// What to type next.
+    /// Returns hints for fixing the error.
     pub fn hints(&self) -> Vec<String> {
         match self {
             Self::Unknown { kind, known, .. } if !known.is_empty() => {

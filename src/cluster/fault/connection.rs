@@ -1,6 +1,5 @@
-//! Why a connection failed: reads the chain of causes that hyper and rustls leave.
-//!
-//! Knows their types' words (hyper-util 0.1, rustls 0.23) and nothing of Kubernetes.
+//! Classifies connection failures by their error chain. Depends on the messages of hyper-util 0.1
+//! and rustls 0.23.
 
 use std::error::Error;
 use std::io;
@@ -8,14 +7,14 @@ use std::net::IpAddr;
 
 use crate::cluster::fault::Fault;
 
-/// What is said of a connection that the other side has closed in the middle; kubectl says `EOF`.
+/// Messages for a connection that the peer closed early. kubectl reports `EOF`.
 const CUT: [&str; 3] = [
     "tls handshake eof",
     "connection closed before message completed",
     "without sending TLS close_notify",
 ];
 
-/// The fault that a failed connection to `server` (host and port) is.
+/// Classifies a failed connection to `server` (host and port).
 pub(crate) fn fault(server: &str, error: &(dyn Error + 'static)) -> Fault {
     let texts: Vec<String> = causes(error).map(ToString::to_string).collect();
     let says = |word: &str| texts.iter().any(|text| text.contains(word));
@@ -46,7 +45,7 @@ pub(crate) fn fault(server: &str, error: &(dyn Error + 'static)) -> Fault {
     }
 }
 
-/// Why a connection broke that was there.
+/// Describes the failure of an established connection.
 pub(crate) fn broken(error: &(dyn Error + 'static)) -> String {
     let said = chain(error);
     if CUT.iter().any(|word| said.contains(word)) {
@@ -56,13 +55,13 @@ pub(crate) fn broken(error: &(dyn Error + 'static)) -> String {
     }
 }
 
-/// Why TLS cannot be spoken.
+/// Describes a TLS failure.
 pub(crate) fn tls(error: &(dyn Error + 'static)) -> String {
     let tls = causes(error).find_map(|error| error.downcast_ref::<rustls::Error>());
     tls.map_or_else(|| chain(error), tls_words)
 }
 
-/// rustls' error in Go's words, where Go has some.
+/// Translates a rustls error to Go's message, if there is an equivalent.
 fn tls_words(error: &rustls::Error) -> String {
     use rustls::CertificateError as Bad;
     let bad = match error {
@@ -87,7 +86,8 @@ fn tls_words(error: &rustls::Error) -> String {
     format!("failed to verify certificate: x509: {why}")
 }
 
-/// The certificate has other names; rustls has them as `DnsName("a")` and `IpAddress(1.2.3.4)`.
+/// Describes a name mismatch. rustls formats the certificate's names as `DnsName("a")` and
+/// `IpAddress(1.2.3.4)`.
 fn not_for(name: &str, presented: &[String]) -> String {
     let all = |kind: &str| {
         let names = presented.iter().filter_map(|name| name.strip_prefix(kind));
@@ -104,7 +104,7 @@ fn not_for(name: &str, presented: &[String]) -> String {
     }
 }
 
-/// A cause and its causes, each said once, from the outside in.
+/// Joins the messages of an error chain, outermost first and without duplicates.
 pub(crate) fn chain(error: &(dyn Error + 'static)) -> String {
     let mut said = String::new();
     for cause in causes(error).map(ToString::to_string) {
@@ -116,7 +116,8 @@ pub(crate) fn chain(error: &(dyn Error + 'static)) -> String {
     said
 }
 
-/// An error and what is behind it. An `io::Error` hides what it holds: its source is that of its content.
+/// Iterates over an error chain, including the errors wrapped in `io::Error`, which its `source`
+/// skips.
 fn causes<'a>(error: &'a (dyn Error + 'static)) -> impl Iterator<Item = &'a (dyn Error + 'static)> {
     std::iter::successors(Some(error), |&error| match held(error) {
         Some(held) => Some(held),

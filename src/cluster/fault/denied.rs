@@ -1,23 +1,22 @@
-//! A refusal by the API server's authorizer, and the rule that would have allowed it.
-//!
-//! Knows the authorizer's sentence (apiserver's `forbiddenMessage`) and RBAC's
-//! words; it does not ask what rights there are.
+//! Parses a Forbidden response (apiserver's `forbiddenMessage`) to find the missing RBAC
+//! permission.
 
 use std::fmt;
 
 use crate::ensemble::Right;
 use crate::ensemble::shell;
 
-/// A 403: what was said, and what was asked, as far as the sentence tells.
+/// A 403 response and the request details parsed from its message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Denied {
-    /// The server's words.
+    /// The server's message.
     pub message: String,
-    /// The missing right; unnamed where it is admission (a quota, a pod security level) that refused.
+    /// The missing permission. Unnamed if admission control, such as a quota or pod security,
+    /// rejected the request.
     pub right: Right,
-    /// The user, such as `system:serviceaccount:NAMESPACE:NAME`; none if the server did not say it.
+    /// The user, such as `system:serviceaccount:NAMESPACE:NAME`, if the message names one.
     pub user: Option<String>,
-    /// Where the right is missing; none at the cluster scope.
+    /// The namespace of the request, or `None` at cluster scope.
     pub namespace: Option<String>,
 }
 
@@ -32,8 +31,8 @@ impl Denied {
         })
     }
 
-    /// The answer to a request to switch to WebSocket: from 1.35 on the API server asks for `create`, too, and where that is
-    /// missing says no more than `pods "p" is forbidden: ` (seen with 1.36).
+    /// Infers the missing permission of a WebSocket upgrade. Since 1.35 the API server also
+    /// requires `create`, and without it responds only `pods "p" is forbidden: ` (seen with 1.36).
     #[must_use]
     pub(crate) fn of_upgrade(self, resource: &str, namespace: &str) -> Self {
         if !self.message.trim_end().ends_with(" is forbidden:") {
@@ -47,7 +46,7 @@ impl Denied {
         }
     }
 
-    /// The rule that is missing; [`Denied::role`] tells how to have it.
+    /// Returns hints that name the missing permission. [`Denied::role`] shows how to grant it.
     pub fn hints(&self) -> Vec<String> {
         match self.right.is_named() {
             true if self.is_anonymous() => {
@@ -61,8 +60,8 @@ impl Denied {
         }
     }
 
-    /// The administrator's command that grants all rights of a verb of the plugin; none where no right is missing, or for a
-    /// user that the server does not know.
+    /// Returns the command with which an administrator grants all permissions of a verb, or `None`
+    /// if no permission is missing or the user is anonymous.
     pub fn role(&self, verb: &str) -> Option<String> {
         let user = self.user.as_deref().unwrap_or("NAME");
         let holder = match user.strip_prefix("system:serviceaccount:") {
@@ -77,7 +76,7 @@ impl Denied {
         (self.right.is_named() && !self.is_anonymous()).then_some(command)
     }
 
-    /// The missing rule in a sentence.
+    /// Describes the missing permission.
     fn needs(&self) -> String {
         let place = match &self.namespace {
             Some(namespace) => format!("in the namespace {namespace}"),
@@ -90,7 +89,8 @@ impl Denied {
         self.user.as_deref() == Some("system:anonymous")
     }
 
-    /// In a namespace that is being deleted nothing can be made (apiserver's `NamespaceLifecycle`).
+    /// Returns a hint if the namespace is terminating, which prevents creating objects (apiserver's
+    /// `NamespaceLifecycle`).
     fn terminating(&self) -> Option<String> {
         let (_, said) = self.message.split_once("new content in namespace ")?;
         let (namespace, _) = said.split_once(" because it is being terminated")?;
@@ -106,7 +106,7 @@ impl fmt::Display for Denied {
     }
 }
 
-/// The authorizer's sentence; none where the words are another's.
+/// Parses the authorizer's message. Returns `None` for any other message.
 fn authorizer(message: &str) -> Option<Denied> {
     let (_, said) = message.split_once("is forbidden: User ")?;
     let (user, said) = quoted(said)?;

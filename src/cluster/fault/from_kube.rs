@@ -1,4 +1,4 @@
-//! kube's errors as faults.
+//! Converts kube errors to faults.
 
 use crate::cluster::fault::Fault;
 use crate::cluster::fault::api_status;
@@ -11,7 +11,7 @@ impl From<kube::Error> for Fault {
         use kube::Error;
         match error {
             Error::Api(status) => api_status::fault(*status),
-            // `send` puts its own faults here, as it alone knows the server's address.
+            // `Sender` builds its own faults, because only it knows the server's address.
             Error::Service(error) => match error.downcast::<Self>() {
                 Ok(fault) => *fault,
                 Err(error) => connection::fault("", error.as_ref()),
@@ -20,7 +20,7 @@ impl From<kube::Error> for Fault {
             Error::Auth(error) => {
                 Self::Credentials(BadCredentials::Unusable(connection::chain(&error)))
             }
-            // Of what is read before anything is dialled; a handshake's errors come from `send`.
+            // These arise from loading the TLS configuration. Handshake errors come from `Sender`.
             Error::RustlsTls(error) => Self::Config(BadConfig::Unusable(connection::tls(&error))),
             Error::InferKubeconfig(error) => {
                 Self::Config(BadConfig::Unusable(connection::chain(&error)))

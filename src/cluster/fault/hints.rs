@@ -1,4 +1,4 @@
-//! Hints for a failed connection, found by its message. Knows only messages.
+//! Selects hints for connection failures by their messages.
 
 /// Hints for a failed handshake, found by rustls' messages and ours.
 pub(crate) fn tls(detail: &str) -> Option<&'static str> {
@@ -22,7 +22,7 @@ pub(crate) fn tls(detail: &str) -> Option<&'static str> {
     }
 }
 
-/// Hints for a connection that ended before an answer came.
+/// Returns a hint for a connection that ended before a response.
 pub(crate) fn connection(detail: &str) -> Option<&'static str> {
     match detail {
         "EOF" => Some(

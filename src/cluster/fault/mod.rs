@@ -1,8 +1,7 @@
-//! What can go wrong between the plugin and the API server, in kubectl's words.
+//! Errors in communicating with the API server, with kubectl's messages and with hints.
 //!
-//! Knows every kind of failure and what to type next. It contains no secret: texts come from the server's `Status`, from the
-//! operating system, or from here. Where the kinds are distinguished: `status` (answers), `reach` (connections), `config`
-//! (what was configured).
+//! Faults contain no secrets: their texts come from the server's `Status`, the operating system or
+//! this module.
 
 pub mod api_status;
 pub mod config_error;
@@ -19,16 +18,14 @@ use crate::cluster::fault::config_error::BadConfig;
 use crate::cluster::fault::denied::Denied;
 use crate::cluster::fault::plugin_error::BadCredentials;
 
-/// A request that did not succeed.
-///
-/// `Display` is the whole of kubectl's line, less its `error: ` where it has one
-/// (kubectl's `StandardErrorMessage`).
+/// A failed API request.
+/// \n`Display` matches kubectl's `StandardErrorMessage`, without any `error: ` prefix.
 #[derive(Debug, thiserror::Error)]
 pub enum Fault {
     /// The flags or the kubeconfig cannot be used.
     #[error(transparent)]
     Config(#[from] BadConfig),
-    /// The user's credentials could not be had.
+    /// The user's credentials could not be obtained.
     #[error("Unable to connect to the server: getting credentials: {0}")]
     Credentials(#[from] BadCredentials),
     /// Nothing listens at the server's address.
@@ -39,98 +36,98 @@ pub enum Fault {
         /// The API server's host and port.
         server: String,
     },
-    /// The server's name has no address.
+    /// The DNS lookup failed.
     #[error("Unable to connect to the server: dial tcp: lookup {host}: {detail}")]
     Dns {
-        /// The name.
+        /// The host name.
         host: String,
-        /// The resolver's words.
+        /// The resolver's message.
         detail: String,
     },
     /// The TLS handshake failed.
     #[error("Unable to connect to the server: tls: {0}")]
     Tls(String),
-    /// The proxy did not let us through.
+    /// The connection through the proxy failed.
     #[error("Unable to connect to the server: proxyconnect: {0}")]
     Proxy(String),
     /// The connection failed in another way.
     #[error("Unable to connect to the server: {0}")]
     Unconnected(String),
-    /// The other side closed or reset the connection before it had answered.
+    /// The peer closed or reset the connection before responding.
     #[error("Unable to connect to the server: {0}")]
     Cut(String),
-    /// No answer in time.
+    /// The request timed out.
     #[error("Unable to connect to the server: no answer from {server} within {after:?}")]
     TimedOut {
         /// The API server's host and port.
         server: String,
-        /// How long we waited.
+        /// The timeout.
         after: Duration,
     },
-    /// What was to end by a deadline did not.
+    /// An operation did not finish by its deadline.
     #[error("{what} did not end within {after:?}")]
     Deadline {
-        /// What was waited for.
+        /// The operation.
         what: String,
-        /// How long we waited.
+        /// The timeout.
         after: Duration,
     },
-    /// The server does not know the user (401).
+    /// Authentication failed (401).
     #[error("You must be logged in to the server (Unauthorized)")]
     Unauthorized,
-    /// We may not do this (403).
+    /// The request is forbidden (403).
     #[error("Error from server (Forbidden): {0}")]
     Forbidden(Box<Denied>),
     /// There is no such object, or no such kind (404).
     #[error("Error from server (NotFound): {message}")]
     NotFound {
-        /// The server's words.
+        /// The server's message.
         message: String,
-        /// The missing object's name; empty where it is the kind that is missing.
+        /// The missing object's name, or empty if the kind is missing.
         name: String,
     },
     /// An object of that name exists (409).
     #[error("Error from server (AlreadyExists): {0}")]
     AlreadyExists(String),
-    /// Someone else owns the field, or changed the object first (409).
+    /// Another manager owns a field, or the object was modified concurrently (409).
     #[error("Error from server (Conflict): {message}")]
     Conflict {
-        /// The server's words.
+        /// The server's message.
         message: String,
         /// Which manager owns which field, for a conflict of server-side apply.
         owners: Vec<Owner>,
     },
-    /// What was requested is too old and no longer available (410).
+    /// The requested version has expired (410).
     #[error("Error from server (Expired): {0}")]
     Gone(String),
-    /// The server will not do it now (429): overload, or a disruption budget.
+    /// The server is overloaded, or a disruption budget blocks an eviction (429).
     #[error("Error from server (TooManyRequests): {message}")]
     TooManyRequests {
-        /// The server's words.
+        /// The server's message.
         message: String,
-        /// Whether it is a `PodDisruptionBudget` that forbids an eviction.
+        /// Whether a `PodDisruptionBudget` is the cause.
         budget: bool,
     },
     /// The object is not valid (422) or the request is not (400).
     #[error("{0}")]
     Invalid(String),
-    /// Any other answer that is an error.
+    /// Any other error response.
     #[error("Error from server{}: {message}", in_parentheses(.reason))]
     Server {
         /// The HTTP status.
         code: u16,
-        /// The machine's word for it, such as `InternalError`; may be empty.
+        /// The machine-readable reason, such as `InternalError`. May be empty.
         reason: String,
-        /// The server's words.
+        /// The server's message.
         message: String,
     },
-    /// The server would not switch to WebSocket.
+    /// The WebSocket upgrade failed.
     #[error("unable to upgrade the connection: {0}")]
     Upgrade(String),
-    /// A stream ended before its end.
+    /// A stream ended prematurely.
     #[error("the connection was closed before {0}")]
     Closed(String),
-    /// The answer makes no sense to us.
+    /// The response is malformed or unexpected.
     #[error("unexpected answer from the server: {0}")]
     Answer(String),
 }
@@ -141,22 +138,21 @@ impl Fault {
         matches!(self, Self::NotFound { .. })
     }
 
-    /// Whether a right is missing, or an admission rule forbids it.
+    /// Whether a permission is missing or admission control rejected the request.
     pub(crate) fn is_forbidden(&self) -> bool {
         matches!(self, Self::Forbidden(_))
     }
 
-    /// Whether another writer is in the way.
     pub(crate) fn is_conflict(&self) -> bool {
         matches!(self, Self::Conflict { .. })
     }
 
-    /// Whether the object was changed since it was looked at, or another has its name: looking again tells.
+    /// Whether the object was modified or replaced since it was observed.
     pub(crate) fn is_stale(&self) -> bool {
         matches!(self, Self::Conflict { owners, .. } if owners.is_empty())
     }
 
-    /// Names the object of an apply conflict: the server's words name the field alone.
+    /// Adds the object's name to an apply conflict, whose message names only the field.
     #[must_use]
     pub fn about(self, object: &str) -> Self {
         match self {
@@ -168,7 +164,6 @@ impl Fault {
         }
     }
 
-    /// Whether an object of that name exists.
     pub(crate) fn is_already_exists(&self) -> bool {
         matches!(self, Self::AlreadyExists(_))
     }
@@ -178,7 +173,7 @@ impl Fault {
         matches!(self, Self::Cut(_))
     }
 
-    /// Whether it says nothing about the outcome: the request may have been carried out.
+    /// Whether the outcome is unknown: the request may have been carried out.
     pub(crate) fn is_uncertain(&self) -> bool {
         match self {
             Self::TimedOut { .. }
@@ -192,12 +187,12 @@ impl Fault {
         }
     }
 
-    /// Whether the API server may only be away, or busy, for a moment.
+    /// Whether the API server may be only temporarily unavailable or overloaded.
     pub(crate) fn may_pass(&self) -> bool {
         self.is_uncertain() || matches!(self, Self::Refused { .. } | Self::TooManyRequests { .. })
     }
 
-    /// What to type or look at next; may be empty.
+    /// Returns hints for fixing the error, if any.
     pub fn hints(&self) -> Vec<String> {
         match self {
             Self::Config(bad) => bad.hints(),
@@ -245,7 +240,7 @@ impl Fault {
 /// The owner of a field that server-side apply needed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Owner {
-    /// The field manager, as in `managedFields`; with its subresource, if it says one.
+    /// The field manager as in `managedFields`.
     pub manager: String,
     /// Such as `.spec.replicas`.
     pub field: String,

@@ -1,46 +1,46 @@
-//! Why a credential plugin gave no credentials, in client-go's words.
+//! Credential plugin errors, with client-go's messages.
 
 use std::time::Duration;
 
-/// Why a plugin gave no credentials. Holds nothing of its standard output.
+/// A credential plugin returned no usable credentials. Never contains the secrets in its output.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BadCredentials {
-    /// No such program.
+    /// The executable does not exist.
     #[error("exec: executable {command} not found")]
     NotFound {
-        /// What the kubeconfig names.
+        /// The command in the kubeconfig.
         command: String,
         /// The kubeconfig's `installHint`.
         install_hint: Option<String>,
     },
-    /// It failed.
+    /// The plugin failed.
     #[error("exec: executable {command} failed with {status}{said}")]
     Failed {
-        /// What the kubeconfig names.
+        /// The command in the kubeconfig.
         command: String,
-        /// Its exit status in words.
+        /// A description of the exit status.
         status: String,
-        /// What it wrote to stderr, after a colon.
+        /// The plugin's standard error, prefixed with a colon, or empty.
         said: String,
     },
-    /// It took too long, and was ended.
+    /// The plugin timed out and was killed.
     #[error("exec: executable {command} did not finish within {after:?}")]
     TimedOut {
-        /// What the kubeconfig names.
+        /// The command in the kubeconfig.
         command: String,
-        /// How long we waited.
+        /// The timeout.
         after: Duration,
     },
-    /// The user's kuberc does not let it run.
+    /// The user's kuberc forbids the plugin.
     #[error("{0}")]
     Denied(String),
-    /// It must ask the user, and there is no terminal.
+    /// The plugin requires a terminal, and there is none.
     #[error("exec plugin cannot support interactive mode: standard input is not a terminal")]
     NoTerminal,
-    /// What it printed is no credential.
+    /// The plugin's output is not a valid credential.
     #[error("{why}")]
     Invalid {
-        /// What the kubeconfig names.
+        /// The command in the kubeconfig.
         command: String,
         /// The reason.
         why: String,
@@ -51,7 +51,7 @@ pub enum BadCredentials {
 }
 
 impl BadCredentials {
-    /// What to type next.
+    /// Returns hints for fixing the error.
     pub fn hints(&self) -> Vec<String> {
         match self {
             Self::NotFound {

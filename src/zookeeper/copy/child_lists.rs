@@ -1,37 +1,36 @@
-//! The longest lists of children in a tree, and its highest sequence counter. A snapshot has its nodes in depth-first order, so
-//! only the ancestors of the current node are kept, however large the tree is.
+//! Finds a tree's largest child lists and its highest sequence counter. Snapshots are in
+//! depth-first order, so only the ancestors of the current znode are kept in memory.
 
 use crate::ensemble::observed::trouble::max_buffer::encoded_size;
 use crate::zookeeper::copy::node::Node;
 use crate::zookeeper::copy::node::parent;
 
-/// How many of the longest lists are named.
+/// The number of lists to report.
 const LONGEST: usize = 5;
 
-/// The children of one node.
+/// The children of one znode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ChildList {
-    /// The node's path; that of the root is empty.
+    /// The parent's path, which is empty for the root.
     pub(crate) path: String,
-    /// How many children it has.
     pub(crate) children: u64,
-    /// The encoded size of their names, which must fit into a client's `jute.maxbuffer`.
+    /// The encoded size of the children's names, which must fit into a client's `jute.maxbuffer`.
     pub(crate) bytes: u64,
-    /// The number of its next sequential child. It is negative once it has overflowed.
+    /// The number of the next sequential child. Negative after an overflow.
     pub(crate) counter: i32,
 }
 
-/// Measures the lists, node by node.
+/// Measures child lists incrementally.
 #[derive(Debug, Default)]
 pub(crate) struct ChildLists {
-    /// The last node and its ancestors, whose lists may still grow.
+    /// The last znode and its ancestors, whose lists may still grow.
     open: Vec<ChildList>,
     longest: Vec<ChildList>,
     highest_counter: Option<ChildList>,
 }
 
 impl ChildLists {
-    /// Counts a node in the list of its parent.
+    /// Counts a znode in its parent's list.
     pub(crate) fn count(&mut self, node: &Node) {
         while let Some(list) = self.open.pop_if(|it| !node.is_within(&it.path)) {
             self.rank(list);
@@ -49,7 +48,8 @@ impl ChildLists {
         });
     }
 
-    /// The longest lists in bytes, the longest first; and the node whose counter has come furthest, if any has moved.
+    /// Returns the largest lists by bytes in descending order, and the list with the highest
+    /// non-zero counter.
     pub(crate) fn finish(mut self) -> (Vec<ChildList>, Option<ChildList>) {
         while let Some(list) = self.open.pop() {
             self.rank(list);

@@ -1,36 +1,36 @@
-//! What is in a tree, in numbers, counted node by node. Keeps no more than a few names, however large it is.
+//! Collects the statistics of a tree, znode by znode.
 
 use std::collections::BTreeMap;
 
 use crate::zookeeper::copy::node::Node;
 use crate::zookeeper::message::CONFIG_NODE;
 
-/// How many of the largest nodes are named.
+/// The number of largest znodes to report.
 const LARGEST: usize = 5;
 
-/// The numbers of a tree.
+/// The statistics of a tree.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Contents {
-    /// How many nodes, the root and ZooKeeper's own among them.
+    /// The number of znodes, including the root and ZooKeeper's own.
     pub nodes: u64,
-    /// Those that end with their session.
+    /// The number of ephemeral znodes.
     pub ephemerals: u64,
-    /// Those that have a time to live.
+    /// The number of TTL znodes.
     pub with_ttl: u64,
-    /// The bytes of all data.
+    /// The total data size.
     pub bytes: u64,
-    /// The nodes with the most data, the largest first.
+    /// The sizes and paths of the largest znodes, in descending order.
     pub largest: Vec<(u64, String)>,
-    /// The children of the root, or of another node, each with all below it: nodes and bytes.
+    /// The znode count and data size of the subtree under each child of `of`.
     pub top: BTreeMap<String, (u64, u64)>,
-    /// Whose children; empty is the root.
+    /// The parent of the subtrees in `top`. Empty for the root.
     pub of: String,
-    /// The servers' lines of the member list.
+    /// The `server.` lines of the member list.
     pub members: Vec<String>,
 }
 
 impl Contents {
-    /// To count with the children of this node apart.
+    /// Creates empty statistics that are broken down by the children of `path`.
     pub fn below(path: &str) -> Self {
         Self {
             of: path.trim_end_matches('/').to_owned(),

@@ -1,5 +1,5 @@
-//! The tree as it was after one transaction, out of one that was written while clients wrote, and what they wrote since. Knows
-//! bytes that can be read twice, no files.
+//! Builds a snapshot that is exact at one zxid, from a fuzzy snapshot and the transactions since it
+//! began.
 
 use std::io;
 use std::io::Read;
@@ -17,39 +17,40 @@ use crate::zookeeper::copy::transaction::Transaction;
 use crate::zookeeper::copy::tree::Head;
 use crate::zookeeper::copy::tree::Part;
 
-/// What was written.
+/// A summary of the snapshot that was written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exact {
-    /// What is in it.
+    /// The statistics of the tree.
     pub contents: Contents,
-    /// How many sessions it knows.
+    /// The number of sessions.
     pub sessions: u64,
-    /// The transaction after which the tree was so.
+    /// The zxid at which the tree is exact.
     pub zxid: i64,
-    /// Its digest.
+    /// The digest of the tree.
     pub digest: u64,
 }
 
-/// What came since a tree began to be written.
+/// The transactions since a snapshot began.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Since {
-    /// The last transaction before.
+    /// The last zxid before the snapshot began.
     pub zxid: i64,
-    /// Every transaction after it, in their order.
+    /// All later transactions, in order.
     pub transactions: Vec<Transaction>,
-    /// The session of whoever copies: it is not part of the copy.
+    /// The session that captures the snapshot, which is left out of the result.
     pub session: i64,
-    /// Whether some of them are missing.
+    /// Whether some transactions are missing.
     pub incomplete: bool,
 }
 
 impl Since {
-    /// The last transaction.
+    /// Returns the last zxid.
     pub fn last(&self) -> i64 {
         self.transactions.last().map_or(self.zxid, |last| last.zxid)
     }
 
-    /// The leader's digest after the last transaction, if it has told it: a transaction that failed has none, and changes nothing.
+    /// Returns the leader's digest after the last transaction, if it sent one. A failed transaction
+    /// has no digest and changes nothing.
     pub fn digest(&self) -> Option<u64> {
         let mut last = self.transactions.iter().rev();
         let told = last.find(|it| it.digest.is_some() || !it.changes.is_empty());
@@ -59,7 +60,8 @@ impl Since {
 
 /// The transactions after a snapshot, which need not fit into memory.
 pub(crate) trait History {
-    /// Visits them in order. Returns the last zxid, or the snapshot's if there is no transaction.
+    /// Visits the transactions in order. Returns the last zxid, or the snapshot's if there is no
+    /// transaction.
     fn visit(&self, visit: &mut dyn FnMut(&Transaction)) -> io::Result<i64>;
 
     /// The session that made the copy, which is left out of it.
@@ -79,10 +81,7 @@ impl History for Since {
     }
 }
 
-/// Writes the tree as it was after the last of the transactions. `tree` is a snapshot of no single moment.
-///
-/// # Errors
-/// The tree is damaged; it cannot be read, or the other one not be written.
+/// Replays the transactions on the fuzzy snapshot `tree`, and writes the result.
 pub fn write(
     tree: &mut (impl Read + Seek),
     since: &Since,

@@ -1,5 +1,5 @@
-//! The file of a snapshot, as servers write and load it (`FileSnap`, `SnapStream`): the tree between a head and a seal, then its
-//! digest with a seal of its own. Knows bytes that are written and read one after the other, no folder and no name.
+//! Reads and writes the snapshot file format (`FileSnap`, `SnapStream`): a header, the tree and a
+//! checksum, followed by the digest and another checksum.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -28,59 +28,55 @@ use crate::zookeeper::wire::Malformed;
 /// `ZKSN`
 const MAGIC: i32 = 0x5a4b_534e;
 
-/// Of the format, and of the database: nobody has another.
+/// The only format version and database ID in use.
 const VERSION: i32 = 2;
 const DATABASE: i64 = -1;
 
 /// The version of the digest (`DigestCalculator.DIGEST_VERSION`).
 const DIGEST_VERSION: i32 = 2;
 
-/// The number of the access list that allows everything, which no snapshot has (`ReferenceCountedACLCache`).
+/// The ID of the open ACL, which snapshots do not list (`ReferenceCountedACLCache`).
 const OPEN: i64 = -1;
 
-/// How much is read or written at once.
 const PIECE: usize = 64 << 10;
 
 /// The limit on the depth of a path. A server writes its snapshots recursively, and runs out of stack at about this depth.
 const MAX_DEPTH: usize = 10_000;
 
-/// Why a file is no snapshot, or no longer one.
+/// A snapshot cannot be read or written.
 #[derive(Debug, thiserror::Error)]
 pub enum BadSnapshot {
-    /// It cannot be read or written.
+    /// An I/O error.
     #[error(transparent)]
     Io(#[from] io::Error),
-    /// It is damaged, or something else.
+    /// The file is damaged or is not a snapshot.
     #[error("it is damaged, or no snapshot: {0}")]
     Malformed(#[from] Malformed),
-    /// It ends in the middle.
+    /// The file is truncated.
     #[error("it is cut short")]
     Cut,
-    /// Its bytes are not those that were written.
+    /// A checksum does not match.
     #[error("it is damaged: its checksum is wrong")]
     Seal,
-    /// A node whose parent is not there.
+    /// The parent of this znode is missing.
     #[error("it is damaged: the parent of {:?} is missing", abridged(.0))]
     Orphan(String),
-    /// Something follows its end.
+    /// The file has trailing data.
     #[error("it is damaged: something follows its end")]
     Behind,
 }
 
-/// Writes one, part by part.
+/// A streaming snapshot writer.
 pub struct Writer<W> {
     output: W,
     sum: Adler32,
     digest: u64,
-    /// What is not written yet.
+    /// The buffered output.
     next: Encoder,
 }
 
 impl<W: Write> Writer<W> {
-    /// Begins with what comes before the nodes.
-    ///
-    /// # Errors
-    /// It cannot be written.
+    /// Writes the header, the sessions and the ACLs.
     pub fn new(output: W, head: &Head) -> io::Result<Self> {
         let mut writer = Self {
             output,
@@ -94,10 +90,7 @@ impl<W: Write> Writer<W> {
         Ok(writer)
     }
 
-    /// Appends a node; its parent came before.
-    ///
-    /// # Errors
-    /// It cannot be written.
+    /// Appends a znode. Its parent must already be written.
     pub fn node(&mut self, node: &Node) -> io::Result<()> {
         self.digest = self.digest.wrapping_add(node.digest());
         node.encode(&mut self.next);
@@ -107,20 +100,15 @@ impl<W: Write> Writer<W> {
         Ok(())
     }
 
-    /// Ends it, without a digest: a server with digests switched off cannot read what is behind one. Gives its digest.
-    ///
-    /// # Errors
-    /// It cannot be written.
+    /// Finishes the file without a digest, because a server with digests disabled cannot read past
+    /// one. Returns the output and the tree's digest.
     pub fn end(mut self) -> io::Result<(W, u64)> {
         end(&mut self.next);
         self.seal()?;
         Ok((self.output, self.digest))
     }
 
-    /// Ends it: this is the tree after that transaction. Gives its digest as well.
-    ///
-    /// # Errors
-    /// It cannot be written.
+    /// Finishes the file with the digest at `zxid`. Returns the output and that digest.
     pub fn end_at(mut self, zxid: i64) -> io::Result<(W, u64)> {
         end(&mut self.next);
         self.seal()?;
@@ -130,7 +118,7 @@ impl<W: Write> Writer<W> {
         Ok((self.output, self.digest))
     }
 
-    /// The sum of all before it.
+    /// Writes the checksum of all preceding bytes.
     fn seal(&mut self) -> io::Result<()> {
         self.put()?;
         end(self.next.long(self.sum.finish().into()));
@@ -173,36 +161,34 @@ pub(crate) fn write_initial_tree<W: Write>(output: W) -> io::Result<W> {
     Ok(writer.end()?.0)
 }
 
-/// Reads one, part by part, and doubts everything.
+/// A streaming snapshot reader that validates its input.
 pub struct Reader<R> {
     input: R,
     piece: Vec<u8>,
     incoming: Incoming,
     order: Order,
-    /// The last node's path: the parent of the next is on the way to it.
+    /// The last znode's path. The next znode's parent must be this path or an ancestor of it.
     last: Option<String>,
-    /// The numbers of the access lists, and the first node that has none of them.
+    /// The known ACL IDs.
     acls: BTreeSet<i64>,
     unlisted: Option<String>,
     digest: u64,
 }
 
-/// What a server wrote behind its tree.
+/// The digest record that follows the tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Digest {
-    /// The transaction after which it was counted.
+    /// The zxid at which the digest was computed.
     pub zxid: i64,
-    /// The digest that the server counted.
+    /// The digest that the server computed.
     pub value: u64,
-    /// Whether the tree in the file has it: not if clients wrote meanwhile.
+    /// Whether the tree in the file matches the digest. Writes during the snapshot cause a
+    /// mismatch.
     pub holds: bool,
 }
 
 impl<R: Read> Reader<R> {
-    /// Begins.
-    ///
-    /// # Errors
-    /// It is no snapshot.
+    /// Reads and checks the header.
     pub fn new(input: R) -> Result<Self, BadSnapshot> {
         let mut reader = Self {
             input,
@@ -222,10 +208,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// The next part; not to be called again after its end.
-    ///
-    /// # Errors
-    /// It is damaged or cut off.
+    /// Returns the next record. Must not be called after `Part::End`.
     pub fn part(&mut self) -> Result<Part, BadSnapshot> {
         let order = self.order;
         let read = self.next(|decoder| order.read(decoder))?;
@@ -239,15 +222,13 @@ impl<R: Read> Reader<R> {
         Ok(part)
     }
 
-    /// The first node so far whose access list is missing. In a server's own snapshot that is no damage: its log has the list.
+    /// Returns the first znode so far whose ACL is missing. In a server's own snapshot this is not
+    /// damage, because the log has the ACL.
     pub fn unlisted(&self) -> Option<&str> {
         self.unlisted.as_deref()
     }
 
-    /// What follows the end of the tree; nothing in the files of servers before ZooKeeper 3.6.
-    ///
-    /// # Errors
-    /// It is damaged or cut off.
+    /// Verifies the trailer and returns the digest. Files from before ZooKeeper 3.6 have none.
     pub fn digest(mut self) -> Result<Option<Digest>, BadSnapshot> {
         self.seal()?;
         let read = |decoder: &mut Decoder<'_>| {
@@ -257,14 +238,14 @@ impl<R: Read> Reader<R> {
             Ok(digest)
         };
         let Some((zxid, _, value)) = self.next(read)? else {
-            // Without digests, ZooKeeper 3.9 writes the last transaction alone.
+            // With digests disabled, ZooKeeper 3.9 writes only the last zxid.
             if self.next(|decoder| decoder.long().map(drop))?.is_some() {
                 self.seal()?;
             }
             return self.over(None);
         };
         self.seal()?;
-        // ZooKeeper 3.9 adds the last transaction, which may be a later one.
+        // ZooKeeper 3.9 appends the last zxid, which may be later than the digest's.
         if self.next(|decoder| decoder.long().map(drop))?.is_some() {
             self.seal()?;
         }
@@ -274,7 +255,7 @@ impl<R: Read> Reader<R> {
         self.over((zxid != 0 || value != 0).then_some(Digest { zxid, value, holds }))
     }
 
-    /// Servers write a node's descendants behind it, before its siblings.
+    /// Checks a znode and adds it to the digest. Servers write znodes in depth-first order.
     fn follow(&mut self, node: &Node) -> Result<(), BadSnapshot> {
         let path = &node.path;
         if 2 * MAX_DEPTH < path.len() && MAX_DEPTH < path.bytes().filter(|it| *it == b'/').count() {
@@ -318,7 +299,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// None where the file has ended.
+    /// Returns `None` at the end of the file.
     fn next<T>(
         &mut self,
         read: impl Fn(&mut Decoder<'_>) -> Result<T, Malformed>,

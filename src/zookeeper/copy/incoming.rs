@@ -1,18 +1,19 @@
-//! Records out of bytes that come in pieces of any size. Knows no record, and reads nothing itself.
+//! Buffers input that arrives in arbitrary chunks until a whole record can be decoded.
 
 use simd_adler32::Adler32;
 
 use crate::zookeeper::wire::Decoder;
 use crate::zookeeper::wire::Malformed;
 
-/// The longest record: a node with its data. Servers take 1 MiB by default (`jute.maxbuffer`), and some are given more.
+/// The size limit of a record, such as a znode with its data. Servers accept 1 MiB by default
+/// (`jute.maxbuffer`), and some are configured for more.
 pub(crate) const LONGEST: usize = 64 << 20;
 
-/// Bytes that have come and are not read yet.
+/// Received bytes that are not yet decoded.
 pub(crate) struct Incoming {
     bytes: Vec<u8>,
     at: usize,
-    /// Of the bytes before these.
+    /// The checksum of all input before `bytes`.
     sum: Adler32,
 }
 
@@ -27,7 +28,6 @@ impl Default for Incoming {
 }
 
 impl Incoming {
-    /// More have come.
     pub(crate) fn push(&mut self, bytes: &[u8]) {
         self.sum.write(&self.bytes[..self.at]);
         self.bytes.drain(..self.at);
@@ -35,10 +35,8 @@ impl Incoming {
         self.bytes.extend_from_slice(bytes);
     }
 
-    /// The next record; nothing as long as not all of it has come, and then nothing is taken.
-    ///
-    /// # Errors
-    /// No further bytes could make it one.
+    /// Decodes the next record. If it is incomplete, consumes nothing and returns `None`. Fails
+    /// only if more input cannot make it valid.
     pub(crate) fn take<T>(
         &mut self,
         read: impl FnOnce(&mut Decoder<'_>) -> Result<T, Malformed>,
@@ -58,14 +56,13 @@ impl Incoming {
         }
     }
 
-    /// Adler-32 of all that was taken.
+    /// Returns the Adler-32 of all consumed bytes.
     pub(crate) fn sum(&self) -> i64 {
         let mut sum = self.sum.clone();
         sum.write(&self.bytes[..self.at]);
         sum.finish().into()
     }
 
-    /// Whether all that came was taken.
     pub(crate) fn is_empty(&self) -> bool {
         self.at == self.bytes.len()
     }
@@ -86,7 +83,7 @@ mod tests {
         assert!(!incoming.is_empty());
         assert_eq!(incoming.take(|it| it.int().map(i64::from)), Ok(Some(1)));
         assert!(incoming.is_empty());
-        // Of the bytes 0 0 0 7 0 0 0 1: a is 1 + 7 + 1, b the sum of all a.
+        // Adler-32 of 0 0 0 7 0 0 0 1: a is 1 + 7 + 1, and b is the sum of all values of a.
         assert_eq!(incoming.sum(), ((3 + 8 * 4 + 9) << 16) | 9);
     }
 

@@ -1,8 +1,8 @@
-//! The conversation of an observer with the leader, from its port for followers (`LearnerHandler`, `Learner.syncWithLeader`): the
-//! leader's tree, and then every transaction that is committed.
+//! The observer's side of the quorum protocol (`LearnerHandler`, `Learner.syncWithLeader`). It
+//! receives the leader's tree, and then every committed transaction.
 //!
-//! It has no vote, no id and no session, writes nothing, and is forgotten when the stream ends. Followers do not listen at that
-//! port. It must not know what the copy is for.
+//! This observer has no vote, ID or session and writes nothing. The leader forgets it when the
+//! stream ends. Only the leader listens on the quorum port.
 
 use std::collections::VecDeque;
 use std::io;
@@ -42,13 +42,12 @@ mod kind {
 /// The version of this protocol since ZooKeeper 3.4.
 const PROTOCOL: i32 = 0x10000;
 
-/// What leaders send behind their tree.
+/// The marker that a leader sends after its tree.
 const SIGNATURE: &str = "BenWasHere";
 
-/// How much is read at once.
 const PIECE: usize = 64 << 10;
 
-/// An observer that only listens.
+/// A passive observer.
 pub(crate) struct Learner<S> {
     stream: S,
     piece: Vec<u8>,
@@ -59,22 +58,21 @@ pub(crate) struct Learner<S> {
     silence: Duration,
 }
 
-/// Why there is no more to learn.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum LearnerError {
-    /// The stream ended or failed: another server leads, or the leader wants TLS or a password of its followers.
+    /// The stream ended or failed. The leader may have changed, or may require TLS or
+    /// authentication.
     #[error("the leader closed the connection")]
     Lost(#[source] io::Error),
-    /// Nothing came for so long.
+    /// The idle timeout expired.
     #[error("the leader sent nothing for {0:?}")]
     Silent(Duration),
-    /// Something else than a leader's words.
     #[error("what the leader sent cannot be read")]
     Malformed(#[from] Malformed),
-    /// A packet that does not belong there.
+    /// An unexpected packet.
     #[error("the leader sent a packet of kind {0} instead of {1}")]
     Packet(i32, &'static str),
-    /// A transaction is missing between two.
+    /// A transaction is missing after this zxid.
     #[error("the leader left out transactions after 0x{0:x}")]
     Gap(i64),
 }
@@ -86,10 +84,7 @@ struct Packet {
 }
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
-    /// Asks a leader for its tree. Each piece of it may take as long as `silence`.
-    ///
-    /// # Errors
-    /// It is no leader, or does not answer.
+    /// Joins a leader and requests its tree. `silence` is the timeout of each read.
     pub(crate) async fn join(stream: S, silence: Duration) -> Result<Self, LearnerError> {
         let mut learner = Self {
             stream,
@@ -106,17 +101,15 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
             .send(kind::OBSERVER_INFO, 0, Some(about.bytes()))
             .await?;
         learner.expect(kind::LEADER_INFO, "its epoch").await?;
-        // With a transaction that nobody has: else the leader sends only what follows it.
+        // Send a zxid that no server has. Otherwise the leader sends only the transactions after
+        // it.
         let epoch = (-1_i32).to_be_bytes();
         learner.send(kind::ACK_EPOCH, -1, Some(&epoch)).await?;
         learner.last = learner.expect(kind::SNAP, "its tree").await?.zxid;
         Ok(learner)
     }
 
-    /// The next part of the tree; not to be called again after its end.
-    ///
-    /// # Errors
-    /// Any.
+    /// Returns the next record of the tree. Must not be called after `Part::End`.
     pub(crate) async fn part(&mut self) -> Result<Part, LearnerError> {
         let order = self.order;
         let (part, next) = self.next(|decoder| order.read(decoder)).await?;
@@ -127,16 +120,13 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
         Ok(part)
     }
 
-    /// The last transaction that came, or that the tree has at least.
+    /// Returns the last zxid received, or the zxid at which the snapshot began.
     pub(crate) fn last(&self) -> i64 {
         self.last
     }
 
-    /// The next transaction that the tree may lack. The leader waits for an answer now and then: without a call for some seconds
-    /// it ends the connection.
-    ///
-    /// # Errors
-    /// Any.
+    /// Returns the next transaction that the tree may lack. This also answers pings, so the leader
+    /// closes the connection if it is not called for a few seconds.
     pub(crate) async fn transaction(&mut self) -> Result<Transaction, LearnerError> {
         loop {
             let Some(bytes) = self.committed().await? else {
@@ -155,12 +145,12 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
         }
     }
 
-    /// What the next packet says is committed, if it says so.
+    /// Handles one packet, and returns the transaction that it commits, if any.
     async fn committed(&mut self) -> Result<Option<Vec<u8>>, LearnerError> {
         let Packet { kind, zxid, data } = self.packet().await?;
         match kind {
             kind::INFORM => return Ok(Some(data)),
-            // The id of the server that leads from now on comes first.
+            // The transaction follows the ID of the designated leader.
             kind::INFORM_AND_ACTIVATE => return Ok(data.get(8..).map(<[u8]>::to_vec)),
             kind::PROPOSAL => self.proposed.push_back(data),
             kind::COMMIT | kind::COMMIT_AND_ACTIVATE => return Ok(self.proposed.pop_front()),
@@ -211,7 +201,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
         }
     }
 
-    /// A packet has no length before it, and nobody's name.
+    /// Sends a packet, which has no length prefix and no authentication info.
     async fn send(
         &mut self,
         kind: i32,

@@ -1,5 +1,5 @@
-//! A server's transaction log (`FileTxnLog`): what it wrote to its disk before it acknowledged it. Knows bytes that are read one
-//! after the other, no folder and no name.
+//! Reads a transaction log (`FileTxnLog`), to which a server writes each transaction before
+//! acknowledging it.
 
 use std::io;
 use std::io::Read;
@@ -18,46 +18,47 @@ use crate::zookeeper::wire::Malformed;
 /// `ZKLG`
 const MAGIC: i32 = 0x5a4b_4c47;
 
-/// Of the format: nobody has another.
+/// The only format version in use.
 const VERSION: i32 = 2;
 
-/// Magic, version and the database's number.
+/// The size of the file header: magic, version and database ID.
 pub(crate) const HEAD: usize = 16;
 
-/// Checksum and length, before each transaction.
+/// The size of the checksum and length before each transaction.
 const ABOUT: usize = 12;
 
 /// The bytes of a record apart from its transaction.
 pub(crate) const FRAMING: usize = ABOUT + 1;
 
-/// What stands behind each transaction.
+/// The end-of-record marker.
 const END: u8 = b'B';
 
-/// How much room a server has behind the end at least (`FilePadding`): only a larger transaction may be written past it.
+/// The minimum space that a server preallocates after the last record (`FilePadding`). Only a
+/// larger transaction can extend past it.
 const ROOM: usize = 4096;
 
-/// How much of the room behind the end is read at once.
 const PIECE: usize = 64 << 10;
 
-/// Why a log cannot be read.
+/// A transaction log cannot be read.
 #[derive(Debug, thiserror::Error)]
 pub enum BadLog {
-    /// Its file cannot be read.
+    /// An I/O error.
     #[error(transparent)]
     Io(#[from] io::Error),
-    /// It is something else.
+    /// The file is not a transaction log.
     #[error("it is no transaction log")]
     Other,
-    /// The bytes of a transaction are not those that were written.
+    /// A transaction's checksum does not match.
     #[error("it is damaged {}: a checksum is wrong", place(*.0))]
     Sum(i64),
-    /// More follows what looks like its end. A server would start without that, and say nothing.
+    /// Data follows the apparent end of the log. A server would silently ignore it.
     #[error("it is damaged {}: it seems to end there, but more follows", place(*.0))]
     Behind(i64),
-    /// Its file ends in a transaction. A server takes room in advance, so it was the copy that was cut off.
+    /// The file ends within a transaction. Servers preallocate space, so the file was truncated
+    /// when it was copied.
     #[error("it is cut short {}", place(*.0))]
     Cut(i64),
-    /// A transaction that nobody knows.
+    /// A transaction cannot be decoded.
     #[error("it is damaged {}: {}", place(*.0), .1)]
     Malformed(i64, Malformed),
 }
@@ -201,7 +202,8 @@ fn record(log: &mut impl Read, last: i64) -> Result<ControlFlow<Ending, Vec<u8>>
     }))
 }
 
-/// Whether a transaction of this checksum ends in these bytes: then it was not cut off, but its length is wrong.
+/// Whether the bytes contain a complete transaction with this checksum. If so, the record is not
+/// truncated but has a wrong length.
 fn has_whole(bytes: &[u8], sum: u32) -> bool {
     let mut counted = Adler32::new();
     bytes.iter().any(|byte| {
@@ -217,7 +219,7 @@ fn is_unused(log: &mut impl Read) -> io::Result<bool> {
     loop {
         match log.read(&mut bytes)? {
             0 => return Ok(true),
-            // Without an early end, this is done many bytes at a time.
+            // Without an early exit, this loop is vectorized.
             count if bytes[..count].iter().fold(0, |all, it| all | it) != 0 => return Ok(false),
             _ => {}
         }
@@ -236,7 +238,7 @@ mod tests {
 
     use crate::zookeeper::wire::Encoder;
 
-    /// The beginning of session 7, as transaction `zxid`.
+    /// Returns a log record that creates session 7 at `zxid`.
     fn entry(zxid: i64) -> Vec<u8> {
         let mut bytes = Encoder::default();
         bytes.long(7).int(0).long(zxid).long(0).int(-10).int(4000);

@@ -1,18 +1,18 @@
-//! An exact copy of an ensemble's data, at one transaction: how it is received, made exact, written and read.
+//! Snapshots and transaction logs: their formats, and how to obtain an exact copy of a tree.
 //!
-//! A leader sends a new observer its tree while clients go on writing, so that the tree is of no single moment, and then every
-//! transaction since it began. Both together are exact. Read in this order:
-//! 1. [`node`]: a node as servers keep it, and its digest.
-//! 2. [`incoming`]: records out of bytes that come in pieces.
-//! 3. [`tree`]: the parts of a tree, in their order.
-//! 4. [`transaction`]: what changed it.
-//! 5. [`learner`]: the conversation with the leader; [`log`]: what a server wrote to its disk.
-//! 6. [`replay`]: the transactions applied to the tree.
-//! 7. [`mod@file`]: the file of a snapshot, as servers write and load it.
-//! 8. [`contents`]: what is in it, in numbers; `child_lists`: its longest lists of children.
-//! 9. [`exact`]: all of this together.
-//! 10. [`parted`]: the data without its clients, for another ensemble.
-//! 11. [`subtree`]: a part of it, for an ensemble that serves.
+//! A leader sends a new observer a fuzzy snapshot while clients keep writing, followed by every
+//! transaction since the snapshot began. Together they are exact. Read in this order:
+//! 1. `znode`: a stored znode and its digest.
+//! 2. `record_buffer`: decoding records from chunked input.
+//! 3. `tree_records`: the records of a serialized tree.
+//! 4. [`transaction`]: the changes to a tree.
+//! 5. [`learner`]: the observer protocol; `txn_log`: the transaction log format.
+//! 6. [`replay`]: applying transactions to a tree.
+//! 7. `file_format`: the snapshot file format.
+//! 8. `statistics` and `child_lists`: measurements of a tree.
+//! 9. `point_in_time`: building an exact snapshot.
+//! 10. `strip_sessions`: preparing a snapshot for another ensemble.
+//! 11. `subtree_restore`: restoring a subtree into a serving ensemble.
 
 pub(crate) mod child_lists;
 pub mod contents;

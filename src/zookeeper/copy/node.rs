@@ -1,56 +1,57 @@
-//! A node as servers keep it, and what it adds to the tree's digest. Knows no other node.
+//! A znode as servers store it, and its contribution to the tree's digest.
 
 use crate::zookeeper::wire::Decoder;
 use crate::zookeeper::wire::Encoder;
 use crate::zookeeper::wire::Malformed;
 
-/// What servers change by themselves, each its own way: not part of the digest (`DigestCalculator`).
+/// Each server updates these znodes independently, so the digest excludes them
+/// (`DigestCalculator`).
 const OWN: &str = "/zookeeper/";
 
-/// The owner of a container node (`EphemeralType.CONTAINER_EPHEMERAL_OWNER`).
+/// The owner of a container znode (`EphemeralType.CONTAINER_EPHEMERAL_OWNER`).
 pub(crate) const CONTAINER: i64 = i64::MIN;
 
-/// In the first byte of the owner of a node with a time to live (`EphemeralType.TTL`); the rest is the time in milliseconds.
+/// The high byte of a TTL znode's owner (`EphemeralType.TTL`). The rest is the TTL in milliseconds.
 const TTL: i64 = 0xff << 56;
 
-/// A node and where it is: the root's path is empty (`DataTree.serializeNode`).
+/// A serialized znode (`DataTree.serializeNode`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
-    /// Its path.
+    /// The path, which is empty for the root.
     pub path: String,
-    /// Its data; null is not empty.
+    /// The data. Null differs from empty.
     pub data: Option<Vec<u8>>,
-    /// The number of its access list; -1: everybody may do everything.
+    /// The ACL ID, or -1 for the open ACL.
     pub acl: i64,
-    /// Its numbers.
+    /// The stored metadata.
     pub stat: Persisted,
 }
 
-/// What is kept of a node's history (`org.apache.zookeeper.data.StatPersisted`).
+/// The stored metadata of a znode (`org.apache.zookeeper.data.StatPersisted`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Persisted {
-    /// The transaction that created it.
+    /// The zxid that created the znode.
     pub czxid: i64,
-    /// The one that last changed its data.
+    /// The zxid of the last data change.
     pub mzxid: i64,
-    /// When it was created, in milliseconds since 1970.
+    /// The creation time, in milliseconds since 1970.
     pub ctime: i64,
-    /// When its data last changed.
+    /// The time of the last data change.
     pub mtime: i64,
-    /// How often its data changed.
+    /// The number of data changes.
     pub version: i32,
-    /// How many children it ever had: the next sequential one gets this number.
+    /// The number of children ever created, which is the next sequence number.
     pub cversion: i32,
-    /// How often its access list changed.
+    /// The number of ACL changes.
     pub aversion: i32,
-    /// The session that it dies with; 0 if it stays; or what makes it a container, or gives it a time to live.
+    /// The session of an ephemeral znode, 0 for a persistent one, or a container or TTL marker.
     pub owner: i64,
     /// The transaction that last added or removed a child.
     pub pzxid: i64,
 }
 
 impl Persisted {
-    /// Of a new node.
+    /// Returns the metadata of a new znode.
     pub fn new(zxid: i64, time: i64, owner: i64) -> Self {
         Self {
             czxid: zxid,
@@ -63,30 +64,30 @@ impl Persisted {
         }
     }
 
-    /// Whether it has a time to live.
+    /// Whether the znode has a TTL.
     pub fn has_ttl(&self) -> bool {
         self.owner & TTL == TTL
     }
 
-    /// The session that it dies with.
+    /// Returns the owning session if the znode is ephemeral.
     pub fn session(&self) -> Option<i64> {
         let lives = self.owner == 0 || self.owner == CONTAINER || self.has_ttl();
         (!lives).then_some(self.owner)
     }
 }
 
-/// The owner that gives a node a time to live, in milliseconds.
+/// Encodes a TTL as an owner value.
 pub(crate) fn owner_with_ttl(milliseconds: i64) -> i64 {
     TTL | milliseconds
 }
 
-/// The path of a node's parent; the root has none.
+/// Returns the parent's path, or `None` for the root.
 pub fn parent(path: &str) -> Option<&str> {
     path.rfind('/').map(|slash| &path[..slash])
 }
 
 impl Node {
-    /// Its path as clients write it: that of the root is `/`.
+    /// Returns the path as clients write it, with `/` for the root.
     pub fn name(&self) -> &str {
         if self.path.is_empty() {
             "/"
@@ -95,18 +96,18 @@ impl Node {
         }
     }
 
-    /// The number of bytes of its data.
+    /// Returns the data size in bytes.
     pub(crate) fn size(&self) -> u64 {
         self.data.as_ref().map_or(0, |data| data.len() as u64)
     }
 
-    /// Whether it is the node of this path, or below it.
+    /// Whether the znode is at or below `path`.
     pub fn is_within(&self, path: &str) -> bool {
         let rest = self.path.strip_prefix(path);
         rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     }
 
-    /// What it adds to the digest of its tree, which is the wrapping sum of all.
+    /// Returns the znode's digest. The tree's digest is the wrapping sum over all znodes.
     pub fn digest(&self) -> u64 {
         if self.path.starts_with(OWN) {
             return 0;
@@ -138,7 +139,7 @@ impl Node {
         encoder.long(stat.owner).long(stat.pzxid);
     }
 
-    /// What follows its path.
+    /// Decodes the fields that follow the path.
     pub(crate) fn decode(path: String, decoder: &mut Decoder<'_>) -> Result<Self, Malformed> {
         Ok(Self {
             path,

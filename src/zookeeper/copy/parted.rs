@@ -1,5 +1,7 @@
-//! A snapshot without the sessions that it knows and the nodes that end with them. In another ensemble, a client whose session is in
-//! the data would go on with it, and see its data go back without a word; one whose session is unknown opens a new one.
+//! Removes sessions and ephemeral znodes from a snapshot.
+//!
+//! If a restored ensemble knew a client's session, the client would resume it and silently see
+//! older data. A client whose session is unknown opens a new one.
 
 use std::io;
 use std::io::Read;
@@ -14,10 +16,7 @@ use crate::zookeeper::copy::file::Writer;
 use crate::zookeeper::copy::tree::Head;
 use crate::zookeeper::copy::tree::Part;
 
-/// Writes it; gives the digest that was behind what was read as well.
-///
-/// # Errors
-/// It is damaged; it cannot be read, or the other one not be written.
+/// Writes the snapshot without sessions and ephemeral znodes. Also returns the input's digest.
 pub fn write(
     snapshot: impl Read,
     output: impl Write,
@@ -44,7 +43,7 @@ pub fn write(
     Ok((exact, read))
 }
 
-/// Writes such a snapshot from the parts of another.
+/// Writes a snapshot without sessions from the records of another.
 pub(crate) struct SessionStripper<W> {
     head: Head,
     /// Moves into the writer at the first znode, when all ACLs are known.

@@ -1,5 +1,4 @@
-//! A node of a copy and all below it, as they are to be in an ensemble that serves: what is missing there, and the requests that
-//! make it. Must not know how they are sent.
+//! Selects a subtree of a snapshot, and plans the requests that restore it into a serving ensemble.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -13,45 +12,44 @@ use crate::zookeeper::message::batch::Batch;
 use crate::zookeeper::message::record::Acl;
 use crate::zookeeper::message::record::Stat;
 
-/// Where the servers keep what is their own.
+/// ZooKeeper's reserved subtree.
 const OWN: &str = "/zookeeper";
 
-/// The name of a child that is created and deleted again, so that its parent counts on.
+/// The name of a child that is created and deleted to advance its parent's sequence counter.
 const COUNTED: &str = "kubectl-zk";
 
-/// What is counted at once, and not only when all nodes are there.
+/// A counter that must advance by more than this is deferred until all znodes exist.
 const FEW: u32 = 10_000;
 
-/// A node as it is to be.
+/// A znode to restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Wanted {
-    /// Its path in the ensemble; that of the root is empty.
+    /// The destination path, which is empty for the root.
     pub path: String,
-    /// Its data; null is not empty.
+    /// Null data differs from empty data.
     pub data: Option<Vec<u8>>,
-    /// Its access list.
     pub acl: Arc<[Acl]>,
-    /// How many children it ever had: the next sequential one gets this number.
+    /// The number of children ever created, which is the next sequence number.
     pub children: i32,
-    /// Whether it is above the others: it is created if it is missing, and never overwritten.
+    /// An ancestor of the subtree is created if it is missing, but never overwritten.
     pub is_above: bool,
 }
 
-/// Picks nodes out of the parts of a copy.
+/// Selects the znodes of a subtree from the records of a snapshot.
 pub(crate) struct Picker<'a> {
     from: &'a str,
     to: &'a str,
     lists: HashMap<i64, Arc<[Acl]>>,
-    /// What was picked: each node before those below it.
+    /// The selected znodes, parents first.
     pub nodes: Vec<Wanted>,
-    /// How many were left out as they end with their session.
+    /// The number of ephemeral znodes that were skipped.
     pub ephemerals: u64,
-    /// Whether the copy defines quotas, which are never picked.
+    /// Whether the snapshot defines quotas, which are never selected.
     pub has_quotas: bool,
 }
 
 impl<'a> Picker<'a> {
-    /// Picks `from` and all below it, to be at `to` instead. The root's path is empty.
+    /// Selects the subtree at `from` and relocates it to `to`. The root's path is empty.
     pub(crate) fn new(from: &'a str, to: &'a str) -> Self {
         let everybody: Arc<[Acl]> = [Acl::world(Acl::ALL)].into();
         Self {
@@ -64,7 +62,7 @@ impl<'a> Picker<'a> {
         }
     }
 
-    /// Takes the next part. What ends with its session, and what is the servers' own, is left out.
+    /// Processes the next record. Skips ephemeral znodes and the reserved subtree.
     pub(crate) fn part(&mut self, part: Part) {
         match part {
             Part::Acl(number, list) => drop(self.lists.insert(number, list.into())),
@@ -85,12 +83,13 @@ impl<'a> Picker<'a> {
             Some(rest) if is_below(&node.path, self.from) => format!("{}{rest}", self.to),
             _ => return,
         };
-        // The root is always there: only its children are counted, where all of them are restored.
+        // The root always exists. Only its sequence counter is restored, and only with all its
+        // children.
         let is_root = path.is_empty();
         if is_root && is_above || is_below(&path, OWN) {
             return;
         }
-        // Servers refuse a node without an access list: better none than one that everybody may read.
+        // Servers reject an empty ACL. That is safer than creating a world-readable znode.
         let acl = self.lists.get(&node.acl).cloned().unwrap_or_default();
         self.nodes.push(Wanted {
             path,
@@ -102,44 +101,44 @@ impl<'a> Picker<'a> {
     }
 }
 
-/// Whether it is this node, or one below it.
+/// Whether `path` is at or below `node`.
 pub(crate) fn is_below(path: &str, node: &str) -> bool {
     let rest = path.strip_prefix(node);
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-/// What is where a node is to be.
+/// The state of a destination znode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum There {
-    /// No node.
     Nothing,
-    /// A node, which had so many children.
+    /// The znode exists, with this sequence counter.
     Node(i32),
-    /// A node that is to get its data back: how many children it had, and the version of the data that it has now.
+    /// The znode's data must be restored. Holds its sequence counter and current data version.
     Other(i32, i32),
 }
 
-/// How many children a node ever had. Clients are told how often children came or went (`DataNode.copyStat`).
+/// Returns the number of children ever created. The `cversion` that clients see counts both
+/// creations and deletions (`DataNode.copyStat`).
 pub fn children(stat: &Stat) -> i32 {
-    // Of more than a thousand million, the number that they are told is none.
+    // The reported `cversion` overflows after about a billion children.
     match u32::try_from(stat.cversion) {
         Ok(_) => stat.cversion.saturating_add(stat.num_children) / 2,
         Err(_) => i32::MAX,
     }
 }
 
-/// Something to be done.
+/// A write operation of a subtree restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Deed<'a> {
-    /// Creates the node.
     Create(&'a Wanted),
-    /// Gives the node its data, unless it no longer has this version.
+    /// Sets the data if the znode still has this version.
     SetData(&'a Wanted, i32),
-    /// Creates this node and deletes it, so often: its parent counts its children, and goes on from there.
+    /// Creates and deletes this znode the given number of times, to advance its parent's sequence
+    /// counter.
     Count(String, u32),
 }
 
-/// What is to be done, in this order; `there` has what is there for each of the nodes.
+/// Returns the operations in order. `there` has the current state of each znode in `wanted`.
 pub(crate) fn deeds<'a>(wanted: &'a [Wanted], there: &[There]) -> Vec<Deed<'a>> {
     let mut created: HashMap<&str, i32> = HashMap::new();
     for (node, there) in wanted.iter().zip(there) {
@@ -177,7 +176,6 @@ pub(crate) fn deeds<'a>(wanted: &'a [Wanted], there: &[There]) -> Vec<Deed<'a>> 
 }
 
 impl Deed<'_> {
-    /// The node that it is about.
     pub(crate) fn path(&self) -> &str {
         match self {
             Self::Create(node) | Self::SetData(node, _) => &node.path,
@@ -185,7 +183,7 @@ impl Deed<'_> {
         }
     }
 
-    /// How often it is to be added.
+    /// Returns the number of repetitions.
     pub(crate) fn times(&self) -> u32 {
         match self {
             Self::Count(_, times) => *times,
@@ -193,7 +191,7 @@ impl Deed<'_> {
         }
     }
 
-    /// How many bytes it is, but for a few.
+    /// Returns the approximate size in bytes.
     pub(crate) fn size(&self) -> usize {
         match self {
             Self::Create(node) | Self::SetData(node, _) => {
@@ -203,7 +201,7 @@ impl Deed<'_> {
         }
     }
 
-    /// Adds its requests.
+    /// Adds the requests of one repetition to `batch`.
     pub(crate) fn add(&self, batch: &mut Batch) {
         match self {
             Self::Create(node) => {

@@ -1,5 +1,5 @@
-//! Transactions as leaders send them and servers log them (`SerializeUtils.deserializeTxn`). Knows what they say; what they do to
-//! a tree is for `replay`.
+//! Decodes transactions as leaders send them and servers log them
+//! (`SerializeUtils.deserializeTxn`).
 
 use crate::zookeeper::copy::node::CONTAINER;
 use crate::zookeeper::copy::node::owner_with_ttl;
@@ -8,60 +8,61 @@ use crate::zookeeper::message::record::text;
 use crate::zookeeper::wire::Decoder;
 use crate::zookeeper::wire::Malformed;
 
-/// What was agreed on, at once or not at all.
+/// An atomic transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transaction {
-    /// The session that asked for it.
+    /// The session that requested the transaction.
     pub session: i64,
-    /// Its number.
+    /// The transaction ID.
     pub zxid: i64,
-    /// When, in milliseconds since 1970.
+    /// The time, in milliseconds since 1970.
     pub time: i64,
-    /// What it changed, in this order.
+    /// The operations, in order.
     pub changes: Vec<Change>,
-    /// The digest of the leader's tree after it; none before ZooKeeper 3.6, or if digests are switched off.
+    /// The digest of the leader's tree afterwards. Absent before ZooKeeper 3.6 or if digests are
+    /// disabled.
     pub digest: Option<u64>,
 }
 
-/// One change.
+/// One operation of a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// A new node.
+    /// Creates a znode.
     Create {
-        /// Its path.
+        /// The znode's path.
         path: String,
-        /// Its data.
+        /// The initial data.
         data: Option<Vec<u8>>,
-        /// Who may do what.
+        /// The initial ACL.
         acl: Vec<Acl>,
-        /// As [`Persisted::owner`](crate::zookeeper::copy::node::Persisted::owner).
+        /// The ephemeral owner, encoded as in a snapshot.
         owner: i64,
-        /// How many children its parent ever had, with it; -1: one more than before.
+        /// The parent's new `cversion`, or -1 to increment it.
         cversion: i32,
     },
-    /// A node is gone.
+    /// Deletes a znode.
     Delete(String),
-    /// A node has other data.
+    /// Sets a znode's data.
     Data {
-        /// Its path.
+        /// The znode's path.
         path: String,
-        /// What it has now.
+        /// The new data.
         data: Option<Vec<u8>>,
-        /// How often its data changed.
+        /// The new data version.
         version: i32,
     },
-    /// Others may do other things to a node.
+    /// Sets a znode's ACL.
     Acl {
-        /// Its path.
+        /// The znode's path.
         path: String,
-        /// Who may do what.
+        /// The new ACL.
         acl: Vec<Acl>,
-        /// How often this changed.
+        /// The new ACL version.
         version: i32,
     },
-    /// The session began, with this timeout in milliseconds.
+    /// Creates the session, with this timeout in milliseconds.
     Begin(i32),
-    /// The session ended, and these nodes with it; servers before 3.6 do not say which.
+    /// Closes the session and deletes these ephemeral znodes. Servers before 3.6 do not list them.
     End(Option<Vec<String>>),
 }
 
@@ -83,17 +84,15 @@ mod code {
     pub(super) const CREATE_TTL: i32 = 21;
 }
 
-/// A digest's version and value.
+/// The encoded size of a digest's version and value.
 const DIGEST: usize = 12;
 
-/// The only way of counting it that there is (`DigestCalculator.DIGEST_VERSION`).
+/// The only digest version in use (`DigestCalculator.DIGEST_VERSION`).
 const DIGEST_VERSION: i32 = 2;
 
 impl Transaction {
-    /// Reads one that takes all of these bytes.
-    ///
-    /// # Errors
-    /// They are none, or of a kind that ZooKeeper 3.9 does not know.
+    /// Decodes the bytes of one transaction. Fails if they are malformed or of a type unknown to
+    /// ZooKeeper 3.9.
     pub fn decode(bytes: &[u8]) -> Result<Self, Malformed> {
         let mut decoder = Decoder::new(bytes);
         let session = decoder.long()?;
@@ -116,7 +115,7 @@ impl Transaction {
     }
 }
 
-/// Whether no transaction is missing between these two. With each leader their numbers begin anew, at 1 below its epoch.
+/// Whether `next` can directly follow `last`. The zxid counter restarts at 1 in each epoch.
 pub fn follows(last: i64, next: i64) -> bool {
     next == last.wrapping_add(1) || next >> 32 != last >> 32 && next & 0xffff_ffff == 1
 }
@@ -128,7 +127,7 @@ fn changes(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<Vec<Cha
     }
 }
 
-/// If one of them failed, none was done.
+/// Decodes a multi transaction. If one operation failed, none was applied.
 fn several(session: i64, decoder: &mut Decoder<'_>) -> Result<Vec<Change>, Malformed> {
     let parts = decoder.vector(|decoder| {
         let kind = decoder.int()?;
@@ -202,7 +201,8 @@ fn create(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<Change, 
     })
 }
 
-/// Where nothing is said of its nodes, nothing but a digest follows.
+/// Decodes the ephemeral znodes of a closed session. If the list is absent, at most a digest
+/// follows.
 fn ended(decoder: &mut Decoder<'_>) -> Result<Option<Vec<String>>, Malformed> {
     let digest_alone = decoder.left() == DIGEST && decoder.clone().int() == Ok(DIGEST_VERSION);
     if decoder.left() == 0 || digest_alone {

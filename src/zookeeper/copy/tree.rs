@@ -1,5 +1,5 @@
-//! The parts of a tree, in the order in which servers write them: to a file, and to others that join
-//! (`SerializeUtils.serializeSnapshot`). Knows which part comes next; must not know where they come from.
+//! The records of a serialized tree, in the order in which servers write them to files and to
+//! learners (`SerializeUtils.serializeSnapshot`).
 
 use crate::zookeeper::copy::node::Node;
 use crate::zookeeper::message::record::Acl;
@@ -8,26 +8,26 @@ use crate::zookeeper::wire::Decoder;
 use crate::zookeeper::wire::Encoder;
 use crate::zookeeper::wire::Malformed;
 
-/// What stands where a path would, after the last node, and behind each seal.
+/// The path that marks the end of the znodes. It also follows each checksum.
 pub(crate) const END: &str = "/";
 
 /// The limit on the number of sessions, and on that of distinct ACLs. Both are kept in memory.
 const MAX_COUNT: i32 = 10_000_000;
 
-/// A part of a tree.
+/// A record of a serialized tree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
     /// A session, and its timeout in milliseconds.
     Session(i64, i32),
-    /// An access list, by the number that nodes have for it.
+    /// An ACL and the ID by which znodes refer to it.
     Acl(i64, Vec<Acl>),
-    /// A node; its parent came before.
+    /// A znode, which always follows its parent.
     Node(Node),
-    /// There are no more.
+    /// The end of the tree.
     End,
 }
 
-/// Which part comes next.
+/// The parser state, which determines the next record's type.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Order(Next);
 
@@ -42,7 +42,7 @@ enum Next {
 }
 
 impl Order {
-    /// The next part, and what comes after it.
+    /// Returns the next record and the state after it.
     pub(crate) fn read(self, decoder: &mut Decoder<'_>) -> Result<(Part, Self), Malformed> {
         let mut next = self.0;
         loop {
@@ -77,12 +77,12 @@ impl Order {
     }
 }
 
-/// What comes before the nodes.
+/// The records that precede the znodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Head {
     /// Sessions, and their timeouts in milliseconds.
     pub sessions: Vec<(i64, i32)>,
-    /// Access lists, by the numbers that nodes have for them.
+    /// The ACLs, with the IDs by which znodes refer to them.
     pub acls: Vec<(i64, Vec<Acl>)>,
 }
 

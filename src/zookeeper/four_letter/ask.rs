@@ -1,4 +1,4 @@
-//! One question to one server: four bytes out, the answer in, over a stream that the caller opened.
+//! Sends a four-letter word and reads the response, over a stream that the caller opened.
 
 use std::io;
 use std::time::Duration;
@@ -17,42 +17,44 @@ use crate::zookeeper::four_letter::complete::is_not_whitelisted;
 use crate::zookeeper::four_letter::complete::may_grow;
 use crate::zookeeper::four_letter::word::Word;
 
-/// The longest answer that is read. `mntr` grows with the number of top-level nodes (2,043 lines are 69 KB),
-/// `dump` and `wchc` with that of sessions and watches; beyond this they are of no use to anybody.
+/// The response size limit. `mntr` grows with the number of top-level znodes (2,043 lines are 69
+/// KB), `dump` and `wchc` with the number of sessions and watches. Larger responses are not useful.
 pub(crate) const LONGEST_ANSWER: usize = 8 << 20;
 
-/// The room for one read, in bytes. After each read, the whole answer is checked for its end.
+/// The read size in bytes. After each read, the whole response is checked for completeness.
 const READ: usize = 16 << 10;
 
-/// How long an answer that may grow is given to do so. Its bytes are written at once and travel together;
-/// a second's wait for the stream's end is what this saves.
+/// The time to wait for more of a response that may still grow. Servers write a response at once,
+/// so this can replace the one-second wait for the end of the stream.
 const SETTLE: Duration = Duration::from_millis(30);
 
-/// Why there is no answer. Each is a fact about the server, not a failure of the plugin.
+/// The reason why a server gave no usable response. Each describes the server, not a failure of the
+/// plugin.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Silence {
-    /// Nothing listens there.
+    /// Nothing listens on the port.
     #[error("the connection was refused")]
     Refused(String),
-    /// The server closed without a word: too many connections from one address (maxClientCnxns),
-    /// a TLS port, or a word that it does not know. A whole answer to `hash` before the 128th transaction.
+    /// The server closed the connection without a response: maxClientCnxns is reached, the port
+    /// uses TLS, or the word is unknown. This is also the normal response to `hash` before the
+    /// 128th transaction.
     #[error("the server closed the connection without an answer")]
     Empty,
-    /// It starts, or has no quorum.
+    /// The server is starting or has no quorum.
     #[error("the server is not serving requests")]
     NotServing,
     /// `4lw.commands.whitelist` does not have the word.
     #[error("the word is not in the server's 4lw.commands.whitelist")]
     NotWhitelisted,
-    /// No complete answer in time.
+    /// No complete response arrived in time.
     #[error("no answer in time")]
     TimedOut,
-    /// The stream failed, or the answer has no end.
+    /// The stream failed, or the response is too large.
     #[error("the connection broke: {0}")]
     Broken(String),
 }
 
-/// The server's answer to `word`, complete by its own form or by the stream's end.
+/// Sends `word`, and reads until the response is recognizably complete or the stream ends.
 pub async fn ask<S>(stream: S, word: Word, deadline: Duration) -> Result<Vec<u8>, Silence>
 where
     S: AsyncRead + AsyncWrite + Unpin,
@@ -60,7 +62,7 @@ where
     ask_until(stream, word, deadline, |_| false).await
 }
 
-/// Like [`ask`], but also ends when `done` says that what has arrived so far is enough.
+/// Also stops reading when `done` accepts the bytes received so far.
 pub(crate) async fn ask_until<S>(
     mut stream: S,
     word: Word,
@@ -73,8 +75,8 @@ where
     in_time(deadline, exchange(&mut stream, word, done, false)).await
 }
 
-/// Like [`ask`], but what could still grow is not waited for: the answer to a later question comes after all of it, unless the way
-/// held it up (`all_of`).
+/// Sends `word` without waiting for the response to settle. Unless it is delayed in transit, the
+/// rest arrives before the response to a later query, and `finish_query` collects it.
 pub async fn begin<S>(stream: &mut S, word: Word, deadline: Duration) -> Result<Vec<u8>, Silence>
 where
     S: AsyncRead + AsyncWrite + Unpin,
@@ -83,7 +85,8 @@ where
     in_time(deadline, exchange(stream, word, complete, true)).await
 }
 
-/// The answer that was begun, with what has come since; none if it still has no end.
+/// Appends the bytes that have arrived since `answer` was read. Returns `None` if the response is
+/// still incomplete.
 pub(crate) fn all_of(
     stream: &mut (impl AsyncRead + Unpin),
     word: Word,
@@ -104,8 +107,8 @@ async fn in_time(
     judge(answer.map_err(|error| broken(&error))?)
 }
 
-/// Exactly four bytes go out: one more that the server does not read may turn its close into a reset. A pause ends an
-/// answer that is complete, and any that has begun where `pauses` says so.
+/// Sends exactly four bytes, because an unread byte can turn the server's close into a reset. A
+/// pause ends a complete response, and with `pauses` any non-empty response.
 async fn exchange<S>(
     stream: &mut S,
     word: Word,
@@ -129,13 +132,13 @@ where
         match more {
             Ok(Ok(1..)) => {}
             Ok(Err(error)) if !is_close(&error) || !answer.is_empty() => return Err(error),
-            // A reset before the answer, and silence after it, end it as the stream's end does.
+            // A reset before the response or a pause after it counts as the end of the stream.
             _ => return Ok(answer),
         }
     }
 }
 
-/// The server closed, and what it was asked came after that.
+/// Whether the server had closed the connection before the word arrived.
 fn is_close(error: &io::Error) -> bool {
     error.kind() == io::ErrorKind::ConnectionReset
 }
@@ -164,7 +167,7 @@ fn judge(answer: Vec<u8>) -> Result<Vec<u8>, Silence> {
 fn broken(error: &io::Error) -> Silence {
     match error.kind() {
         io::ErrorKind::ConnectionRefused => Silence::Refused(error.to_string()),
-        // What else is said is of ports, and differs each time.
+        // The original message contains port numbers that differ each time.
         io::ErrorKind::ConnectionReset => Silence::Broken("the server reset it".to_owned()),
         _ => Silence::Broken(error.to_string()),
     }

@@ -1,4 +1,4 @@
-//! Asking servers that answer whole, in pieces, late, wrongly or not at all.
+//! Tests queries with complete, fragmented, late, malformed and missing responses.
 
 use super::*;
 use crate::zookeeper::four_letter::mntr;
@@ -210,7 +210,7 @@ async fn one_that_is_begun_and_has_no_end_is_none() {
     assert_eq!(begun, Err(Silence::TimedOut));
 }
 
-/// Gives this, and then the server's reset.
+/// A stream that yields these bytes and then a connection reset.
 struct Reset(&'static [u8]);
 
 impl AsyncRead for Reset {
@@ -247,7 +247,7 @@ impl AsyncWrite for Reset {
     }
 }
 
-/// Too many connections from one address: the server closes, and what it was asked comes after that.
+/// With too many connections from one address, the server closes before the word arrives.
 #[tokio::test]
 async fn a_reset_before_the_answer_is_no_answer_and_one_within_breaks_it() {
     let asked = |bytes| ask(Reset(bytes), Word::Srvr, DEADLINE);

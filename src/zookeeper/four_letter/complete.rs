@@ -1,27 +1,27 @@
-//! When an answer is complete by its own form.
+//! Detects the end of a response from its content.
 //!
-//! Over a port-forward the end of the stream comes a second late, and silence proves nothing.
-//! A `true` means that no longer answer begins with these bytes; where a form has no such end, the stream's end decides.
+//! Over a port-forward, the end of the stream arrives a second late, and a pause proves nothing.
+//! Responses without a recognizable end are read until the stream ends.
 
 use crate::zookeeper::four_letter::conf::MEMBERSHIP;
 use crate::zookeeper::four_letter::conf::ends_as_standalone;
 use crate::zookeeper::four_letter::lines::after;
 use crate::zookeeper::four_letter::word::Word;
 
-/// What a server without a quorum answers, in every version.
+/// The response of a server without a quorum, in every version.
 pub(crate) const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving requests";
-/// How the answer to a word ends that the whitelist does not have.
+/// The end of the response to a word that is not whitelisted.
 pub(crate) const NOT_WHITELISTED: &str = " is not executed because it is not in the whitelist.";
 
-/// The fewest digits of a version that a reconfiguration or an election made: an epoch of at least 1, and a counter.
+/// The minimum number of digits in a version from a reconfiguration or an election: an epoch of at
+/// least 1, and a counter.
 const FEWEST_VERSION_DIGITS: usize = 9;
 /// The digits of a whole zxid.
 const MOST_VERSION_DIGITS: usize = 16;
 
-/// Whether these bytes are the whole answer to `word`.
-///
-/// One form has no certain end: `conf` ends in a hexadecimal number without a newline.
-/// [`may_grow`] tells when to look once more.
+/// Whether the bytes are a complete response to `word`.
+/// \n`conf` has no certain end, because it ends in a hexadecimal number without a newline.
+/// [`may_grow`] detects that case.
 pub(crate) fn is_complete(word: Word, bytes: &[u8]) -> bool {
     let Ok(text) = std::str::from_utf8(bytes) else {
         return false;
@@ -29,7 +29,7 @@ pub(crate) fn is_complete(word: Word, bytes: &[u8]) -> bool {
     is_refusal(word, text) || has_end(word, text)
 }
 
-/// Whether a complete answer could still be the beginning of a longer one.
+/// Whether a complete response could also be the prefix of a longer one.
 pub(crate) fn may_grow(word: Word, bytes: &[u8]) -> bool {
     let digits = bytes
         .rsplit(|&byte| byte == b'=')
@@ -41,7 +41,7 @@ pub(crate) fn may_grow(word: Word, bytes: &[u8]) -> bool {
         && !is_refused(bytes)
 }
 
-/// Whether the whole answer is that the server will not answer.
+/// Whether the text is a complete "not serving" or "not in the whitelist" response.
 fn is_refusal(word: Word, text: &str) -> bool {
     let ended = text.ends_with('\n') || word == Word::Hash;
     ended && is_refused(text.as_bytes())
@@ -51,12 +51,10 @@ fn is_refused(bytes: &[u8]) -> bool {
     is_not_serving(bytes) || is_not_whitelisted(bytes)
 }
 
-/// Whether the server says that it does not serve.
 pub(crate) fn is_not_serving(bytes: &[u8]) -> bool {
     bytes.starts_with(NOT_SERVING.as_bytes())
 }
 
-/// Whether the server says that it may not answer that word.
 pub(crate) fn is_not_whitelisted(bytes: &[u8]) -> bool {
     bytes
         .get(4..)
@@ -78,7 +76,8 @@ fn has_end(word: Word, text: &str) -> bool {
     }
 }
 
-/// A leader's has one line more. Before 3.5 it has not: then the stream's end decides.
+/// A leader's response has one more line. Before 3.5 it does not, so it is read until the stream
+/// ends.
 fn last_line_of_srvr(text: &str) -> &'static str {
     match after(text, "Mode: ") {
         Some("leader") => "Proposal sizes last/min/max: ",
@@ -93,7 +92,8 @@ fn ends_in_line(text: &str, label: &str) -> bool {
     line.is_some_and(|line| line.starts_with(label))
 }
 
-/// Version 0 is that of servers that cannot be reconfigured. A shorter one was written by hand: the stream's end decides.
+/// Servers that cannot be reconfigured report version 0. Any other short version was set manually,
+/// and is read until the stream ends.
 fn ends_in_version(text: &str) -> bool {
     let Some((_, version)) = text.rsplit_once("\nversion=") else {
         return false;

@@ -19,21 +19,20 @@ use crate::zookeeper::four_letter::lines::number;
 use crate::zookeeper::four_letter::lines::object;
 use crate::zookeeper::four_letter::lines::pairs;
 
-/// What stands before the members.
+/// The label that precedes the member list.
 pub(crate) const MEMBERSHIP: &str = "membership:";
 
-/// The answer to `conf`.
+/// The response to `conf`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Conf {
     /// The keys before the members: `clientPort`, `dataDir`, `serverId`, …
     pub settings: BTreeMap<String, String>,
-    /// The members, if the answer has them to the end, their version: a standalone server's has none,
-    /// nor has one before 3.5.
+    /// The member list, if it is complete up to its version. Standalone servers and servers before
+    /// 3.5 report none.
     pub membership: Option<Result<Membership, InvalidMembership>>,
 }
 
 impl Conf {
-    /// Reads what is there.
     pub(crate) fn parse(text: &str) -> Self {
         let (settings, members) = text.split_once(MEMBERSHIP).unwrap_or((text, ""));
         let whole = members
@@ -46,17 +45,17 @@ impl Conf {
         }
     }
 
-    /// The server's own id. A standalone server says 0, whatever it is.
+    /// Returns the server's ID. A standalone server always reports 0.
     pub(crate) fn server_id(&self) -> Option<ServerId> {
         self.settings.get("serverId")?.parse().ok()
     }
 
-    /// The members that could be read.
+    /// Returns the member list if it is present and valid.
     pub(crate) fn members(&self) -> Option<&Membership> {
         self.membership.as_ref()?.as_ref().ok()
     }
 
-    /// The settings, numbers as such, and `membership`: the members, or why they cannot be read.
+    /// Returns the settings with numeric values as numbers, plus `membership` or `membershipError`.
     pub(crate) fn to_json(&self) -> Value {
         let mut json = object(&self.settings);
         match &self.membership {
@@ -68,7 +67,7 @@ impl Conf {
     }
 }
 
-/// Of what [`Conf::to_json`] gives.
+/// The schema of the output of [`Conf::to_json`].
 impl JsonSchema for Conf {
     fn schema_name() -> Cow<'static, str> {
         "Conf".into()
@@ -111,7 +110,7 @@ fn membership_json(membership: &Membership) -> Value {
     serde_json::json!({ "version": version, "servers": membership.servers })
 }
 
-/// Whether a text is the whole of a standalone server's settings: it stops at its id, which is 0.
+/// Whether the text is a standalone server's complete response, which ends with `serverId=0`.
 pub(crate) fn ends_as_standalone(text: &str) -> bool {
     text.ends_with('\n')
         && text.lines().last() == Some("serverId=0")

@@ -10,11 +10,11 @@ use serde_json::Value;
 use crate::zookeeper::four_letter::lines::Plain;
 use crate::zookeeper::four_letter::lines::value;
 
-/// The answer to `cons`.
+/// The response to `cons`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, JsonSchema, Serialize)]
 #[schemars(deny_unknown_fields)]
 pub(crate) struct Cons {
-    /// All connections, in no order.
+    /// All connections, unordered.
     pub connections: Vec<Connection>,
 }
 
@@ -23,13 +23,12 @@ pub(crate) struct Cons {
 pub struct Connection {
     /// Address and port of the client.
     pub client: String,
-    /// The server's own names and values: `queued`, `recved`, `sent`, `sid`, `lop`, `to`, …
+    /// The fields as the server prints them: `queued`, `recved`, `sent`, `sid`, `lop`, `to`, …
     #[schemars(flatten, with = "BTreeMap<String, Plain>")]
     pub fields: BTreeMap<String, String>,
 }
 
 impl Cons {
-    /// Reads what is there.
     pub(crate) fn parse(text: &str) -> Self {
         Self {
             connections: connections(text),
@@ -38,7 +37,8 @@ impl Cons {
 }
 
 impl Connection {
-    /// The session's id as printed, `0x…`; none for a connection that only asks a four-letter word.
+    /// Returns the session ID as printed (`0x…`). A connection that only sends a four-letter word
+    /// has none.
     pub fn session(&self) -> Option<&str> {
         self.fields.get("sid").map(String::as_str)
     }

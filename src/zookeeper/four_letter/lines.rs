@@ -1,4 +1,4 @@
-//! Lines of text to values: what the answers' parsers share.
+//! Parsing helpers for line-based responses.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +26,7 @@ pub(crate) fn triple<T: std::str::FromStr>(text: &str) -> Option<[T; 3]> {
     parts.try_into().ok()
 }
 
-/// The `key=value` lines; lines without `=` are passed over.
+/// Parses `key=value` lines and skips all others.
 pub(crate) fn pairs(text: &str) -> BTreeMap<String, String> {
     let pairs = text.lines().filter_map(|line| line.split_once('='));
     pairs
@@ -34,7 +34,8 @@ pub(crate) fn pairs(text: &str) -> BTreeMap<String, String> {
         .collect()
 }
 
-/// A value that a server printed: a decimal number as such, `null` as null, all else as a text.
+/// A value that a server printed: a number if it is decimal, null for `null`, and otherwise a
+/// string.
 #[derive(JsonSchema)]
 #[schemars(untagged)]
 #[expect(dead_code, reason = "only its schema is used")]
@@ -44,7 +45,7 @@ pub(crate) enum Plain {
     Null,
 }
 
-/// A JSON object of numbers, where the text is one, and texts.
+/// Converts the pairs to a JSON object, with numeric values as numbers.
 pub(crate) fn object(pairs: &BTreeMap<String, String>) -> Value {
     pairs
         .iter()
@@ -52,10 +53,10 @@ pub(crate) fn object(pairs: &BTreeMap<String, String>) -> Value {
         .collect()
 }
 
-/// A decimal number as such, `null` as null, everything else as a text.
+/// Converts a decimal to a number, `null` to null, and anything else to a string.
 ///
-/// Of fractions only those as Java prints them, `4.5` and `1.6E7`: words that floating-point parsers
-/// take (`inf`, `nan`), and digits around an `e` that may be a hash, stay texts.
+/// Only Java's float formats count, such as `4.5` and `1.6E7`. `inf`, `nan`, and digits around an
+/// `e`, which may be a hash, remain strings.
 pub(crate) fn value(text: &str) -> Value {
     let decimal = text
         .bytes()

@@ -1,4 +1,4 @@
-//! `mntr`: every metric, one a line.
+//! `mntr`: all metrics, one per line.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -11,7 +11,7 @@ use crate::ensemble::Mode;
 use crate::zookeeper::four_letter::lines::Plain;
 use crate::zookeeper::four_letter::lines::object;
 
-/// What every server's answer must hold before [`is_enough`] believes it.
+/// The basic metrics of every server.
 const OF_ALL: &[&str] = &[
     "outstanding_requests",
     "num_alive_connections",
@@ -19,10 +19,9 @@ const OF_ALL: &[&str] = &[
     "watch_count",
     "approximate_data_size",
 ];
-/// What a leader's must hold as well. Those of 3.6 and later (`synced_non_voting_followers`, …) are
-/// waited for only where there is `quorum_size`, which came with them.
+/// The additional basic metrics of a leader.
 const OF_LEADER: &[&str] = &["synced_followers", "pending_syncs"];
-/// What a leader's of 3.6 and later must hold as well.
+/// The additional basic metrics of a leader since 3.6.
 const OF_LEADER_SINCE_3_6: &[&str] = &[
     "learners",
     "synced_non_voting_followers",
@@ -31,12 +30,12 @@ const OF_LEADER_SINCE_3_6: &[&str] = &[
     "uptime",
 ];
 
-/// What a server's of 3.6 and later must hold as well before [`is_all`] believes it.
+/// The additional metrics that `has_status_metrics` requires, available since 3.6.
 const OF_ALL_SINCE_3_6: &[&str] = &["uptime", "digest_mismatches_count", "quorum_size"];
 
-/// The answer to `mntr`: keys with their `zk_`, and values as printed.
+/// The response to `mntr`: each metric by its key, including the `zk_` prefix.
 ///
-/// Keys are not all the server's own: some hold the names of the users' nodes.
+/// Some keys contain the names of user znodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, JsonSchema)]
 #[schemars(transparent)]
 pub(crate) struct Mntr<'a> {
@@ -46,7 +45,6 @@ pub(crate) struct Mntr<'a> {
 }
 
 impl<'a> Mntr<'a> {
-    /// Reads what is there.
     pub(crate) fn parse(text: &'a str) -> Self {
         let lines = text.lines().filter_map(|line| line.split_once('\t'));
         Self {
@@ -85,12 +83,11 @@ impl<'a> Mntr<'a> {
             .filter(|number: &f64| number.is_finite())
     }
 
-    /// What the server does.
     pub(crate) fn server_state(&self) -> Option<Mode> {
         self.text("server_state")?.parse().ok()
     }
 
-    /// All values, numbers as such.
+    /// Returns all metrics, with numeric values as numbers.
     pub(crate) fn to_json(&self) -> Value {
         object(&self.values())
     }
@@ -110,7 +107,7 @@ impl<'a> Mntr<'a> {
     }
 }
 
-/// A number without a fraction, if it is small enough to be exact.
+/// Converts a whole number to an integer, if it is small enough to be exact.
 fn whole(number: f64) -> Option<i64> {
     let exact = number.fract() == 0.0 && number.abs() < 2f64.powi(53);
     #[expect(
@@ -120,22 +117,25 @@ fn whole(number: f64) -> Option<i64> {
     exact.then_some(number as i64)
 }
 
-/// Whether what has come so far holds all that tells a leader's followers, and what every server counts.
+/// Whether a partial response has the basic metrics of every server, and a leader's follower
+/// counts.
 ///
-/// For [`ask_until`](crate::zookeeper::four_letter::ask::ask_until): the whole answer has hundreds of lines and
-/// no end mark. A line without its newline does not count.
+/// This lets `query_until` stop early: the full response has hundreds of lines and no end marker.
+/// An unterminated line is ignored.
 pub(crate) fn is_enough(bytes: &[u8]) -> bool {
     Mntr::parse(&whole_lines(bytes)).holds_enough()
 }
 
-/// Whether it holds all that is ever shown of a server, too: where it does not, as before 3.6, the end is waited for.
+/// Whether a partial response also has all metrics that are displayed for a server. Before 3.6 it
+/// never does, so the response is read to its end.
 pub(crate) fn is_all(bytes: &[u8]) -> bool {
     let text = whole_lines(bytes);
     let mntr = Mntr::parse(&text);
     mntr.holds_enough() && mntr.has(OF_ALL_SINCE_3_6)
 }
 
-/// Whether it holds what `check` looks at, too: of either provider of metrics, whose lines come in different orders.
+/// Whether a partial response also has the metrics that `check` needs. Supports both metrics
+/// providers, which order their lines differently.
 pub fn is_whole(bytes: &[u8]) -> bool {
     let text = whole_lines(bytes);
     let mntr = Mntr::parse(&text);

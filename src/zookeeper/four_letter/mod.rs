@@ -1,8 +1,7 @@
-//! The four-letter words of the client port: what each asks, when its answer is complete, and what it says.
+//! Sends four-letter words to the client port and parses the responses.
 //!
-//! Answers are read to values by [`srvr`], [`stat`], [`mntr`], [`conf`], [`cons`] and [`small`];
-//! `parse_json` picks the right one. Unknown lines and keys are passed over, no text whatever panics.
-//! A missing line is `None`, never a default: a truncated answer does not look like a whole one.
+//! The parsers skip unknown lines and keys, and never panic. A missing line yields `None` rather
+//! than a default, so a truncated response does not look complete.
 
 pub mod ask;
 pub mod complete;
@@ -31,7 +30,7 @@ use crate::zookeeper::four_letter::srvr::Srvr;
 use crate::zookeeper::four_letter::stat::Stat;
 use crate::zookeeper::four_letter::word::Word;
 
-/// The answer as JSON, for the words whose answers are read; `None` for the others.
+/// Converts a response to JSON, or returns `None` if the word has no parser.
 pub(crate) fn parse_json(word: Word, answer: &[u8]) -> Option<Value> {
     let text = &String::from_utf8_lossy(answer);
     match word {
@@ -49,7 +48,7 @@ pub(crate) fn parse_json(word: Word, answer: &[u8]) -> Option<Value> {
     }
 }
 
-/// The JSON schema of an answer: of what `parse_json` makes of it, or of a text.
+/// Returns the schema of the output of `parse_json`, or a string schema if the word has no parser.
 pub(crate) fn json_schema(word: Word, generator: &mut SchemaGenerator) -> Schema {
     match word {
         Word::Mntr => generator.subschema_for::<Mntr>(),

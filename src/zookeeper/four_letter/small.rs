@@ -1,4 +1,4 @@
-//! The words with small answers: `envi`, `dirs`, `wchs`, `isro`, `ruok`.
+//! Parses the short responses: `envi`, `dirs`, `wchs`, `isro` and `ruok`.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use crate::zookeeper::four_letter::lines::number;
 use crate::zookeeper::four_letter::lines::object;
 use crate::zookeeper::four_letter::lines::pairs;
 
-/// The answer to `envi`.
+/// The response to `envi`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, JsonSchema)]
 #[schemars(transparent)]
 pub(crate) struct Envi {
@@ -21,20 +21,19 @@ pub(crate) struct Envi {
 }
 
 impl Envi {
-    /// Reads what is there.
     pub(crate) fn parse(text: &str) -> Self {
         Self {
             values: pairs(text),
         }
     }
 
-    /// All values, numbers as such.
+    /// Returns all properties, with numeric values as numbers.
     pub(crate) fn to_json(&self) -> Value {
         object(&self.values)
     }
 }
 
-/// The answer to `dirs`.
+/// The response to `dirs`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, JsonSchema, Serialize)]
 #[schemars(deny_unknown_fields)]
 pub(crate) struct Dirs {
@@ -45,7 +44,6 @@ pub(crate) struct Dirs {
 }
 
 impl Dirs {
-    /// Reads what is there.
     pub(crate) fn parse(text: &str) -> Self {
         Self {
             datadir_size: number(text, "datadir_size:"),
@@ -54,15 +52,15 @@ impl Dirs {
     }
 }
 
-/// The answer to `wchs`.
+/// The response to `wchs`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, JsonSchema, Serialize)]
 #[schemars(deny_unknown_fields)]
 pub(crate) struct Wchs {
-    /// Connections that watch.
+    /// The number of connections with watches.
     pub connections: Option<u64>,
-    /// Paths that are watched.
+    /// The number of watched paths.
     pub paths: Option<u64>,
-    /// Watches altogether.
+    /// The total number of watches.
     pub watches: Option<u64>,
 }
 
@@ -89,22 +87,21 @@ impl Wchs {
     }
 }
 
-/// The answer to `isro`.
+/// The response to `isro`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Isro {
-    /// `rw`: it has a quorum.
+    /// `rw`: the server has a quorum.
     ReadWrite,
-    /// `ro`: it has none, and only reads.
+    /// `ro`: the server has no quorum and serves only reads.
     ReadOnly,
-    /// `null`: it does not serve.
+    /// `null`: the server is not serving.
     NotServing,
-    /// Something else.
+    /// An unrecognized response.
     Unknown,
 }
 
 impl Isro {
-    /// Reads what is there.
     pub(crate) fn parse(text: &str) -> Self {
         match text.trim() {
             "rw" => Self::ReadWrite,
@@ -115,16 +112,15 @@ impl Isro {
     }
 }
 
-/// The answer to `ruok`.
+/// The response to `ruok`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[schemars(deny_unknown_fields)]
 pub(crate) struct Ruok {
-    /// Whether it was `imok`.
+    /// Whether the response was `imok`.
     pub imok: bool,
 }
 
 impl Ruok {
-    /// Reads what is there.
     pub(crate) fn parse(text: &str) -> Self {
         Self {
             imok: text.trim() == "imok",

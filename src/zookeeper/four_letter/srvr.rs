@@ -10,14 +10,14 @@ use crate::zookeeper::four_letter::lines::after;
 use crate::zookeeper::four_letter::lines::number;
 use crate::zookeeper::four_letter::lines::triple;
 
-/// The answer to `srvr`.
+/// The response to `srvr`.
 #[derive(Clone, Debug, Default, PartialEq, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
 pub(crate) struct Srvr {
     /// Version and build, as printed.
     pub version_text: Option<String>,
-    /// The version's three numbers.
+    /// The major, minor and patch version.
     pub version: Option<Version>,
     /// Request latency since the start or the last `srst`, in milliseconds.
     pub latency: Option<Latency>,
@@ -25,19 +25,19 @@ pub(crate) struct Srvr {
     pub received: Option<i64>,
     /// Packets sent.
     pub sent: Option<i64>,
-    /// Open connections; the one that asks is among them.
+    /// The number of open connections, including that of this query.
     pub connections: Option<i64>,
-    /// Requests waiting.
+    /// The number of queued requests.
     pub outstanding: Option<i64>,
     /// The last transaction.
     pub zxid: Option<Zxid>,
-    /// What the server does. A server removed from the ensemble still says `follower`.
+    /// The server's mode. A server that was removed from the ensemble still reports `follower`.
     pub mode: Option<Mode>,
-    /// Whether it has no quorum and serves read-only clients alone.
+    /// Whether the server has no quorum and serves only read-only clients.
     pub read_only: bool,
-    /// How many nodes its data has.
+    /// The number of znodes.
     pub node_count: Option<i64>,
-    /// Sizes of proposals in bytes; the leader's alone, −1 before the first.
+    /// Proposal sizes in bytes, or −1 before the first proposal. Only the leader reports them.
     pub proposal_sizes: Option<ProposalSizes>,
 }
 
@@ -61,7 +61,6 @@ pub(crate) struct ProposalSizes {
 }
 
 impl Srvr {
-    /// Reads what is there.
     pub(crate) fn parse(text: &str) -> Self {
         let version_text = after(text, "Zookeeper version:");
         let latency = after(text, "Latency min/avg/max:").and_then(triple);

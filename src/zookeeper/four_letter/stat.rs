@@ -7,19 +7,18 @@ use crate::zookeeper::four_letter::cons::Connection;
 use crate::zookeeper::four_letter::cons::connections;
 use crate::zookeeper::four_letter::srvr::Srvr;
 
-/// The answer to `stat`.
+/// The response to `stat`.
 #[derive(Clone, Debug, Default, PartialEq, JsonSchema, Serialize)]
 #[schemars(deny_unknown_fields)]
 pub(crate) struct Stat {
-    /// What `srvr` says as well.
+    /// The fields shared with `srvr`.
     #[serde(flatten)]
     pub srvr: Srvr,
-    /// The connected clients, in no order.
+    /// The connected clients, unordered.
     pub clients: Vec<Connection>,
 }
 
 impl Stat {
-    /// Reads what is there.
     pub(crate) fn parse(text: &str) -> Self {
         Self {
             srvr: Srvr::parse(text),

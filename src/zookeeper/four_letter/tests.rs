@@ -1,4 +1,4 @@
-//! Answers that real servers gave, whole and cut off.
+//! Tests the parsers with complete and truncated responses of real servers.
 
 use super::*;
 use crate::ensemble::Mode;
@@ -162,7 +162,7 @@ fn mntr_is_enough_only_with_all_it_needs() {
         recorded!("3.9.5/mntr-leader"),
         recorded!("3.9.5/mntr-prometheus-follower"),
     ] {
-        // Around the end of each line is where it can tip over.
+        // The result can change only near the end of a line.
         let near_newline = |&end: &usize| {
             bytes[end.saturating_sub(1)..]
                 .iter()

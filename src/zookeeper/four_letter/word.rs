@@ -1,4 +1,4 @@
-//! The words themselves.
+//! The supported four-letter words and their AdminServer equivalents.
 
 use std::fmt;
 use std::str::FromStr;
@@ -25,7 +25,7 @@ pub enum Word {
     Crst,
 }
 
-/// Why a text is not a word.
+/// The error for an unknown four-letter word.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("unknown four-letter word {text:?}{}; the words are {}", suggestion(*.nearest), list())]
 pub struct UnknownWord {
@@ -34,7 +34,7 @@ pub struct UnknownWord {
 }
 
 impl Word {
-    /// All of them, the most useful first.
+    /// All words, the most useful first.
     pub const ALL: [Self; 16] = [
         Self::Ruok,
         Self::Srvr,
@@ -54,22 +54,22 @@ impl Word {
         Self::Crst,
     ];
 
-    /// What is sent.
+    /// Returns the four letters.
     pub fn as_str(self) -> &'static str {
         self.facts().0
     }
 
-    /// The `AdminServer`'s command that says the same.
+    /// Returns the equivalent AdminServer command.
     pub(crate) fn admin_command(self) -> &'static str {
         self.facts().1
     }
 
-    /// What it asks for, in one line.
+    /// Returns a one-line description.
     pub fn meaning(self) -> &'static str {
         self.facts().2
     }
 
-    /// Whether asking changes the server.
+    /// Whether the word changes the server's state.
     pub(crate) fn changes_state(self) -> bool {
         matches!(self, Self::Srst | Self::Crst)
     }
@@ -142,7 +142,7 @@ impl fmt::Display for Word {
     }
 }
 
-/// The word that shares most letters in place with `text`; at least two, or it is a guess.
+/// Returns the word most similar to `text`, if at least two letters match.
 fn nearest(text: &str) -> Option<Word> {
     let text = text.to_ascii_lowercase();
     let alike = |word: Word| {

@@ -1,5 +1,4 @@
-//! Several requests in one: all are carried out, or none (`MultiOperationRecord`). Knows how they are written and answered, not what
-//! they are for.
+//! Encodes atomic multi requests (`MultiOperationRecord`) and decodes their replies.
 
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::reply;
@@ -7,13 +6,13 @@ use crate::zookeeper::wire::Decoder;
 use crate::zookeeper::wire::Encoder;
 use crate::zookeeper::wire::Malformed;
 
-/// The kinds of answers (`ZooDefs.OpCode`).
+/// The result types (`ZooDefs.OpCode`).
 const CREATED: i32 = 1;
 const DELETED: i32 = 2;
 const DATA_SET: i32 = 5;
 const REFUSED: i32 = -1;
 
-/// Requests that are sent together: only those that create, delete, or set data.
+/// The requests of a multi operation. Only create, delete and setData are supported.
 #[derive(Default)]
 pub struct Batch {
     encoder: Encoder,
@@ -21,19 +20,20 @@ pub struct Batch {
 }
 
 impl Batch {
-    /// Appends one.
+    /// Appends a request.
     pub fn add(&mut self, request: &Request<'_>) {
         self.encoder.int(request.operation().1).bool(false).int(-1);
         request.encode(&mut self.encoder);
         self.count += 1;
     }
 
-    /// How many requests it has.
+    /// Returns the number of requests.
     pub fn count(&self) -> usize {
         self.count
     }
 
-    /// How many bytes they have. Servers take no request that is larger than their `jute.maxbuffer`, 1 MiB by default.
+    /// Returns the encoded size. Servers reject requests larger than `jute.maxbuffer`, 1 MiB by
+    /// default.
     pub fn size(&self) -> usize {
         self.encoder.bytes().len()
     }
@@ -43,7 +43,8 @@ impl Batch {
     }
 }
 
-/// Reads the answer: which one was refused, counted from 0, and the number of the reason; none if all were carried out.
+/// Decodes a multi reply. Returns the index and error code of the failed request, or `None` if all
+/// succeeded.
 pub fn refused(decoder: &mut Decoder<'_>) -> Result<Option<(usize, i32)>, Malformed> {
     let mut refused = None;
     for index in 0.. {
@@ -55,7 +56,7 @@ pub fn refused(decoder: &mut Decoder<'_>) -> Result<Option<(usize, i32)>, Malfor
             DELETED => {}
             DATA_SET => drop(reply::stat(decoder)?),
             REFUSED => {
-                // Those before it have 0 there.
+                // Requests before the failed one report code 0.
                 let number = decoder.int()?;
                 refused = refused.or((number != 0).then_some((index, number)));
             }

@@ -1,4 +1,4 @@
-//! What messages are made of: a node's numbers, its access list, a session's credentials.
+//! The records shared by messages: `Stat`, ACLs and session credentials.
 
 use std::fmt;
 
@@ -8,31 +8,31 @@ use crate::zookeeper::wire::Decoder;
 use crate::zookeeper::wire::Encoder;
 use crate::zookeeper::wire::Malformed;
 
-/// What the server knows of a node (`org.apache.zookeeper.data.Stat`).
+/// The metadata of a znode (`org.apache.zookeeper.data.Stat`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Stat {
-    /// The zxid that created it.
+    /// The zxid that created the znode.
     pub czxid: i64,
-    /// The zxid that last changed its data.
+    /// The zxid of the last data change.
     pub mzxid: i64,
-    /// When it was created, in milliseconds since 1970.
+    /// The creation time, in milliseconds since 1970.
     pub ctime: i64,
-    /// When its data last changed, in milliseconds since 1970.
+    /// The time of the last data change, in milliseconds since 1970.
     pub mtime: i64,
-    /// How often its data changed.
+    /// The number of data changes.
     pub version: i32,
-    /// How often its children changed.
+    /// The number of changes to the children.
     pub cversion: i32,
-    /// How often its access list changed.
+    /// The number of ACL changes.
     pub aversion: i32,
-    /// The session that it dies with, or 0.
+    /// The session that owns an ephemeral znode, or 0.
     pub ephemeral_owner: i64,
-    /// The size of its data, in bytes.
+    /// The data size in bytes.
     pub data_length: i32,
-    /// How many children it has.
+    /// The number of children.
     pub num_children: i32,
-    /// The zxid that last changed its children.
+    /// The zxid of the last change to the children.
     pub pzxid: i64,
 }
 
@@ -54,15 +54,15 @@ impl Stat {
     }
 }
 
-/// One line of an access list (`org.apache.zookeeper.data.ACL`).
+/// An ACL entry (`org.apache.zookeeper.data.ACL`).
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Acl {
-    /// What is allowed: the sum of [`Acl::READ`], `Acl::WRITE`, …
+    /// The permissions, as a bit mask of [`Acl::READ`], `Acl::WRITE`, …
     pub perms: i32,
-    /// How the user is known: `world`, `auth`, `digest`, `ip`, …
+    /// The authentication scheme: `world`, `auth`, `digest`, `ip`, …
     pub scheme: String,
-    /// The user, in the scheme's own form.
+    /// The identity, in the scheme's format.
     pub id: String,
 }
 
@@ -71,16 +71,16 @@ impl Acl {
     pub const READ: i32 = 1;
     /// May replace the data.
     pub(crate) const WRITE: i32 = 2;
-    /// May make children.
+    /// May create children.
     pub const CREATE: i32 = 4;
-    /// May remove children.
+    /// May delete children.
     pub const DELETE: i32 = 8;
-    /// May replace the access list.
+    /// May replace the ACL.
     pub(crate) const ADMIN: i32 = 16;
-    /// All of it.
+    /// All permissions.
     pub const ALL: i32 = 31;
 
-    /// Allows everybody what `perms` says.
+    /// Grants `perms` to everyone.
     pub fn world(perms: i32) -> Self {
         Self {
             perms,
@@ -105,28 +105,28 @@ impl Acl {
     }
 }
 
-/// A text where null is the same as empty.
+/// Decodes a string, treating null as empty.
 pub(crate) fn text(decoder: &mut Decoder<'_>) -> Result<String, Malformed> {
     decoder
         .ustring()
         .map(|text| text.unwrap_or_default().to_owned())
 }
 
-/// What lets a client go on with a session on another connection.
+/// The credentials for resuming a session on another connection.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Credentials {
     /// The session's id; servers print it in hexadecimal.
     pub id: i64,
-    /// The secret that the server gave out for it.
+    /// The password that the server issued for the session.
     pub password: SessionPassword,
 }
 
-/// A session's secret, which no text ever shows.
+/// A session password. Its `Debug` output is redacted.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SessionPassword(Vec<u8>);
 
 impl SessionPassword {
-    /// Keeps the bytes of a server's answer.
+    /// Wraps the password from a connect reply.
     pub fn new(bytes: &[u8]) -> Self {
         Self(bytes.to_vec())
     }

@@ -1,6 +1,6 @@
-//! What the server answers, in memory: each function reads one frame's body.
+//! Decodes the bodies of reply frames.
 //!
-//! Bytes left over are passed over: newer servers append fields.
+//! Trailing bytes are ignored, because newer servers append fields.
 
 use crate::zookeeper::message::record::Acl;
 use crate::zookeeper::message::record::Credentials;
@@ -10,10 +10,10 @@ use crate::zookeeper::message::record::text;
 use crate::zookeeper::wire::Decoder;
 use crate::zookeeper::wire::Malformed;
 
-/// The answer to `Connect`.
+/// The reply to `Connect`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Connected {
-    /// How long the session may be silent, in milliseconds; not above 0 when the session has expired.
+    /// The negotiated session timeout. Zero or negative if the session has expired.
     pub timeout_ms: i32,
     /// The session; id 0 when it has expired.
     pub credentials: Credentials,
@@ -22,7 +22,7 @@ pub struct Connected {
 }
 
 impl Connected {
-    /// Reads the answer to a connect request, which has no header.
+    /// Decodes a connect reply, which has no header.
     pub fn decode(body: &[u8]) -> Result<Self, Malformed> {
         let mut decoder = Decoder::new(body);
         decoder.int()?;
@@ -39,19 +39,20 @@ impl Connected {
     }
 }
 
-/// What stands before each reply.
+/// The header of a reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Header {
-    /// The request it answers.
+    /// The ID of the request.
     pub xid: i32,
     /// The last transaction that the server has seen.
     pub zxid: i64,
-    /// 0, or a [`Code`](crate::zookeeper::error::Code)'s number; no record follows then.
+    /// Zero, or the number of an error [`Code`](crate::zookeeper::error::Code). No record follows
+    /// an error.
     pub error: i32,
 }
 
 impl Header {
-    /// Reads the header; the record is what the decoder has left.
+    /// Decodes the header and leaves the decoder at the record.
     pub(crate) fn decode(decoder: &mut Decoder<'_>) -> Result<Self, Malformed> {
         Ok(Self {
             xid: decoder.int()?,
@@ -61,28 +62,28 @@ impl Header {
     }
 }
 
-/// To ping, auth, delete and closeSession: nothing.
+/// Decodes the empty reply to ping, auth, delete and closeSession.
 pub fn nothing(_: &mut Decoder<'_>) -> Result<(), Malformed> {
     Ok(())
 }
 
-/// To create and sync: a path.
+/// Decodes the reply to create and sync.
 pub fn path(decoder: &mut Decoder<'_>) -> Result<String, Malformed> {
     text(decoder)
 }
 
-/// To exists, setData and setACL: the node's numbers.
+/// Decodes the reply to exists, setData and setACL.
 pub fn stat(decoder: &mut Decoder<'_>) -> Result<Stat, Malformed> {
     Stat::decode(decoder)
 }
 
-/// To getData and reconfig: data and the node's numbers. Null data is empty.
+/// Decodes the reply to getData and reconfig. Null data becomes empty.
 pub fn data(decoder: &mut Decoder<'_>) -> Result<(Vec<u8>, Stat), Malformed> {
     let (data, stat) = data_or_null(decoder)?;
     Ok((data.unwrap_or_default(), stat))
 }
 
-/// The same, where null data is none.
+/// Like `data`, but returns null data as `None`.
 pub(crate) fn data_or_null(
     decoder: &mut Decoder<'_>,
 ) -> Result<(Option<Vec<u8>>, Stat), Malformed> {
@@ -90,17 +91,17 @@ pub(crate) fn data_or_null(
     Ok((data, Stat::decode(decoder)?))
 }
 
-/// To getChildren2: names, in no order, and the node's numbers.
+/// Decodes the reply to getChildren2. The names are unordered.
 pub fn children(decoder: &mut Decoder<'_>) -> Result<(Vec<String>, Stat), Malformed> {
     Ok((decoder.vector(text)?, Stat::decode(decoder)?))
 }
 
-/// To getAllChildrenNumber: a number.
+/// Decodes the reply to getAllChildrenNumber.
 pub(crate) fn number(decoder: &mut Decoder<'_>) -> Result<i32, Malformed> {
     decoder.int()
 }
 
-/// To getACL: the access list and the node's numbers.
+/// Decodes the reply to getACL.
 pub fn acl(decoder: &mut Decoder<'_>) -> Result<(Vec<Acl>, Stat), Malformed> {
     Ok((decoder.vector(Acl::decode)?, Stat::decode(decoder)?))
 }

@@ -1,4 +1,4 @@
-//! Requests byte by byte, and replies that real servers sent.
+//! Tests the encoding of requests, and the decoding of recorded replies.
 
 use super::*;
 use crate::zookeeper::error::Code;
@@ -10,7 +10,7 @@ use crate::zookeeper::wire::Decoder;
 use crate::zookeeper::wire::Malformed;
 use proptest::prelude::*;
 
-/// What a real server sent, without the length before it.
+/// A recorded reply without its length prefix.
 macro_rules! recorded {
     ($name:literal) => {
         [

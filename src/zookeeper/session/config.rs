@@ -1,5 +1,7 @@
-//! A whole session in one round trip, to read the member list. A server reads no request before the session is open (ZooKeeper:
-//! `ServerCnxn.disableRecv`). Its end is a write, and is not waited for. Must not know who is asked.
+//! Reads the member list in one round trip by pipelining connect, getData and closeSession.
+//!
+//! A server reads no request before the session is open (ZooKeeper: `ServerCnxn.disableRecv`).
+//! Closing the session is a write, and is not awaited.
 
 use std::time::Duration;
 
@@ -19,7 +21,8 @@ use crate::zookeeper::session::operations::membership;
 use crate::zookeeper::session::read_frame;
 use crate::zookeeper::wire::Decoder;
 
-/// The session's id, and the list, or what the server says instead; nothing if the server opens no session in time.
+/// Returns the session ID, and the member list or the server's error code. Returns `None` if no
+/// session opens in time.
 pub(crate) async fn read(
     mut stream: impl AsyncRead + AsyncWrite + Unpin,
     deadline: Duration,

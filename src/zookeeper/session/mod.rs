@@ -1,8 +1,9 @@
-//! A client's session over one stream that somebody else dialled, one request at a time.
+//! A client session over a stream that the caller opened, with one request at a time.
 //!
-//! A reply is never read into another request: after anything but a clean answer the session is unusable and says so. It
-//! never reconnects, retries or pings by itself: the caller knows whether a request may be sent twice, and pings at least
-//! every third of [`Session::timeout`].
+//! After anything but a well-formed reply the session becomes unusable, so a reply is never matched
+//! to the wrong request. The session never reconnects, retries or pings by itself. The caller
+//! decides whether a request may be repeated, and must ping at least every third of
+//! [`Session::timeout`].
 
 pub(crate) mod config;
 mod operations;
@@ -31,26 +32,26 @@ use crate::zookeeper::message::reply::Header;
 use crate::zookeeper::wire::Decoder;
 use crate::zookeeper::wire::Malformed;
 
-/// The longest reply that is read. Servers and clients stop at 1 MiB by default (`jute.maxbuffer`);
-/// ensembles with huge nodes raise it to some MiB. Beyond this it is not a `ZooKeeper` server.
+/// The reply size limit. `jute.maxbuffer` is 1 MiB by default, and a few MiB in ensembles with huge
+/// znodes. A peer that exceeds this limit is not a ZooKeeper server.
 const LONGEST_REPLY: i32 = 64 << 20;
 
-/// How to open a session.
+/// Options for opening a session.
 #[derive(Clone, Debug)]
 pub struct ConnectOptions {
-    /// How long the session may be silent; the server chooses within 2 to 20 of its ticks.
+    /// The requested session timeout. The server clamps it to between 2 and 20 ticks.
     pub session_timeout: Duration,
-    /// How long each request may take, the opening too.
+    /// The timeout of each request, including the connect request.
     pub deadline: Duration,
-    /// The session to go on with.
+    /// The session to resume.
     pub resume: Option<Credentials>,
-    /// The last zxid seen by this client: a server that is behind it will not serve it.
+    /// The last zxid that this client has seen. A server that is behind refuses the session.
     pub last_zxid_seen: Zxid,
-    /// Whether a server without a quorum will do.
+    /// Whether a read-only server is acceptable.
     pub read_only: bool,
 }
 
-/// A new session of 10 seconds, and 5 seconds for each request.
+/// A new session with a 10-second session timeout and a 5-second request timeout.
 impl Default for ConnectOptions {
     fn default() -> Self {
         Self {
@@ -63,7 +64,8 @@ impl Default for ConnectOptions {
     }
 }
 
-/// An open session. Dropped without [`Session::close`], it lives on at the servers until its timeout.
+/// An open session. If it is dropped without [`Session::close`], the servers keep it until it
+/// expires.
 pub struct Session<S> {
     stream: S,
     connected: Connected,
@@ -74,7 +76,8 @@ pub struct Session<S> {
 }
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
-    /// Opens a session, or continues with `options.resume`. A new one is a write: it needs a quorum.
+    /// Opens a session, or resumes `options.resume`. Creating a session is a write, so it needs a
+    /// quorum.
     pub async fn connect(mut stream: S, options: &ConnectOptions) -> Result<Self, SessionError> {
         let opening = open(&mut stream, options, &[]);
         let connected = within(options.deadline, "connect", opening).await?;
@@ -91,9 +94,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         })
     }
 
-    /// Sends a request and reads its answer, or leaves the session unusable.
+    /// Sends a request and reads its reply, or leaves the session unusable.
     ///
-    /// Dropping the future half-way leaves it unusable as well: the answer may still come.
+    /// Cancelling the future also leaves the session unusable, because the reply may still arrive.
     async fn call<T>(
         &mut self,
         request: Request<'_>,
@@ -114,7 +117,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         answer
     }
 
-    /// Sends, and passes over what the server says of its own accord until a reply comes.
+    /// Sends a request and returns its reply, skipping watch events and pings.
     async fn exchange(&mut self, request: &Request<'_>) -> Result<Vec<u8>, SessionError> {
         let (name, expected) = (request.name(), self.xid_for(request));
         send(&mut self.stream, &request.frame(expected), name).await?;
@@ -138,7 +141,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         read: impl FnOnce(&mut Decoder<'_>) -> Result<T, Malformed>,
     ) -> Result<T, SessionError> {
         let header = Header::decode(decoder).map_err(bad(name))?;
-        // Answers without a transaction carry −1 or 0.
+        // Replies without a transaction carry −1 or 0.
         let zxid = u64::try_from(header.zxid).unwrap_or(0);
         self.last_zxid_seen = self.last_zxid_seen.max(Zxid(zxid));
         match header.error {
@@ -153,7 +156,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
             Request::AuthDigest { .. } => AUTH_XID,
             _ => {
                 let xid = self.next_xid;
-                // Negative xids have meanings of their own.
+                // Negative xids are reserved.
                 self.next_xid = xid.checked_add(1).unwrap_or(1);
                 xid
             }
@@ -162,17 +165,17 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
 }
 
 impl<S> Session<S> {
-    /// How long the session may be silent before the servers end it.
+    /// Returns the negotiated session timeout.
     pub fn timeout(&self) -> Duration {
         Duration::from_millis(u64::try_from(self.connected.timeout_ms).unwrap_or(0))
     }
 
-    /// What [`ConnectOptions::resume`] wants on another connection.
+    /// Returns the credentials for [`ConnectOptions::resume`].
     pub fn credentials(&self) -> &Credentials {
         &self.connected.credentials
     }
 
-    /// The newest transaction that any answer named.
+    /// Returns the highest zxid of any reply.
     pub fn last_zxid_seen(&self) -> Zxid {
         self.last_zxid_seen
     }
@@ -188,7 +191,7 @@ impl<S> fmt::Debug for Session<S> {
     }
 }
 
-/// `then` are frames that go out with the first.
+/// `then` holds frames to pipeline after the connect request.
 async fn open<S>(
     stream: &mut S,
     options: &ConnectOptions,
@@ -208,7 +211,7 @@ where
     Connected::decode(&body).map_err(bad("connect"))
 }
 
-/// A server that has no quorum, or sees a client that is ahead of it, closes without a word.
+/// A server that has no quorum or is behind the client closes the connection without a reply.
 fn not_serving(error: SessionError) -> SessionError {
     match error {
         SessionError::ConnectionLost { source, .. }
@@ -229,7 +232,7 @@ async fn send(
     stream.flush().await.map_err(lost(during))
 }
 
-/// Memory is taken as bytes come, not as the length promises.
+/// Allocates as bytes arrive, rather than trusting the length prefix.
 async fn read_frame(
     stream: &mut (impl AsyncRead + Unpin),
     during: &'static str,

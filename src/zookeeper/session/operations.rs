@@ -1,6 +1,6 @@
-//! The requests of a session, one method each.
+//! The operations of a session.
 //!
-//! Every method's errors are [`SessionError`]'s; `version` −1 means "whatever it is".
+//! All methods fail with [`SessionError`]. A `version` of −1 matches any version.
 
 use tokio::io::AsyncRead;
 use tokio::io::AsyncWrite;
@@ -21,15 +21,15 @@ use crate::zookeeper::message::reply;
 use crate::zookeeper::session::Session;
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
-    /// Shows the servers that the session lives.
+    /// Keeps the session alive.
     #[cfg(test)]
     pub(crate) async fn ping(&mut self) -> Result<(), SessionError> {
         self.call(Request::Ping, reply::nothing).await
     }
 
-    /// Adds a user to the session; `super` may do everything.
+    /// Authenticates with the digest scheme. The user `super` has all permissions.
     ///
-    /// Servers take any password without complaint: a wrong one shows as [`Code::NoAuth`] later.
+    /// Servers accept any password; a wrong one causes [`Code::NoAuth`] later.
     pub(crate) async fn auth_digest(
         &mut self,
         user: &str,
@@ -39,7 +39,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
             .await
     }
 
-    /// Makes a node and returns its path, which in sequential modes ends in a number.
+    /// Creates a znode and returns its path, including any sequence number.
     pub async fn create(
         &mut self,
         path: &str,
@@ -59,13 +59,13 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         .await
     }
 
-    /// Removes a node without children.
+    /// Deletes a znode that has no children.
     pub async fn delete(&mut self, path: &str, version: i32) -> Result<(), SessionError> {
         self.call(Request::Delete { path, version }, reply::nothing)
             .await
     }
 
-    /// A node's numbers, or `None` where there is no such node.
+    /// Returns a znode's `Stat`, or `None` if it does not exist.
     pub async fn exists(&mut self, path: &str) -> Result<Option<Stat>, SessionError> {
         match self.call(Request::Exists { path }, reply::stat).await {
             Err(SessionError::Server(Code::NoNode)) => Ok(None),
@@ -73,12 +73,12 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         }
     }
 
-    /// A node's data as this server has it: [`Session::sync`] first to see the latest.
+    /// Returns a znode's data on this server. Call [`Session::sync`] first to see the latest.
     pub async fn get_data(&mut self, path: &str) -> Result<(Vec<u8>, Stat), SessionError> {
         self.call(Request::GetData { path }, reply::data).await
     }
 
-    /// The same, where null data is none.
+    /// Like `get_data`, but returns null data as `None`.
     pub(crate) async fn get_data_or_null(
         &mut self,
         path: &str,
@@ -87,7 +87,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
             .await
     }
 
-    /// Replaces a node's data.
+    /// Replaces a znode's data.
     pub async fn set_data(
         &mut self,
         path: &str,
@@ -105,39 +105,39 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         .await
     }
 
-    /// A node's access list.
     pub(crate) async fn get_acl(&mut self, path: &str) -> Result<(Vec<Acl>, Stat), SessionError> {
         self.call(Request::GetAcl { path }, reply::acl).await
     }
 
-    /// The names of a node's children, in no order.
+    /// Returns the names of a znode's children, unordered.
     pub async fn get_children2(&mut self, path: &str) -> Result<(Vec<String>, Stat), SessionError> {
         self.call(Request::GetChildren2 { path }, reply::children)
             .await
     }
 
-    /// How many nodes are below a node, at any depth.
+    /// Returns the number of a znode's descendants.
     pub(crate) async fn descendants(&mut self, path: &str) -> Result<i32, SessionError> {
         self.call(Request::GetAllChildrenNumber { path }, reply::number)
             .await
     }
 
-    /// Carries out several requests, or none of them: gives the one that was refused, counted from 0, and why.
+    /// Executes the requests atomically. Returns the index and error code of the failed request, if
+    /// any.
     pub async fn multi(&mut self, batch: &Batch) -> Result<Option<(usize, Code)>, SessionError> {
         let all = Request::Multi(batch.encoded());
         let refused = self.call(all, batch::refused).await?;
         Ok(refused.map(|(index, number)| (index, Code::from(number))))
     }
 
-    /// Has the server catch up with the leader, so that the next read sees every earlier write.
+    /// Makes the server catch up with the leader, so that the next read sees every earlier write.
     pub async fn sync(&mut self, path: &str) -> Result<(), SessionError> {
         self.call(Request::Sync { path }, reply::path)
             .await
             .map(drop)
     }
 
-    /// The membership as this server has it: [`Session::sync`] first to see the latest.
-    /// A standalone server's is empty.
+    /// Returns the member list on this server, which is empty if it is standalone. Call
+    /// [`Session::sync`] first to see the latest.
     #[cfg(test)]
     pub(crate) async fn get_config(&mut self) -> Result<Membership, SessionError> {
         let (data, _) = self
@@ -146,17 +146,17 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         membership(&data, "getData")
     }
 
-    /// Changes the ensemble's members and returns the new membership.
+    /// Changes the member list and returns the new one.
     ///
-    /// Success means committed, not that a joiner lives. An error that
-    /// [leaves the outcome unknown](SessionError::leaves_outcome_unknown) may well stand for a done change:
-    /// read the member list on a new session and decide from it.
+    /// Success means that the change is committed, not that a joining server is running. After an
+    /// error that [leaves the outcome unknown](SessionError::leaves_outcome_unknown), the change
+    /// may have been applied: read the member list in a new session to find out.
     pub async fn reconfig(&mut self, reconfig: &Reconfig) -> Result<Membership, SessionError> {
         let (data, _) = self.call(Request::Reconfig(reconfig), reply::data).await?;
         membership(&data, "reconfig")
     }
 
-    /// Ends the session, and with it its ephemeral nodes.
+    /// Closes the session and deletes its ephemeral znodes.
     pub async fn close(mut self) -> Result<(), SessionError> {
         self.call(Request::CloseSession, reply::nothing).await
     }

@@ -1,4 +1,4 @@
-//! Sessions with servers that behave, and with servers that do not.
+//! Tests sessions against mock servers.
 
 use super::*;
 use crate::ensemble::ServerId;
@@ -23,13 +23,13 @@ macro_rules! recorded {
 
 mod faults;
 
-/// What the server does when a request has come.
+/// The mock server's reaction to a request.
 enum Answer {
     /// Sends these bytes as they are.
     Bytes(Vec<u8>),
-    /// Sends a recorded reply under the xid that was asked.
+    /// Sends a recorded reply with the request's xid.
     Reply(Vec<u8>),
-    /// Says nothing, and keeps the stream open.
+    /// Sends nothing and keeps the stream open.
     Nothing,
     /// Closes the stream.
     Close,
@@ -56,7 +56,7 @@ fn raw_server(answers: Vec<Answer>) -> DuplexStream {
                 Answer::Close => return,
             }
         }
-        // What stays open until the client goes away.
+        // Keep the stream open until the client disconnects.
         let _ = stream.read_u8().await;
     });
     client

@@ -1,4 +1,4 @@
-//! A server of our own on the loopback interface: what is really sent over the wire.
+//! Tests the bytes that the client sends, against a server on the loopback interface.
 
 use super::*;
 
@@ -11,7 +11,7 @@ use tokio::net::TcpStream;
 
 const PODS: &str = r#"{"kind":"PodList","apiVersion":"v1","metadata":{},"items":[]}"#;
 
-/// Answers one request with an empty list and two warnings, and gives back its head.
+/// Answers one request with an empty list and two warnings, and returns the request head.
 async fn serve_once(listener: TcpListener) -> String {
     let (mut socket, _) = listener.accept().await.unwrap();
     let head = read_head(&mut socket).await;
@@ -34,7 +34,8 @@ async fn read_head(socket: &mut TcpStream) -> String {
     String::from_utf8(head).unwrap().to_lowercase()
 }
 
-/// Refuses an upgrade as the API server does for a pod that has just stopped; gives how many bytes still come after it.
+/// Refuses an upgrade as the API server does for a pod that has just stopped. Returns the number of
+/// bytes received afterwards.
 async fn refuse_upgrade(listener: TcpListener) -> usize {
     let (mut socket, _) = listener.accept().await.unwrap();
     read_head(&mut socket).await;
@@ -96,7 +97,7 @@ async fn requests_say_who_we_are() {
     ] {
         assert!(head.contains(line), "{line} is missing in {head}");
     }
-    // For all to read on the way: as kubectl, we send no credentials without TLS.
+    // Like kubectl, the client sends no credentials without TLS.
     assert!(!head.contains("authorization"), "{head}");
     assert_eq!(connected.warnings.drain(), ["mind the gap"]);
     assert_eq!(

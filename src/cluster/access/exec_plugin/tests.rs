@@ -1,4 +1,4 @@
-//! Plugins that are missing, fail, or would ask.
+//! Tests plugins that are missing, fail, or need a terminal.
 
 use super::*;
 

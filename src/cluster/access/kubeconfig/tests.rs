@@ -1,4 +1,4 @@
-//! Which files count and how they merge, with the kubeconfigs that `config`'s tests use.
+//! Tests kubeconfig selection and merging, with the fixtures of the `resolve` tests.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! What flags make of the kubeconfig that `config`'s tests use.
+//! Tests flag overrides, with the fixtures of the `resolve` tests.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Kubeconfigs, flags and variables against what kubectl 1.36 makes of them.
+//! Tests that kubeconfigs, flags and variables resolve as in kubectl 1.36.
 
 use super::*;
 
@@ -64,7 +64,7 @@ impl Files {
             .join(":")
     }
 
-    /// The settings that `KUBECONFIG` with these files gives.
+    /// Resolves the settings with `KUBECONFIG` set to these files.
     pub(crate) fn settings(
         &self,
         names: &[&str],

@@ -1,4 +1,4 @@
-//! A closure as API server, and a clock that stands still until all wait for it.
+//! Tests deadlines and retries with a mock API server and a paused clock.
 
 use super::*;
 
@@ -9,7 +9,7 @@ use k8s_openapi::api::core::v1::Pod;
 use kube::Api;
 use kube::Client;
 
-/// What a server does to one request after another; the last for all that follow.
+/// The mock's responses, in order. The last one repeats.
 #[derive(Clone)]
 struct Script {
     answers: Arc<Mutex<Vec<Answer>>>,
@@ -33,7 +33,7 @@ fn says(code: u16) -> Answer {
 }
 
 impl Script {
-    /// A client of that server, and the requests it gets: method and time since the start.
+    /// Returns a client, and the mock that records each request's method and elapsed time.
     fn client(answers: &[Answer], deadline: Option<Duration>) -> (Client, Self) {
         let script = Self {
             answers: Arc::new(Mutex::new(answers.to_vec())),

@@ -1,4 +1,4 @@
-//! What the environment and the files of the AWS tools come to. Nothing here opens a connection.
+//! Tests how the environment and the AWS configuration files resolve. Opens no connections.
 
 use super::*;
 

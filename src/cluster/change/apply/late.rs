@@ -1,4 +1,4 @@
-//! What becomes of an object that was created after its change had ended. Must not know how it was created.
+//! Rolls back an object that was created after its change had ended.
 
 use k8s_openapi::Resource as _;
 use k8s_openapi::api::apps::v1::StatefulSet;
@@ -21,8 +21,8 @@ use crate::ensemble::observed::Intent;
 use crate::manifest;
 
 impl Cluster {
-    /// What was created while another change was announced, that change has not seen: it is removed again, as far as that is
-    /// allowed, unless the ensemble needs it.
+    /// A preempting change has not observed an object that was created after its announcement.
+    /// Tries to delete such an object, unless the ensemble needs it.
     pub(super) async fn unmake_if_overtaken<K: Object>(
         &self,
         object: &K,
@@ -32,7 +32,8 @@ impl Cluster {
         let Err(fault) = self.hold(held).await else {
             return Ok(());
         };
-        // A late server must not start. One that has started has another version, so that it stays.
+        // A server that was created late must not start. If it has already started, its resource
+        // version has changed and the delete fails.
         let is_server = K::kind(&()) == StatefulSet::KIND;
         if fault.is_stale() && (is_server || !self.needs(held.name, &described(object)).await) {
             let preconditions = Preconditions {
@@ -45,7 +46,8 @@ impl Cluster {
         Err(fault)
     }
 
-    /// The same command, run beside this one, may have found the object there, and ended. In doubt it stays.
+    /// Whether the ensemble needs the object: a concurrent run of the same command may have found
+    /// it and finished. Returns true if in doubt.
     async fn needs(&self, name: &EnsembleName, object: &str) -> bool {
         let Ok(map) = self.get::<ConfigMap>(&name.intent()).await else {
             return true;
@@ -60,7 +62,7 @@ impl Cluster {
     }
 }
 
-/// What its servers rest on.
+/// Returns the objects that the ensemble's servers depend on.
 fn relied_on(ensemble: &Ensemble) -> Vec<String> {
     let objects = manifest::build(ensemble);
     let addresses = format!("configmap/{}", ensemble.name.addresses());

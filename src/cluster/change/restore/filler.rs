@@ -1,24 +1,24 @@
-//! How far the pod is that fills a disk, by its status. Pure.
+//! Derives the state of the restore helper pod from its status.
 
 use k8s_openapi::api::core::v1::ContainerState;
 use k8s_openapi::api::core::v1::Pod;
 
 use crate::manifest::restore::CONTAINER;
 
-/// How far the pod is that fills a disk.
+/// The state of the helper pod that fills a disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Filler {
-    /// It does not run yet, for this reason.
+    /// The pod is pending for this reason.
     Waits(String),
-    /// It runs.
+    /// The pod is running.
     Runs,
     /// The disk is filled.
     Done,
-    /// It failed, with these last words.
+    /// The pod failed with this message.
     Failed(String),
 }
 
-/// By its own container: one that others put beside it may run on.
+/// Uses the state of the helper container, because an injected sidecar may keep running.
 pub(super) fn filler(pod: &Pod) -> Filler {
     let status = pod.status.clone().unwrap_or_default();
     let mut containers = status.container_statuses.iter().flatten();

@@ -1,4 +1,5 @@
-//! The objects of an ensemble that starts again from one disk. Each write names the version that was seen. Knows how; not when.
+//! Reads and updates the objects of an ensemble that restarts from one disk. Each update is
+//! conditional on the observed resource version.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -31,7 +32,7 @@ use crate::manifest::restore::empty_claim;
 use crate::plan::seed::Disk;
 use crate::plan::seed::Site;
 
-/// What was seen.
+/// The objects observed for an in-place restore.
 pub(crate) struct Found {
     pub(crate) sets: Vec<Thing>,
     pods: Vec<String>,
@@ -40,7 +41,7 @@ pub(crate) struct Found {
 }
 
 impl Found {
-    /// What a decision rests on.
+    /// Returns the input of the restore planner.
     pub(crate) fn site(&self) -> Site {
         let disk = |claim: &PersistentVolumeClaim| Disk {
             uid: claim.uid().unwrap_or_default(),
@@ -67,7 +68,7 @@ impl Found {
 }
 
 impl Cluster {
-    /// Looks: at what makes pods first, and at what pods use last.
+    /// Reads the StatefulSets first, then their pods, then the claims and the Secret that pods use.
     pub(crate) async fn found(&self, name: &EnsembleName) -> Result<Found, Fault> {
         let sets = self.of_kind::<StatefulSet>(name, Kind::StatefulSet).await?;
         let pods = self.pods_left(name).await?;
@@ -75,7 +76,7 @@ impl Cluster {
         let claims = claims
             .into_iter()
             .filter_map(|it| Some((facts::server_id(&it.metadata)?, it)));
-        // A copy of a disk has its labels.
+        // Check the name too, because a copy of a claim has the same labels.
         let claims = claims
             .filter(|(id, it)| it.name_any() == name.claim(*id))
             .collect();
@@ -95,8 +96,9 @@ impl Cluster {
         Ok(())
     }
 
-    /// Marks the first disk as the only voter's of this UUID, unless it has changed. The disk may be new, so it also gets the
-    /// intent, which `create` needs if the ensemble is deleted before its servers have started.
+    /// Marks the first disk with this UUID and server 1 as the only voter, unless the claim has
+    /// changed. The disk may be new, so it also gets the intent, which `create` needs if the
+    /// ensemble is deleted before its servers have started.
     pub(crate) async fn mark_seeded(
         &self,
         found: &Found,
@@ -112,7 +114,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Gives the identity this UUID. The password stays.
+    /// Sets the UUID in the identity Secret, and keeps the password.
     pub(crate) async fn renew_identity(&self, found: &Found, uuid: &str) -> Result<(), Fault> {
         if let Some(secret) = &found.secret {
             let patch = Patch::Merge(json!({

@@ -1,4 +1,5 @@
-//! A server in memory that goes on writing while it sends its tree, as ZooKeeper does: the copy must be its tree at the end.
+//! Tests replay against a model server that, like ZooKeeper, accepts writes while it sends its
+//! tree. The result must equal the model's final tree.
 
 use std::collections::BTreeMap;
 use std::io::Cursor;
@@ -15,7 +16,8 @@ use crate::zookeeper::message::record::Acl;
 
 const SESSIONS: [i64; 2] = [0x11, 0x22];
 
-/// Writes what it is told by numbers, each step by other code than that under test.
+/// A model server whose writes are chosen by a list of numbers. It applies them independently of
+/// the code under test.
 #[derive(Default)]
 struct Server {
     nodes: BTreeMap<String, Node>,
@@ -47,7 +49,7 @@ impl Server {
         }
     }
 
-    /// As many writes as the next number says.
+    /// Makes up to three writes, depending on the next number.
     fn write_some(&mut self) {
         for _ in 0..self.choices.next().unwrap_or_default() % 4 {
             let (Some(what), Some(which)) = (self.choices.next(), self.choices.next()) else {
@@ -131,7 +133,7 @@ impl Server {
         node.stat.version += 1;
         (node.stat.mzxid, node.stat.mtime) = (self.zxid, self.zxid * 10);
         Some(Change::Data {
-            // The root has two names.
+            // The root is `/` in transactions and empty in snapshots.
             path: if path.is_empty() { "/" } else { path }.to_owned(),
             data: node.data.clone(),
             version: node.stat.version,
@@ -160,7 +162,7 @@ impl Server {
         Change::End(Some(paths))
     }
 
-    /// A node and its children's names at one moment, then the children, each later.
+    /// Sends a znode and lists its children atomically, then sends each child after further writes.
     fn send(&mut self, path: &str, tree: &mut Writer<Cursor<Vec<u8>>>) {
         self.write_some();
         let Some(node) = self.nodes.get(path) else {
@@ -174,7 +176,7 @@ impl Server {
     }
 }
 
-/// The nodes, with their access lists instead of the numbers, which servers choose as they like.
+/// Replaces each znode's ACL ID, which servers choose freely, by the ACL itself.
 fn told(head: &Head, nodes: impl Iterator<Item = Node>) -> Vec<(Node, Vec<Acl>)> {
     let with_list = |node: Node| {
         let list = head.acls.iter().find(|(number, _)| *number == node.acl);
@@ -199,7 +201,7 @@ fn read(file: &[u8]) -> (Head, Vec<Node>, Option<Digest>) {
     }
 }
 
-/// Servers before ZooKeeper 3.6 do not say which nodes go with a session.
+/// Before ZooKeeper 3.6, closing a session does not list its ephemeral znodes.
 #[test]
 fn nodes_that_nobody_names_go_with_their_session() {
     let mut server = Server::new(vec![0; 4]);
@@ -272,7 +274,7 @@ proptest! {
         let whole = each(&mut Cursor::new(&file), |_| Ok(()));
         prop_assert!(whole.is_err(), "byte {at} of {}", file.len());
         let cut = each(&mut Cursor::new(&file[..at]), |_| Ok(()));
-        // Without the digest and its seal it is as ZooKeeper 3.5 wrote them.
+        // Without the digest and its checksum, the file is a valid ZooKeeper 3.5 snapshot.
         let is_old = at == file.len() - 33;
         prop_assert!(is_old || cut.is_err(), "cut at {at} of {}", file.len());
     }

@@ -1,4 +1,5 @@
-//! What real leaders sent (`hack/record`), in any pieces and with any damage; and what they send only now and then.
+//! Tests the learner with recordings of real leaders (`hack/record`), fragmented and damaged, and
+//! with rare packet types.
 
 use std::io::Cursor;
 
@@ -24,7 +25,8 @@ fn recorded(release: &str, name: &str) -> Vec<u8> {
     std::fs::read(format!("tests/wire/{release}/{name}.bin")).unwrap()
 }
 
-/// The tree as a snapshot, the transactions after it, and why no more came. The bytes arrive in two pieces.
+/// Feeds the bytes in two pieces. Returns the snapshot, the later transactions, and the error that
+/// ended the stream.
 fn learned(sent: &[u8], cut: usize) -> Result<(Vec<u8>, Since, LearnerError), LearnerError> {
     let [first, second] = [&sent[..cut], &sent[cut..]].map(|it| Cursor::new(it.to_vec()));
     let stream: Bytes = tokio::io::join(Box::new(first.chain(second)), tokio::io::sink());
@@ -125,7 +127,8 @@ proptest! {
     }
 }
 
-/// The transactions that are learned of these packets: each has a kind, and the beginning of a session so many after the tree.
+/// Returns the transactions received from these packets. Each packet is a kind and the zxid,
+/// relative to the tree's, of a session creation.
 fn counted(packets: &[(i32, i64)]) -> (Vec<i64>, LearnerError) {
     let mut sent = recorded("3.9.5", "learner-after");
     let last = learned(&sent, 0).unwrap().1.zxid;

@@ -1,9 +1,9 @@
-//! What is picked, and what is made of it.
+//! Tests subtree selection and the planned operations.
 
 use super::*;
 use crate::zookeeper::copy::node::Persisted;
 
-/// A node of this path, with so many children ever; its data is its path.
+/// Returns a znode with the sequence counter `children` and its path as data.
 fn node(path: &str, children: i32) -> Part {
     Part::Node(Node {
         path: path.to_owned(),
@@ -74,7 +74,7 @@ fn what_ends_with_its_session_is_left_out_and_access_lists_stay() {
     assert_eq!(picker.nodes[0].acl[..], locked[..]);
 }
 
-/// Sequential nodes go on with the number that they had: 7 children were there before, of which one comes back.
+/// Sequence numbers continue where they were: the parent had 7 children, and one is restored.
 #[test]
 fn parents_count_on_from_where_they_were() {
     let nodes = picked("/a", "/a");
@@ -96,7 +96,7 @@ fn parents_count_on_from_where_they_were() {
     assert_eq!(deeds(&nodes, &unchanged), []);
 }
 
-/// What takes long is done when all nodes are there.
+/// Slow counter updates run after all znodes exist.
 #[test]
 fn large_numbers_come_last() {
     let mut nodes = picked("/a", "/a");
@@ -114,6 +114,6 @@ fn clients_are_told_how_often_children_came_or_went() {
             ..Stat::default()
         })
     };
-    // 7 came and 2 are there: 5 went.
+    // 7 children were created and 5 deleted, so 2 remain.
     assert_eq!((told(12, 2), told(-4, 2)), (7, i32::MAX));
 }

@@ -1,8 +1,8 @@
-//! Where answers end.
+//! Tests the detection of the end of a response.
 
 use super::*;
 
-/// The lengths at which the beginning of an answer looks like a whole one that will not grow.
+/// Returns the lengths of all prefixes that count as complete and unable to grow.
 pub(super) fn ends(word: Word, answer: &[u8]) -> Vec<usize> {
     let settled =
         |end: &usize| is_complete(word, &answer[..*end]) && !may_grow(word, &answer[..*end]);
@@ -77,7 +77,7 @@ fn a_standalone_server_s_conf_ends_at_its_id() {
         .filter(|&end| is_complete(Word::Conf, &STANDALONE.as_bytes()[..end]))
         .collect();
     assert_eq!(complete, [STANDALONE.len()]);
-    // A member whose id is 0 goes on from here.
+    // The response of a member with ID 0 would continue here.
     assert!(may_grow(Word::Conf, STANDALONE.as_bytes()));
     assert_eq!(Conf::parse(STANDALONE).membership, None);
 }

@@ -1,4 +1,5 @@
-//! What a leader and a follower of earlier releases say, each of three servers that had just started.
+//! Tests the responses of a leader and a follower of earlier releases, recorded from newly started
+//! three-server ensembles.
 
 use super::*;
 use crate::zookeeper::four_letter::tests::complete::ends;
@@ -35,7 +36,7 @@ fn who_serves_and_who_belongs_to_it() {
         );
         let said = Conf::parse(text(conf));
         let voters = said.members().map(|list| list.voters().count());
-        // Their list came with 3.5.
+        // The member list was added in 3.5.
         assert_eq!(voters, (!release.starts_with("3.4.")).then_some(3));
         assert!(said.server_id().is_some(), "{release}");
         for (word, answer) in [(Word::Srvr, srvr), (Word::Mntr, mntr), (Word::Conf, conf)] {

@@ -1,4 +1,4 @@
-//! Replies that real servers sent.
+//! Tests the decoding of replies recorded from real servers.
 
 use super::*;
 

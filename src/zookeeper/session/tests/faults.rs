@@ -1,4 +1,4 @@
-//! Servers that do not behave.
+//! Tests sessions against misbehaving servers.
 
 use super::*;
 
