@@ -1,24 +1,24 @@
-//! A finding: what is wrong, how grave, and what to type next.
+//! Findings: a problem, its severity, and a suggested command.
 
 use schemars::JsonSchema;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 
-/// How grave a finding is, the gravest first.
+/// The severity of a finding, from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, JsonSchema)]
 #[schemars(rename_all = "lowercase")]
 pub enum Severity {
-    /// Data or service is at risk now.
+    /// Data or availability is at risk now.
     Critical,
-    /// The next failure would hurt, or something is not as it shall be.
+    /// The next failure would cause harm, or the ensemble differs from its desired state.
     Warning,
-    /// Good to know.
+    /// For information only.
     Info,
 }
 
 impl Severity {
-    /// As people and machines read it.
+    /// Returns the name used in text and structured output.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Critical => "critical",
@@ -28,25 +28,25 @@ impl Severity {
     }
 }
 
-/// What is wrong.
+/// A problem that a rule found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// The id of its rule, for machines: `server-down`.
+    /// The rule's id, such as `server-down`.
     pub id: &'static str,
-    /// How grave.
+    /// The severity of the problem.
     pub severity: Severity,
-    /// The servers that it is about.
+    /// The affected servers.
     pub servers: Vec<ServerId>,
-    /// One sentence without its full stop.
+    /// A one-sentence description, without a final period.
     pub what: String,
-    /// What to type to mend it.
+    /// The command that fixes or diagnoses the problem.
     pub fix: Option<String>,
 }
 
-/// The command that recreates missing objects: with only the name, it keeps the current settings, or those that the disks
-/// remember.
+/// Returns the command that recreates missing objects. Given only a name, `create` keeps the
+/// current settings, or those recorded on the claims.
 pub(crate) fn create_again(seen: &Observed) -> String {
-    // Without it, a field that somebody else changed is a conflict.
+    // Without the flag, an externally edited field causes a conflict.
     let force = if seen.foreign.is_empty() {
         ""
     } else {
@@ -55,7 +55,7 @@ pub(crate) fn create_again(seen: &Observed) -> String {
     in_namespace(seen, &format!("kubectl zk create {}{force}", seen.name))
 }
 
-/// A command for the ensemble's namespace: `kubectl scale statefulset zk-server-1 --replicas 1 -n default`.
+/// Appends `-n` and the ensemble's namespace to a command.
 pub(crate) fn in_namespace(seen: &Observed, command: &str) -> String {
     format!("{command} -n {}", seen.namespace)
 }

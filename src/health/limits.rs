@@ -1,4 +1,4 @@
-//! Limits of memory and CPU that are too low for a server, and the commands that raise them. Must not know which rule asks.
+//! Detects memory and CPU limits that are too low, and builds the commands that raise them.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -10,10 +10,10 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::health::finding::in_namespace;
 
-/// Below this many thousandths of a core, a server is too slow. It needs over a second of one core to start.
+/// The lowest usable CPU limit, in millicores. A server needs over a second of CPU time to start.
 const LEAST_CPU: i128 = 100;
 
-/// The limit that may be why a server is down, as the end of a sentence.
+/// Returns a message suffix that names the limit which may be keeping a server down.
 pub(super) fn too_low(member: &Member, seen: &Observed) -> Option<String> {
     if let Some(limit) = low_cpu(member) {
         return Some(format!("; its CPU limit is only {limit}"));
@@ -23,8 +23,8 @@ pub(super) fn too_low(member: &Member, seen: &Observed) -> Option<String> {
     (limit < desired).then(|| format!("; its pod has {limit}, not the ensemble's {desired}"))
 }
 
-/// The command that raises the limit for which a server is down. None if its trouble has a better command, or if its pod is
-/// ready: then the way to it may be what is slow.
+/// Returns the command that raises the limit keeping a server down. Returns `None` if `trouble` has
+/// a better fix, or if the pod is ready, in which case the connection may be slow instead.
 pub(super) fn raise(member: &Member, trouble: &Trouble, seen: &Observed) -> Option<String> {
     if low_cpu(member).is_some() {
         let is_down = !member.pod.as_ref()?.ready && !trouble.lasting;
@@ -34,7 +34,8 @@ pub(super) fn raise(member: &Member, trouble: &Trouble, seen: &Observed) -> Opti
     memory_for(pod, seen)
 }
 
-/// Reverts what someone else set, or gives the ensemble a limit that replaces a default. Never lowers the ensemble's own.
+/// Returns the command that reverts an external edit or overrides a default CPU limit. Never lowers
+/// the ensemble's own setting.
 fn more_cpu(seen: &Observed) -> Option<String> {
     if others_set_resources(seen) {
         return update(seen, "");
@@ -44,7 +45,8 @@ fn more_cpu(seen: &Observed) -> Option<String> {
     update(seen, " --cpu-limit 500m").filter(|_| own.all(|it| it.millis() < LEAST_CPU))
 }
 
-/// The command for a pod that ran out of memory. If it has less than the ensemble asks for, asking for more does not help.
+/// Returns the fix for a pod that ran out of memory. If its limit is below the desired one, raising
+/// the desired limit does not help.
 pub(super) fn memory_for(pod: &Pod, seen: &Observed) -> Option<String> {
     let desired = &seen.ensemble()?.memory;
     if pod.memory_limit.as_ref().is_some_and(|it| it < desired) {
@@ -53,8 +55,8 @@ pub(super) fn memory_for(pod: &Pod, seen: &Observed) -> Option<String> {
     more_memory(seen)
 }
 
-/// The command that doubles the heap, and the most memory that a server has. None while an update is unfinished, or if the JVM's
-/// flags set the heap.
+/// Returns the command that doubles the heap and the highest memory limit. Returns `None` during an
+/// unfinished update, or if JVM flags set the heap.
 pub(super) fn more_memory(seen: &Observed) -> Option<String> {
     let ensemble = seen.ensemble()?;
     let pods = seen.members.values().filter_map(|it| it.pod.as_ref());
@@ -67,7 +69,7 @@ pub(super) fn more_memory(seen: &Observed) -> Option<String> {
         .filter(|_| heap::given(&ensemble.jvm_flags).is_none())
 }
 
-/// `kubectl zk update` with these flags. None while an update is unfinished.
+/// Returns `kubectl zk update` with `flags`, or `None` during an unfinished update.
 pub(super) fn update(seen: &Observed, flags: &str) -> Option<String> {
     let force = others_set_resources(seen).then_some(" --force-conflicts");
     let (name, force) = (&seen.name, force.unwrap_or_default());
@@ -79,7 +81,7 @@ fn others_set_resources(seen: &Observed) -> bool {
     parts.any(|part| part == "resources")
 }
 
-/// The limit of a server that runs on a sound node and does not answer, if it is too low.
+/// Returns the CPU limit if it is too low and the server is unresponsive on a healthy node.
 fn low_cpu(member: &Member) -> Option<&Quantity> {
     let pod = member.pod.as_ref()?;
     let runs = pod.running && !pod.deleting && pod.node_trouble.is_none();

@@ -1,4 +1,4 @@
-//! An ensemble's `jute.maxbuffer`, and the command that raises it. Must not know which rule asks.
+//! An ensemble's `jute.maxbuffer`, and the command that raises it.
 
 use std::fmt;
 
@@ -8,20 +8,20 @@ use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::trouble::max_buffer;
 use crate::health::limits::update;
 
-/// The bytes that are assumed for each child in a list that could not be measured: a long name.
+/// The assumed bytes per child in a list that could not be measured. Corresponds to a long name.
 const ASSUMED_NAME: u64 = 50;
 
 /// The largest message that the servers accept.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct MaxBuffer {
-    /// Its size.
     pub(super) bytes: u32,
-    /// Whether it is only ZooKeeper's default, because neither an intent nor a server tells it.
+    /// Whether ZooKeeper's default is assumed, because neither an intent nor a server gives the
+    /// value.
     is_assumed: bool,
 }
 
 impl MaxBuffer {
-    /// What the intent sets, or else the smallest value that a server reports.
+    /// Returns the value from the desired state, or else the smallest that a server reports.
     pub(super) fn of(seen: &Observed) -> Self {
         let known = match (seen.ensemble(), &seen.admins) {
             (Some(it), _) => Some(max_buffer::among(&it.jvm_flags).unwrap_or(max_buffer::DEFAULT)),
@@ -47,8 +47,10 @@ pub(super) fn list_size(znode: &Znode) -> u64 {
     znode.list_size.unwrap_or(znode.children * ASSUMED_NAME)
 }
 
-/// The command that makes room for the largest message that was seen. All findings print the same command, so that typing one
-/// after another never lowers the limit again. None without an intent, or while an update is unfinished.
+/// Returns the command that raises the limit to fit the largest observed message, or `None` without
+/// an intent or during an unfinished update.
+///
+/// All findings suggest the same command, so running them in sequence never lowers the limit.
 pub(super) fn raise(seen: &Observed) -> Option<String> {
     let mut sizes = Vec::new();
     if let Fact::Known(znodes) = &seen.znodes {
@@ -59,7 +61,7 @@ pub(super) fn raise(seen: &Observed) -> Option<String> {
         sizes.extend(reports.map(|it| it.watch_bytes.max(it.ephemeral_bytes)));
     }
     let largest = u32::try_from(sizes.into_iter().max()?).unwrap_or(u32::MAX);
-    // Twice this is still a power of two in 32 bits.
+    // Cap the size so that its double, a power of two, fits in 32 bits.
     let flag = max_buffer::flag(&seen.ensemble()?.jvm_flags, largest.min(1 << 30));
     update(seen, &format!(" {flag}"))
 }

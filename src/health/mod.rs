@@ -1,7 +1,7 @@
-//! Floor 1, pure: the findings about an ensemble as observed. Asks no one, fixes nothing.
-//!
-//! `assess` gives the verdict in one line and the findings, most severe first. A finding comes from a rule of `checks`; one
-//! search for its id finds the rule, its section of `docs/findings.md` and a test of it.
+//! Evaluates the health of an observed ensemble. Performs no I/O.
+//! \n`assess` returns the verdict and the findings, most severe first. Each finding comes from a
+//! rule in `checks`. Search for its id to find the rule, its section in `docs/findings.md` and its
+//! test.
 
 pub mod checks;
 pub mod finding;
@@ -17,17 +17,17 @@ use crate::health::finding::Severity;
 use crate::health::verdict::Summary;
 use crate::health::verdict::Verdict;
 
-/// The state of an ensemble.
+/// The result of a health assessment.
 #[derive(Clone, Debug)]
 pub struct Health {
-    /// The verdict, with what it is made of.
+    /// The verdict and the counts behind it.
     pub summary: Summary,
-    /// What is wrong, the gravest first.
+    /// The findings, most severe first.
     pub findings: Vec<Finding>,
 }
 
-/// Judges what was seen. Nothing is healthy of which there is more to say than for information: all may serve now, and clients
-/// or the next restart fail.
+/// Runs the rules of `status`. Any warning or critical finding downgrades a healthy verdict:
+/// clients or the next restart can fail even while all servers are serving.
 pub(crate) fn assess(seen: &Observed) -> Health {
     let groups = checks::GROUPS.iter().filter(|group| group.is_of_status);
     let rules = groups.flat_map(|group| group.rules);

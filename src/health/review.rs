@@ -1,4 +1,4 @@
-//! Every rule and what it says, also where it finds nothing: then whether that means anything. Pure.
+//! Evaluates every rule for `check`, distinguishing a pass from an unknown or skipped result.
 
 use std::collections::BTreeMap;
 
@@ -22,31 +22,31 @@ use crate::health::rule::Group;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
-/// A rule, and what it says.
+/// A rule and its outcome.
 #[derive(Clone, Debug)]
 pub struct Reviewed {
-    /// The title of its group.
+    /// The title of the rule's group.
     pub group: &'static str,
-    /// It.
+    /// The evaluated rule.
     pub rule: &'static Rule,
-    /// What it says.
+    /// The result of the evaluation.
     pub outcome: Outcome,
 }
 
-/// What a rule says.
+/// The result of evaluating a rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// All is well.
+    /// The rule passed.
     Fine,
-    /// This is not.
+    /// The rule produced findings.
     Found(Vec<Finding>),
-    /// It found nothing, and could not see everything, with the reason.
+    /// The rule found nothing, but its input was incomplete for the given reason.
     Unknown(String),
-    /// It is not for this ensemble, with the reason.
+    /// The rule does not apply to this ensemble, for the given reason.
     Skipped(&'static str),
 }
 
-/// What every rule says of an ensemble; those about the work of other tools only if one of them made it.
+/// Evaluates all rules. Third-party rules are included only for third-party ensembles.
 pub fn review(seen: &Observed) -> Vec<Reviewed> {
     let applies = |it: &Reviewed| seen.maker.is_some() || !it.rule.sees.contains(&Source::Maker);
     let of_group = |group: &'static Group| {
@@ -85,7 +85,7 @@ fn outcome(group: &Group, rule: &Rule, seen: &Observed) -> Outcome {
     hidden(rule, seen).map_or(Outcome::Fine, Outcome::Unknown)
 }
 
-/// Why not everything could be judged that a rule looks at.
+/// Explains why a rule's input is incomplete, if it is.
 fn hidden(rule: &Rule, seen: &Observed) -> Option<String> {
     let resources = rule.sees.iter().filter_map(|it| it.resource());
     let resources: Vec<&str> = resources.collect();
@@ -213,7 +213,7 @@ mod tests {
     use crate::ensemble::observed::fixture;
     use crate::ensemble::observed::identity::Identity;
 
-    /// How many rules say what: fine, found, unknown, skipped.
+    /// Counts the outcomes: fine, found, unknown, skipped.
     fn counts(seen: &Observed) -> [usize; 4] {
         let mut counts = [0; 4];
         for reviewed in review(seen) {
@@ -233,7 +233,7 @@ mod tests {
         all.find(|it| it.rule.id == id).unwrap().outcome
     }
 
-    /// Of a settled ensemble that reports everything.
+    /// Returns a complete observation of a settled ensemble.
     fn whole() -> Observed {
         let mut seen = fixture::ensemble(3, 3);
         (seen.sealed, seen.identity) = (Fact::Known(true), Fact::Known(Some(Identity::default())));

@@ -1,5 +1,4 @@
-//! A rule: its id, how grave it is, and the check that finds its cases. Knows no rule; each is declared in `checks`, beside
-//! its check.
+//! The types that define a health rule. The rules themselves are declared in `checks`.
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -10,16 +9,16 @@ use crate::health::finding::in_namespace;
 /// The page that has a section for each rule.
 const PAGE: &str = "docs/findings.md";
 
-/// Something that a rule looks at. Where it cannot be seen, or is not there to be judged, finding nothing means nothing.
+/// An input of a rule. If one is unavailable, the absence of findings is not a pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Source {
-    /// What the servers say.
+    /// The servers' probe responses.
     Answers,
-    /// The member list, which not every server tells.
+    /// The member list, which not every server reports.
     Members,
-    /// How long the latest writes took, which not every server reports.
+    /// Recent write latencies, which not every server reports.
     Latencies,
-    /// The intent, and what else is in ConfigMaps.
+    /// The intent and the other ConfigMaps.
     Intent,
     /// The StatefulSets.
     Sets,
@@ -29,23 +28,23 @@ pub enum Source {
     Services,
     /// The disruption budget.
     Budgets,
-    /// The identity.
+    /// The identity Secret.
     Identity,
     /// The scheduled backups.
     Backups,
     /// The znodes near the root.
     Znodes,
-    /// What the AdminServers tell.
+    /// The AdminServer reports.
     Admins,
     /// The AdminServers' clocks.
     Clocks,
-    /// The numbers of `mntr`, which not every server may tell.
+    /// The `mntr` metrics, which a server may not allow.
     Counts,
-    /// The last snapshots, which AdminServers tell from 3.6 on.
+    /// The last snapshots, which AdminServers report since ZooKeeper 3.6.
     Snapshots,
     /// The digests at a transaction that the servers share.
     Digests,
-    /// What `df` says.
+    /// The output of `df`.
     Volumes,
     /// The zones of the nodes.
     Zones,
@@ -53,22 +52,22 @@ pub enum Source {
     Events,
     /// The NetworkPolicies.
     Policies,
-    /// The StatefulSets and pods that another tool made.
+    /// The StatefulSets and pods of a third-party ensemble.
     Maker,
-    /// The Services that may lead to those pods.
+    /// The Services that may select a third-party ensemble's pods.
     TheirServices,
-    /// The disruption budgets over those pods.
+    /// The disruption budgets that select a third-party ensemble's pods.
     TheirBudgets,
-    /// The system properties of the servers in them.
+    /// The system properties of a third-party ensemble's servers.
     Properties,
-    /// An ensemble that is complete, and that nobody is changing.
+    /// A fully created ensemble with no change in progress.
     Settled,
     /// The watched and the ephemeral paths of each session.
     Sessions,
 }
 
 impl Source {
-    /// The resource by which RBAC knows it.
+    /// Returns the RBAC resource needed to read this input.
     pub(crate) fn resource(self) -> Option<&'static str> {
         match self {
             Self::Answers
@@ -97,7 +96,7 @@ impl Source {
         }
     }
 
-    /// Whether only an ensemble that the plugin made has it.
+    /// Returns whether this input exists only for ensembles that the plugin manages.
     pub(crate) fn is_ours(self) -> bool {
         !matches!(
             self,
@@ -122,30 +121,31 @@ impl Source {
     }
 }
 
-/// Something that may be wrong with an ensemble.
+/// A health check and its metadata.
 #[derive(Clone, Copy, Debug)]
 pub struct Rule {
-    /// Its name, for machines: `server-down`. The section about it has the same heading.
+    /// The identifier, such as `server-down`. Also the heading of the rule's documentation.
     pub id: &'static str,
-    /// How grave its cases are, unless one says otherwise.
+    /// The default severity of the rule's cases.
     pub severity: Severity,
-    /// What is so where it finds nothing: `every server serves`.
+    /// The text shown when the rule passes, such as `every server serves`.
     pub fine: &'static str,
-    /// What it looks at.
+    /// The inputs that the rule depends on.
     pub sees: &'static [Source],
-    /// Finds its cases.
+    /// Returns the violations in an observation.
     pub check: fn(&Observed) -> Vec<Case>,
 }
 
 impl Rule {
-    /// Where it is documented: `docs/findings.md#server-down`.
+    /// Returns the documentation link, such as `docs/findings.md#server-down`.
     pub fn anchor(&self) -> String {
         format!("{PAGE}#{}", self.id)
     }
 
-    /// What it finds in an ensemble.
+    /// Runs the check and converts its cases to findings.
     pub fn findings(&self, seen: &Observed) -> Vec<Finding> {
-        // While its data is replaced, servers are down on purpose, and other changes are refused.
+        // During a restore, servers are down on purpose and other changes are refused. The only
+        // valid fix is to resume it.
         let seeding = seen.change.as_ref().filter(|it| it.aim.verb.seeds());
         let only = seeding
             .and_then(|it| it.aim.command(&seen.name))
@@ -163,34 +163,35 @@ impl Rule {
     }
 }
 
-/// Rules about the same thing.
+/// A set of related rules.
 #[derive(Clone, Copy, Debug)]
 pub struct Group {
-    /// What they are about, as the heading of their sections has it.
+    /// The group's heading in the documentation.
     pub title: &'static str,
-    /// Whether `status` looks at them, too. For the others servers are asked more, or nothing is wrong yet.
+    /// Whether `status` also runs these rules. The other groups need extra queries or report latent
+    /// risks.
     pub is_of_status: bool,
-    /// Whether they are about ensembles that were made by hand, and no others.
+    /// Whether the rules apply only to manually created ensembles.
     pub is_of_hand_made: bool,
-    /// They.
+    /// The rules, in display order.
     pub rules: &'static [Rule],
 }
 
-/// One case of a rule: with whom, what is wrong, and what to type.
+/// One violation of a rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
-    /// The servers that it is about.
+    /// The affected servers.
     pub servers: Vec<ServerId>,
-    /// One sentence without its full stop.
+    /// A one-sentence description, without a final period.
     pub what: String,
-    /// What to type to mend it, or to see more.
+    /// The command that fixes or diagnoses the problem.
     pub fix: Option<String>,
-    /// How grave, where it is not as grave as its rule says.
+    /// Overrides the rule's severity.
     pub severity: Option<Severity>,
 }
 
 impl Case {
-    /// About no server in particular, without a fix, as grave as its rule says.
+    /// Creates a case with no servers, no fix and the rule's severity.
     pub fn new(what: impl Into<String>) -> Self {
         Self {
             servers: Vec::new(),
@@ -200,21 +201,19 @@ impl Case {
         }
     }
 
-    /// About these servers.
+    /// Adds affected servers.
     #[must_use]
     pub fn about(mut self, servers: impl IntoIterator<Item = ServerId>) -> Self {
         self.servers.extend(servers);
         self
     }
 
-    /// Mended by this command.
     #[must_use]
     pub(crate) fn mended_by(mut self, command: impl Into<Option<String>>) -> Self {
         self.fix = command.into();
         self
     }
 
-    /// As grave as this, whatever its rule says.
     #[must_use]
     pub(crate) fn rated(mut self, severity: Severity) -> Self {
         self.severity = Some(severity);

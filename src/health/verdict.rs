@@ -1,5 +1,5 @@
-//! The verdict: one word, and the arithmetic behind it (zookeeper's administrator's guide: a majority of voters decides). Longer
-//! than 300 lines: the verdict and its line of text share every number.
+//! The overall health verdict and the quorum arithmetic behind it (ZooKeeper Administrator's Guide:
+//! a majority of voters decides).
 
 use std::collections::BTreeSet;
 
@@ -15,23 +15,24 @@ use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Probe;
 
-/// How an ensemble is.
+/// The overall health of an ensemble.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, JsonSchema)]
 #[schemars(rename_all = "lowercase")]
 pub enum Verdict {
-    /// Every voter serves, in sync, and it survives what its size survives.
+    /// Every voter is serving and in sync, so the ensemble has its full fault tolerance.
     Healthy,
-    /// It serves, and a voter is missing or behind.
+    /// The ensemble is serving, but a voter is missing or behind, or there is a warning or critical
+    /// finding.
     Degraded,
-    /// It does not serve: so many servers say so, or do not run, that the others are no majority.
+    /// So many voters are down or not serving that the rest cannot form a majority.
     #[schemars(rename = "no quorum")]
     NoQuorum,
-    /// Too few servers could be asked to say, or none tells who votes.
+    /// Too few servers could be probed, or none reports the voters.
     Unknown,
 }
 
 impl Verdict {
-    /// As people and machines read it.
+    /// Returns the name used in text and structured output.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Healthy => "healthy",
@@ -45,37 +46,40 @@ impl Verdict {
 /// The verdict and the numbers behind it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
-    /// The word.
+    /// The overall health.
     pub verdict: Verdict,
-    /// Who leads.
+    /// The leader, if there is exactly one.
     pub leader: Option<ServerId>,
-    /// How many say that they lead.
+    /// The number of servers that claim to be the leader.
     pub leaders: usize,
-    /// How many servers vote: as the servers say, else as intended, else as many as there are.
+    /// The number of voters: from the member list, else the desired state, else the server count.
     pub voters: usize,
-    /// How many of them serve in sync; none where that is not known.
+    /// The number of voters in sync, if known.
     pub in_sync: Option<usize>,
-    /// How many servers serve, whether they vote or not.
+    /// The number of serving servers, including non-voters.
     pub serving: usize,
-    /// How many more may fail while it serves on; none where it does not serve, or that is not known.
+    /// The number of further failures that the quorum survives. `None` if unknown or there is no
+    /// quorum.
     pub survives: Option<usize>,
-    /// How many servers there are.
+    /// The total number of servers.
     pub servers: usize,
-    /// How many of them could not be asked.
+    /// The number of servers that could not be probed.
     pub silent: usize,
-    /// Whether someone leads, as servers follow, who could not be asked.
+    /// Whether servers are following a leader that could not be probed.
     pub unseen_leader: bool,
     /// Whether some voters have more votes than others.
     pub weighted: bool,
-    /// Whether no server tells how many vote, and the pods that there are to be were counted.
+    /// Whether the voter count is the expected pod count, because no server reports the voters.
     pub counted: bool,
-    /// How many servers run standalone, if all that lead do and they are several; otherwise 0.
+    /// The number of standalone servers, if there are several and no other leader; otherwise 0.
     pub standalone: usize,
 }
 
-/// Judges the quorum. The servers' own words count first: where so many say no, or do not run, that the others are no majority,
-/// a leader has only not noticed yet. Otherwise a leader that serves is a quorum, and what it counts of those that could not
-/// be asked counts. That a server could not be asked says nothing.
+/// Assesses the quorum.
+///
+/// The servers' own responses take precedence. If too many are down or not serving for a majority,
+/// a remaining leader just has not noticed yet. Otherwise a serving leader proves a quorum, and its
+/// follower count covers the unreachable servers. A failed probe alone is no evidence.
 pub(crate) fn summarize(seen: &Observed) -> Summary {
     let voters = voter_count(seen);
     let serving = seen.members.values().filter(|it| serves(it)).count();
@@ -134,7 +138,8 @@ pub(crate) fn summarize(seen: &Observed) -> Summary {
     }
 }
 
-/// The verdict if every voter in this namespace is in sync under one member list, and the others run outside it.
+/// Returns the verdict if all local voters are in sync under one member list and the rest run
+/// outside the namespace.
 fn with_voters_elsewhere(seen: &Observed) -> Option<Verdict> {
     let (elsewhere, in_sync) = seen.voters_elsewhere();
     let are_all = seen.voters_in_sync().len() + elsewhere.len() == voter_count(seen);
@@ -147,7 +152,8 @@ fn with_voters_elsewhere(seen: &Observed) -> Option<Verdict> {
     })
 }
 
-/// Whether servers that could not be asked may have another list than the intent, which is the goal of an unfinished scale.
+/// Returns whether unreachable servers may have a member list other than the desired one, because a
+/// scale is unfinished.
 fn may_have_others(seen: &Observed) -> bool {
     let scales = seen
         .change
@@ -156,14 +162,15 @@ fn may_have_others(seen: &Observed) -> bool {
     scales && seen.committed().is_none() && seen.members.values().any(|it| is_silent(seen, it))
 }
 
-/// The voters that may serve for all that is known: they do not say no, and their pods run.
+/// Returns the voters that are serving or whose state is unknown.
 fn may_serve(seen: &Observed) -> BTreeSet<ServerId> {
     let may = |it: &Member| votes(seen, it.id) && (serves(it) || is_silent(seen, it));
     let serving = seen.members.values().filter(|it| may(it));
     serving.map(|member| member.id).collect()
 }
 
-/// Whether a server votes: as the servers say, else as intended; where neither is known, each may.
+/// Returns whether a server votes, by the member list or else the desired state. Assumes so if
+/// neither is known.
 fn votes(seen: &Observed, id: ServerId) -> bool {
     match (seen.committed(), seen.ensemble()) {
         (Some(list), _) => list.voters().any(|(voter, _)| voter == id),
@@ -172,15 +179,15 @@ fn votes(seen: &Observed, id: ServerId) -> bool {
     }
 }
 
-/// Whether it says that it serves; one that is read-only has no quorum.
+/// Returns whether a server is serving in a quorum, which excludes read-only mode.
 fn serves(member: &Member) -> bool {
     member
         .answer()
         .is_some_and(|answer| answer.mode != Mode::ReadOnly)
 }
 
-/// Whether it is not known if a server serves. The convention's port is the plugin's own: a server made by hand may have a
-/// different one, or run where it is not looked for.
+/// Returns whether a server's state is unknown. A refused connection or a missing pod is conclusive
+/// for managed servers, but a manually created one may use another port or run elsewhere.
 fn is_silent(seen: &Observed, member: &Member) -> bool {
     let elsewhere =
         member.pod.is_none() && member.peer_service.is_none() && member.workload.is_none();
@@ -193,11 +200,11 @@ fn is_silent(seen: &Observed, member: &Member) -> bool {
     }
 }
 
-/// The voters that say that they serve, and those that could not be asked and are in sync as the leader counts.
+/// Counts the voters in sync: those that report it, plus unreachable ones that the leader counts.
 struct InSync {
     say: usize,
     counted: usize,
-    /// A leader that could not be asked has a majority.
+    /// A lower bound: an unreachable leader still implies a majority.
     least: Option<usize>,
 }
 
@@ -219,7 +226,8 @@ impl InSync {
         (self.say + self.counted).max(self.least.unwrap_or(0))
     }
 
-    /// A leader counts a follower that hangs for a few seconds more (`syncLimit`).
+    /// The leader's count is uncertain, because it includes a hung follower until `syncLimit`
+    /// expires.
     fn is_certain(&self) -> bool {
         self.counted == 0 && self.least.is_none()
     }
@@ -264,7 +272,7 @@ impl Summary {
         [self.verdict.as_str(), &leader, &sync, &survives].join(" · ")
     }
 
-    /// Nothing is known: the servers that were asked and do not serve are too few to say more.
+    /// Formats the line for an unknown verdict when no reachable server is serving.
     fn unasked(&self) -> String {
         let silent = match self.silent {
             1 => "1 server".to_owned(),
@@ -295,7 +303,7 @@ fn voter_count(seen: &Observed) -> usize {
         .unwrap_or(seen.members.len())
 }
 
-/// It has a quorum and was never sealed, so its creation is not finished.
+/// Returns whether a managed ensemble lacks its seal, so that its creation is unfinished.
 fn half_made(seen: &Observed) -> bool {
     seen.is_ours() && seen.sealed == Fact::Known(false)
 }

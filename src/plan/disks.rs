@@ -1,5 +1,6 @@
-//! Disks that are being deleted: a claim that is Terminating, or has lost its volume, counts as no disk. Its server still
-//! serves from it, and has nothing once its pod is gone, so no majority may rest on it. Knows no verb.
+//! Safety checks for disks that are being lost: claims that are terminating or have lost their
+//! volume. Such a server keeps serving but loses its data with its pod, so no majority may depend
+//! on it.
 
 use std::collections::BTreeSet;
 
@@ -29,20 +30,21 @@ pub(crate) fn going(seen: &Observed) -> BTreeSet<ServerId> {
     losing.intersection(&voters(seen)).copied().collect()
 }
 
-/// Voters in sync under a leader, on disks that stay.
+/// Returns the voters that are in sync with a leader and are not losing their disks.
 pub(crate) fn lasting(seen: &Observed) -> BTreeSet<ServerId> {
     let losing = seen.losing_disks();
     let stays = |id: &ServerId| !losing.contains(id) && seen.is_in_step(*id, Role::Participant);
     voters(seen).into_iter().filter(stays).collect()
 }
 
-/// Whether a majority has all data on disks that stay.
+/// Returns whether a majority of voters is in sync and not losing its disks.
 pub(crate) fn are_safe(seen: &Observed) -> bool {
     size::quorum(voters(seen).len()) <= lasting(seen).len()
 }
 
-/// Refuses to continue while disks are being deleted and no majority without them is in sync. `spared` are the servers being
-/// restarted: what they lose with their pods, they lose in any case.
+/// Returns a refusal if voters are losing their disks, unless all of them are in `spared` and a
+/// majority is in sync without them. `spared` holds the servers being restarted, which lose those
+/// disks in any case.
 pub(crate) fn refused(seen: &Observed, spared: &BTreeSet<ServerId>) -> Option<Refusal> {
     let going = going(seen);
     let (voters, lasting) = (voters(seen).len(), lasting(seen).len());
@@ -55,8 +57,8 @@ pub(crate) fn refused(seen: &Observed, spared: &BTreeSet<ServerId>) -> Option<Re
     })
 }
 
-/// Refuses to keep disks as an ensemble's data of which too few stay: a majority of the voters' disks has all that was ever
-/// acknowledged, in sync or not.
+/// Refuses to retain an ensemble's data if fewer than a majority of the voters' disks will remain.
+/// Any majority holds every acknowledged write, whether or not it is in sync.
 pub(crate) fn not_kept(seen: &Observed) -> Option<Refusal> {
     let (going, voters) = (going(seen), voters(seen).len());
     let lasting = voters - going.len();
@@ -74,7 +76,7 @@ mod tests {
     use crate::ensemble::observed::Claim;
     use crate::ensemble::observed::fixture;
 
-    /// So many servers, of which the first `serving` serve; the disks of these go.
+    /// Returns `size` servers, of which the first `serving` serve and `ids` are losing their disks.
     pub(crate) fn losing(size: u8, serving: u8, ids: &[u8]) -> Observed {
         let mut seen = fixture::ensemble(size, serving);
         for member in seen.members.values_mut() {
@@ -99,7 +101,7 @@ mod tests {
         numbers.iter().map(id).collect()
     }
 
-    /// Every size, every set of disks that go, every one of them spared or not.
+    /// Covers every size and set of lost disks, with and without sparing each.
     #[test]
     fn a_majority_on_disks_that_stay_is_needed_and_nobody_else_goes() {
         for size in 1..=5_u8 {

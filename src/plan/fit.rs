@@ -1,4 +1,4 @@
-//! Compares data with the settings of the servers that will load it.
+//! Checks that a backup's data fits the settings of the servers that will load it.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
@@ -8,8 +8,8 @@ use crate::ensemble::intent::heap;
 use crate::ensemble::observed::trouble::max_buffer;
 use crate::ensemble::shell;
 
-/// Without this setting, a server takes a TTL znode for an ephemeral of an expired session, and deletes it
-/// (`EphemeralType.get`, `ZooKeeperServer.loadData`).
+/// Without this setting, a server treats a TTL znode as an ephemeral znode of an expired session
+/// and deletes it (`EphemeralType.get`, `ZooKeeperServer.loadData`).
 const TTL: &str = "extendedTypesEnabled";
 
 /// The heap of a server without data, in MiB.
@@ -20,9 +20,9 @@ const BASE_DISK: i128 = 16;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Severity {
-    /// The servers would run, with little room to spare.
+    /// The servers would run, with little headroom.
     Tight,
-    /// The servers would run, but refuse what the data's clients do.
+    /// The servers would run, but reject requests that the data's clients make.
     Unusable,
     /// The servers would not start, or would delete data.
     Fatal,
@@ -45,7 +45,7 @@ pub(crate) struct Mismatch {
 
 /// Returns at most one mismatch for each setting.
 pub(crate) fn mismatches(data: &DataProfile, ensemble: &Ensemble) -> Vec<Mismatch> {
-    // The JVM may get flags that cannot be seen from here.
+    // An argument file or the pod template may pass additional JVM flags.
     let has_unseen_flags = ensemble
         .jvm_flags
         .split_whitespace()
@@ -192,7 +192,7 @@ pub(crate) fn resolved(
                 );
             }
             Setting::Memory => {
-                // The heap is 60 % of the memory, and the data is to fill half of it.
+                // The heap is 60 % of the memory, and the data should fill half of the heap.
                 let memory =
                     round_up(likely_heap(data) * 10 / 3, 256).max(ensemble.memory.mebibytes());
                 ensemble.memory = Quantity::of_mebibytes(memory);

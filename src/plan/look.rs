@@ -1,4 +1,4 @@
-//! What several planners see in a look. Knows no plan.
+//! Queries on an observation that several planners share.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use crate::plan::refusal::Refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 
-/// Waiting for a server, with what keeps it; in vain where that cannot pass by itself.
+/// Waits for a server, giving the cause of the delay. Refuses if the cause is not transient.
 pub(crate) fn waits(
     seen: &Observed,
     id: ServerId,
@@ -23,7 +23,7 @@ pub(crate) fn waits(
     }
 }
 
-/// The voters of the leader's list.
+/// Returns the voters in the leader's member list.
 pub(crate) fn voters(seen: &Observed) -> BTreeSet<ServerId> {
     let list = seen.leader().and_then(|(_, leader)| leader.config.as_ref());
     list.map(quorum::voters).unwrap_or_default()

@@ -1,7 +1,8 @@
-//! Floor 1, pure: what to do next, decided from the observed state. Does nothing itself, reads no clock, never waits.
-//!
-//! `step` defines what can be done, waited for and refused; `create`, `members`, `rolling` and `seed` decide; `turn` is the table of
-//! which changes may run together; `simulate` is a simulated ensemble that does what it is told, for `--dry-run`.
+//! Pure planners that decide the next step from the observed state. They perform no I/O, read no
+//! clock and never wait.
+//! \n`step` defines the steps and waits. `create`, `members`, `rolling` and `restore` are the
+//! planners. `conflict` resolves concurrent changes, and `simulate` provides the simulated ensemble
+//! for `--dry-run`.
 
 pub mod create;
 pub mod disks;

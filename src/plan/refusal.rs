@@ -1,4 +1,4 @@
-//! Why a membership change is refused, in words: which servers are missing, and the arithmetic of the quorum.
+//! The reasons for refusing a change, and their messages.
 
 use std::collections::BTreeSet;
 
@@ -10,124 +10,126 @@ use crate::ensemble::right::listed;
 use crate::ensemble::text::counted;
 use crate::ensemble::text::servers;
 
-/// Why nothing is done.
+/// A reason for refusing a change.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Refusal {
-    /// What cannot be seen cannot be changed safely.
+    /// Missing permissions leave the observation too incomplete for a safe change.
     #[error("not everything can be seen; these rights are missing: {}", listed(.0))]
     Unseen(Vec<Right>),
-    /// Objects that somebody gave another ensemble's label: what is found by it would be changed without them.
+    /// This many objects have another ensemble's label, so a change would miss them.
     #[error("{} labelled as another ensemble's", match .0 { 1 => "one of its objects is".to_owned(), count => format!("{count} of its objects are") })]
     Relabelled(usize),
-    /// There is no intent to change.
+    /// The intent is missing or unreadable.
     #[error("its intent cannot be read: {0}")]
     Unreadable(String),
-    /// Someone else wants another size, and said so after us.
+    /// A later command set a different size.
     #[error("someone else set the goal to {} while this command was running", counted(*voters, *observers))]
     Superseded {
-        /// How many they want to vote.
+        /// The new number of voters.
         voters: usize,
-        /// How many they want to observe.
+        /// The new number of observers.
         observers: usize,
     },
-    /// There is no quorum, without which nothing is changed.
+    /// No quorum could be verified.
     #[error("{}: {}", if matches!(.0, Unverified::Unasked(_)) { "it is not known whether the ensemble has a quorum" } else { "the ensemble has no quorum" }, .0)]
     NoQuorum(Unverified),
-    /// Servers that stay are not in sync: without them the new quorum would not have all that was written.
+    /// Remaining voters are out of sync, so the new quorum could lack committed writes.
     #[error("{} must stay but {} not in sync: {}", servers(.missing.iter().copied()), if .missing.len() == 1 { "is" } else { "are" }, arithmetic(*.voters, *.synced))]
     Unsynced {
-        /// Those that stay and are not in sync.
+        /// The remaining voters that are out of sync.
         missing: BTreeSet<ServerId>,
-        /// How many vote.
+        /// The number of voters.
         voters: usize,
-        /// How many of them are in sync.
+        /// The number of voters in sync.
         synced: usize,
     },
-    /// Servers that are not to be restarted are not in sync: no other one may be taken down.
+    /// Servers other than the restart's targets are out of sync, so no further server may be taken
+    /// down.
     #[error("{} not in sync, so no other server may be taken down: {}", are(.missing), arithmetic(*.voters, *.synced))]
     Beside {
-        /// Those that are not in sync.
+        /// The servers that are out of sync.
         missing: BTreeSet<ServerId>,
-        /// How many vote.
+        /// The number of voters.
         voters: usize,
-        /// How many of them are in sync.
+        /// The number of voters in sync.
         synced: usize,
     },
-    /// A change of members is not finished.
+    /// A membership change is unfinished.
     #[error("a membership change is not finished")]
     Scaling,
-    /// No such servers.
+    /// These servers do not exist.
     #[error("it has no {}", servers(.0.iter().copied()))]
     NoServer(BTreeSet<ServerId>),
-    /// The others would be no majority without it.
+    /// No majority is in sync without this server.
     #[error("without server {id} there is no majority in sync: {}", arithmetic(*.voters, *.synced))]
     NoMajority {
-        /// Whose disk is to go.
+        /// The server whose data would be deleted.
         id: ServerId,
-        /// How many vote.
+        /// The number of voters.
         voters: usize,
-        /// How many of the others are in sync.
+        /// The number of other voters in sync.
         synced: usize,
     },
-    /// The others would be one, except for pods that are about to stop.
+    /// The majority without this server depends on terminating pods.
     #[error("without server {id} no majority remains: {}", end(.ending))]
     Ending {
-        /// Whose disk is to go.
+        /// The server whose data would be deleted.
         id: ServerId,
-        /// Those that are about to go.
+        /// The servers whose pods are terminating.
         ending: BTreeSet<ServerId>,
     },
-    /// It cannot be asked, but the leader is in contact with it.
+    /// The server cannot be probed, but the leader counts it as in sync.
     #[error(
         "server {0} cannot be asked, but the leader counts it as in sync: its node's kubelet does not answer, but the server runs"
     )]
     StillThere(ServerId),
-    /// Another change is announced, and blocks this one.
+    /// Another announced change blocks this one.
     #[error("{told}{}: {why}", if *.driven { "" } else { ", but its command is no longer running" })]
     Busy {
-        /// What is being done, since when, by whom.
+        /// A description of the other change, with its start time and author.
         told: String,
-        /// Whether a command drives it.
+        /// Whether a command is still driving the other change.
         driven: bool,
-        /// Why it blocks this one.
+        /// The reason for the conflict.
         why: &'static str,
-        /// The command that continues it.
+        /// The command that resumes the other change.
         go_on: Option<String>,
-        /// The command that reverts it.
+        /// The command that reverts the other change.
         back: Option<String>,
     },
-    /// Another change was announced in place of ours.
+    /// Another change has preempted this one.
     #[error("someone else is changing it: {0}")]
     TakenOver(String),
-    /// No change is announced any more.
+    /// Another command has removed this change's announcement.
     #[error("another command has finished or reverted this change")]
     Ended,
     /// Disks are being deleted, and too few would be left.
     #[error("{}: {}", being_deleted(.going), on_disks_that_stay(*.voters, *.lasting))]
     DisksGo {
-        /// Whose disks.
+        /// The servers that are losing their disks.
         going: BTreeSet<ServerId>,
-        /// How many vote.
+        /// The number of voters.
         voters: usize,
-        /// How many of them are in sync on disks that stay.
+        /// The number of voters that are in sync and keep their disks.
         lasting: usize,
     },
-    /// Someone else changed what we have set.
+    /// The intent was modified concurrently.
     #[error("someone else changed the ensemble's intent while this command was running")]
     Overtaken,
-    /// Addresses in the list that no longer match the Services: joining servers could not reach these servers.
+    /// These servers' addresses in the member list no longer match their Services, so joining
+    /// servers could not reach them.
     #[error("the member list has a different address for {} than {}", servers(.0.iter().copied()), if .0.len() == 1 { "its Service" } else { "their Services" })]
     Drifted(BTreeSet<ServerId>),
-    /// The only voter has a new address: there is no other to lead while the list changes.
+    /// The only voter has a new address, and no other server can lead while the list changes.
     #[error("server {0} is the only voter, and can take its new address only when it starts")]
     Alone(ServerId),
-    /// Services that do not lead to their servers: one that restarts could not reach these.
+    /// These servers' Services do not route to them, so a restarted server could not reach them.
     #[error("{}: a server that restarts could not reach {}", misled(.0), if .0.len() == 1 { "it" } else { "them" })]
     Misled(BTreeSet<ServerId>),
-    /// Servers whose StatefulSet has an image that is neither the ensemble's nor the one that they run.
+    /// These servers' StatefulSets have an image that is neither the desired nor the running one.
     #[error("someone else changed the image of {}, and a new pod would run it", servers(.0.iter().copied()))]
     OtherImage(BTreeSet<ServerId>),
-    /// Servers that cannot come up by themselves.
+    /// These servers cannot start without intervention.
     #[error("{}", .0.iter().map(|(id, why)| format!("server {id}: {why}")).collect::<Vec<_>>().join("; "))]
     Stuck(Vec<(ServerId, String)>),
     /// Two servers claim to be the leader, or the leader does not report which servers are in sync.
@@ -186,7 +188,7 @@ fn have(ids: &BTreeSet<ServerId>) -> String {
     format!("{} {verb}", servers(ids.iter().copied()))
 }
 
-/// `2 of 3 voters are in sync, a majority is 2: one more lost and nothing can be written`
+/// `2 of 3 voters are in sync, a majority is 2, no more may be lost`
 fn arithmetic(voters: usize, synced: usize) -> String {
     let needed = quorum(voters);
     let spare = synced.saturating_sub(needed);
@@ -199,7 +201,8 @@ fn arithmetic(voters: usize, synced: usize) -> String {
 }
 
 impl Refusal {
-    /// Whether it may change in a moment: an election, a server that is just coming back, a cause that was just fixed.
+    /// Returns whether the refusal may clear by itself: after an election, a server's recovery, or
+    /// a recent fix.
     pub(crate) fn may_pass(&self) -> bool {
         matches!(
             self,
@@ -210,7 +213,7 @@ impl Refusal {
                 | Self::Ending { .. }
                 | Self::StillThere(_)
                 | Self::Stuck(_)
-                // A new leader reports it a moment after it was elected.
+                // A new leader reports its followers shortly after the election.
                 | Self::NoMonitor
         )
     }

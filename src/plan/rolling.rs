@@ -1,6 +1,8 @@
-//! How servers get to run their newest templates, one at a time: first those that are down, then followers and observers,
-//! the leader last. A serving server is restarted only while all others are in sync; one whose disk is being deleted comes
-//! before all others. Knows nothing about why the templates changed.
+//! The rollout logic shared by restart and update: moves servers to their latest pod template one
+//! at a time.
+//!
+//! Down servers go first, then followers and observers, and the leader last. A serving server is
+//! restarted only while all others are in sync, starting with any that is losing its disk.
 
 pub mod replace;
 pub mod restart;
@@ -28,20 +30,22 @@ use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
-/// What the rules look at.
+/// The inputs of the rollout rules.
 pub(crate) struct Roll<'a> {
     pub(crate) seen: &'a Observed,
     /// The servers that must run the newest template.
     pub(crate) whom: BTreeSet<ServerId>,
-    /// For how long no leader was seen, in seconds.
+    /// The time without an observed leader, in seconds.
     pub(crate) leaderless: i64,
 }
 
-/// After how long a pod that is not ready does not become so by itself, in seconds: it may have much data to load.
+/// The time after which an unready pod counts as stuck, in seconds. Allows for loading a large data
+/// set.
 const UNREADY: i64 = 120;
 
 impl Roll<'_> {
-    /// Whether it is safe to begin: a serving server is restarted only if all servers not to be restarted are in sync.
+    /// Refuses an unsafe start. Serving servers may be restarted only if all non-target servers are
+    /// in sync.
     pub(crate) fn may_begin(&self) -> Option<Next> {
         let unknown = self.whom.iter().filter(|id| !self.runs(**id));
         let unknown: BTreeSet<ServerId> = unknown.copied().collect();
@@ -60,7 +64,7 @@ impl Roll<'_> {
         let Some((_, leader)) = self.seen.leader() else {
             return Some(Next::Refuse(Refusal::NoQuorum(self.seen.unverified())));
         };
-        // An only server takes its address when it starts, and has no other to reach.
+        // A single server picks up its address at startup, and has no peers to reach.
         let list = leader
             .config
             .as_ref()
@@ -74,26 +78,29 @@ impl Roll<'_> {
         (!missing.is_empty()).then(|| Next::Refuse(self.beside(missing)))
     }
 
-    /// A serving server is not restarted while it could not reach another one afterwards.
+    /// Refuses to restart a serving server while a broken Service would keep it from reaching a
+    /// peer.
     pub(crate) fn misled(&self) -> Option<Next> {
         let misled = self.seen.misled();
         let serves = self.whom.iter().any(|id| self.serves(*id));
         (serves && !misled.is_empty()).then_some(Next::Refuse(Refusal::Misled(misled)))
     }
 
-    /// Of an ensemble of one or two that keeps its data in the pods, what is restarted is gone.
+    /// Refuses to restart a serving voter of an ephemeral ensemble of one or two, which would lose
+    /// data.
     pub(crate) fn loses(&self) -> Option<Next> {
         let mut serving = self.whom.iter().filter(|id| self.serves(**id));
         serving.find_map(|id| self.alone(*id))
     }
 
-    /// Before anything changes: a server that loses its disk while we work must not vote with no data.
+    /// Seals before any change, so that a server which loses its disk meanwhile cannot vote with no
+    /// data.
     pub(crate) fn seal(&self) -> Option<Next> {
         let unsealed = self.seen.sealed == Fact::Known(false);
         (unsealed && self.seen.leader().is_some()).then_some(Next::Do(Step::Seal))
     }
 
-    /// The next server to restart; nothing once all run their newest template.
+    /// Decides the next restart. Returns `None` once all targets run their latest template.
     pub(crate) fn next(&self) -> Option<Next> {
         let has_no_revision = |member: &Member| {
             let workload = member.workload.as_ref();
@@ -119,7 +126,7 @@ impl Roll<'_> {
         )
     }
 
-    /// Done is what the servers say.
+    /// Waits until the servers themselves confirm the result.
     pub(crate) fn settled(&self) -> Option<Next> {
         if let Some(refusal) = self.stuck(&BTreeSet::new()) {
             return Some(refusal);
@@ -142,7 +149,7 @@ impl Roll<'_> {
         unready.map(|id| Next::Wait(Reason::Unready(id)))
     }
 
-    /// Those whose pods have an older template.
+    /// Returns the targets whose pods have an outdated template.
     pub(crate) fn old(&self) -> impl Iterator<Item = ServerId> {
         let old = self.chosen().filter(|member| member.is_old());
         old.map(|member| member.id)
@@ -158,7 +165,8 @@ impl Roll<'_> {
         member.is_some_and(|member| member.workload.is_some())
     }
 
-    /// If two servers stop at once, it is unclear what is left: wait for the one that is already stopping.
+    /// Waits for terminating pods, because the remaining quorum is uncertain if two servers stop at
+    /// once.
     fn ending(&self) -> Option<Next> {
         let ends = |member: &Member| member.pod.as_ref().is_some_and(|pod| pod.deleting);
         let ending = self.seen.members.values().filter(|it| ends(it));
@@ -166,15 +174,16 @@ impl Roll<'_> {
         (!ending.is_empty()).then_some(Next::Wait(Reason::Ending(ending)))
     }
 
-    /// One that has its newest template and cannot come up: the next one would fare the same.
+    /// Refuses if a server cannot start with its latest template, because the next one would fail
+    /// too.
     fn stuck(&self, old: &BTreeSet<ServerId>) -> Option<Next> {
         let renewed = self.chosen().filter(|member| !old.contains(&member.id));
         let mut waits = renewed.map(|member| waits(self.seen, member.id, Reason::Unsynced));
         waits.find(|next| matches!(next, Next::Refuse(_)))
     }
 
-    /// Before the next silent one, one that was just made from its newest template shows whether it comes up. That it serves
-    /// may need those that are still down.
+    /// Waits for a recreated pod to start before restarting the next down server. Does not wait for
+    /// it to serve, which may require the servers that are still down.
     fn coming(&self, old: &BTreeSet<ServerId>) -> Option<Next> {
         old.iter().find(|id| !self.serves(**id))?;
         let comes = |member: &Member| {
@@ -188,7 +197,7 @@ impl Roll<'_> {
         first.map(|member| waits(self.seen, member.id, Reason::Unsynced))
     }
 
-    /// A serving server is restarted only while all are in sync, and the leader after all others.
+    /// Picks the next serving server to restart, only while all are in sync, and the leader last.
     fn serving(&self, old: &BTreeSet<ServerId>) -> Next {
         let Some((leader, answer)) = self.seen.leader() else {
             let why = self.seen.verify().err().unwrap_or(Unverified::NoLeader);
@@ -223,7 +232,7 @@ impl Roll<'_> {
         self.seen.ensemble().is_some_and(Ensemble::is_ephemeral)
     }
 
-    /// Its pod has what no majority of the others can have.
+    /// Refuses to restart an ephemeral voter if the other voters are too few to form a majority.
     fn alone(&self, id: ServerId) -> Option<Next> {
         let all = voters(self.seen);
         let (voters, synced) = (all.len(), all.len().saturating_sub(1));
@@ -235,8 +244,8 @@ impl Roll<'_> {
         self.seen.answer_of(id).is_some()
     }
 
-    /// One that serves and that Kubernetes sends no clients to yet. One that has been so for long is not waited for where it
-    /// is restarted itself.
+    /// Finds a serving server whose pod is not ready. Skips one that is stuck unready and due for a
+    /// restart itself.
     fn unready(&self, old: &BTreeSet<ServerId>) -> Option<ServerId> {
         let is_unready = |member: &Member| member.pod.as_ref().is_some_and(|pod| !pod.ready);
         let serving = self.seen.serving().map(|(member, _)| member);
@@ -245,7 +254,6 @@ impl Roll<'_> {
         unready.find(|it| waits(&it.id)).map(|member| member.id)
     }
 
-    /// Whether that does not pass by itself.
     fn stays_unready(&self, id: ServerId) -> bool {
         let pod = self.seen.members.get(&id).and_then(|it| it.pod.as_ref());
         let since = pod.and_then(|pod| pod.unready_since);
@@ -273,7 +281,7 @@ impl Roll<'_> {
     }
 }
 
-/// Those of them that serve in step.
+/// Returns the voters that are in sync.
 pub(crate) fn synced(seen: &Observed) -> BTreeSet<ServerId> {
     let voters = voters(seen).into_iter();
     voters
@@ -281,7 +289,8 @@ pub(crate) fn synced(seen: &Observed) -> BTreeSet<ServerId> {
         .collect()
 }
 
-/// Whether the others are a majority in sync, and the leader counts none but them: this one takes no part, asked or not.
+/// Returns whether the other voters are a majority in sync and the leader counts only them. If so,
+/// `id` is not part of the quorum, even if it cannot be probed.
 pub(crate) fn goes_on_without(seen: &Observed, id: ServerId) -> bool {
     let (mut others, all) = (synced(seen), voters(seen));
     others.remove(&id);

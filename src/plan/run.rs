@@ -1,4 +1,5 @@
-//! What one run of a command remembers between two looks, and what it must be able to see. Knows no plan.
+//! The state that a command keeps between observations, and the check that an observation is
+//! complete enough to plan from.
 
 use std::collections::BTreeSet;
 
@@ -10,39 +11,39 @@ use crate::ensemble::observed::Intent;
 use crate::plan::refusal::Refusal;
 use crate::plan::step::Step;
 
-/// What this run of a command knows besides the observed state: lost with it, and learnt again by the next one.
+/// The in-memory state of one run of a command. It is not persisted, so the next run rebuilds it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Run {
-    /// It has done something.
+    /// Whether the run has performed any step.
     pub acted: bool,
-    /// It has changed the member list.
+    /// Whether the run has changed the member list.
     pub changed: bool,
-    /// It has written down its goal.
+    /// Whether the run has written its goal to the intent.
     pub intended: bool,
-    /// It has marked the templates for new pods, or continued what another run had marked.
+    /// Whether the run has marked templates for a restart, or resumed another run's restart.
     pub marked: bool,
-    /// It has changed objects to the desired state.
+    /// Whether the run has applied objects.
     pub applied: bool,
-    /// It has had disks grow.
+    /// Whether the run has expanded disks.
     pub grown: bool,
-    /// The server whose disk it has deleted.
+    /// The server whose disk the run has deleted.
     pub emptied: Option<ServerId>,
-    /// The goals that it found written down: voters and observers.
+    /// Every `(voters, observers)` goal observed in the intent.
     pub found: BTreeSet<(Size, u8)>,
-    /// The version of the committed list when it was last seen.
+    /// The last observed version of the committed member list.
     pub version: Option<u64>,
-    /// Since when the list has been seen so, and the goal is ours, in seconds of this run.
+    /// The elapsed seconds at which `version` was first observed under this run's goal.
     pub since: i64,
-    /// How long this run has lasted, in seconds.
+    /// The time since the run started, in seconds.
     pub elapsed: i64,
-    /// Since when no look has shown a leader, in seconds of this run; none if there is a leader.
+    /// The elapsed seconds since which no leader has been observed, or `None` if there is one.
     pub leaderless: Option<i64>,
-    /// The version of the list under which it committed a write.
+    /// The member list version under which the run committed a write.
     pub barrier: Option<u64>,
 }
 
 impl Run {
-    /// Takes note of a look, so many seconds after the run began.
+    /// Records an observation made `elapsed` seconds into the run.
     pub fn look(&mut self, seen: &Observed, elapsed: i64) {
         let version = seen
             .leader()
@@ -60,11 +61,12 @@ impl Run {
         self.found.extend(goal);
     }
 
-    /// Takes note of a step that was done.
+    /// Records a completed step.
     pub fn did(&mut self, step: &Step) {
         self.acted = true;
         match step {
-            // What another run has decided but not done yet is done before any server is stopped: the time starts again.
+            // Restart the timer, so that another run's in-flight step lands before any server is
+            // stopped.
             Step::Intend { .. } => (self.intended, self.version) = (true, None),
             Step::Reconfigure { .. } | Step::Restate { .. } => self.changed = true,
             Step::Barrier { .. } => self.barrier = self.version,
@@ -77,18 +79,20 @@ impl Run {
         }
     }
 
-    /// For how long no leader was seen, in seconds. Time in which nothing could be seen before does not count.
+    /// Returns the seconds without a leader, counted from the first observation that showed none.
     pub(crate) fn leaderless(&self) -> i64 {
         self.leaderless.map_or(0, |since| self.elapsed - since)
     }
 
-    /// How long the committed list has been seen as it is, under our goal, in seconds.
+    /// Returns the seconds for which the committed member list has been unchanged under this run's
+    /// goal.
     pub fn steady(&self) -> i64 {
         self.elapsed - self.since
     }
 }
 
-/// Whether there is an intent to change: it may be hidden by missing rights, or unreadable. Events only explain.
+/// Returns a refusal if permissions are missing, objects were relabelled, or the intent cannot be
+/// read. Listing events is optional, because they only explain failures.
 pub(crate) fn readable(seen: &Observed) -> Option<Refusal> {
     let needed = seen
         .missing_rights

@@ -1,8 +1,8 @@
-//! How an ensemble that exists starts again from one disk: for `restore` in place and `repair --quorum`. Must not know where the
-//! data comes from.
+//! The planner that restarts an existing ensemble from a single disk, for in-place `restore` and
+//! `repair --quorum`.
 //!
-//! No disk that stays is changed or deleted before the new data is complete on the first disk, and the announcement says so. No
-//! server runs until all disks of the old UUID are gone.
+//! No surviving data is changed or deleted until the new data is complete on the first disk and the
+//! announcement records that. No server runs until all disks with the old UUID are deleted.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -18,24 +18,25 @@ use crate::ensemble::observed::standing::Stand;
 use crate::ensemble::observed::standing::stand;
 use crate::ensemble::text::servers;
 
-/// For how long after an interruption the same command continues what has finished by itself, in seconds.
+/// The time after an interruption, in seconds, during which rerunning the command resumes a restore
+/// that finished by itself instead of starting a new one.
 const SAME_RUN: i64 = 3_600;
 
-/// What exists of the ensemble.
+/// The ensemble's existing objects, as far as they matter to a restore.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Site {
-    /// Whether it has any StatefulSet.
+    /// Whether any StatefulSet exists.
     pub has_sets: bool,
-    /// Its servers' pods, as `-o name` has them.
+    /// The server pods, in the format of `-o name`.
     pub pods: Vec<String>,
-    /// Its disks, also those kept from servers that left.
+    /// The disks, including those retained from removed servers.
     pub disks: BTreeMap<ServerId, Disk>,
-    /// The UUID in its Secret.
+    /// The UUID in the identity Secret.
     pub identity: Option<String>,
 }
 
 impl Site {
-    /// The UUID of its data, where the Secret and a disk agree on it.
+    /// Returns the ensemble's UUID, if the Secret and at least one disk agree on it.
     pub(crate) fn uuid(&self) -> Option<String> {
         let is_marked = self
             .disks
@@ -45,61 +46,61 @@ impl Site {
     }
 }
 
-/// A claim.
+/// A server's PersistentVolumeClaim.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Disk {
-    /// Its uid.
+    /// The claim's UID.
     pub uid: String,
-    /// Whether it is being deleted.
+    /// Whether the claim is being deleted.
     pub going: bool,
-    /// Whether it has lost its volume.
+    /// Whether the claim has lost its volume.
     pub lost: bool,
-    /// The UUID that it is marked with.
+    /// The ensemble UUID that the claim is marked with.
     pub founded: Option<String>,
 }
 
-/// How far this run is: the next one begins anew.
+/// The progress of this run's data transfer. It is not persisted, so the next run starts over.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Data {
-    /// It has none, or servers ran since.
+    /// The data has not been read, or servers have run since.
     #[default]
     Unread,
-    /// It is on this machine.
+    /// The data is on the local machine.
     Read,
-    /// It is, and this run has created the first disk.
+    /// The data is on the local machine, and this run has created the first disk.
     Made,
-    /// It is on the first disk, beside the old.
+    /// The data is staged on the first disk, next to the old data.
     Sent(Seeded),
 }
 
-/// What to do next.
+/// The next step of a restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Next {
     /// Delete the StatefulSets.
     Stop,
-    /// Wait until this is gone.
+    /// Wait for this object to be deleted.
     Wait(String),
-    /// Get the data: the backup, or the newest on these disks.
+    /// Read the backup, or the newest data on these disks.
     Read(BTreeSet<ServerId>),
     /// Delete these disks.
     Drop(BTreeSet<ServerId>),
     /// Create the first disk.
     Make,
-    /// Write the data to the first disk, which has this uid, beside the old.
+    /// Stage the data on the first disk, which has this UID, next to the old data.
     Send(String),
-    /// Announce that there is no way back.
+    /// Record the point of no return in the announcement.
     Commit(Seeded),
-    /// Put the new data in the place of the old, and mark the disk.
+    /// Replace the old data with the staged data, and mark the disk.
     Swap(Seeded),
-    /// Write this UUID to the Secret: servers refuse all other disks from now on.
+    /// Write this UUID to the Secret, so that servers reject all other disks.
     Fence(String),
     /// Hand over to `create`, with this UUID.
     Start(String),
-    /// The disk with the newest data is gone, and those that are left may have older data.
+    /// Abort: the disk with the newest data is gone, and the remaining ones may be stale.
     GiveUp,
 }
 
-/// Decides it.
+/// Decides the next step.
 pub fn next(change: &Change, site: &Site, data: &Data) -> Next {
     let first = site.disks.get(&ServerId::any(1));
     let holds = |it: &Seeded| {
@@ -159,8 +160,11 @@ fn dropped(site: &Site, ids: BTreeSet<ServerId>) -> Next {
     }
 }
 
-/// The new UUID, if the same command has handed over to a `create` that is not finished, and the data is still there: clients may
-/// have written since. A single server finishes by itself; that is a new restore only once nobody can mean the interrupted one.
+/// Returns the new UUID if the same command already handed over to an unfinished `create` and the
+/// data still exists. Restoring again could lose client writes.
+///
+/// A single server finishes by itself, so a rerun then counts as a new restore only after
+/// `RESUME_WINDOW`.
 pub(crate) fn only_starts(aim: &Aim, seen: &Observed, site: &Site) -> Option<String> {
     let change = seen
         .change
@@ -172,39 +176,39 @@ pub(crate) fn only_starts(aim: &Aim, seen: &Observed, site: &Site) -> Option<Str
     (is_there && (is_open || seen.now < change.seen + SAME_RUN)).then(|| seeded.uuid.clone())
 }
 
-/// Why its servers must not be stopped for that.
+/// A reason not to stop the servers for a restore or quorum repair.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum Refusal {
-    /// The intent cannot be read, or has no disks.
+    /// The intent is unreadable, or the ensemble is ephemeral.
     #[error("it does not keep its data on disks, or its intent cannot be read")]
     NoDisks,
     /// Nothing is lost, or the quorum is elsewhere.
     #[error("server {0} serves, so the ensemble has a quorum")]
     Serves(ServerId),
-    /// A mistyped id.
+    /// `--lost` names an unknown server.
     #[error("it has no server {0}")]
     Unknown(ServerId),
-    /// It may serve behind a broken network.
+    /// The server may be serving behind a network partition.
     #[error("--lost names server {0}, but its pod runs, as far as Kubernetes knows")]
     Runs(ServerId),
-    /// No answer is not an answer.
+    /// A failed probe does not prove that the server is down.
     #[error("server {0} could not be asked whether it serves")]
     Silent(ServerId),
-    /// Stopping it would end its data.
+    /// Stopping the server would destroy its data.
     #[error("the disk of server {0} is being deleted, or has lost its volume")]
     Going(ServerId),
-    /// Each that is given up is named.
+    /// Every server that is given up must be named explicitly.
     #[error("server {0} has no disk, and is not named by --lost")]
     Unnamed(ServerId),
-    /// All servers would start as the intent has them, which may never have worked.
+    /// All servers would start with the stored desired state, which may never have worked.
     #[error("a scale or an update is not finished")]
     Unfinished,
-    /// Only a backup helps.
+    /// Only a backup can recover the ensemble.
     #[error("no disk is left")]
     NoneLeft,
 }
 
-/// The first reason against it.
+/// Returns the first reason to refuse `aim`, if any.
 pub(crate) fn refusal(aim: &Aim, seen: &Observed) -> Option<Refusal> {
     let Some(ensemble) = seen.ensemble().filter(|it| !it.is_ephemeral()) else {
         return Some(Refusal::NoDisks);
@@ -247,7 +251,8 @@ pub(crate) fn refusal(aim: &Aim, seen: &Observed) -> Option<Refusal> {
         })
 }
 
-/// The one reason that also counts after the point of no return: a server may serve, and would not be backed up.
+/// Refuses if a server cannot be probed: it may be serving and would not be backed up. This is the
+/// only refusal that applies after the point of no return.
 pub(crate) fn silent(seen: &Observed) -> Option<Refusal> {
     let silent = seen.members.values().find(|it| it.probe.is_silence());
     silent.map(|it| Refusal::Silent(it.id))

@@ -1,5 +1,5 @@
-//! A simulated ensemble that does what it is told and in which nothing fails: `--dry-run` runs the real planner against it.
-//! Knows the effect of each step; not which step comes next.
+//! A simulated ensemble in which every step succeeds. `--dry-run` runs the real planners against
+//! it.
 
 mod alone;
 
@@ -24,22 +24,23 @@ use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
-/// More steps and waits than any plan has.
+/// An upper bound on the steps and waits of any plan.
 const MOST: usize = 200;
 
-/// What would be done.
+/// The result of a dry run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plan {
-    /// The steps, in their order.
+    /// The steps, in order.
     pub steps: Vec<Step>,
-    /// What it waits for in vain: without a quorum, the next steps are unknown.
+    /// The wait that the simulation could not get past. Without a quorum, the later steps are
+    /// unknown.
     pub waits: Option<Reason>,
 }
 
-/// Every step from here to the goal.
+/// Simulates the planner `next` until it is done, and returns its steps.
 ///
 /// # Errors
-/// The refusal that the plan ends in.
+/// Returns the planner's refusal.
 pub fn plan(
     mut seen: Observed,
     mut run: Run,
@@ -72,7 +73,7 @@ pub fn plan(
     Ok(Plan { steps, waits })
 }
 
-/// What a step makes of the world at once.
+/// Applies the immediate effect of a step.
 pub(crate) fn perform(seen: &mut Observed, step: &Step) {
     match step {
         Step::Seal => {
@@ -139,7 +140,8 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
     }
 }
 
-/// Templates that no pod has yet. What kept a pod of an older one from being created may not keep the next.
+/// Gives the servers a new template revision. Clears pod creation failures, which the new template
+/// may fix.
 fn renew(seen: &mut Observed, servers: &BTreeSet<ServerId>) {
     let members = seen.members.values_mut();
     let renewed = members.filter(|member| servers.contains(&member.id));
@@ -150,7 +152,7 @@ fn renew(seen: &mut Observed, servers: &BTreeSet<ServerId>) {
     }
 }
 
-/// The template that its pod is of.
+/// Reverts the template to the revision of the server's pod.
 fn come_back(member: &mut Member) {
     let revision = member.pod.as_ref().and_then(|pod| pod.revision.clone());
     if let Some(workload) = &mut member.workload {
@@ -158,7 +160,7 @@ fn come_back(member: &mut Member) {
     }
 }
 
-/// A new pod with the newest template; it is not serving yet.
+/// Replaces the pod with one that has the latest template and is not serving yet.
 fn make_again(member: &mut Member) {
     let revision = member.workload.as_ref().and_then(|it| it.revision.clone());
     member.probe = Probe::NotAsked;
@@ -169,7 +171,7 @@ fn make_again(member: &mut Member) {
     }
 }
 
-/// Nobody tells who votes: what is new runs, and looks for a quorum.
+/// Starts new pods when no member list is known. They run and look for a quorum.
 fn come_up(seen: &mut Observed) {
     let new = |member: &Member| matches!(member.probe, Probe::NotAsked);
     for member in seen.members.values_mut().filter(|it| new(it)) {
@@ -210,7 +212,7 @@ fn start(seen: &mut Observed, id: ServerId) {
     seen.disks.insert(id);
 }
 
-/// The leader uses the new list at once; the others after a while.
+/// Changes the leader's member list. The other servers adopt it at the next wait.
 fn change_list(
     seen: &mut Observed,
     change: impl FnOnce(&mut Membership, &dyn Fn(ServerId) -> String),

@@ -1,4 +1,4 @@
-//! The words of a change: what is done, and what is waited for. Knows no order; that is the planners' matter.
+//! The planners' output: steps to perform and reasons to wait.
 
 mod words;
 
@@ -18,179 +18,183 @@ use crate::ensemble::observed::quorum::Unverified;
 use crate::ensemble::text::servers;
 use crate::plan::refusal::Refusal;
 
-/// What to do next. Decided again from a fresh look after each step.
+/// A planner's decision, made from a fresh observation after each step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Next {
-    /// This one step.
+    /// Perform this step.
     Do(Step),
-    /// Nothing yet: what is waited for.
+    /// Wait and observe again.
     Wait(Reason),
-    /// Nothing: it would not be safe, or cannot be.
+    /// Stop, because the change is unsafe or impossible.
     Refuse(Refusal),
-    /// It is so.
+    /// The goal is reached.
     Done,
 }
 
-/// One change of the world, so exact that doing it takes no decision.
+/// A single, fully specified action on the ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[serde(tag = "action", rename_all = "camelCase")]
 pub enum Step {
-    /// Make the seal, and mark the disks.
+    /// Create the seal, which records that bootstrap has completed, and mark the disks.
     Seal,
-    /// Write the goal into the intent.
+    /// Store the desired size in the ensemble's ConfigMap.
     #[serde(rename_all = "camelCase")]
     Intend {
-        /// How many shall vote.
+        /// The desired number of voters.
         voters: usize,
-        /// How many shall observe.
+        /// The desired number of observers.
         observers: usize,
     },
-    /// Have the disruption budget keep all of so many servers but one.
+    /// Set the disruption budget to keep all but one server available.
     Budget {
-        /// How many servers there are.
+        /// The total number of servers.
         servers: usize,
     },
-    /// Make Services and StatefulSets of servers that join.
+    /// Create the Services and StatefulSets of joining servers.
     Start {
-        /// Which.
+        /// The servers to start.
         servers: BTreeSet<ServerId>,
     },
-    /// Change the member list, if it still has this version.
+    /// Change the member list, unless it was modified concurrently.
     Reconfigure {
-        /// Servers that come, or whose role changes, by their ids.
+        /// The servers that join or change role, by id.
         #[schemars(with = "BTreeMap<String, Role>", extend("propertyNames" = {"pattern": "^[1-9][0-9]*$"}))]
         join: Roles,
-        /// Servers that go.
+        /// The servers that leave.
         leave: BTreeSet<ServerId>,
-        /// The version that it must have.
+        /// The expected version of the member list.
         #[serde(skip)]
         version: u64,
-        /// The server to ask.
+        /// The server to send the request to.
         #[serde(skip)]
         via: ServerId,
     },
-    /// State a server's line of the member list again, with its Service's address.
+    /// Resubmit a server's member list entry with its Service's address.
     Restate {
-        /// Whose.
+        /// The server whose entry is resubmitted.
         server: ServerId,
-        /// The version that the list must have.
+        /// The expected version of the member list.
         #[serde(skip)]
         version: u64,
-        /// The server to ask.
+        /// The server to send the request to.
         #[serde(skip)]
         via: ServerId,
     },
-    /// Commit a write under the new list: what was committed is then what all go by.
+    /// Commit a write under the new member list, to ensure that the list is in effect.
     Barrier {
-        /// The server to ask.
+        /// The server to send the request to.
         #[serde(skip)]
         via: ServerId,
     },
-    /// Note that these go for good, then delete their StatefulSets.
+    /// Record that servers are leaving permanently, then delete their StatefulSets.
     Stop {
-        /// Which.
+        /// The servers to stop.
         servers: BTreeSet<ServerId>,
     },
-    /// Have the controllers of these servers make new pods when the old ones go (`kubectl rollout restart`'s annotation).
+    /// Mark pod templates with the annotation of `kubectl rollout restart`. No pod is restarted
+    /// yet.
     Mark {
-        /// Which.
+        /// The servers to mark.
         servers: BTreeSet<ServerId>,
     },
-    /// Make a server's pod go; its controller makes the next one by the newest template.
+    /// Remove a server's pod, so that its StatefulSet recreates it from the latest template.
     Restart {
-        /// Which.
+        /// The server to restart.
         server: ServerId,
-        /// Whether it serves: then by eviction, so that the disruption budget is honoured.
+        /// Whether the server is serving. If so, its pod is evicted, which honours the disruption
+        /// budget.
         serves: bool,
-        /// Whether it leads.
+        /// Whether the server is the leader.
         leads: bool,
     },
-    /// Write the intent, and keep the one before.
+    /// Store the new desired state, and save the previous one.
     #[serde(rename = "wish")]
     WriteIntent {
-        /// What changes, a line per field: `image: zookeeper:3.9.4 -> zookeeper:3.9.5`.
+        /// The changes, one line per field: `image: zookeeper:3.9.4 -> zookeeper:3.9.5`.
         changes: Vec<String>,
-        /// What shall be.
+        /// The new desired state.
         #[serde(skip)]
         desired: Box<Ensemble>,
     },
-    /// Change objects to what is wished. Pods stay.
+    /// Update objects to the desired state, without restarting pods.
     Apply {
-        /// Which, as `-o name` has them.
+        /// The objects, in the format of `-o name`.
         objects: Vec<String>,
-        /// Servers whose pods are then of an older template.
+        /// The servers whose pods become outdated.
         servers: BTreeSet<ServerId>,
-        /// Servers whose pods are then of the newest one again.
+        /// The servers whose pods become up to date again.
         #[serde(skip)]
         same: BTreeSet<ServerId>,
     },
-    /// Have disks grow.
+    /// Expand disks.
     Grow {
-        /// Whose.
+        /// The servers whose disks are expanded.
         servers: BTreeSet<ServerId>,
-        /// To what size.
+        /// The new size.
         size: String,
     },
-    /// Delete a server's disk with all that is on it, and its pod: it comes back with an empty one, and is filled by the others.
+    /// Delete a server's disk, with all its data, and its pod. The server returns with an empty
+    /// disk and syncs from the others.
     Empty {
-        /// Whose.
+        /// The server to replace.
         server: ServerId,
-        /// Whether its pod is not waited for: its node does not answer.
+        /// Whether the pod is force-deleted because its node is unresponsive.
         force: bool,
     },
-    /// Delete the Services of servers that are gone, and their disks if that was asked for.
+    /// Delete the Services of removed servers, and their disks if requested.
     Remove {
-        /// Whose Services.
+        /// The servers whose Services are deleted.
         services: BTreeSet<ServerId>,
-        /// Whose disks.
+        /// The servers whose disks are deleted.
         disks: BTreeSet<ServerId>,
     },
 }
 
-/// Why nothing is done for now.
+/// A reason to wait.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
-    /// The quorum is not as it must be.
+    /// The quorum is not verified.
     #[error("{0}")]
     Quorum(Unverified),
-    /// A server of the list, one that stays, does not serve in sync under it.
+    /// A remaining member is not in sync under the committed member list.
     #[error("server {0} is not in sync under the ensemble's member list{because}", because = because(.1.as_ref()))]
     Unsynced(ServerId, Option<String>),
-    /// A server that joins does not follow in sync yet.
+    /// A joining server is not in sync with the leader yet.
     #[error("server {0} is not in sync with the leader yet{because}", because = because(.1.as_ref()))]
     Joining(ServerId, Option<String>),
-    /// The leader counts fewer servers without a vote in sync than are to be added.
+    /// The leader counts fewer synced non-voting followers than there are joining servers.
     #[error("the leader has {synced} of {wanted} joining servers in sync")]
     Uncounted {
-        /// In sync, without a vote.
+        /// The number of non-voting followers in sync.
         synced: u64,
-        /// That join.
+        /// The number of joining servers.
         wanted: u64,
     },
-    /// Time for the servers that leave to write the new list down.
+    /// Leaving servers need time to persist the new member list.
     #[error("giving the servers a few seconds to write the new member list to disk")]
     Guard,
-    /// A controller has not seen a server's newest template yet.
+    /// The StatefulSet controller has not observed a server's latest template yet.
     #[error("the StatefulSet controller has not seen the newest template of server {0} yet")]
     Template(ServerId),
-    /// Kubernetes has not seen a server ready yet: the disruption budget would not let another one go.
+    /// A server's pod is not ready yet, so the disruption budget would block the next eviction.
     #[error("server {0} is serving, but Kubernetes does not report it ready yet")]
     Unready(ServerId),
-    /// The leader brings servers into sync.
+    /// The leader reports this many pending syncs.
     #[error("the leader is bringing {0} more into sync")]
     Pending(u64),
-    /// Pods end.
+    /// These servers' pods are terminating.
     #[error("the pods of {} are stopping", servers(.0.iter().copied()))]
     Ending(BTreeSet<ServerId>),
 }
 
 impl Reason {
-    /// Whether its end shows in a pod, or in what a server says.
+    /// Returns whether the end of the wait is visible in a pod or a probe response.
     pub(crate) fn shows_in_pods(&self) -> bool {
         !matches!(self, Self::Template(_))
     }
 
-    /// Whether it may end at any moment, seconds before a pod shows that: a joining server runs, and is being filled.
+    /// Returns whether the wait may end at any moment, seconds before the pod shows it: a joining
+    /// server is running and syncing.
     pub(crate) fn is_near(&self, seen: &Observed) -> bool {
         let runs = |id| seen.members.get(id).is_some_and(Member::is_about_to_serve);
         matches!(self, Self::Joining(id, _) if runs(id))
@@ -202,10 +206,11 @@ fn because(why: Option<&String>) -> String {
 }
 
 impl Step {
-    /// Whether it has its effect when it is done: no controller and no server has work to do after it.
+    /// Returns whether the step takes effect at once, with no further work by a controller or
+    /// server.
     pub(crate) fn is_immediate(&self) -> bool {
         match self {
-            // No leader hands over for it.
+            // Adding voters causes no leader handover.
             Self::Reconfigure { join, leave, .. } => {
                 leave.is_empty() && join.values().all(|role| *role == Role::Participant)
             }
@@ -218,7 +223,7 @@ impl Step {
         }
     }
 
-    /// Whether servers lose their vote, or data goes: to be asked about before it is done.
+    /// Returns whether the step removes votes or data, and so needs confirmation.
     pub(crate) fn takes_away(&self, seen: &Observed) -> bool {
         let votes = |id: &ServerId| {
             let config = seen.committed();

@@ -5,7 +5,7 @@ use crate::ensemble::ServerId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Logs {
     Complete,
-    /// They look as they do after a crash or before the first write, but also after someone deleted them.
+    /// Consistent with a crash or with no writes yet, but also with deleted logs.
     Plausible,
     Damaged,
 }
@@ -18,12 +18,12 @@ pub(crate) struct DiskState {
     pub(crate) logs: Logs,
 }
 
-/// Returns a server whose logs leave it open whether `newest` really has the newest data.
+/// Returns a server whose logs make it uncertain that `newest` has the newest data.
 pub(crate) fn in_doubt(newest: &DiskState, all: &[DiskState]) -> Option<ServerId> {
     let damaged = all
         .iter()
         .find(|it| it.logs == Logs::Damaged && newest.epoch <= it.epoch);
-    // Its epoch would let it win, although another disk has transactions that it may have lost.
+    // `newest` would win by epoch, although another disk has transactions that it may have lost.
     let is_behind = newest.logs == Logs::Plausible && all.iter().any(|it| newest.zxid < it.zxid);
     damaged.or(is_behind.then_some(newest)).map(|it| it.id)
 }

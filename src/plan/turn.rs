@@ -1,5 +1,8 @@
-//! Which of two concurrent changes goes first: only one change at a time is announced, and this is the table of which change
-//! may follow or overtake which. Knows no step: the planners decide what is safe from what they see after the announcement.
+//! Resolves conflicts between concurrent changes.
+//!
+//! Only one change holds the change lease at a time, and this module decides which may preempt
+//! which. The planners then decide what is safe, from observations made after the lease is
+//! acquired.
 
 use crate::ensemble::Observed;
 use crate::ensemble::change::Aim;
@@ -8,25 +11,25 @@ use crate::ensemble::change::Verb;
 use crate::ensemble::observed::standing::Stand;
 use crate::ensemble::observed::standing::stand;
 
-/// Whether a change may be announced beside what is.
+/// Whether a change may acquire the change lease.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Turn {
     /// Nothing is announced, or the announced change is finished.
     Free,
-    /// It is announced already: running the same command again continues it.
+    /// The same change is already announced, and this command resumes it.
     GoesOn,
-    /// Another one is, and gives way.
+    /// Another change is announced, and this one preempts it.
     Overtakes,
-    /// Another one is, and does not: why.
+    /// Another change is announced, and blocks this one for the given reason.
     Refused(&'static str),
 }
 
-/// Decides it.
+/// Resolves `aim` against the announcement in an observation.
 pub fn turn(aim: &Aim, seen: &Observed) -> Turn {
     beside(aim, seen.change.as_ref(), |change| stand(change, seen))
 }
 
-/// The same, without having seen the servers.
+/// Resolves `aim` against an announcement, without requiring an observation of the servers.
 pub fn beside(aim: &Aim, announced: Option<&Change>, stand: impl Fn(&Change) -> Stand) -> Turn {
     let Some(change) = announced else {
         return Turn::Free;
@@ -43,37 +46,41 @@ pub fn beside(aim: &Aim, announced: Option<&Change>, stand: impl Fn(&Change) -> 
     }
 }
 
-/// The table: a cell for each pair of verbs, with its reason. A command that is overtaken notices before its next step and
-/// stops; its requests that have not arrived yet find different versions of the objects, and fail.
+/// The conflict rule for each pair of verbs.
+///
+/// A preempted command notices before its next step and stops. Its in-flight requests fail, because
+/// the objects' versions have changed.
 #[expect(clippy::match_same_arms, reason = "each cell has a reason of its own")]
 fn cell(mine: &Aim, theirs: &Aim, stand: Stand) -> Turn {
     use Turn::Overtakes;
     use Turn::Refused;
     let driven = stand == Stand::Driven;
     match (mine.verb, theirs.verb) {
-        // What is being deleted.
+        // A delete may be escalated to delete the data, but not the reverse while it is running.
         (Verb::Delete, Verb::Delete) if mine.delete_data => Overtakes,
         (Verb::Delete, Verb::Delete) if driven => {
             Refused("its data is being deleted, and cannot be kept any more")
         }
-        // Its disks may belong to two ensembles: only what replaces or deletes all data may follow.
+        // The disks may belong to two ensembles, so the next change must replace or delete all
+        // data.
         (verb, Verb::Restore | Verb::Quorum)
             if !(verb.seeds() || verb == Verb::Delete && mine.delete_data) =>
         {
             Refused("its data is being replaced")
         }
-        // A delete need not wait until a change is done. Kept disks are written to first.
+        // A delete need not wait for another change. Retained disks are written to first.
         (Verb::Delete, _) => Overtakes,
         (Verb::Create, Verb::Delete) if driven => {
             Refused("it cannot be created while it is being deleted")
         }
-        // It reuses what is left.
+        // `create` reuses the remaining objects.
         (Verb::Create, Verb::Delete) => Overtakes,
         (_, Verb::Delete) => Refused("a delete was begun, and must be finished or reverted first"),
 
-        // The later goal wins: the member list has one version at a time, and leads on to any goal from any state.
+        // The later goal wins. The member list has one version at a time, and any goal is reachable
+        // from any state.
         (Verb::Scale, Verb::Scale) => Overtakes,
-        // The way back is open at any moment.
+        // An update can be undone at any time.
         (Verb::Undo, Verb::Update) => Overtakes,
 
         (Verb::Restore, Verb::Restore) if driven => {
@@ -81,13 +88,13 @@ fn cell(mine: &Aim, theirs: &Aim, stand: Stand) -> Turn {
         }
         _ if driven => Refused("one change at a time"),
 
-        // A newer release may leave what this one does not understand.
+        // A newer release may have left state that this one does not understand.
         (_, Verb::Other) => Refused("this release does not know what it left behind"),
-        // A server that is being filled is down: no other one may be taken down if it can be waited for.
+        // A syncing server is down, so no other may be taken down while waiting is an option.
         (_, Verb::Replace) if stand == Stand::Settling && !mine.verb.seeds() => {
             Refused("a server with an empty disk must get in sync first")
         }
-        // No command drives it, and what it left is visible: the planners decide.
+        // The change is abandoned and its effects are observable, so the planners decide.
         _ => Overtakes,
     }
 }

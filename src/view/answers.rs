@@ -1,4 +1,4 @@
-//! `exec -o json`: what servers answered to four-letter words. Must not know how they were asked.
+//! The output of `exec -o json`: the servers' responses to four-letter words.
 
 use std::borrow::Cow;
 
@@ -15,24 +15,24 @@ use crate::view::API_VERSION;
 use crate::zookeeper::four_letter;
 use crate::zookeeper::four_letter::word::Word;
 
-/// What servers answered.
+/// The servers' responses to four-letter words.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
 pub struct AnswerList {
-    /// The version of this shape.
+    /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
-    /// The name of this shape.
+    /// The kind of this object.
     #[schemars(extend("const" = "AnswerList"))]
     kind: &'static str,
     /// The ensemble's name.
     pub ensemble: String,
-    /// The answers in the order of words, then of servers.
+    /// The responses, ordered by word and then by server.
     pub items: Vec<AnswerView>,
 }
 
-/// One server's answer to one word.
+/// One server's response to one word.
 #[derive(Clone, Debug, Serialize)]
 pub struct AnswerView {
     server: ServerId,
@@ -41,19 +41,19 @@ pub struct AnswerView {
     said: Said,
 }
 
-/// What came back.
+/// A response or an error.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Said {
-    /// What the server says: read where the word's answer has a form, else a text; an object of the AdminServer's where
-    /// the word is not whitelisted.
+    /// The response: parsed if the word has a known format, or else text. For a word that is not
+    /// whitelisted, the AdminServer's JSON object.
     Answer(Value),
-    /// Why there is no answer.
+    /// The reason why there is no response.
     Error(String),
 }
 
 impl AnswerList {
-    /// The view of these answers.
+    /// Creates the view of an ensemble's responses.
     pub fn new(ensemble: &EnsembleName, items: Vec<AnswerView>) -> Self {
         Self {
             api_version: API_VERSION,
@@ -65,7 +65,7 @@ impl AnswerList {
 }
 
 impl AnswerView {
-    /// The view of one answer.
+    /// Creates the view of one response.
     pub fn new(server: ServerId, word: Word, said: Said) -> Self {
         Self {
             server,
@@ -75,7 +75,7 @@ impl AnswerView {
     }
 }
 
-/// By hand, because the answer's form is that of the word.
+/// Implemented manually, because the response's schema depends on the word.
 impl JsonSchema for AnswerView {
     fn schema_name() -> Cow<'static, str> {
         "Answer".into()
@@ -103,7 +103,7 @@ impl JsonSchema for AnswerView {
     }
 }
 
-/// An answer to this word, from the client port or from the AdminServer.
+/// Returns the schema of a response to `word`, from the client port or the AdminServer.
 fn answer(word: Word, generator: &mut SchemaGenerator) -> Schema {
     let forms = [
         four_letter::json_schema(word, generator),
@@ -116,12 +116,12 @@ fn answer(word: Word, generator: &mut SchemaGenerator) -> Schema {
     })
 }
 
-/// What the AdminServer says in place of a word that is not in `4lw.commands.whitelist`.
+/// The AdminServer's response, used for a word that is not in `4lw.commands.whitelist`.
 #[derive(JsonSchema)]
 #[expect(dead_code, reason = "it is the AdminServer that makes these")]
 struct AdminAnswer {
     /// The AdminServer's command.
     command: String,
-    /// Nothing: what failed is no answer.
+    /// Always null. A failed command is reported as an error instead of an answer.
     error: (),
 }

@@ -1,4 +1,4 @@
-//! `manifest.json` of a backup: what it is a copy of, and what is in it.
+//! A backup's `manifest.json`, which describes its source and contents.
 
 use jiff::SignedDuration;
 use schemars::JsonSchema;
@@ -13,66 +13,69 @@ use crate::view::API_VERSION;
 use crate::zookeeper::copy::contents::Contents;
 use crate::zookeeper::copy::exact::Exact;
 
-/// The name of this shape.
+/// The `kind` of a backup manifest.
 pub const KIND: &str = "Backup";
 
-/// How many of the top-level nodes are named, those with the most data.
+/// The number of largest top-level znodes that a manifest lists.
 const TOP: usize = 20;
 
-/// A copy of an ensemble's data.
+/// The manifest of a backup.
 #[derive(Clone, Debug, JsonSchema, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Backup", deny_unknown_fields)]
 pub(crate) struct BackupView {
-    /// The version of this shape.
+    /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     pub api_version: String,
-    /// The name of this shape.
+    /// The kind of this object.
     #[schemars(extend("const" = KIND))]
     pub kind: String,
     /// The ensemble's name.
     pub name: String,
-    /// Its namespace.
+    /// The ensemble's namespace.
     pub namespace: String,
-    /// What tells it from another ensemble of the same name: the uid of its ConfigMap, or else of the controller of its first pod. Null
-    /// if neither was seen.
+    /// Distinguishes ensembles of the same name: the UID of the ConfigMap, or else of the first
+    /// pod's controller. Null if neither is known.
     #[serde(default)]
     pub uid: Option<String>,
-    /// When it was made, as in `2026-12-18T21:13:04Z`.
+    /// The time of the backup, such as `2026-12-18T21:13:04Z`.
     pub taken_at: String,
-    /// The version of the plugin that made it.
+    /// The version of the plugin that took the backup.
     pub made_by: String,
-    /// The leader's version of ZooKeeper; null where it did not tell.
+    /// The leader's ZooKeeper version; null if unknown.
     pub version: Option<String>,
-    /// The member list in the data, a line for each server; missing if there is none, as before ZooKeeper 3.5, or it was not noted.
+    /// The member list stored in the data, one line per server. Omitted if it was not recorded or
+    /// there is none, as before ZooKeeper 3.5.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub members: Vec<String>,
-    /// The data is as it was after this transaction, in hexadecimal.
+    /// The last transaction included, in hexadecimal.
     #[schemars(regex(pattern = "^0x[0-9a-f]+$"))]
     pub zxid: String,
     /// ZooKeeper's digest of the tree, in hexadecimal.
     #[schemars(regex(pattern = "^[0-9a-f]+$"))]
     pub digest: String,
-    /// Whether the leader's own digest was the same after that transaction; null where the leader has none.
+    /// Whether the digest matches the leader's at that transaction; null if the leader has none.
     pub verified: Option<bool>,
-    /// Whether the data is of one moment. If not, it is a snapshot from the AdminServer that mixes older and newer nodes.
+    /// Whether the data is from a single point in time. If not, it is a fuzzy snapshot from the
+    /// AdminServer that mixes older and newer znodes.
     #[serde(default = "was_exact")]
     pub exact: bool,
-    /// How many nodes there are, ZooKeeper's own among them.
+    /// The number of znodes, including ZooKeeper's own.
     pub nodes: u64,
-    /// How many of them end with their session.
+    /// The number of ephemeral znodes.
     pub ephemerals: u64,
-    /// How many sessions there were.
+    /// The number of sessions.
     pub sessions: u64,
-    /// The bytes of all data.
+    /// The total size of all znode data, in bytes.
     pub bytes: u64,
-    /// The nodes with the most data.
+    /// The znodes with the most data.
     pub largest: Vec<Subtree>,
-    /// The top-level nodes with the most data below them.
+    /// The top-level subtrees with the most data.
     pub top: Vec<Subtree>,
-    /// The snapshot, as servers load it.
+    /// The snapshot file, in the format that servers load.
     pub snapshot: FileView,
-    /// How the ensemble was meant to be, as in its ConfigMap; null if it was made by hand.
+    /// The desired state from the ensemble's ConfigMap; null if the plugin did not create the
+    /// ensemble.
     #[schemars(with = "Option<std::collections::BTreeMap<String, Value>>")]
     pub ensemble: Option<Value>,
     /// The SHA-256 of all other fields as compact JSON with sorted keys, in hexadecimal. A backup without it is valid.
@@ -80,16 +83,16 @@ pub(crate) struct BackupView {
     pub checksum: Option<String>,
 }
 
-/// A node, or it and all below it.
+/// The size of a znode or a subtree.
 #[derive(Clone, Debug, PartialEq, Eq, JsonSchema, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
 pub struct Subtree {
-    /// The node's path.
+    /// The znode's path.
     pub path: String,
-    /// How many nodes that is.
+    /// The number of znodes.
     pub nodes: u64,
-    /// The bytes of their data.
+    /// The size of the data, in bytes.
     pub bytes: u64,
 }
 
@@ -98,29 +101,28 @@ pub struct Subtree {
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "File", deny_unknown_fields)]
 pub(crate) struct FileView {
-    /// Its name.
+    /// The file's name.
     pub name: String,
-    /// Its size in bytes.
+    /// The file's size, in bytes.
     pub size: u64,
-    /// Its SHA-256, in hexadecimal.
+    /// The file's SHA-256, in hexadecimal.
     pub sha256: String,
 }
 
-/// The last backup that a schedule made.
+/// The most recent scheduled backup.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "LastBackup", deny_unknown_fields)]
 pub struct LastBackupView {
-    /// Seconds since it began.
+    /// Seconds since the backup started.
     pub age_seconds: i64,
-    /// The bytes of its file.
+    /// The size of the backup file, in bytes.
     pub size: u64,
-    /// That file: a path in the pod of its job, or in a bucket.
+    /// The file's location: a path in the Job's pod or in a bucket.
     pub place: String,
 }
 
 impl LastBackupView {
-    /// That of an ensemble, if it has one.
     pub(crate) fn of(seen: &Observed) -> Option<Self> {
         seen.last_backup.as_ref().map(|it| Self {
             age_seconds: seen.now.saturating_sub(it.taken).max(0),
@@ -140,15 +142,15 @@ impl LastBackupView {
     }
 }
 
-/// Where a copy comes from.
+/// The origin of a backup.
 pub struct Source<'a> {
     /// The ensemble's name.
     pub name: &'a str,
-    /// Its namespace.
+    /// The ensemble's namespace.
     pub namespace: &'a str,
-    /// What tells it from another of the same name.
+    /// Distinguishes ensembles of the same name.
     pub uid: Option<String>,
-    /// When it was made.
+    /// The time of the backup.
     pub taken_at: String,
     /// The leader's version.
     pub version: Option<String>,
@@ -157,7 +159,7 @@ pub struct Source<'a> {
 }
 
 impl<'a> Source<'a> {
-    /// A file or folder of which only the name is known.
+    /// Describes a file or directory of which only the name is known.
     pub(crate) fn of_file(name: &'a str) -> Self {
         Self {
             name,
@@ -171,7 +173,7 @@ impl<'a> Source<'a> {
 }
 
 impl BackupView {
-    /// The manifest of a snapshot that was written; `leader` is the leader's digest.
+    /// Creates the manifest for a written snapshot. `leader` is the leader's digest.
     pub(crate) fn new(
         source: Source<'_>,
         exact: &Exact,
@@ -179,7 +181,7 @@ impl BackupView {
         snapshot: FileView,
     ) -> Self {
         let contents = &exact.contents;
-        // The size of a manifest is limited, and that of a path is not.
+        // A manifest has a size limit, but a znode path does not.
         let is_short = |it: &Subtree| it.path.len() <= 4096;
         Self {
             api_version: API_VERSION.to_owned(),
@@ -211,18 +213,18 @@ impl BackupView {
         }
     }
 
-    /// Whether it is exact, and not known to lack data.
+    /// Returns whether the backup is exact and has not failed verification.
     pub(crate) fn is_good(&self) -> bool {
         self.exact && self.verified != Some(false)
     }
 }
 
-/// All were before the manifest said so.
+/// All backups that predate the `exact` field are exact.
 fn was_exact() -> bool {
     true
 }
 
-/// The nodes with the most data, the largest first.
+/// Returns the znodes with the most data, largest first.
 pub(crate) fn largest(contents: &Contents) -> Vec<Subtree> {
     let one = |(bytes, path): &(u64, String)| Subtree {
         path: path.clone(),
@@ -232,7 +234,7 @@ pub(crate) fn largest(contents: &Contents) -> Vec<Subtree> {
     contents.largest.iter().map(one).collect()
 }
 
-/// The parts of a tree, those with the most data first.
+/// Returns the top-level subtrees, largest first.
 pub fn parts(contents: &Contents) -> Vec<Subtree> {
     let one = |(name, (nodes, bytes)): (&String, &(u64, u64))| Subtree {
         path: format!("{}/{name}", contents.of),

@@ -1,4 +1,4 @@
-//! `check`: every rule and what it says. Must not know how that was found out.
+//! The output of `check`: the result of every rule.
 
 mod result;
 
@@ -27,63 +27,62 @@ use crate::view::log::below;
 
 pub use crate::view::check::result::CheckResult;
 
-/// What was checked.
+/// The results of checking an ensemble.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Check", deny_unknown_fields)]
 pub(crate) struct CheckView {
-    /// The version of this shape.
+    /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
-    /// The name of this shape.
+    /// The kind of this object.
     #[schemars(extend("const" = "Check"))]
     kind: &'static str,
-    /// The ensemble.
+    /// The ensemble's name.
     pub name: String,
-    /// Its namespace.
+    /// The ensemble's namespace.
     pub namespace: String,
-    /// `healthy`, `degraded`, `no quorum` or `unknown`, as `status` has it.
+    /// `healthy`, `degraded`, `no quorum` or `unknown`, as in `status`.
     #[schemars(with = "Verdict")]
     pub verdict: &'static str,
-    /// The verdict with its arithmetic.
+    /// A one-line summary of the verdict and the quorum.
     pub summary: String,
     /// The last scheduled backup, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub last_backup: Option<LastBackupView>,
-    /// What was looked at; once for each finding.
+    /// The results. A rule with several findings has one entry for each.
     pub checks: Vec<CheckedView>,
 }
 
-/// One thing that was looked at.
+/// The result of one check.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Checked", deny_unknown_fields)]
 pub struct CheckedView {
-    /// What it belongs to: `Members`.
+    /// The rule's group, such as `Members`.
     pub group: &'static str,
-    /// The rule: `server-down`.
+    /// The rule's id, such as `server-down`.
     pub id: &'static str,
-    /// How it is.
+    /// The outcome of the check.
     pub result: CheckResult,
-    /// The servers that it is about.
+    /// The affected servers.
     #[schemars(with = "Vec<ServerId>")]
     pub servers: Vec<u8>,
-    /// What is so, what is wrong, or why that is not known.
+    /// The verified condition, the problem, or the reason why the check has no result.
     pub message: String,
-    /// What to type to fix it, or to see more.
+    /// The command that fixes or diagnoses the problem.
     pub fix: Option<String>,
-    /// Where it is documented.
+    /// The location of the rule's documentation.
     pub documentation: String,
-    /// What the server warned of last, for people.
+    /// The server's latest log warnings. Text output only.
     #[serde(skip)]
     log: Vec<String>,
-    /// The measured figure and its limit, for people; only of an `ok` that rests on one.
+    /// The measured value and limit of a threshold rule that passed. Text output only.
     #[serde(skip)]
     figure: Option<String>,
 }
 
 impl CheckView {
-    /// The view of what every rule says.
     pub(crate) fn new(seen: &Observed, summary: &Summary, reviewed: &[Reviewed]) -> Self {
         Self {
             api_version: API_VERSION,
@@ -100,7 +99,7 @@ impl CheckView {
         }
     }
 
-    /// With what servers that do not serve warned of last, for people.
+    /// Attaches the servers' latest log warnings to the `server-down` results.
     #[must_use]
     pub(crate) fn with_log(mut self, words: &LastWords) -> Self {
         let down = self.checks.iter_mut().filter(|it| it.id == SERVER_DOWN.id);
@@ -120,7 +119,7 @@ pub(crate) fn counts(checks: &[CheckedView]) -> String {
     some.join(", ")
 }
 
-/// A line for each thing that was looked at, below the heading of its group.
+/// Renders the checks under their group headings.
 pub(crate) fn sections(checks: &[CheckedView], look: Look) -> String {
     groups(checks).map(|it| section(it, look)).collect()
 }
@@ -134,7 +133,8 @@ fn section(group: &[CheckedView], look: Look) -> String {
     format!("\n{}\n{lines}", group[0].group)
 }
 
-/// One line for each group in which everything is ok or skipped, then the other groups in full. Nothing if no group is folded.
+/// Renders one line for each group that is entirely ok or skipped, then the other groups in full.
+/// Returns `None` if no group can be folded.
 fn folded(checks: &[CheckedView], look: Look) -> Option<String> {
     let passed = |it: &CheckedView| matches!(it.result, CheckResult::Ok | CheckResult::Skipped);
     let (quiet, others): (Vec<_>, Vec<_>) = groups(checks).partition(|it| it.iter().all(passed));
@@ -153,7 +153,7 @@ fn folded(checks: &[CheckedView], look: Look) -> Option<String> {
     Some(format!("\n{}", lines.chain(sections).collect::<String>()))
 }
 
-/// A row for each thing that was looked at.
+/// Builds a table with one row per check.
 pub(crate) fn table(checks: &[CheckedView]) -> Table {
     let mut table = Table::new(["group", "id", "result", "message"]);
     for it in checks {
@@ -164,7 +164,7 @@ pub(crate) fn table(checks: &[CheckedView]) -> Table {
 }
 
 impl CheckedView {
-    /// Something that was looked at before a `create`.
+    /// Creates the result of a preflight check for `create`.
     pub fn before(
         id: &'static str,
         result: CheckResult,
@@ -234,7 +234,7 @@ impl CheckedView {
         }
     }
 
-    /// `  warning   …`, and below it what to type.
+    /// Renders the result and message, with the fix below.
     fn lines(&self, look: Look) -> String {
         let result = format!("{:<8}", self.result.as_str());
         let result = self.result.tone().paint(&result, look.color);
@@ -256,7 +256,8 @@ impl View for CheckView {
         self.checks.iter().map(|it| it.id.to_owned()).collect()
     }
 
-    /// The verdict, the groups, and how many checks there are of each result. Only `-o wide` lists the groups that passed.
+    /// Renders the verdict, the groups and the totals. Only `-o wide` expands the groups that
+    /// passed.
     fn text(&self, look: Look) -> String {
         let line = |text: &str| wrap::prose("", "  ", text, look.width);
         let (groups, more) = match folded(&self.checks, look).filter(|_| !look.wide) {

@@ -1,4 +1,4 @@
-//! What must not leave the cluster: values of what is named like a password. Knows names, no objects.
+//! Redacts values whose names suggest a secret from text and JSON.
 
 use std::sync::LazyLock;
 
@@ -6,15 +6,15 @@ use regex::Match;
 use regex::Regex;
 use serde_json::Value;
 
-/// What stands for a value that was left out.
+/// The placeholder for a redacted value.
 const LEFT_OUT: &str = "(left out)";
 
-/// How secrets are named.
+/// The pattern for names that suggest a secret.
 const NAMES: &str = "passw|secret|token|credential|superdigest|apikey|api_key|private_?key";
 
 /// `-Dzookeeper.ssl.keyStore.password=…`, `"ssl.keyStore.password": "…"`.
 static ASSIGNED: LazyLock<Regex> = LazyLock::new(|| {
-    // Where no quotes say where it ends, it may have spaces.
+    // An unquoted value may contain spaces, so it extends to the end of the line.
     let value = r#""(?:[^"\\]|\\.)*"|'[^']*'|[^\n]+"#;
     let text = format!(r#"(?i)(?:{NAMES})[\w.-]*\\?["']?[ \t]*[=:][ \t]*({value})"#);
     Regex::new(&text).expect("a regular expression")
@@ -26,13 +26,14 @@ static PLACED: LazyLock<Regex> = LazyLock::new(|| {
     Regex::new(&text).expect("a regular expression")
 });
 
-/// What the variables of ZooKeeper's images, of Java and of the start script begin with. Any other may hold anything.
+/// The prefixes of the environment variables of ZooKeeper images, Java and the start script. Any
+/// other variable may hold a secret.
 const VARIABLES: [&str; 6] = ["ZK_", "ZOO", "JVM", "JMX", "JAVA_", "SERVER_JVM"];
 
 static NAMED: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(&format!("(?i){NAMES}")).expect("a regular expression"));
 
-/// A text without the values of secrets.
+/// Returns `text` with secret values redacted.
 pub(crate) fn text(text: &str) -> String {
     let found = ASSIGNED
         .captures_iter(text)
@@ -41,7 +42,7 @@ pub(crate) fn text(text: &str) -> String {
     values.sort_by_key(Match::start);
     let (mut clean, mut end) = (String::new(), 0);
     for value in values {
-        // Two may overlap.
+        // Matches may overlap.
         if let Some(before) = text.get(end..value.start()) {
             clean.extend([before, LEFT_OUT]);
         }
@@ -50,7 +51,7 @@ pub(crate) fn text(text: &str) -> String {
     clean + &text[end..]
 }
 
-/// An object without them, and without what repeats or only counts its changes.
+/// Redacts an object's secret values, and drops `managedFields` and the last applied configuration.
 pub(crate) fn object(value: &mut Value) {
     match value {
         Value::String(own) => *own = document(own).unwrap_or_else(|| text(own)),
@@ -64,7 +65,7 @@ pub(crate) fn object(value: &mut Value) {
                 NAMED.is_match(name) || !VARIABLES.iter().any(|it| name.starts_with(it))
             });
             for (key, value) in fields.iter_mut() {
-                // `secretName` and the like say where a secret is, not what.
+                // Keys such as `secretName` only refer to a secret.
                 let own = NAMED.is_match(key) && !key.ends_with("Name");
                 match value {
                     Value::String(text) if own || is_secret && key == "value" => {
@@ -78,7 +79,8 @@ pub(crate) fn object(value: &mut Value) {
     }
 }
 
-/// A text that is an object itself, as the intent is in its ConfigMap and on the disks.
+/// Redacts a string that holds a JSON object, such as the intent in its ConfigMap and on the
+/// claims.
 fn document(text: &str) -> Option<String> {
     let mut value = serde_json::from_str(text).ok().filter(Value::is_object)?;
     object(&mut value);
@@ -86,7 +88,7 @@ fn document(text: &str) -> Option<String> {
     serde_json::to_string_pretty(&value).ok()
 }
 
-/// In anybody's document a secret may be a number or a list, too.
+/// Redacts values of any type, because a secret in an arbitrary document may be a number or a list.
 fn without_named(value: &mut Value) {
     value
         .as_array_mut()

@@ -1,4 +1,4 @@
-//! `connection-string`: where the clients of an ensemble connect to. Renders; must not know how the addresses were found.
+//! The output of `connection-string`: the addresses that clients connect to.
 
 pub mod files;
 pub mod objects;
@@ -19,28 +19,28 @@ use crate::ui::View;
 use crate::view::API_VERSION;
 use crate::view::server::text;
 
-/// A connection string, with what it is made of.
+/// A connection string and its components.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "ConnectionString", deny_unknown_fields)]
 pub struct Connection {
-    /// The version of this shape.
+    /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
-    /// The name of this shape.
+    /// The kind of this object.
     #[schemars(extend("const" = "ConnectionString"))]
     kind: &'static str,
     /// The ensemble's name.
     pub name: String,
-    /// Its namespace.
+    /// The ensemble's namespace.
     pub namespace: String,
-    /// What clients are given.
+    /// The connection string for clients.
     pub connection_string: String,
-    /// The addresses in it.
+    /// The addresses in the connection string.
     pub hosts: Vec<Host>,
-    /// The node under which clients see everything; none: they see the whole tree.
+    /// The znode that clients see as their root; null if they see the whole tree.
     pub chroot: Option<String>,
-    /// Whether the addresses answer outside the cluster.
+    /// Whether the addresses are reachable from outside the cluster.
     pub external: bool,
 }
 
@@ -49,13 +49,13 @@ pub struct Connection {
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
 pub struct Host {
-    /// The host; an IPv6 address without brackets.
+    /// The host name or IP address. An IPv6 address has no brackets.
     pub host: String,
     /// The port.
     pub port: u16,
-    /// The Service that leads there.
+    /// The Service that provides the address.
     pub service: String,
-    /// The only server behind it; none: any of them.
+    /// The one server behind the address; null if it routes to any server.
     #[schemars(with = "Option<ServerId>")]
     pub server: Option<u8>,
 }
@@ -111,7 +111,8 @@ impl View for Connection {
         names
     }
 
-    /// The string alone, for scripts. Hosts were checked when they were read, and the chroot is the user's own.
+    /// Prints only the string, for scripts. It needs no escaping: hosts were validated when read,
+    /// and the chroot is the user's input.
     fn text(&self, look: Look) -> String {
         if look.wide {
             return self.table(true).render(look.headers, look.paper());

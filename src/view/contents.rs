@@ -1,4 +1,4 @@
-//! `backup show`: one node of a backup, and what is below it. Must not know how the backup is read.
+//! The output of `backup show`: one znode of a backup and its subtree.
 
 use std::cmp::Reverse;
 
@@ -30,53 +30,54 @@ use crate::zookeeper::message::record::Acl;
 
 const HEADS: [&str; 3] = ["PATH", "NODES", "DATA"];
 
-/// How many nodes `-o wide` names as large.
+/// The number of largest znodes that `-o wide` lists.
 const LARGE: usize = 5;
 
-/// A sequence counter is shown from half of its range on.
+/// The value from which a sequence counter is shown: half of its range.
 const HIGH_COUNTER: u32 = 1 << 30;
 
-/// A node of a backup, and what is below it.
+/// A znode of a backup and its subtree.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "BackupContents", deny_unknown_fields)]
 pub(crate) struct ContentsView {
-    /// The version of this shape.
+    /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
-    /// The name of this shape.
+    /// The kind of this object.
     #[schemars(extend("const" = "BackupContents"))]
     kind: &'static str,
-    /// The manifest; null of a single snapshot.
+    /// The backup's manifest; null for a bare snapshot.
     backup: Option<BackupView>,
-    /// The node.
+    /// The requested znode.
     node: NodeView,
-    /// How many nodes it and all below it are.
+    /// The number of znodes in the subtree, including its root.
     nodes: u64,
-    /// The bytes of their data.
+    /// The size of the subtree's data, in bytes.
     bytes: u64,
-    /// Those of them with the most data.
+    /// The znodes in the subtree with the most data.
     largest: Vec<Subtree>,
-    /// Its children, those with the most data below them first.
+    /// The children's subtrees, largest first.
     pub(crate) children: Vec<Subtree>,
-    /// The nodes whose lists of children take the most bytes, the longest first.
+    /// The znodes with the largest child lists in bytes, largest first.
     longest_lists: Vec<ChildListView>,
-    /// The node whose sequence counter has come furthest; null if no node ever had a child.
+    /// The znode with the highest sequence counter; null if no znode ever had a child.
     highest_counter: Option<ChildListView>,
 }
 
-/// The children of a node.
+/// The child list of a znode.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "ChildList", deny_unknown_fields)]
 struct ChildListView {
-    /// The node's path.
+    /// The znode's path.
     path: String,
-    /// How many children it has.
+    /// The number of children.
     children: u64,
-    /// The bytes of their names in an answer to a client, which must fit into the client's `jute.maxbuffer`.
+    /// The size of the child names in a response, in bytes. It must fit the client's
+    /// `jute.maxbuffer`.
     bytes: u64,
-    /// The number of its next sequential child; it overflows after 2147483647.
+    /// The number of the next sequential child. It overflows after 2147483647.
     counter: i32,
 }
 
@@ -95,24 +96,25 @@ impl From<ChildList> for ChildListView {
     }
 }
 
-/// A node.
+/// A znode.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Node", deny_unknown_fields)]
 pub(crate) struct NodeView {
-    /// Its path.
+    /// The znode's path.
     path: String,
-    /// Its data in Base64; null is not the same as empty.
+    /// The data in Base64. Null is distinct from empty.
     data: Option<String>,
-    /// Its access list, as zkCli writes it: `world:anyone:cdrwa`. A password's digest is `x`. Null if the file lacks the list.
+    /// The ACL in zkCli's format, such as `world:anyone:cdrwa`, with password digests replaced by
+    /// `x`. Null if the file lacks the ACL.
     acl: Option<Vec<String>>,
-    /// When it was created.
+    /// The creation time.
     created: String,
-    /// When its data last changed.
+    /// The time of the last change to the data.
     modified: String,
-    /// How often its data changed.
+    /// The number of changes to the data.
     version: i32,
-    /// The session that it ends with, in hexadecimal; null if it stays.
+    /// The session that owns an ephemeral znode, in hexadecimal; otherwise null.
     session: Option<String>,
 }
 
@@ -131,7 +133,8 @@ impl NodeView {
     }
 }
 
-/// Without the digest of a password, as a server shows it to those who may not change it.
+/// Formats an ACL entry. Masks the password digest, as a server does for clients that may not
+/// change the ACL.
 fn entry(acl: &Acl) -> String {
     let all = [Acl::CREATE, Acl::DELETE, Acl::READ, Acl::WRITE, Acl::ADMIN];
     let allowed = all.iter().zip("cdrwa".chars());
@@ -220,7 +223,8 @@ impl ContentsView {
         self.about().iter().map(line).collect::<String>() + "\n"
     }
 
-    /// The largest answers that clients can ask for, data and lists of children in one ranking; and a counter near its end.
+    /// Lists the largest responses that clients can request, ranking data and child lists together,
+    /// and a sequence counter that approaches overflow.
     fn extremes(&self) -> Vec<String> {
         let data = self.largest.iter();
         let data = data.map(|it| (it.bytes, format!("{}, {}", it.path, size(it.bytes))));
@@ -246,7 +250,7 @@ impl ContentsView {
         large.chain(high).collect()
     }
 
-    /// What `-o wide` says above the table.
+    /// Returns the unwrapped lines of the heading.
     fn about(&self) -> Vec<String> {
         let of = |it: &BackupView| {
             let when = format!("{} at {}", it.name, it.taken_at);

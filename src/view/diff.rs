@@ -1,4 +1,4 @@
-//! `diff`: how objects differ from what an ensemble shall be. Must not know how they were compared.
+//! The output of `diff`: how an ensemble's objects differ from the desired state.
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -15,52 +15,52 @@ use crate::ui::View;
 use crate::ui::terminal::escape;
 use crate::view::API_VERSION;
 
-/// What differs.
+/// The differences between an ensemble and its desired state.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Diff", deny_unknown_fields)]
 pub(crate) struct DiffView {
-    /// The version of this shape.
+    /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
-    /// The name of this shape.
+    /// The kind of this object.
     #[schemars(extend("const" = "Diff"))]
     kind: &'static str,
-    /// The ensemble.
+    /// The ensemble's name.
     pub name: String,
-    /// Its namespace.
+    /// The ensemble's namespace.
     pub namespace: String,
-    /// Fields of the intent that the flags change.
+    /// The fields of the desired state that the flags change.
     pub intent: Vec<FieldView>,
-    /// Objects that are not as they shall be.
+    /// The objects that differ from the desired state.
     pub objects: Vec<ObjectView>,
 }
 
-/// One object.
+/// An object that differs from the desired state.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "DifferentObject", deny_unknown_fields)]
 pub(crate) struct ObjectView {
-    /// As `-o name` has it.
+    /// The object, in the format of `-o name`.
     pub object: String,
-    /// `missing`, `differs`, or `unwanted`: there, and not to be.
+    /// `missing`, `differs`, or `unwanted` if the object exists but should not.
     pub state: &'static str,
-    /// Whether its server is restarted for it.
+    /// Whether applying the change restarts the object's server.
     pub restarts: bool,
     /// The fields that differ.
     pub fields: Vec<FieldView>,
 }
 
-/// One field.
+/// A field that differs from the desired state.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "DifferentField", deny_unknown_fields)]
 pub(crate) struct FieldView {
-    /// Its path.
+    /// The field's path.
     pub field: String,
-    /// As it is.
+    /// The current value.
     pub have: String,
-    /// As it shall be.
+    /// The desired value.
     pub want: String,
 }
 
@@ -86,7 +86,6 @@ impl From<Compared> for ObjectView {
 }
 
 impl DiffView {
-    /// The view of these differences.
     pub(crate) fn new(seen: &Observed, intent: Vec<Difference>, objects: Vec<Compared>) -> Self {
         Self {
             api_version: API_VERSION,
@@ -98,12 +97,11 @@ impl DiffView {
         }
     }
 
-    /// Whether anything does.
     pub(crate) fn differs(&self) -> bool {
         !self.intent.is_empty() || !self.objects.is_empty()
     }
 
-    /// What differs, a row each: where, which field, how it is and how it shall be.
+    /// Returns one row per difference: object, field, current value and desired value.
     fn rows<'a>(&'a self) -> impl Iterator<Item = [&'a str; 4]> {
         let intent = self
             .intent
@@ -132,7 +130,7 @@ impl View for DiffView {
         self.objects.iter().map(|it| it.object.clone()).collect()
     }
 
-    /// An object, and below it a line for each field.
+    /// Renders each object with one line per field below it.
     fn text(&self, _: Look) -> String {
         let mut text = String::new();
         let mut last = "";

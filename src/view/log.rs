@@ -1,4 +1,5 @@
-//! What servers logged: a line of `logs -o json`, and what `status` and `check` show below a finding.
+//! Server log output: the lines of `logs -o json`, and the excerpts below findings in `status` and
+//! `check`.
 
 use std::collections::BTreeMap;
 
@@ -9,12 +10,12 @@ use crate::ensemble::ServerId;
 use crate::ui::format::wrap;
 use crate::view::API_VERSION;
 
-/// What servers that do not serve warned of last, by their ids.
+/// The latest log warnings of the servers that are not serving.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LastWords(pub BTreeMap<ServerId, Vec<String>>);
 
 impl LastWords {
-    /// Those of one of these servers.
+    /// Returns the warnings of the first of `servers` that has an entry.
     pub(crate) fn of(&self, servers: &[u8]) -> Vec<String> {
         let mut all = self.0.iter();
         let own = all.find(|(id, _)| servers.contains(&id.get()));
@@ -27,21 +28,22 @@ impl LastWords {
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
 pub struct LogLine {
-    /// The version of this shape.
+    /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
-    /// The name of this shape.
+    /// The kind of this object.
     #[schemars(extend("const" = "LogLine"))]
     kind: &'static str,
-    /// The server that wrote it.
+    /// The server that logged the line.
     pub server: ServerId,
-    /// When, by the clock of its node, as in `2026-12-18T21:13:04.123456789Z`.
+    /// The time by the node's clock, such as `2026-12-18T21:13:04.123456789Z`.
     pub time: String,
-    /// `ERROR`, `WARN`, `INFO`, `DEBUG` or `TRACE`; left out where the line belongs to no message that has one.
+    /// `ERROR`, `WARN`, `INFO`, `DEBUG` or `TRACE`. Omitted if the line is not part of a message
+    /// with a level.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "String")]
     pub level: Option<&'static str>,
-    /// What it wrote.
+    /// The text of the line.
     pub text: String,
 }
 
@@ -59,7 +61,7 @@ impl LogLine {
     }
 }
 
-/// What stands below a finding: the command to type, and what the server logged last.
+/// Renders the fix and the log excerpt that follow a finding.
 pub(crate) fn below(
     indent: &str,
     fix: Option<&str>,

@@ -1,5 +1,5 @@
-//! The views: frozen, versioned shapes (`apiVersion: kubectl-zk/v1`) from which table, JSON and YAML are made alike.
-//! A field may be added; none changes its meaning or goes away.
+//! The stable, versioned output types (`apiVersion: kubectl-zk/v1`) behind tables, JSON and YAML.
+//! Fields may be added, but never removed or changed in meaning.
 
 pub mod answers;
 pub mod backup;

@@ -1,4 +1,4 @@
-//! `check --pre`: what would stop `create`. Must not know how that was found out.
+//! The output of `check --pre`: the problems that would stop `create`.
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -17,29 +17,29 @@ use crate::view::check::counts;
 use crate::view::check::sections;
 use crate::view::check::table;
 
-/// What was checked before an ensemble is created.
+/// The results of the checks before creating an ensemble.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Preflight", deny_unknown_fields)]
 pub struct PreflightView {
-    /// The version of this shape.
+    /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
-    /// The name of this shape.
+    /// The kind of this object.
     #[schemars(extend("const" = "Preflight"))]
     kind: &'static str,
-    /// The ensemble.
+    /// The ensemble's name.
     pub name: String,
-    /// Its namespace.
+    /// The ensemble's namespace.
     pub namespace: String,
-    /// Whether nothing was found that would stop `create`.
+    /// True if no check found a problem that would stop `create`.
     pub ready: bool,
-    /// What was looked at; once for each problem.
+    /// The results. A check with several problems has one entry for each.
     pub checks: Vec<CheckedView>,
 }
 
 impl PreflightView {
-    /// The view of what was looked at.
+    /// Creates the view of the preflight results.
     pub fn new(ensemble: &Ensemble, namespace: &str, checks: Vec<CheckedView>) -> Self {
         Self {
             api_version: API_VERSION,
@@ -51,7 +51,7 @@ impl PreflightView {
         }
     }
 
-    /// Whether anything of this severity or a higher one was found.
+    /// Returns whether any finding is at least as severe as `severity`.
     pub fn has(&self, severity: Severity) -> bool {
         let mut found = self.checks.iter().filter_map(|it| it.result.severity());
         found.any(|it| it <= severity)

@@ -1,5 +1,4 @@
-//! The JSON schemas of the views (`docs/schemas`), made from their types. Knows how schemas are written; must not know what a
-//! view says.
+//! Generates the JSON schemas in `docs/schemas` from the view types.
 
 use schemars::JsonSchema;
 use schemars::Schema;
@@ -20,7 +19,8 @@ use crate::view::status_list::EnsembleList;
 use crate::view::steps::StepsView;
 use crate::view::version::VersionView;
 
-/// The schema of each view, by its name: that of the verb that prints it, where it is the only one.
+/// Returns the name and schema of each view. A view is named after its verb where that is
+/// unambiguous.
 pub fn schemas() -> Vec<(&'static str, Schema)> {
     vec![
         ("backup", schema::<BackupView>()),
@@ -38,14 +38,15 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
     ]
 }
 
-/// Of what is written, not of what could be read.
+/// Generates the schema for serializing `T`.
 fn schema<T: JsonSchema>() -> Schema {
     let settings = SchemaSettings::draft2020_12().for_serialize();
     let settings = settings.with_transform(RecursiveTransform(plain));
     settings.into_generator().into_root_schema_for::<T>()
 }
 
-/// Without schemars' own formats of numbers, at which strict validators stop, and without the line breaks of comments.
+/// Removes schemars' number formats, which strict validators reject, and unwraps the lines of
+/// descriptions.
 fn plain(schema: &mut Schema) {
     schema.remove("format");
     if let Some(Value::String(text)) = schema.get_mut("description") {

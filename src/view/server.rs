@@ -18,30 +18,31 @@ use crate::ui::Cell;
 use crate::ui::Tone;
 use crate::ui::format::age;
 
-/// One server.
+/// The status of one server.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
 pub struct ServerStatus {
-    /// Its id.
+    /// The server's id.
     #[schemars(with = "ServerId")]
     pub id: u8,
-    /// `leader`, `follower`, `observer`, `standalone`, `read-only`; none of a server that does not serve.
+    /// `leader`, `follower`, `observer`, `standalone` or `read-only`; null if the server is not
+    /// serving.
     #[schemars(with = "Option<Mode>")]
     pub role: Option<&'static str>,
     /// `serving`, `read-only`, `looking`, `starting`, `unreachable`, `crashed`, `preparing`, `pending`, `stopping`, `no pod`, `unknown`.
     #[schemars(extend("enum" = ["serving", "read-only", "looking", "starting", "unreachable", "crashed", "preparing", "pending", "stopping", "no pod", "unknown"]))]
     pub state: String,
-    /// Why it is in that state, if that is known.
+    /// The reason for the state, if known.
     pub reason: Option<String>,
-    /// `voter`, `observer` or `none`, by the committed configuration; null where that is not known.
+    /// `voter`, `observer` or `none`, according to the committed member list; null if unknown.
     #[schemars(extend("enum" = ["voter", "observer", "none", null]))]
     pub member: Option<&'static str>,
-    /// Its pod.
+    /// The name of the server's pod.
     pub pod: Option<String>,
-    /// Whether Kubernetes sends clients to it.
+    /// Whether the pod is ready, so that Services route clients to it.
     pub ready: bool,
-    /// Its node.
+    /// The node that runs the pod.
     pub node: Option<String>,
     /// Transactions behind the leader; null across epochs.
     pub lag: Option<u64>,
@@ -49,29 +50,29 @@ pub struct ServerStatus {
     pub clients: Option<u64>,
     /// Average latency in milliseconds.
     pub latency_ms: Option<f64>,
-    /// Seconds since its pod was made.
+    /// Seconds since the pod was created.
     pub age_seconds: Option<i64>,
-    /// The last transaction it has.
+    /// The server's last transaction.
     #[schemars(with = "Option<Zxid>")]
     pub zxid: Option<String>,
-    /// That transaction's epoch.
+    /// The epoch of the last transaction.
     pub epoch: Option<u32>,
-    /// Requests that wait.
+    /// The number of outstanding requests.
     pub outstanding: Option<u64>,
-    /// Watches.
+    /// The number of watches.
     pub watches: Option<u64>,
-    /// Znodes.
+    /// The number of znodes.
     pub znodes: Option<u64>,
-    /// Bytes of all znodes, nearly.
+    /// The approximate size of all znodes, in bytes.
     pub data_bytes: Option<u64>,
-    /// Its version.
+    /// The server's ZooKeeper version.
     #[schemars(with = "Option<Version>")]
     pub version: Option<String>,
-    /// Milliseconds since it began to serve.
+    /// Milliseconds since the server began serving.
     pub uptime_ms: Option<u64>,
-    /// Bytes of its data directory.
+    /// The size of the data directory, in bytes.
     pub disk_bytes: Option<u64>,
-    /// The size of its disk, for people.
+    /// The size of the claim. Text output only.
     #[serde(skip)]
     capacity: Option<String>,
 }
@@ -81,7 +82,7 @@ impl ServerStatus {
         let answer = member.answer();
         let monitor = answer.and_then(|answer| answer.monitor.as_ref());
         let pod = member.pod.as_ref();
-        // Its pod may exist where it cannot be seen.
+        // The pod may exist outside this namespace.
         let elsewhere = seen.elsewhere().remove(&member.id);
         Self {
             id: member.id.get(),
@@ -115,7 +116,7 @@ impl ServerStatus {
         }
     }
 
-    /// Its row.
+    /// Returns the server's table row.
     pub(crate) fn cells(&self, wide: bool) -> Vec<Cell> {
         let number = |number: Option<u64>| text(number.map(|number| number.to_string()));
         let seconds = |seconds: Option<i64>| age::age(seconds.map(SignedDuration::from_secs));
@@ -147,7 +148,8 @@ impl ServerStatus {
         cells
     }
 
-    /// Since when it leads: a server begins to serve anew after each election.
+    /// Describes the leader's term. The uptime gives its length, because it resets at every
+    /// election.
     pub(crate) fn term(&self) -> Option<String> {
         let (id, since, epoch) = (self.id, self.uptime()?, self.epoch?);
         let leads = self.role == Some(Mode::Leader.as_str());
@@ -192,7 +194,7 @@ fn membership(seen: &Observed, member: &Member) -> Option<&'static str> {
     })
 }
 
-/// What is not known is said so.
+/// Returns a cell with `value`, or with the placeholder for an unknown value.
 pub(crate) fn text(value: Option<impl AsRef<str>>) -> Cell {
     value.map_or_else(Cell::unknown, Cell::new)
 }
@@ -201,7 +203,7 @@ pub(crate) fn text(value: Option<impl AsRef<str>>) -> Cell {
 mod tests {
     use super::*;
 
-    /// Every stage by turns: the compiler finds one that is missing here.
+    /// Returns the next stage. The exhaustive match makes the compiler report a missing one.
     fn after(stage: &Stage) -> Option<Stage> {
         Some(match stage {
             Stage::NoPod => Stage::Pending,

@@ -27,59 +27,61 @@ const HEADS: [&str; 9] = [
     "server", "role", "state", "pod", "node", "lag", "clients", "latency", "age",
 ];
 
-/// One ensemble.
+/// The status of one ensemble.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
 pub struct EnsembleStatus {
-    /// The version of this shape.
+    /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
-    /// The name of this shape.
+    /// The kind of this object.
     #[schemars(extend("const" = "EnsembleStatus"))]
     kind: &'static str,
-    /// Its name.
+    /// The ensemble's name.
     pub name: String,
-    /// Its namespace.
+    /// The ensemble's namespace.
     pub namespace: String,
     /// `healthy`, `degraded`, `no quorum` or `unknown`.
     #[schemars(with = "Verdict")]
     pub verdict: &'static str,
-    /// The verdict with its arithmetic.
+    /// A one-line summary of the verdict and the quorum.
     pub summary: String,
-    /// The leader's id; null where it is not known who leads.
+    /// The leader's id; null if unknown.
     #[schemars(with = "Option<ServerId>")]
     pub leader: Option<u8>,
-    /// How many servers vote: by their own list, else as intended, else as many as there are.
+    /// The number of voters: from the member list, else the desired state, else the server count.
     pub voters: usize,
-    /// How many of them serve in sync; null where too few could be asked, or none tells who votes.
+    /// The number of voters in sync; null if too few could be probed or none reports the voters.
     pub in_sync: Option<usize>,
-    /// How many more may fail while it serves on; null where it does not serve, or not all could be asked.
+    /// The number of further failures that the quorum survives; null if there is no quorum or not
+    /// all servers could be probed.
     pub survives: Option<usize>,
-    /// How many pods are ready.
+    /// The number of ready pods.
     pub ready: usize,
-    /// The version of the committed configuration, in hexadecimal; null where no server tells it.
+    /// The version of the committed member list, in hexadecimal; null if no server reports it.
     #[schemars(regex(pattern = "^[0-9a-f]+$"))]
     pub config_version: Option<String>,
-    /// The oldest version of ZooKeeper that a server runs; null where none tells.
+    /// The oldest ZooKeeper version among the servers; null if none reports one.
     #[schemars(with = "Option<Version>")]
     pub version: Option<String>,
-    /// Whether the plugin made it; null where its ConfigMap may not be seen.
+    /// Whether the plugin manages the ensemble; null without permission to list ConfigMaps.
     pub managed: Option<bool>,
-    /// Who made it, if it was another tool, or somebody by another convention than the plugin's.
+    /// The tool that created a third-party ensemble, or `hand` if it was created manually with a
+    /// layout other than the plugin's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub made_by: Option<String>,
-    /// Seconds since its oldest object was made.
+    /// Seconds since the ensemble's oldest object was created.
     pub age_seconds: Option<i64>,
     /// The last scheduled backup, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub last_backup: Option<LastBackupView>,
-    /// Whether it has a schedule of backups.
+    /// Whether backups are scheduled.
     #[serde(skip)]
     pub has_schedule: bool,
-    /// Its servers by id.
+    /// The servers, ordered by id.
     pub servers: Vec<ServerStatus>,
-    /// What is wrong, the gravest first.
+    /// The findings, most severe first.
     pub findings: Vec<FindingView>,
 }
 
@@ -95,25 +97,25 @@ fn sees_intents(seen: &Observed) -> bool {
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Finding", deny_unknown_fields)]
 pub struct FindingView {
-    /// The rule: `server-down`.
+    /// The rule's id, such as `server-down`.
     pub id: &'static str,
     /// `critical`, `warning` or `info`.
     #[schemars(with = "Severity")]
     pub severity: &'static str,
-    /// The servers that it is about.
+    /// The affected servers.
     #[schemars(with = "Vec<ServerId>")]
     pub servers: Vec<u8>,
-    /// What is wrong.
+    /// A description of the problem.
     pub message: String,
-    /// What to type to mend it, or to see more.
+    /// The command that fixes or diagnoses the problem.
     pub fix: Option<String>,
-    /// What the server warned of last, for people.
+    /// The server's latest log warnings. Text output only.
     #[serde(skip)]
     log: Vec<String>,
 }
 
 impl EnsembleStatus {
-    /// The view of what was seen and judged.
+    /// Creates the view of an observation and its health assessment.
     pub fn new(seen: &Observed, health: &Health) -> Self {
         let summary = &health.summary;
         Self {
@@ -158,7 +160,7 @@ impl EnsembleStatus {
         }
     }
 
-    /// With what servers that do not serve warned of last, for people.
+    /// Attaches the servers' latest log warnings to the `server-down` findings.
     #[must_use]
     pub(crate) fn with_log(mut self, words: &LastWords) -> Self {
         let down = self
@@ -181,7 +183,8 @@ impl EnsembleStatus {
         }
     }
 
-    /// What stands below the verdict: whose it is, its last backup, and on a terminal with `-o wide` the leader's term.
+    /// Returns the lines below the verdict: the managing tool, the last backup and, with `-o wide`
+    /// on a terminal, the leader's term.
     fn notes(&self, look: Look) -> impl Iterator<Item = String> {
         let whose = |maker| format!("made by {maker}: kubectl zk reads it and does not change it");
         let leader = self.servers.iter().find(|it| Some(it.id) == self.leader);
@@ -198,7 +201,6 @@ impl EnsembleStatus {
             .chain(leader.and_then(ServerStatus::term))
     }
 
-    /// The verdict's colour.
     pub(crate) fn verdict_tone(&self) -> Tone {
         match self.verdict {
             word if word == Verdict::Healthy.as_str() => Tone::Good,
@@ -221,7 +223,7 @@ impl FindingView {
         }
     }
 
-    /// What, what to type, and what the server said itself.
+    /// Renders the message, the fix and the log excerpt.
     fn lines(&self, width: Option<usize>) -> String {
         let label = format!("{}: ", self.severity);
         let what = wrap::prose(&label, &" ".repeat(label.len()), &self.message, width);

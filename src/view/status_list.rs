@@ -13,25 +13,25 @@ use crate::view::API_VERSION;
 use crate::view::server::text;
 use crate::view::status::EnsembleStatus;
 
-/// Every ensemble, a row each.
+/// The status of several ensembles.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "EnsembleStatusList", deny_unknown_fields)]
 pub(crate) struct EnsembleList {
-    /// The version of this shape.
+    /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
-    /// The name of this shape.
+    /// The kind of this object.
     #[schemars(extend("const" = "EnsembleStatusList"))]
     kind: &'static str,
-    /// The ensembles by namespace and name.
+    /// The ensembles, ordered by namespace and name.
     pub items: Vec<EnsembleStatus>,
     #[serde(skip)]
     with_namespace: bool,
 }
 
 impl EnsembleList {
-    /// A list, with the namespace of each where there are several.
+    /// Creates the list. `with_namespace` adds a namespace column.
     pub(crate) fn new(items: Vec<EnsembleStatus>, with_namespace: bool) -> Self {
         Self {
             api_version: API_VERSION,
@@ -42,7 +42,7 @@ impl EnsembleList {
     }
 }
 
-/// How many servers shall be ready: every member, whether it votes or not, except those that run outside the namespace.
+/// Counts the servers that should be ready: all voters and observers in this namespace.
 fn wanted(item: &EnsembleStatus) -> usize {
     let members = item.servers.iter().filter(|server| {
         let member = server.member;
@@ -54,7 +54,7 @@ fn wanted(item: &EnsembleStatus) -> usize {
     members.count().max(item.voters) - elsewhere.count()
 }
 
-/// Who made it: of what others made, as the status says.
+/// Returns the value of the "made by" column.
 fn maker(item: &EnsembleStatus) -> &str {
     let ours = match item.managed {
         Some(false) => "hand",
@@ -64,7 +64,7 @@ fn maker(item: &EnsembleStatus) -> &str {
 }
 
 impl EnsembleList {
-    /// With `mark` behind the verdict of each that has findings.
+    /// Builds the table, appending `mark` to the verdict of each ensemble that has findings.
     fn rows(&self, wide: bool, mark: &str) -> Table {
         let namespace = self.with_namespace.then_some("namespace");
         let findings = wide.then_some("findings");
@@ -108,7 +108,7 @@ impl View for EnsembleList {
         self.rows(wide, "")
     }
 
-    /// The mark is for terminals: a script compares the verdict.
+    /// Adds the mark only on a terminal, because scripts compare the verdict.
     fn text(&self, look: Look) -> String {
         let any = self.items.iter().any(|it| !it.findings.is_empty());
         let (mark, note) = if any && look.width.is_some() && look.headers && !look.wide {

@@ -1,4 +1,4 @@
-//! The steps of a plan: those that would be done, or those that were.
+//! The output of mutating verbs: the planned or performed steps.
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -18,19 +18,19 @@ use crate::view::API_VERSION;
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Steps", deny_unknown_fields)]
 pub(crate) struct StepsView {
-    /// The version of this shape.
+    /// The version of this schema.
     #[schemars(extend("const" = API_VERSION))]
     api_version: &'static str,
-    /// The name of this shape.
+    /// The kind of this object.
     #[schemars(extend("const" = "Steps"))]
     kind: &'static str,
-    /// The ensemble.
+    /// The ensemble's name.
     pub name: String,
-    /// Its namespace.
+    /// The ensemble's namespace.
     pub namespace: String,
-    /// Whether nothing was done.
+    /// Whether the steps were only planned.
     pub dry_run: bool,
-    /// The steps, in their order.
+    /// The steps, in order.
     pub steps: Vec<StepView>,
     /// Why the command failed after these steps, if it did.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -43,12 +43,11 @@ pub(crate) struct StepsView {
 pub(crate) struct StepView {
     #[serde(flatten)]
     step: Step,
-    /// As people read it.
+    /// A human-readable description of the step.
     what: String,
 }
 
 impl StepsView {
-    /// The view of these steps.
     pub(crate) fn new(seen: &Observed, steps: Vec<Step>, dry_run: bool) -> Self {
         Self {
             dry_run,
@@ -56,7 +55,7 @@ impl StepsView {
         }
     }
 
-    /// Those that were done, and the error that came then.
+    /// Creates the view of the performed steps and the error that followed them, if any.
     pub(crate) fn done(
         name: &EnsembleName,
         namespace: &str,
@@ -92,7 +91,6 @@ impl View for StepsView {
         vec![format!("ensemble/{}", self.name)]
     }
 
-    /// A line for each.
     fn text(&self, _: Look) -> String {
         let lines = self
             .steps

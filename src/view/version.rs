@@ -1,4 +1,4 @@
-//! `version`: the plugin's and the API server's.
+//! The output of `version`.
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -7,17 +7,17 @@ use serde_json::Value;
 
 use crate::ui::terminal::escape;
 
-/// Both versions, with the keys of `kubectl version`.
+/// The versions of the plugin and the API server, with the keys of `kubectl version`.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Versions", deny_unknown_fields)]
 #[expect(clippy::struct_field_names, reason = "they are kubectl's")]
 pub(crate) struct VersionView {
-    /// The plugin.
+    /// The plugin's version.
     pub client_version: ClientVersion,
-    /// The ZooKeeper of ensembles that name no image.
+    /// The ZooKeeper version of the default image.
     pub zookeeper_version: String,
-    /// What the API server says of itself, as it says it.
+    /// The API server's version information, unmodified.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Map<String, Value>")]
     pub server_version: Option<Value>,
@@ -28,22 +28,22 @@ pub(crate) struct VersionView {
 #[serde(rename_all = "camelCase")]
 #[schemars(deny_unknown_fields)]
 pub(crate) struct ClientVersion {
-    /// `0` of `v0.1.2`.
+    /// The major version: `0` in `v0.1.2`.
     pub major: String,
-    /// `1` of `v0.1.2`.
+    /// The minor version: `1` in `v0.1.2`.
     pub minor: String,
-    /// With the `v` that kubectl writes before its own.
+    /// The full version, with a leading `v` as in kubectl.
     pub git_version: String,
-    /// The commit it was built from, where the build was told.
+    /// The source commit, if it was provided at build time.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schemars(with = "String")]
     pub git_commit: Option<String>,
-    /// `linux/amd64`.
+    /// The operating system and architecture, such as `linux/amd64`.
     pub platform: String,
 }
 
 impl VersionView {
-    /// For people: a line for each.
+    /// Renders one line per version.
     pub(crate) fn lines(&self) -> String {
         let client = &self.client_version.git_version;
         let ours = format!(

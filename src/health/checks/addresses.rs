@@ -1,5 +1,5 @@
-//! Where servers that start find each other: a file with the addresses of their Services, or, as earlier versions had it, the
-//! variables of all Services of the namespace.
+//! Rules for peer discovery at startup. Servers read their peers' Service addresses from a
+//! ConfigMap. Those created by earlier releases use the namespace's service links instead.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +25,7 @@ pub(super) const STALE_ADDRESSES: Rule = Rule {
     check: stale_addresses,
 };
 
-/// A file that is missing, or has other addresses than the Services.
+/// Reports an address ConfigMap that is missing or does not match the Services.
 fn stale_addresses(seen: &Observed) -> Vec<Case> {
     let Fact::Known(written) = &seen.addresses else {
         return Vec::new();
@@ -50,8 +50,8 @@ fn stale_addresses(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).mended_by(take_back(seen))]
 }
 
-/// The servers whose Services have other addresses than are written down. Where the member list has another one, too, that
-/// comes first, and its repair writes them down.
+/// Returns the servers whose Service address differs from the recorded one. Skips those whose
+/// member list entry differs too: that repair comes first, and also records the addresses.
 fn wrong(seen: &Observed, written: &BTreeMap<ServerId, String>) -> Vec<ServerId> {
     let listed = |id: ServerId| Some(&seen.committed()?.servers.get(&id)?.host);
     let differs = |member: &Member| {
@@ -72,7 +72,7 @@ pub(super) const SERVICE_LINKS: Rule = Rule {
     check: service_links,
 };
 
-/// Servers of an earlier version.
+/// Reports servers that still use service links, as created by earlier releases.
 fn service_links(seen: &Observed) -> Vec<Case> {
     let has_them = |member: &Member| member.workload.as_ref().is_some_and(|it| it.service_links);
     let ids: Vec<ServerId> = seen

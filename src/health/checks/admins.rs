@@ -1,4 +1,5 @@
-//! What the AdminServers tell: addresses with many connections, and digests or clocks that differ. Only `check` asks them.
+//! Rules based on AdminServer reports: connections per address, digest mismatches and clock skew.
+//! Only `check` queries the AdminServers.
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -14,7 +15,6 @@ use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
-/// The reports of the servers, by id.
 pub(super) fn reports(seen: &Observed) -> impl Iterator<Item = (ServerId, &AdminReport)> {
     let known = match &seen.admins {
         Fact::Known(reports) => Some(reports),
@@ -34,7 +34,8 @@ pub(super) const CROWDED_ADDRESS: Rule = Rule {
     check: crowded_address,
 };
 
-/// Addresses whose next connections are closed without a word: often that of a proxy, or of a node that many pods share.
+/// Reports client addresses near `maxClientCnxns`, beyond which new connections are silently
+/// closed. The address is often a proxy, or a node shared by many pods.
 fn crowded_address(seen: &Observed) -> Vec<Case> {
     let case = |(id, report): (ServerId, &AdminReport)| {
         let Crowd {
@@ -67,14 +68,14 @@ pub(super) const DIFFERENT_DIGESTS: Rule = Rule {
     check: different_digests,
 };
 
-/// The newest transaction of which all tell the digest, if they are several.
+/// Returns the newest zxid for which every report has a digest. Requires at least two reports.
 pub(crate) fn shared_transaction(seen: &Observed) -> Option<Zxid> {
     let (_, any) = reports(seen).nth(1)?;
     let is_shared = |zxid: &Zxid| reports(seen).all(|(_, it)| it.digests.contains_key(zxid));
     any.digests.keys().rev().find(|it| is_shared(it)).copied()
 }
 
-/// The leader may be the one that differs: it names those whose digest is not that of most servers.
+/// Compares with the majority's digest, because the leader may be the server that differs.
 fn different_digests(seen: &Observed) -> Vec<Case> {
     let case = |zxid: Zxid| {
         let digests = || reports(seen).map(|(id, it)| (id, it.digests.get(&zxid)));
@@ -105,10 +106,9 @@ pub(super) const CLOCK_SKEW: Rule = Rule {
     check: clock_skew,
 };
 
-/// From how many seconds on clocks differ: they are read over connections that may be slow.
+/// The clock skew to report, in seconds. Allows for reading the clocks over slow connections.
 pub(super) const APART: i64 = 10;
 
-/// Servers whose nodes do not keep the same time.
 fn clock_skew(seen: &Observed) -> Vec<Case> {
     let clocks = reports(seen).filter_map(|(id, report)| Some((report.ahead?, id)));
     let clocks: Vec<(i64, ServerId)> = clocks.collect();
@@ -140,7 +140,7 @@ mod tests {
     use crate::ensemble::observed::fixture;
     use crate::health::checks::tests::told;
 
-    /// An ensemble whose first servers report this.
+    /// Returns an ensemble whose first servers have these reports.
     fn reporting<const N: usize>(reports: [AdminReport; N]) -> Observed {
         let mut seen = fixture::ensemble(3, 3);
         let ids = [1, 2, 3].map(ServerId::any);
@@ -205,7 +205,7 @@ mod tests {
             });
             told(&CLOCK_SKEW, &reporting(reports))
         };
-        // That this machine's own clock is wrong says nothing about theirs.
+        // An offset of the local clock is not skew between the servers.
         assert!(with([Some(-3600), Some(-3595)]).is_empty());
         assert!(with([None, Some(60)]).is_empty());
         assert_eq!(

@@ -1,4 +1,4 @@
-//! Backups on a schedule: one that fails at night is noticed only when it is needed.
+//! The rule for scheduled backups, whose failures would otherwise go unnoticed until a restore.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
@@ -9,7 +9,7 @@ use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
-/// How long a backup may take, in seconds.
+/// The time allowed for a backup, in seconds.
 const LONGEST: i64 = 60 * 60;
 
 pub(super) const LATE_BACKUP: Rule = Rule {
@@ -20,7 +20,7 @@ pub(super) const LATE_BACKUP: Rule = Rule {
     check: late_backup,
 };
 
-/// One that was due and failed, or is not there an hour later.
+/// Reports a scheduled backup that failed, or has not finished an hour after it was due.
 fn late_backup(seen: &Observed) -> Vec<Case> {
     if seen.backups.is(&None) && seen.has_schedule() {
         let (name, job) = (&seen.name, seen.name.backup_job());
@@ -39,7 +39,7 @@ fn late_backup(seen: &Observed) -> Vec<Case> {
     }
     let failed = |due: i64| !backups.active || due + LONGEST < seen.now;
     let is_late = |due: i64| backups.made < Some(due) && failed(due);
-    // An hour for the backup, and one for summer time.
+    // Allow an hour for the backup and one for daylight saving time.
     let never_began = |next: i64| next + 2 * LONGEST < seen.now && backups.made < Some(next);
     if !backups.due.is_some_and(is_late) && !backups.next.is_some_and(never_began) {
         return Vec::new();
@@ -117,7 +117,7 @@ mod tests {
             ..Backups::default()
         };
         assert_eq!(of(failed).len(), 1);
-        // It is being made, was made, or none was due yet.
+        // The backup is running, has succeeded, or is not due yet.
         for (due, made) in [
             (Some(10 * DAY - 60), Some(7 * DAY)),
             (due, Some(10 * DAY)),

@@ -1,4 +1,4 @@
-//! The disruption budget: how many servers others may take away.
+//! Rules for the ensemble's `PodDisruptionBudget`.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
@@ -19,7 +19,7 @@ pub(super) const NO_BUDGET: Rule = Rule {
     check: no_budget,
 };
 
-/// A disruption budget that is missing, or is about other pods.
+/// Reports a disruption budget that is missing or selects other pods.
 fn no_budget(seen: &Observed) -> Vec<Case> {
     match seen.budget {
         _ if !seen.is_ours() => Vec::new(),
@@ -40,7 +40,7 @@ pub(super) const LOW_BUDGET: Rule = Rule {
     check: low_budget,
 };
 
-/// A disruption budget that keeps fewer servers than it should.
+/// Reports a `minAvailable` that is too low.
 fn low_budget(seen: &Observed) -> Vec<Case> {
     let Some((kept, least)) = kept(seen).filter(|(kept, least)| kept < least) else {
         return Vec::new();
@@ -49,7 +49,7 @@ fn low_budget(seen: &Observed) -> Vec<Case> {
     vec![unguarded(seen, &how)]
 }
 
-/// What is the matter with the disruption budget, and what comes of it.
+/// Builds the case for a budget that does not protect the quorum. `how` describes the defect.
 fn unguarded(seen: &Observed, how: &str) -> Case {
     let what = format!(
         "PodDisruptionBudget {} {how}: a drain may take more servers than the ensemble survives",
@@ -58,7 +58,7 @@ fn unguarded(seen: &Observed, how: &str) -> Case {
     Case::new(what).mended_by(create_again(seen))
 }
 
-/// How many servers the budget keeps, and how many it should.
+/// Returns the actual and the required `minAvailable`.
 fn kept(seen: &Observed) -> Option<(i32, i32)> {
     match seen.budget {
         Fact::Known(Some(kept)) => Some((kept, least(seen)?)),
@@ -66,7 +66,7 @@ fn kept(seen: &Observed) -> Option<(i32, i32)> {
     }
 }
 
-/// How many servers must be up at any time: all but one, of both the desired and the existing ones.
+/// Returns one less than the desired or the current number of members, whichever is smaller.
 fn least(seen: &Observed) -> Option<i32> {
     let wanted = seen.ensemble()?;
     let wanted = usize::from(wanted.replicas.get()) + usize::from(wanted.observers);
@@ -82,7 +82,7 @@ pub(super) const HIGH_BUDGET: Rule = Rule {
     check: high_budget,
 };
 
-/// A disruption budget that lets no server be evicted, while all are as they shall be.
+/// Reports a budget that blocks all evictions although the ensemble is in its desired state.
 fn high_budget(seen: &Observed) -> Vec<Case> {
     let Some((kept, least)) = kept(seen).filter(|(kept, least)| least < kept) else {
         return Vec::new();

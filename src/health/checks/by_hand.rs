@@ -1,4 +1,4 @@
-//! Ensembles made by hand, and servers that report little: what cannot be known, and how to make it known.
+//! Rules for manually created ensembles, and for servers that do not allow `conf` or `mntr`.
 
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
@@ -16,7 +16,7 @@ pub(super) const SHARED_SERVICE: Rule = Rule {
     check: shared,
 };
 
-/// Peer Services that find more than one pod: what the others mean for one server reaches another, too.
+/// Reports peer Services that select several pods, so that traffic can reach the wrong server.
 fn shared(seen: &Observed) -> Vec<Case> {
     let services = seen.members.values().filter_map(|member| {
         let service = member.peer_service.as_ref()?;
@@ -45,7 +45,8 @@ pub(super) const NO_ELECTION_PORT: Rule = Rule {
     check: one_address,
 };
 
-/// The exact layout of 2014, which cannot elect: if there is no leader, peer Services without the election port.
+/// Reports peer Services without the election port, if there is no leader. The original 2014 layout
+/// has this defect and cannot elect one.
 fn one_address(seen: &Observed) -> Vec<Case> {
     if !seen.leaders().is_empty() {
         return Vec::new();
@@ -58,7 +59,7 @@ fn one_address(seen: &Observed) -> Vec<Case> {
         let what = format!(
             "Service {name} lacks the election port {port}: the other servers use this one address, and cannot elect a leader without the port"
         );
-        // Behind the others: the first port is the one that the environment calls the peer's.
+        // Append the port: the Service's environment variables give the first one as the peer port.
         let add = format!(
             r#"[{{"op":"add","path":"/spec/ports/-","value":{{"name":"election","port":{port}}}}}]"#
         );
@@ -78,7 +79,7 @@ pub(super) const MEMBERS_UNKNOWN: Rule = Rule {
     check: members,
 };
 
-/// Serving servers, none of which reports the members.
+/// Reports that no serving server returns its member list.
 fn members(seen: &Observed) -> Vec<Case> {
     let lists = |mode| !matches!(mode, Mode::ReadOnly | Mode::Standalone);
     if seen.knows_voters() || !seen.serving().any(|(_, answer)| lists(answer.mode)) {
@@ -101,7 +102,7 @@ pub(super) const SYNC_UNKNOWN: Rule = Rule {
     check: sync,
 };
 
-/// A leader that does not report which servers are in sync.
+/// Reports a leader that does not respond to `mntr`.
 fn sync(seen: &Observed) -> Vec<Case> {
     let leader = seen
         .leader()
@@ -124,7 +125,7 @@ pub(super) const BY_HAND: Rule = Rule {
     check: limits,
 };
 
-/// What only the plugin writes down.
+/// Reports the facts that are unknown because only the plugin records them.
 fn limits(seen: &Observed) -> Vec<Case> {
     let by_hand = |member: &crate::ensemble::Member| member.peer_service.is_some();
     if !seen.members.values().any(by_hand) {

@@ -1,4 +1,5 @@
-//! How near the servers are to their limits. Only `check` looks at it: they must be asked for more.
+//! Rules for servers that are near their capacity. They need extra queries, so only `check` runs
+//! them.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -12,7 +13,7 @@ use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
-/// From this part of a limit on it is reported, in percent.
+/// The percentage of a limit at which usage is reported.
 pub(super) const NEAR: u128 = 80;
 
 pub(super) const FILLING_DISK: Rule = Rule {
@@ -23,7 +24,7 @@ pub(super) const FILLING_DISK: Rule = Rule {
     check: filling_disk,
 };
 
-/// Disks that are nearly full. A server whose disk is full stops, and does not start again.
+/// Reports nearly full disks. A server with a full disk stops and cannot restart.
 fn filling_disk(seen: &Observed) -> Vec<Case> {
     let case = |(member, monitor): (&Member, &Monitor)| {
         let size = &member.claim.as_ref()?.size;
@@ -43,12 +44,13 @@ fn filling_disk(seen: &Observed) -> Vec<Case> {
     monitored(seen).filter_map(case).collect()
 }
 
-/// The bytes of a server's data on its disk.
+/// Returns the size of a server's data on disk, in bytes.
 pub(super) fn data_size(seen: &Observed, id: ServerId, monitor: &Monitor) -> Option<u64> {
     allocated(seen, id).or(monitor.disk)
 }
 
-/// Transaction logs are longer than the blocks that they take.
+/// Returns the space allocated under `/data`. The apparent size of transaction logs exceeds their
+/// allocated blocks.
 fn allocated(seen: &Observed, id: ServerId) -> Option<u64> {
     let volumes = seen.volumes.as_ref()?.get(&id)?.as_ref().ok()?;
     volumes
@@ -65,7 +67,7 @@ pub(super) const OPEN_FILES: Rule = Rule {
     check: open_files,
 };
 
-/// Each connection is an open file; at the limit a server takes no more.
+/// Each connection uses a file descriptor, so a server at the limit accepts no more clients.
 fn open_files(seen: &Observed) -> Vec<Case> {
     let case = |(member, monitor): (&Member, &Monitor)| {
         let (open, most) = (monitor.open_files?, monitor.most_files?);
@@ -92,10 +94,11 @@ pub(super) const WAITING_REQUESTS: Rule = Rule {
     check: waiting_requests,
 };
 
-/// `globalOutstandingLimit` is 1,000 by default, of all servers together: then clients are made to wait.
+/// The number of outstanding requests to report. Clients are throttled at `globalOutstandingLimit`,
+/// by default 1,000 across all servers.
 pub(super) const WAITING: u64 = 500;
 
-/// Servers that cannot keep up with their clients.
+/// Reports servers that cannot keep up with their clients.
 fn waiting_requests(seen: &Observed) -> Vec<Case> {
     let late = seen
         .serving()
@@ -118,10 +121,11 @@ pub(super) const SLOW_WRITES: Rule = Rule {
     check: slow_writes,
 };
 
-/// From how many milliseconds on a write is slow: clients with short timeouts lose their sessions soon.
+/// The write latency to report, in milliseconds. Clients with short timeouts are then close to
+/// losing their sessions.
 pub(super) const SLOW: u64 = 1_000;
 
-/// Servers at which the slowest of the latest writes took long.
+/// Reports servers with a high p99 latency of recent writes.
 fn slow_writes(seen: &Observed) -> Vec<Case> {
     let case = |(member, monitor): (&Member, &Monitor)| {
         let (id, took) = (member.id, monitor.slow_write.filter(|took| SLOW <= *took)?);
@@ -146,13 +150,14 @@ pub(super) const RECENT_ELECTION: Rule = Rule {
     check: recent_election,
 };
 
-/// What counts as recent, in seconds.
+/// The maximum age of a reported election, in seconds.
 const RECENT: i64 = 3_600;
 
-/// How long a server may look for a quorum after its start, in seconds.
+/// The time allowed for a server to join a quorum after it starts, in seconds.
 const BEGINNING: i64 = 120;
 
-/// Servers that began to serve anew though their containers went on: there was an election, or they had lost the leader.
+/// Reports servers that resumed serving without a container restart, which indicates an election or
+/// a lost connection to the leader.
 fn recent_election(seen: &Observed) -> Vec<Case> {
     let anew = |(member, monitor): (&Member, &Monitor)| {
         let serves = i64::try_from(monitor.uptime? / 1_000).ok()?;
@@ -173,7 +178,7 @@ fn recent_election(seen: &Observed) -> Vec<Case> {
     monitored(seen).filter_map(anew).map(case).collect()
 }
 
-/// The likeliest cause of an election at that time.
+/// Describes a server that started around `time`, the likeliest cause of an election.
 fn started_then(seen: &Observed, time: i64) -> Option<String> {
     seen.members.values().find_map(|member| {
         let pod = member.pod.as_ref()?;
@@ -188,7 +193,7 @@ pub(super) fn monitored(seen: &Observed) -> impl Iterator<Item = (&Member, &Moni
     serving.filter_map(|(member, answer)| Some((member, answer.monitor.as_ref()?)))
 }
 
-/// How much of a limit is taken, in percent, if that is much.
+/// Returns the usage as a percentage of `limit`, if it is high enough to report.
 pub(super) fn part(taken: u128, limit: u128) -> Option<u128> {
     let part = (taken * 100).checked_div(limit)?;
     (NEAR <= part).then_some(part)

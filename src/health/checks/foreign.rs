@@ -1,5 +1,5 @@
-//! What others set in an ensemble's objects: it comes to bear at the next restart, or it does already. And what poses as
-//! one of its servers.
+//! Rules for external edits to an ensemble's objects, which may only take effect at the next
+//! restart, and for unrelated pods that have its labels.
 
 pub(crate) mod config;
 pub(super) mod image;
@@ -38,7 +38,7 @@ pub(crate) const FOREIGN_FIELD: Rule = Rule {
     check: foreign_field,
 };
 
-/// Fields of StatefulSets and Services that others set.
+/// Reports externally set fields of StatefulSets and Services.
 fn foreign_field(seen: &Observed) -> Vec<Case> {
     if !is_settled(seen) {
         return Vec::new();
@@ -62,7 +62,8 @@ fn foreign_field(seen: &Observed) -> Vec<Case> {
     cases.map(|case| case.mended_by(take_back(seen))).collect()
 }
 
-/// While all servers run and none finds a quorum, a change to the Services between them is the first thing to revert.
+/// Escalates an edit of a peer or election Service to critical if all servers are looking for a
+/// quorum. That edit is then the first one to revert.
 fn rated(mut case: Case, fields: &[&Foreign], seen: &Observed) -> Case {
     let services = |id: &ServerId| [seen.name.peer_service(*id), seen.name.election_service(*id)];
     let is_changed = |name| {
@@ -78,7 +79,7 @@ fn rated(mut case: Case, fields: &[&Foreign], seen: &Observed) -> Case {
     case.rated(Severity::Critical)
 }
 
-/// The same fields, which the same one set in one or several objects.
+/// Builds one case for the fields that a field manager set identically in one or more objects.
 fn told_of(by: &str, names: &[&str], fields: &[&Foreign]) -> Case {
     let objects: BTreeSet<&str> = fields.iter().map(|it| it.object.as_str()).collect();
     let servers: BTreeSet<ServerId> = fields.iter().filter_map(|it| it.server).collect();
@@ -98,7 +99,7 @@ pub(super) const STRANGER: Rule = Rule {
     check: strangers,
 };
 
-/// Pods of others with the ensemble's labels.
+/// Reports unrelated pods that have the ensemble's labels.
 fn strangers(seen: &Observed) -> Vec<Case> {
     let ours = seen.strangers.iter().filter(|_| seen.is_ours());
     let case = |stranger: &Stranger| {
@@ -109,7 +110,7 @@ fn strangers(seen: &Observed) -> Vec<Case> {
             of.unwrap_or_default(),
             seen.name.client_service(),
         );
-        // A kind and a name of an owner may be anything: not in a command that is typed.
+        // An owner's kind and name are arbitrary text, so validate them for use in a command.
         let edited = owner.as_ref().filter(|owner| is_plain(owner));
         let fix = match (edited, owner) {
             (Some(owner), _) => format!("kubectl edit {owner}"),
@@ -129,7 +130,7 @@ pub(super) const RELABELLED: Rule = Rule {
     check: relabelled,
 };
 
-/// Objects that somebody gave another ensemble's label: what selects by labels misses them.
+/// Reports objects whose instance label was changed or removed, so that selectors miss them.
 fn relabelled(seen: &Observed) -> Vec<Case> {
     let labels: BTreeSet<&str> = seen.relabelled.iter().map(|it| it.label.as_str()).collect();
     let Some(back) = seen.labels_back() else {
@@ -148,7 +149,8 @@ fn relabelled(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).mended_by(in_namespace(seen, &back))]
 }
 
-/// `deployment/web`, and the like: of a kind whose template can be edited.
+/// Returns whether `owner` is a shell-safe reference to a workload with an editable template, such
+/// as `deployment/web`.
 fn is_plain(owner: &str) -> bool {
     let Some((kind, name)) = owner.split_once('/') else {
         return false;

@@ -1,5 +1,5 @@
-//! What people have done, or are doing, to an ensemble: an announced change, disks that are being deleted, leftovers.
-//! Longer than 300 lines, as the tests of its four rules are half of it.
+//! Rules for pending operations: disks being deleted, running or abandoned changes, and
+//! StatefulSets left without an intent.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -25,7 +25,8 @@ pub(super) const DISK_GOING: Rule = Rule {
     check: disks_going,
 };
 
-/// Disks that are being deleted: their servers still serve from them, and have nothing once their pods are gone.
+/// Reports disks that are being deleted. Their servers keep serving, but lose the data with the
+/// pod.
 fn disks_going(seen: &Observed) -> Vec<Case> {
     let (going, majority) = (seen.losing_disks(), lasting_majority(seen));
     let case = |id: ServerId| {
@@ -58,7 +59,8 @@ fn disks_going(seen: &Observed) -> Vec<Case> {
     going.into_iter().filter_map(case).collect()
 }
 
-/// Whether a majority of the voters is in sync on disks that stay; nothing if those that could not be asked decide it.
+/// Returns whether a majority of voters is in sync on disks that are not being deleted, or `None`
+/// if that depends on unreachable servers.
 fn lasting_majority(seen: &Observed) -> Option<bool> {
     let list = seen.committed()?;
     let (going, voters) = (seen.losing_disks(), list.voters().count());
@@ -72,7 +74,7 @@ fn lasting_majority(seen: &Observed) -> Option<bool> {
     match lasting(&in_sync) {
         true => Some(true),
         false if lasting(&|id| in_sync(id) || silent(id)) => None,
-        // Who is in sync is the leader's to say, and it may only be late.
+        // Only the leader reports which voters are in sync, and its response may just be late.
         false if seen.leader().is_none() && lasting(&|id| silent(id) || serves(id)) => None,
         false => Some(false),
     }
@@ -86,7 +88,7 @@ pub(super) const CHANGE_UNDER_WAY: Rule = Rule {
     check: under_way,
 };
 
-/// An announced change that a command drives: which, and who.
+/// Reports a change that a command is still driving, and who runs it.
 fn under_way(seen: &Observed) -> Vec<Case> {
     let change = seen.change.iter();
     let driven = change.filter(|change| change.is_driven(seen.now));
@@ -103,7 +105,7 @@ pub(super) const CHANGE_LEFT: Rule = Rule {
     check: left_alone,
 };
 
-/// An announced change that no command drives any more: how to continue it, and how to revert it.
+/// Reports an abandoned change, with the commands to resume and to revert it.
 fn left_alone(seen: &Observed) -> Vec<Case> {
     let left = |change: &Change| {
         let stand = stand(change, seen);
@@ -121,7 +123,7 @@ fn left_alone(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).mended_by(fix)]
 }
 
-/// What a scale or an update leaves has a rule of its own.
+/// An unfinished scale or update is reported by its own rule.
 fn is_told_already(change: &Change, seen: &Observed) -> bool {
     match change.aim.verb {
         Verb::Scale => seen.is_scaling(),
@@ -138,14 +140,14 @@ pub(super) const NO_INTENT: Rule = Rule {
     check: without_intent,
 };
 
-/// The plugin's StatefulSets without an intent: what is left when a delete and a create collide, or of an ensemble whose
-/// ConfigMap someone deleted.
+/// Reports managed StatefulSets without an intent. Either a delete raced with a create, or the
+/// ConfigMap was deleted.
 fn without_intent(seen: &Observed) -> Vec<Case> {
     if !seen.has_lost_its_intent() {
         return Vec::new();
     }
     let name = &seen.name;
-    // Disks without a server were kept from before: their data is not for us to throw away.
+    // Disks without a server were retained earlier. Never suggest deleting their data.
     let kept = seen.disks.iter().any(|id| !seen.members.contains_key(id));
     let may_serve = |it: &Member| it.answer().is_some() || it.is_unasked();
     let lives = kept || seen.may_be_founded() || seen.members.values().any(may_serve);
@@ -187,7 +189,7 @@ mod tests {
         seen
     }
 
-    /// The others have all of it, or new servers get it first, or a copy is taken.
+    /// The fix depends on the remaining disks: replace the server, scale up, or take a copy.
     #[test]
     fn a_disk_that_goes() {
         assert_eq!(
@@ -300,7 +302,7 @@ mod tests {
         let mut silent = seen.clone();
         silent.members.values_mut().last().unwrap().probe = Probe::Unreachable("late".to_owned());
         assert_eq!(told(&NO_INTENT, &silent), [lives]);
-        // Another's disk was kept from before.
+        // The disk of another server was retained earlier.
         seen.disks.insert(ServerId::try_from(9).unwrap());
         assert_eq!(told(&NO_INTENT, &seen), [lives]);
     }

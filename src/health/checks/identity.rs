@@ -1,4 +1,5 @@
-//! The identity, without which no pod starts, and whose password changes the member list.
+//! Rules for the identity Secret. Pods need it to start, and its password authorizes
+//! reconfiguration.
 
 use std::collections::BTreeSet;
 
@@ -24,7 +25,7 @@ pub(super) const NO_IDENTITY: Rule = Rule {
     check: no_identity,
 };
 
-/// What runs goes on without it.
+/// Reports a missing or incomplete Secret. Running servers are unaffected.
 fn no_identity(seen: &Observed) -> Vec<Case> {
     let name = seen.name.identity();
     match &seen.identity {
@@ -38,7 +39,7 @@ fn no_identity(seen: &Observed) -> Vec<Case> {
     }
 }
 
-/// It may be made again only where every disk remembers the UUID.
+/// Suggests recreating the Secret only if every claim records the UUID.
 fn incomplete(seen: &Observed, lacks: &[&str]) -> Case {
     let (name, keys) = (seen.name.identity(), lacks.join(" and no "));
     let (so, severity) = match lacks {
@@ -64,7 +65,7 @@ pub(super) const OTHER_IDENTITY: Rule = Rule {
     check: other_identity,
 };
 
-/// Somebody wrote a UUID into it that no disk has, and all disks agree.
+/// Reports an edited Secret whose UUID differs from the one that all marked disks share.
 fn other_identity(seen: &Observed) -> Vec<Case> {
     let Fact::Known(Some(Identity {
         edited: Some((by, has)),
@@ -74,7 +75,7 @@ fn other_identity(seen: &Observed) -> Vec<Case> {
     else {
         return Vec::new();
     };
-    // A server that started with this Secret, and serves, shows that it is the marks that are wrong.
+    // If a server started with this Secret and serves, the disk marks are wrong instead.
     let mut started = seen
         .serving()
         .filter_map(|(it, _)| it.pod.as_ref()?.running_since);
@@ -96,7 +97,7 @@ fn other_identity(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).mended_by(in_namespace(seen, &patch))]
 }
 
-/// It comes from an annotation, and goes into a command.
+/// Returns whether a UUID read from an annotation is safe to include in a shell command.
 fn is_plain(uuid: &str) -> bool {
     uuid.chars().all(|it| it.is_ascii_hexdigit() || it == '-')
 }
@@ -109,7 +110,7 @@ pub(super) const NEW_IDENTITY: Rule = Rule {
     check: new_identity,
 };
 
-/// Servers that started before it was created: with what password is not known.
+/// Reports servers that started before the Secret was written, and may have another password.
 fn new_identity(seen: &Observed) -> Vec<Case> {
     let Fact::Known(Some(identity)) = &seen.identity else {
         return Vec::new();

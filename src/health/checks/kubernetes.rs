@@ -1,4 +1,4 @@
-//! Kubernetes' objects against their desired state.
+//! Rules that compare the Kubernetes objects with the desired state.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -29,7 +29,7 @@ pub(super) const UNSEALED: Rule = Rule {
     check: seal,
 };
 
-/// An ensemble with a quorum and no seal: a server that loses its disk now could vote with no data.
+/// Reports a quorum without a seal. A server that loses its disk could then vote with no data.
 fn seal(seen: &Observed) -> Vec<Case> {
     if !seen.is_ours() || seen.sealed != Fact::Known(false) || seen.leader().is_none() {
         return Vec::new();
@@ -49,7 +49,7 @@ pub(super) const UNMADE: Rule = Rule {
     check: unmade,
 };
 
-/// Servers that were never created: `create` was stopped, or refused, before it had created all.
+/// Reports servers that do not exist because `create` was interrupted or rejected.
 fn unmade(seen: &Observed) -> Vec<Case> {
     let Some(ensemble) = seen.ensemble().filter(|_| !seen.sealed.is(&true)) else {
         return Vec::new();
@@ -77,7 +77,7 @@ pub(super) const SCALED: Rule = Rule {
     check: scaled,
 };
 
-/// StatefulSets that someone scaled.
+/// Reports StatefulSets that do not have exactly one replica.
 fn scaled(seen: &Observed) -> Vec<Case> {
     let scaled = seen.members.values().filter_map(|member| {
         Some((
@@ -111,7 +111,7 @@ pub(super) const UNFINISHED_UPDATE: Rule = Rule {
     check: unfinished_update,
 };
 
-/// An update that was cut off, or whose first server does not come back: continue it, or go back.
+/// Reports an interrupted or stuck update, with the commands to resume and to undo it.
 fn unfinished_update(seen: &Observed) -> Vec<Case> {
     if !seen.updating {
         return Vec::new();
@@ -137,7 +137,7 @@ fn unfinished_update(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).about(old).mended_by(fix)]
 }
 
-/// Whether a server cannot come up with what it was updated to: the same update again would end there again.
+/// Returns whether an updated server cannot start, so that rerunning the update would fail again.
 fn is_stuck(seen: &Observed) -> bool {
     let goes_back = |change: &Change| change.aim.verb == Verb::Undo;
     let mut members = seen.members.values();
@@ -153,9 +153,9 @@ pub(super) const OLD_TEMPLATE: Rule = Rule {
     check: old_template,
 };
 
-/// Pods that were made from an older template than their StatefulSet has now.
+/// Reports pods that were created from an earlier template of their StatefulSet.
 fn old_template(seen: &Observed) -> Vec<Case> {
-    // Those that somebody changed must not restart.
+    // Do not suggest restarting a server whose template was edited externally.
     let old = old(seen).into_iter();
     let ids: Vec<ServerId> = old.filter(|id| !seen.is_altered(*id)).collect();
     if ids.is_empty() || seen.updating {
@@ -175,8 +175,8 @@ fn old_template(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).about(ids).mended_by(fix)]
 }
 
-/// Whether a restart marked its template after its pod was made. If not, someone may have removed a field, which leaves no trace
-/// in `managedFields`.
+/// Returns whether a restart marked the template after the pod was created. If not, a field may
+/// have been removed externally, which leaves no trace in `managedFields`.
 fn was_marked(member: &Member) -> bool {
     let marked = member.workload.as_ref().and_then(|it| it.marked);
     marked.is_some() && member.pod.as_ref().and_then(|pod| pod.created) <= marked
@@ -200,7 +200,7 @@ pub(super) const CO_LOCATED: Rule = Rule {
     check: co_located,
 };
 
-/// Servers that share a node: where the nodes are too few, there is nothing to be done.
+/// Reports servers that share a node. This is unavoidable in a cluster with too few nodes.
 fn co_located(seen: &Observed) -> Vec<Case> {
     let mut nodes: BTreeMap<&str, Vec<ServerId>> = BTreeMap::new();
     for member in seen.members.values() {
@@ -225,7 +225,7 @@ fn co_located(seen: &Observed) -> Vec<Case> {
         .collect()
 }
 
-/// Whether a majority of the voters is left without these servers.
+/// Returns whether the voters other than `ids` form a majority.
 pub(super) fn has_majority_without(seen: &Observed, ids: &[ServerId]) -> bool {
     let voters: BTreeSet<ServerId> = match seen.committed() {
         Some(list) => list.voters().map(|(id, _)| id).collect(),
@@ -246,7 +246,7 @@ pub(super) const RIGHTS: Rule = Rule {
     check: rights,
 };
 
-/// Rights that were missing to see everything.
+/// Reports missing permissions that left the observation incomplete.
 fn rights(seen: &Observed) -> Vec<Case> {
     let rights = each_once(seen.missing_rights.iter().cloned());
     if rights.is_empty() {

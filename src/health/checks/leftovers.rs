@@ -1,4 +1,4 @@
-//! What is left of servers that were removed. It does no harm, but it costs, and it is data.
+//! The rule for retained disks of removed servers. They are harmless, but cost money and hold data.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -18,8 +18,8 @@ pub(super) const KEPT_DISKS: Rule = Rule {
     check: kept_disks,
 };
 
-/// Disks without a server, of an ensemble that nobody is changing. No command comes with it: the only one there is would delete
-/// data.
+/// Reports disks without a server in a settled ensemble. Suggests no fix, because the only one
+/// would delete data.
 fn kept_disks(seen: &Observed) -> Vec<Case> {
     if !is_settled(seen) {
         return Vec::new();

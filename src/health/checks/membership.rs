@@ -1,4 +1,4 @@
-//! The members of the ensemble, according to its servers, against the existing servers.
+//! Rules that compare the reported member lists with each other and with the existing servers.
 
 pub(super) mod stall;
 
@@ -28,7 +28,7 @@ pub(super) const TWO_LEADERS: Rule = Rule {
     check: leaders,
 };
 
-/// More than one leader. (The observer looks twice before it believes that.)
+/// Reports multiple leaders. The observation has already confirmed them with a second probe.
 fn leaders(seen: &Observed) -> Vec<Case> {
     let leaders: Vec<ServerId> = seen.leaders().iter().map(|member| member.id).collect();
     if leaders.len() < 2 {
@@ -58,7 +58,7 @@ pub(super) const CONFIG_DIFFERS: Rule = Rule {
     check: configurations,
 };
 
-/// Servers that use different lists, or different versions of them.
+/// Reports servers whose member list differs from the committed one in version or content.
 fn configurations(seen: &Observed) -> Vec<Case> {
     let Some(committed) = seen.committed() else {
         return Vec::new();
@@ -97,7 +97,7 @@ pub(super) const NOT_A_MEMBER: Rule = Rule {
     check: strangers,
 };
 
-/// Pods that serve and are not in the committed configuration.
+/// Reports servers that have a pod but are not in the committed member list.
 fn strangers(seen: &Observed) -> Vec<Case> {
     let known = scaling::is_known(seen);
     let Some(members) = listed(seen).filter(|_| !known) else {
@@ -123,7 +123,7 @@ pub(super) const MEMBER_WITHOUT_POD: Rule = Rule {
     check: without_pod,
 };
 
-/// Members of the committed configuration that have no pod.
+/// Reports committed members that have no pod.
 fn without_pod(seen: &Observed) -> Vec<Case> {
     let Some(members) = listed(seen) else {
         return Vec::new();
@@ -137,7 +137,7 @@ fn without_pod(seen: &Observed) -> Vec<Case> {
     members
         .into_iter()
         .filter(|id| !elsewhere.contains_key(id))
-        // Another tool's StatefulSet makes it again; that the server is down is said of it.
+        // A third-party StatefulSet will recreate the pod, and `server-down` reports the server.
         .filter(|id| gone(id) && !seen.lacks_pod(*id))
         .map(|id| {
             let what =
@@ -157,7 +157,8 @@ pub(super) const NO_ADDRESS: Rule = Rule {
     check: unnamed,
 };
 
-/// Servers that others know as `0.0.0.0`: one whose own file calls it so, and that led first, gave that list to all.
+/// Reports servers that their peers list as `0.0.0.0`. A server with that address in its own file
+/// propagates it if it is the first leader.
 fn unnamed(seen: &Observed) -> Vec<Case> {
     let names_it = |id: &ServerId| {
         let others = seen.serving().filter(|(member, _)| member.id != *id);
@@ -182,9 +183,9 @@ pub(super) const SIZE: Rule = Rule {
     check: size,
 };
 
-/// An even number of voters, or one.
+/// Reports a single voter or an even number of voters.
 fn size(seen: &Observed) -> Vec<Case> {
-    // One that was never in an ensemble has no list.
+    // A server that was never in an ensemble has no member list.
     let alone = usize::from(seen.standalone().is_some() && seen.members.len() == 1);
     let listed = seen.committed().map(|config| config.voters().count());
     let voters = listed.unwrap_or(alone);
@@ -199,10 +200,10 @@ fn size(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what)]
 }
 
-/// The ids of the committed configuration, if the servers reported it.
+/// Returns the ids in the committed member list, if it is known.
 fn listed(seen: &Observed) -> Option<BTreeSet<ServerId>> {
     let ids: BTreeSet<ServerId> = seen.committed()?.servers.keys().copied().collect();
-    // A server that could not be asked may know a newer list.
+    // A server that could not be probed may have a newer list.
     let asked = seen
         .members
         .values()
@@ -230,7 +231,7 @@ mod tests {
             let list = answer_mut(member).config.as_mut().unwrap();
             ITSELF.clone_into(&mut list.servers.get_mut(&third).unwrap().host);
         };
-        // In its own list alone, that is well.
+        // The wildcard address is harmless in the server's own list.
         itself(seen.members.get_mut(&third).unwrap());
         assert!(told(&NO_ADDRESS, &seen).is_empty());
         seen.members.values_mut().for_each(itself);

@@ -1,4 +1,5 @@
-//! The rules. Each is declared beside its check, a function from what was seen to cases; none knows of another.
+//! The registry of health rules. Each rule is declared next to its check, a function from an
+//! observation to cases.
 
 mod addresses;
 pub(crate) mod admins;

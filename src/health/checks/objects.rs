@@ -1,5 +1,5 @@
-//! The objects that clients, and a server's next start, rest on: Services, StatefulSets, the configuration, the intent. What
-//! runs goes on for a while without them.
+//! Rules for the objects that clients and restarting servers depend on: Services, StatefulSets, the
+//! configuration and the intent. Running servers keep working for a while without them.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -24,7 +24,7 @@ use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
-/// It is not listed with the labels.
+/// Objects are listed by label, so these two cases are indistinguishable.
 const MISSING: &str = "is missing or does not have the ensemble's labels";
 
 pub(super) const CLIENT_SERVICE: Rule = Rule {
@@ -35,7 +35,7 @@ pub(super) const CLIENT_SERVICE: Rule = Rule {
     check: client_service,
 };
 
-/// The Service that clients connect to: missing, or not leading to the servers.
+/// Reports a client Service that is missing or does not route to the servers.
 fn client_service(seen: &Observed) -> Vec<Case> {
     let Some(routes) = routes(seen) else {
         return Vec::new();
@@ -54,7 +54,7 @@ fn client_service(seen: &Observed) -> Vec<Case> {
     missed(seen, &name, route).into_iter().collect()
 }
 
-/// The servers that the client Service does not lead to.
+/// Reports the servers that the client Service does not select.
 fn missed(seen: &Observed, name: &str, route: &Route) -> Option<Case> {
     let all: BTreeSet<ServerId> = standing(seen).map(|member| member.id).collect();
     let missed: Vec<ServerId> = all.difference(&route.servers).copied().collect();
@@ -82,7 +82,7 @@ pub(super) const SERVER_SERVICE: Rule = Rule {
     check: server_services,
 };
 
-/// The servers' own Services, by which they find each other: missing, or leading to others.
+/// Reports peer and election Services that are missing or misconfigured.
 fn server_services(seen: &Observed) -> Vec<Case> {
     let Some(routes) = routes(seen) else {
         return Vec::new();
@@ -96,7 +96,7 @@ fn server_services(seen: &Observed) -> Vec<Case> {
     standing(seen).flat_map(case).flatten().collect()
 }
 
-/// The Service whose address is in the member list.
+/// Checks the peer Service, whose address is in the member list.
 fn peer(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> Option<Case> {
     let name = seen.name.peer_service(id);
     let only: BTreeSet<ServerId> = [id].into();
@@ -124,7 +124,7 @@ fn peer(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> Opti
     Some(Case::new(what).about([id]).mended_by(take_back(seen)))
 }
 
-/// The Service from which a container of an earlier release has the election port.
+/// Checks the election Service, from which containers of earlier releases get the election port.
 fn election(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> Option<Case> {
     let name = seen.name.election_service(id);
     if routes.contains_key(&name) {
@@ -149,7 +149,8 @@ pub(super) const NO_CONFIG: Rule = Rule {
     check: no_config,
 };
 
-/// ConfigMaps without which pods do not start. Others may be somebody's own.
+/// Reports missing configuration ConfigMaps, without which pods cannot start. Ignores other
+/// ConfigMaps, which may be the user's.
 fn no_config(seen: &Observed) -> Vec<Case> {
     let have = match &seen.config_maps {
         Fact::Known(have) if is_settled(seen) => have,
@@ -182,7 +183,7 @@ pub(super) const NO_STATEFUL_SET: Rule = Rule {
     check: no_stateful_set,
 };
 
-/// Pods that nothing creates again, or no servers at all.
+/// Reports pods without a StatefulSet to recreate them, or an ensemble with no servers.
 fn no_stateful_set(seen: &Observed) -> Vec<Case> {
     let unseen = Right::new("list", "statefulsets.apps");
     if !is_settled(seen) || seen.missing_rights.contains(&unseen) {
@@ -211,8 +212,9 @@ pub(super) const BAD_INTENT: Rule = Rule {
     check: bad_intent,
 };
 
-/// An intent that is there and cannot be read. Without it, `create` takes the settings that the disks remember; where they do
-/// not, or where the intent says what is under way, it must not go.
+/// Reports an unreadable intent. `create` can rebuild a deleted intent from the settings recorded
+/// on the claims. Deletion is suggested only if those exist and the intent records no pending
+/// change.
 fn bad_intent(seen: &Observed) -> Vec<Case> {
     let Intent::Unreadable(why) = &seen.intent else {
         return Vec::new();
@@ -235,7 +237,7 @@ fn bad_intent(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).mended_by(fix)]
 }
 
-/// The Services of an ensemble of ours that is there to stay, where they may be listed.
+/// Returns the Services of a settled, managed ensemble, if they could be listed.
 fn routes(seen: &Observed) -> Option<&BTreeMap<String, Route>> {
     match &seen.routes {
         Fact::Known(routes) if is_settled(seen) && !seen.members.is_empty() => Some(routes),
@@ -243,17 +245,18 @@ fn routes(seen: &Observed) -> Option<&BTreeMap<String, Route>> {
     }
 }
 
-/// Whether `create` has come to its end, and nothing is changed now: what is missing then is not about to be made, or gone.
+/// Returns whether `create` has completed and no change is in progress, so that a missing object is
+/// not a transient state.
 pub(crate) fn is_settled(seen: &Observed) -> bool {
     let change = seen.change.as_ref();
     let driven = change.is_some_and(|it| it.is_driven(seen.now) || it.aim.verb == Verb::Delete);
-    // Somebody may have deleted the seal: the disks know that there was a quorum.
+    // The seal may have been deleted, but marked disks also prove that there was a quorum.
     let mut claims = seen.members.values().filter_map(|it| it.claim.as_ref());
     let founded = seen.sealed.is(&true) || claims.any(|claim| claim.marked);
     seen.is_ours() && founded && !seen.updating && !driven
 }
 
-/// The servers that have a pod which stays, and are to be members or are.
+/// Returns the current or desired members that are not leaving and have a non-terminating pod.
 pub(super) fn standing(seen: &Observed) -> impl Iterator<Item = &Member> {
     let wanted = seen.ensemble().map(Ensemble::roles).unwrap_or_default();
     let listed = seen.committed().map(Membership::roles).unwrap_or_default();
@@ -265,7 +268,7 @@ pub(super) fn standing(seen: &Observed) -> impl Iterator<Item = &Member> {
     seen.members.values().filter(move |it| stays(it))
 }
 
-/// Makes what is missing, and takes back what others changed.
+/// Returns the command that recreates missing objects and reverts external edits.
 pub(super) fn take_back(seen: &Observed) -> String {
     let update = format!("kubectl zk update {} --force-conflicts", seen.name);
     in_namespace(seen, &update)

@@ -1,4 +1,4 @@
-//! What a membership change left unfinished, and addresses in the member list where no server answers.
+//! Rules for unfinished membership changes and stale addresses in the member list.
 
 use std::collections::BTreeSet;
 
@@ -27,7 +27,7 @@ pub(super) const UNFINISHED_SCALE: Rule = Rule {
     check: unfinished,
 };
 
-/// The intent against the committed list: a `scale` that was cut off.
+/// Detects an interrupted `scale` by comparing the desired state with the committed member list.
 fn unfinished(seen: &Observed) -> Vec<Case> {
     let Some((goal, have)) = lists(seen) else {
         return Vec::new();
@@ -61,7 +61,7 @@ fn unfinished(seen: &Observed) -> Vec<Case> {
         format!("{} {verb}", servers(ids.iter().copied()))
     });
     let mut clauses: Vec<String> = told.collect();
-    // Where nobody scales, somebody else changed it.
+    // Without a scale in progress, a wrong budget is an external edit.
     if !clauses.is_empty() || is_announced(seen) {
         clauses.extend(budget(seen, &wanted, &have));
     }
@@ -74,7 +74,8 @@ fn unfinished(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what).about(ids).mended_by(again(seen, goal))]
 }
 
-/// Whether the plugin knows the desired members: then [`unfinished`] reports the others.
+/// Returns whether the desired and the committed members are known. If so, `unfinished-scale`
+/// reports any extra servers.
 pub(super) fn is_known(seen: &Observed) -> bool {
     lists(seen).is_some()
 }
@@ -87,7 +88,7 @@ pub(super) const ADDRESS_DIFFERS: Rule = Rule {
     check: addresses,
 };
 
-/// Entries of the list whose address is not their Service's.
+/// Reports member list entries whose address differs from their Service's.
 fn addresses(seen: &Observed) -> Vec<Case> {
     let Some(list) = seen.committed().filter(|_| seen.is_ours()) else {
         return Vec::new();
@@ -107,14 +108,14 @@ fn addresses(seen: &Observed) -> Vec<Case> {
     moved.map(case).collect()
 }
 
-/// The desired list, and the one that the servers use; during creation there is nothing to compare.
+/// Returns the desired state and the committed roles, or `None` during bootstrap.
 fn lists(seen: &Observed) -> Option<(&Ensemble, Roles)> {
     let sealed = seen.sealed == Fact::Known(true);
     let list = seen.committed().filter(|_| sealed)?;
     Some((seen.ensemble()?, list.roles()))
 }
 
-/// The servers of one that the other lacks.
+/// Returns the servers in `one` that are not in `other`.
 fn missing(one: &Roles, other: &Roles) -> BTreeSet<ServerId> {
     let lacks = |id: &ServerId| !other.contains_key(id);
     one.keys().filter(|it| lacks(it)).copied().collect()
@@ -127,7 +128,7 @@ fn changing(wanted: &Roles, have: &Roles, role: Role) -> BTreeSet<ServerId> {
     wanted.iter().filter(changes).map(|(id, _)| *id).collect()
 }
 
-/// Servers outside both lists of which something is left other than a disk kept on purpose.
+/// Returns the servers in neither list that still need cleanup. A retained disk does not count.
 fn remains(seen: &Observed, wanted: &Roles, have: &Roles) -> BTreeSet<ServerId> {
     let runs = seen
         .members
@@ -141,13 +142,13 @@ fn remains(seen: &Observed, wanted: &Roles, have: &Roles) -> BTreeSet<ServerId> 
         .collect()
 }
 
-/// Whether a `scale` was begun and did not end.
+/// Returns whether a `scale` was announced and has not finished.
 fn is_announced(seen: &Observed) -> bool {
     let change = seen.change.as_ref();
     change.is_some_and(|change| change.aim.verb == Verb::Scale)
 }
 
-/// A disruption budget that still counts servers that are gone blocks all evictions.
+/// A disruption budget that still counts removed servers blocks all evictions.
 fn budget(seen: &Observed, wanted: &Roles, have: &Roles) -> Option<String> {
     let Fact::Known(Some(kept)) = seen.budget else {
         return None;

@@ -1,4 +1,4 @@
-//! What single servers report about themselves.
+//! Rules for the state of individual servers.
 
 use std::collections::BTreeMap;
 
@@ -19,8 +19,8 @@ use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
-/// How many transactions behind the leader are reported; a few hundred are normal under load, as the servers are not asked
-/// at the same instant.
+/// The lag above which a server is reported, in transactions. A few hundred are normal under load,
+/// because the servers are not probed at the same instant.
 pub(super) const LAG: u64 = 1_000;
 
 pub(crate) const SERVER_DOWN: Rule = Rule {
@@ -31,7 +31,8 @@ pub(crate) const SERVER_DOWN: Rule = Rule {
     check: not_serving,
 };
 
-/// Servers that do not serve, each with the cause; only a warning where that may pass.
+/// Reports each server that is not serving, with the cause. A possibly transient cause is only a
+/// warning.
 fn not_serving(seen: &Observed) -> Vec<Case> {
     let elsewhere = seen.elsewhere();
     let here = seen
@@ -49,7 +50,7 @@ fn not_serving(seen: &Observed) -> Vec<Case> {
         let what = format!("server {}: {}{limit}", member.id, trouble.what);
         let raise = limits::raise(member, &trouble, seen);
         let fix = raise.or_else(|| Some(in_namespace(seen, &trouble.fix?)));
-        // It is the leader that keeps it out.
+        // The stalled leader prevents the server from joining, so its own fix would not help.
         let fix = fix.filter(|_| !(seen.stalled && member.stage() == Stage::Looking));
         let case = Case::new(what).about([member.id]).mended_by(fix);
         Some(case.rated(severity))
@@ -65,13 +66,14 @@ pub(super) const NOT_READY: Rule = Rule {
     check: not_ready,
 };
 
-/// How long a pod may not be ready, in seconds, where another container keeps it from that.
+/// The grace period for a pod that is unready because of another container, in seconds.
 const HELD: i64 = 30;
 
-/// The same where its server may only just have begun to serve: how long that took is not known.
+/// The grace period for any other unready pod, in seconds. Its server may have just begun to serve,
+/// after a startup of unknown length.
 const UNREADY: i64 = 120;
 
-/// Servers that serve, and to which no client is sent.
+/// Reports serving servers that get no client traffic because their pod is not ready.
 fn not_ready(seen: &Observed) -> Vec<Case> {
     let late = |pod: &Pod| {
         let patience = if pod.other.is_some() { HELD } else { UNREADY };
@@ -111,7 +113,7 @@ pub(super) const READ_ONLY: Rule = Rule {
     check: read_only,
 };
 
-/// Servers without a quorum that answer reads.
+/// Reports servers that have lost the quorum and only serve reads.
 fn read_only(seen: &Observed) -> Vec<Case> {
     let read_only = seen
         .serving()
@@ -132,7 +134,6 @@ pub(super) const BEHIND: Rule = Rule {
     check: behind,
 };
 
-/// Servers that are far behind.
 fn behind(seen: &Observed) -> Vec<Case> {
     let lags = seen
         .serving()
@@ -152,7 +153,7 @@ pub(super) const UNSYNCED: Rule = Rule {
     check: unsynced,
 };
 
-/// Followers that the leader is missing.
+/// Reports followers that the leader does not count as in sync.
 fn unsynced(seen: &Observed) -> Vec<Case> {
     let Err(why @ Unverified::Unsynced { .. }) = seen.verify() else {
         return Vec::new();
@@ -168,7 +169,7 @@ pub(super) const MIXED_VERSIONS: Rule = Rule {
     check: mixed_versions,
 };
 
-/// Servers of different releases: an update that is under way, or was cut off.
+/// Reports mixed ZooKeeper versions, a sign of a running or interrupted update.
 fn mixed_versions(seen: &Observed) -> Vec<Case> {
     let mut versions: BTreeMap<Version, Vec<ServerId>> = BTreeMap::new();
     for (member, answer) in seen.serving() {
@@ -196,7 +197,7 @@ pub(super) const DIGEST_MISMATCH: Rule = Rule {
     check: digests,
 };
 
-/// Servers whose data differs from what the leader computed.
+/// Reports servers that counted digest mismatches with the leader.
 fn digests(seen: &Observed) -> Vec<Case> {
     let mismatches = seen.serving().filter_map(|(member, answer)| {
         Some((
@@ -210,8 +211,9 @@ fn digests(seen: &Observed) -> Vec<Case> {
     });
     mismatches
         .map(|(id, number)| {
-            // They are also counted if the leader kept writing while it sent its snapshot: `Learner.syncWithLeader` is not
-            // told how far ahead that is. `hash` is equal again afterwards.
+            // Mismatches are also counted if the leader kept writing while it sent its snapshot:
+            // `Learner.syncWithLeader` is not told how far ahead the snapshot is. `hash` matches
+            // again afterwards.
             let what = format!("server {id} counted {number} transactions whose digest differs from the leader's: its data is damaged if the number rises, or if its `hash` differs from the others' at the newest transaction that they share");
             let fix = in_namespace(seen, &format!("kubectl zk exec {} hash", seen.name));
             Case::new(what).about([id]).mended_by(fix)
@@ -227,7 +229,7 @@ pub(super) const STANDALONE: Rule = Rule {
     check: standalone,
 };
 
-/// A server that can never grow into an ensemble.
+/// Reports a standalone server, which cannot grow into an ensemble.
 fn standalone(seen: &Observed) -> Vec<Case> {
     let alone = seen
         .serving()
@@ -248,7 +250,7 @@ pub(super) const RESTARTED: Rule = Rule {
     check: restarted,
 };
 
-/// Servers that serve again after their container ended, with how it ended.
+/// Reports serving servers whose container was restarted, with the termination reason.
 fn restarted(seen: &Observed) -> Vec<Case> {
     let ends = seen.serving().filter_map(|(member, _)| {
         let pod = member.pod.as_ref()?;
@@ -275,7 +277,7 @@ pub(super) const EVICTED: Rule = Rule {
     check: evicted,
 };
 
-/// Servers whose node ends one pod after another; in between they serve.
+/// Reports servers that are evicted repeatedly, although they may serve in between.
 fn evicted(seen: &Observed) -> Vec<Case> {
     let case = |(id, reasons): (&ServerId, &Vec<String>)| {
         let (count, why) = (reasons.len(), reasons.last()?.trim().trim_end_matches('.'));

@@ -1,4 +1,5 @@
-//! Settings that will cost data, room or safety one day. Only `check` looks at them: nothing is wrong yet.
+//! Rules for settings that risk data loss, full disks or exposure. The risks are latent, so only
+//! `check` runs these rules.
 
 use std::collections::BTreeMap;
 
@@ -25,7 +26,7 @@ pub(super) const KNOWN_DEFECTS: Rule = Rule {
     check: known_defects,
 };
 
-/// Servers whose release can lose committed transactions.
+/// Reports ZooKeeper versions that can lose committed transactions.
 fn known_defects(seen: &Observed) -> Vec<Case> {
     let mut having: BTreeMap<Version, Vec<ServerId>> = BTreeMap::new();
     for (member, answer) in seen.serving() {
@@ -44,7 +45,8 @@ fn known_defects(seen: &Observed) -> Vec<Case> {
     having.into_iter().map(case).collect()
 }
 
-/// Updates to a release of the ensemble's own image: this one, or the newest that is known.
+/// Returns the command that updates the ensemble's image to `release`, by default the newest known
+/// one.
 fn update_to(seen: &Observed, release: Option<Version>) -> Option<String> {
     let newest = Version::of_image(DEFAULT_IMAGE);
     let release = release.or(newest)?.to_string();
@@ -61,7 +63,7 @@ pub(super) const LOOSE_IMAGE: Rule = Rule {
     check: loose_image,
 };
 
-/// An image that is another one tomorrow: a restart would be an update that nobody asked for.
+/// Reports a floating image tag, which can turn a restart into an unintended upgrade.
 fn loose_image(seen: &Observed) -> Vec<Case> {
     let case = |image: &String| {
         let what = format!(
@@ -82,7 +84,7 @@ fn loose_image(seen: &Observed) -> Vec<Case> {
     loose.map(case).into_iter().collect()
 }
 
-/// How often old snapshots are removed, in hours; 0: never.
+/// The setting for the snapshot purge interval, in hours. 0 disables purging.
 const PURGE: &str = "autopurge.purgeInterval";
 
 pub(super) const NO_PURGE: Rule = Rule {
@@ -93,7 +95,7 @@ pub(super) const NO_PURGE: Rule = Rule {
     check: no_purge,
 };
 
-/// Snapshots and transaction logs that pile up until the disk is full.
+/// Reports disabled purging, which lets snapshots and transaction logs fill the disk.
 fn no_purge(seen: &Observed) -> Vec<Case> {
     let purge = seen.ensemble().and_then(|it| it.config.get(PURGE));
     let hours = purge.and_then(|hours| hours.trim().parse::<i64>().ok());
@@ -113,13 +115,14 @@ pub(super) const OPEN_ADMIN: Rule = Rule {
     check: open_admin,
 };
 
-/// Where the AdminServer listens; `create` has it listen inside the pod.
+/// The setting for the AdminServer's listen address. `create` sets it to loopback.
 const ADMIN: &str = "admin.serverAddress";
 
-/// Whether it runs at all.
+/// The setting that enables the AdminServer.
 const RUNS: &str = "admin.enableServer";
 
-/// AdminServers that others can ask: without a password they tell everything about the servers and their clients.
+/// Reports AdminServers reachable from other pods. They expose server and client details without
+/// authentication.
 fn open_admin(seen: &Observed) -> Vec<Case> {
     let config = seen.ensemble().map(|it| &it.config);
     let config = config.filter(|it| it.get(RUNS).is_none_or(|value| value != "false"));
@@ -142,7 +145,7 @@ pub(super) const UNWISE_SETTINGS: Rule = Rule {
     check: unwise_settings,
 };
 
-/// What `create` warned of.
+/// Repeats the warnings that `create` prints about settings.
 fn unwise_settings(seen: &Observed) -> Vec<Case> {
     let advice = seen.ensemble().map(Ensemble::unwise);
     advice.into_iter().flatten().map(Case::new).collect()
@@ -156,7 +159,7 @@ mod tests {
     use crate::ensemble::observed::fixture;
     use crate::health::checks::tests::told;
 
-    /// What is found of an ensemble with this change to its intent.
+    /// Returns the findings after `change` is applied to the desired state.
     fn found(rule: &Rule, change: impl Fn(&mut Ensemble)) -> Vec<String> {
         let mut seen = fixture::ensemble(3, 3);
         if let Intent::Known(ensemble) = &mut seen.intent {

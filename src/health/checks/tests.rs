@@ -1,4 +1,4 @@
-//! Every rule finds what it is for, and nothing in a healthy ensemble.
+//! Tests that every rule detects its condition and finds nothing in a healthy ensemble.
 
 mod by_hand;
 mod screens;
@@ -21,19 +21,19 @@ use crate::health::assess;
 use crate::health::finding::Finding;
 use crate::health::rule::Rule;
 
-/// `id: what [fix]`
+/// Formats a finding as `id: what [fix]`.
 fn line(finding: &Finding) -> String {
     let fix = finding.fix.as_deref().unwrap_or("-");
     format!("{}: {} [{fix}]", finding.id, finding.what)
 }
 
-/// What one rule finds, as lines.
+/// Returns the findings of one rule as lines.
 pub(super) fn told(rule: &Rule, seen: &Observed) -> Vec<String> {
     screens::fits_80_columns(seen);
     rule.findings(seen).iter().map(line).collect()
 }
 
-/// The findings of a sealed ensemble of three in which `change` was made, as lines.
+/// Returns the findings for a sealed ensemble of three after `change`, as lines.
 fn found(change: impl Fn(&mut Observed)) -> Vec<String> {
     let mut seen = fixture::ensemble(3, 3);
     seen.sealed = Fact::Known(true);
@@ -217,7 +217,7 @@ fn membership() {
     );
 }
 
-/// A server like the last one, which no list names.
+/// Adds a copy of the last server that is in no member list.
 fn with_a_fourth(seen: &mut Observed) {
     let pod = last(seen).clone();
     let id = 4.try_into().unwrap();

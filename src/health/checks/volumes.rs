@@ -1,4 +1,4 @@
-//! Where the servers keep their data, and how full it is there. Must not know how that was seen.
+//! Rules for missing, lost, unmarked and nearly full data volumes.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
@@ -24,7 +24,8 @@ pub(super) const DATA_IN_PODS: Rule = Rule {
     check: data_in_pods,
 };
 
-/// Pods without any disk. Whoever asked `create` for that knows it.
+/// Reports pods without a persistent volume. Only informational if the ensemble was created as
+/// ephemeral.
 fn data_in_pods(seen: &Observed) -> Vec<Case> {
     let is_asked_for = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
     let has_none = |member: &Member| {
@@ -58,7 +59,8 @@ pub(super) const LOST_DISKS: Rule = Rule {
     check: lost_disks,
 };
 
-/// A disk without a mark may have been filled since: the command reads it, and gives up only those that are gone.
+/// Reports a quorum that cannot form because disks were lost. An unmarked disk may have synced
+/// since, so the suggested repair reads it and gives up only the disks that are gone.
 fn lost_disks(seen: &Observed) -> Vec<Case> {
     let may_serve = |it: &Member| it.answer().is_some() || it.probe.is_silence();
     let is_changed = seen.change.as_ref().is_some_and(|it| {
@@ -111,7 +113,7 @@ fn lost_disks(seen: &Observed) -> Vec<Case> {
     ]
 }
 
-/// An ensemble that had a quorum, and whose claims can be seen.
+/// Reports the loss of all disks, if the ensemble is sealed and its claims are visible.
 fn all_lost(seen: &Observed, voters: Vec<ServerId>) -> Option<Case> {
     let has_disks = seen.ensemble().is_some_and(|it| !it.is_ephemeral());
     let is_known = seen.missing_rights.is_empty() && seen.sealed.is(&true) && seen.change.is_none();
@@ -134,8 +136,8 @@ pub(super) const UNMARKED_DISK: Rule = Rule {
     check: unmarked_disk,
 };
 
-/// Disks that were made and filled since the last change. `create` marks them once all voters are in sync; without the seal,
-/// `unsealed` has the same cure.
+/// Reports disks that were created and synced since the last change. `create` marks them once all
+/// voters are in sync. Without a seal, `unsealed` already suggests the same fix.
 fn unmarked_disk(seen: &Observed) -> Vec<Case> {
     let is_unmarked = |it: &Member| it.claim.as_ref().is_some_and(|it| !it.marked && it.lasts());
     let serving = seen.serving().map(|(member, _)| member);

@@ -1,4 +1,4 @@
-//! Znodes that grow too large, or are open to everyone. Only `check` looks at them.
+//! Rules for oversized and world-writable znodes. Only `check` runs them.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
@@ -15,7 +15,7 @@ use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
-/// How many paths are named.
+/// The maximum number of paths in a message.
 const NAMED: usize = 3;
 
 pub(super) const LARGE_ZNODE: Rule = Rule {
@@ -26,7 +26,7 @@ pub(super) const LARGE_ZNODE: Rule = Rule {
     check: large_znode,
 };
 
-/// Znodes that clients cannot read, or list, any more one day.
+/// Reports znodes whose data or child list approaches `jute.maxbuffer`.
 fn large_znode(seen: &Observed) -> Vec<Case> {
     let limit = MaxBuffer::of(seen);
     let list = |znode: &Znode| {
@@ -62,7 +62,7 @@ pub(super) const OPEN_ZNODES: Rule = Rule {
     check: open_znodes,
 };
 
-/// Znodes that anyone may change who reaches a server.
+/// Reports znodes that any client may modify.
 fn open_znodes(seen: &Observed) -> Vec<Case> {
     let open = znodes(seen).iter().filter(|znode| znode.is_open);
     let open: Vec<&str> = open.map(|znode| znode.path.as_str()).collect();
@@ -78,7 +78,7 @@ fn open_znodes(seen: &Observed) -> Vec<Case> {
     vec![Case::new(what)]
 }
 
-/// Why not all znodes near the root were looked at.
+/// Explains why the scan of the znodes near the root was incomplete, if it was.
 pub(crate) fn left_out(znodes: &Znodes) -> Option<String> {
     let why = |unseen: &Unseen| match unseen {
         Unseen::Forbidden(path) => format!("the ACL of {path} forbids reading it"),

@@ -1,4 +1,4 @@
-//! The verdict of every combination of what servers say, and its line.
+//! Tests the verdict and its summary line for every combination of probe results.
 
 use super::*;
 use crate::ensemble::Right;
@@ -52,7 +52,7 @@ fn lines() {
     );
 }
 
-/// Every combination of what is known of three servers, and of what the leader counts.
+/// Covers every combination of three probe results and the leader's follower count.
 #[test]
 fn silence_is_no_word_against_a_quorum() {
     let words = [
@@ -128,7 +128,7 @@ fn told(said: [Word; 3], counted: Option<u64>) -> Observed {
     seen
 }
 
-/// The connections of the followers are used up, and the leader counts both.
+/// Both followers are at their connection limit, and the leader counts both.
 #[test]
 fn the_leader_counts_those_that_could_not_be_asked() {
     let counts = |synced| summarize(&told([Leads, Silent, Silent], synced)).line();
@@ -155,7 +155,7 @@ fn nobody_could_be_asked() {
     );
 }
 
-/// They run, and are not found to be asked.
+/// Unlabelled pods are running, but cannot be discovered and probed.
 #[test]
 fn pods_without_their_labels_do_not_say_no() {
     let mut seen = told([Leads, NoPod, NoPod], Some(2));
@@ -165,7 +165,7 @@ fn pods_without_their_labels_do_not_say_no() {
     assert_eq!(summarize(&seen).verdict, Verdict::Degraded);
 }
 
-/// On the way from one server to three, the one may be all voters.
+/// While scaling from one server to three, the first may still be the only voter.
 #[test]
 fn the_goal_of_a_scale_does_not_say_who_votes() {
     let mut seen = told([Silent, NoPod, NoPod], None);
@@ -237,7 +237,7 @@ fn who_may_not_ask_does_not_know() {
     );
 }
 
-/// Without server 1, which has ten of twelve votes, the two others do not serve; with it, one server is enough.
+/// Server 1 has ten of twelve votes, so it is both necessary and sufficient for a quorum.
 #[test]
 fn votes_are_counted_where_they_are_not_equal() {
     let told = |serving: &[u8]| {

@@ -1,5 +1,5 @@
-//! Whether an ensemble may be created given what exists, and how: new, continued, or with kept disks. Longer than 300 lines, as
-//! every refusal stands beside the rule that causes it.
+//! Decides from the existing objects whether `create` may proceed, and whether it starts fresh,
+//! resumes, or reuses retained disks.
 
 use std::collections::BTreeSet;
 
@@ -14,43 +14,44 @@ use crate::ensemble::intent::size::quorum;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::text::servers;
 
-/// How to begin.
+/// The plan for creating an ensemble over the existing objects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Begin {
-    /// What to do about the identity.
+    /// The action for the identity Secret.
     pub identity: Identity,
-    /// Whether to seal before any server starts: the disks have seen a quorum, so no server may found another.
+    /// Whether to seal before any server starts. The disks have had a quorum, so no server may
+    /// bootstrap another.
     pub seal_first: bool,
     /// Servers whose disks are reused from a deleted ensemble.
     pub taken_back: BTreeSet<ServerId>,
-    /// Servers that voted in that ensemble and whose disks are gone: they join the others.
+    /// Former voters whose disks are gone. They join the others.
     pub lost: BTreeSet<ServerId>,
 }
 
-/// What to do about the identity.
+/// The action for the identity Secret.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Identity {
-    /// It is there.
+    /// Keep the existing Secret.
     Keep,
-    /// Make a new one.
+    /// Generate a new identity.
     New,
     /// Recreate the Secret, with the UUID that the disks carry.
     Restore(String),
 }
 
-/// Why it refuses to begin.
+/// A reason why `create` cannot proceed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Refusal {
-    /// Foreign objects have the names.
+    /// Unrelated objects already use the ensemble's object names.
     #[error("{} already {} not part of this ensemble", .0.join(", "), if .0.len() == 1 { "exists, but is" } else { "exist, but are" })]
     Strangers(Vec<String>),
-    /// An ensemble of this name that was made by hand.
+    /// A manually created ensemble has the same name.
     #[error("an ensemble of this name was made by hand, not by kubectl zk: {} already {}", .0.join(", "), if .0.len() == 1 { "exists" } else { "exist" })]
     ByHand(Vec<String>),
-    /// Foreign Services would send its traffic elsewhere, and theirs to it.
+    /// Unrelated Services would select the ensemble's pods and misroute traffic.
     #[error("{} would also select this ensemble's pods: clients or servers would reach the wrong ensemble", .0.join(", "))]
     Rivals(Vec<String>),
-    /// `restore` was cut off before it had filled a disk.
+    /// `restore` has not finished writing a disk.
     #[error(
         "its data is not restored yet: the disk is still being filled, or restore was interrupted"
     )]
@@ -61,45 +62,45 @@ pub enum Refusal {
     /// The ensemble exists with different settings.
     #[error("the ensemble already exists with different settings")]
     Different(Vec<Difference>),
-    /// Kept disks belong to a different number of servers, as the highest voter's id shows.
+    /// The retained disks belong to an ensemble of another size, judging by the highest voter id.
     #[error("the kept disks belong to an ensemble of {}, not of {desired}", servers(.voters.iter().copied()))]
     OtherSize {
-        /// The voters of the kept disks.
+        /// The voters recorded for the retained disks.
         voters: BTreeSet<ServerId>,
         /// The desired size.
         desired: u8,
     },
-    /// Too few disks are left to carry the data.
+    /// Fewer than a majority of the voters' disks remain.
     #[error("of the disks of {}, {} left: fewer than a majority, so the last writes are unknown", servers(.voters.iter().copied()), remaining(.left))]
     DisksGone {
-        /// Whose disks are there.
+        /// The voters whose disks remain.
         left: BTreeSet<ServerId>,
-        /// Whose disks were.
+        /// All former voters.
         voters: BTreeSet<ServerId>,
     },
-    /// Some, but not all, disks of a partial ensemble.
+    /// Only some disks remain of an ensemble that never completed bootstrap.
     #[error("of the disks of an unfinished ensemble of {}, {} left, and a server with an empty disk must not vote with the others", servers(.voters.iter().copied()), remaining(.left))]
     Unfinished {
-        /// Whose disks are there.
+        /// The voters whose disks remain.
         left: BTreeSet<ServerId>,
         /// The servers that should have disks.
         voters: BTreeSet<ServerId>,
     },
-    /// The disks are of different ensembles.
+    /// The disks belong to different ensembles.
     #[error("the kept disks belong to different ensembles: {}", .0.iter().cloned().collect::<Vec<_>>().join(", "))]
     Mixed(BTreeSet<String>),
-    /// The Secret is gone, and the disks do not say which ensemble they belong to.
+    /// The identity Secret is missing, and the disks do not record the UUID.
     #[error(
         "disks of an earlier ensemble exist, but its identity (a Secret) is gone, and the disks do not carry it"
     )]
     IdentityGone,
-    /// Existing disks would not be used.
+    /// An ephemeral ensemble would not use the retained disks.
     #[error("the disks of {} were kept, but an ephemeral ensemble would not use them", servers(.0.iter().copied()))]
     Ephemeral(BTreeSet<ServerId>),
 }
 
 impl Refusal {
-    /// Whether `--discard-data` gets out of it.
+    /// Returns whether `--discard-data` resolves this refusal.
     pub(crate) fn is_about_data(&self) -> bool {
         match self {
             Self::OtherSize { .. }
@@ -127,15 +128,15 @@ fn remaining(ids: &BTreeSet<ServerId>) -> String {
     }
 }
 
-/// The intended ensemble: with only a name, the existing one, as it was begun.
+/// Returns the effective desired state. If the command gives only a name, that is the stored one.
 pub fn meant(desired: &Ensemble, says_nothing: bool, there: &Intent) -> Ensemble {
     match there {
         Intent::Known(have) if says_nothing => (**have).clone(),
-        // The user cannot choose the founders.
+        // The user cannot choose the bootstrap members.
         Intent::Known(have) => Ensemble {
             founders: have.founders,
             shutdown_delay_seconds: match desired.shutdown_delay_seconds {
-                // The command that created an ensemble with an earlier release still describes it.
+                // The original command must still match an ensemble created by an earlier release.
                 Some(DEFAULT_SHUTDOWN_DELAY) if have.shutdown_delay_seconds.is_none() => None,
                 delay => delay,
             },
@@ -145,7 +146,7 @@ pub fn meant(desired: &Ensemble, says_nothing: bool, there: &Intent) -> Ensemble
     }
 }
 
-/// Foreign objects that have our names, or would select our pods.
+/// Returns a refusal if unrelated objects use the ensemble's names or would select its pods.
 pub(crate) fn in_the_way(desired: &Ensemble, found: &Existing) -> Option<Refusal> {
     let strangers = || found.strangers.iter().map(Stranger::to_string).collect();
     let is_peer = |stranger: &Stranger| stranger.is_peer_service(&desired.name);
@@ -158,10 +159,10 @@ pub(crate) fn in_the_way(desired: &Ensemble, found: &Existing) -> Option<Refusal
     }
 }
 
-/// Decides how to make `desired` over what is there.
+/// Decides how to create `desired` given the existing objects.
 ///
 /// # Errors
-/// A refusal: nothing has been touched.
+/// Returns a refusal if the existing objects or disks conflict with `desired`.
 pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
     if let Some(refusal) = in_the_way(desired, found) {
         return Err(refusal);
@@ -181,7 +182,7 @@ pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
     let identity = identity(found, goes_on && !founded)?;
     let voters = voters(desired, found);
     if goes_on {
-        // Marks may be half written: the next quorum completes them.
+        // Only some disks may be marked yet. The rest are marked at the next quorum.
         let there = found.claims.keys().copied().collect();
         check_majority(desired, &there, founded, &voters)?;
     } else {
@@ -223,8 +224,10 @@ fn voters(desired: &Ensemble, found: &Existing) -> BTreeSet<ServerId> {
         .unwrap_or_else(|| desired.replicas.ids().collect())
 }
 
-/// Servers wait for the identity before they touch their disks: those of an ensemble that only `kubectl apply` has made so
-/// far are empty. Were they not, each server would refuse the new identity.
+/// Decides the action for the identity Secret.
+///
+/// Servers wait for the identity before they write to their disks, so an ensemble created only by
+/// `kubectl apply` has empty disks. A server with data would reject a new identity anyway.
 fn identity(found: &Existing, half_made: bool) -> Result<Identity, Refusal> {
     let marks = found
         .claims
@@ -246,7 +249,8 @@ fn identity(found: &Existing, half_made: bool) -> Result<Identity, Refusal> {
     }
 }
 
-/// The servers with disks. Once any disk carries a mark, only marked ones count: others were created empty since.
+/// Returns the servers that have a disk. If any disk is marked, unmarked ones are ignored, because
+/// they were created empty later.
 fn left(found: &Existing) -> BTreeSet<ServerId> {
     let marked = found.claims.values().any(|disk| disk.founded.is_some());
     let counts = |disk: &KeptDisk| !marked || disk.founded.is_some();
@@ -254,7 +258,8 @@ fn left(found: &Existing) -> BTreeSet<ServerId> {
     disks.map(|(id, _)| *id).collect()
 }
 
-/// A founded ensemble that has lost a majority of its disks has no one to join: a server that starts would wait forever.
+/// Refuses a bootstrapped ensemble that has lost a majority of its disks. Its servers would wait
+/// forever for a quorum to join.
 fn check_majority(
     desired: &Ensemble,
     disks: &BTreeSet<ServerId>,
@@ -287,9 +292,9 @@ fn check_disks(
         desired.replicas.ids().collect::<BTreeSet<_>>(),
     );
     check_majority(desired, &left, founded, &voters)?;
-    // One that was restored begins with a single disk.
+    // A restored ensemble starts with a single disk.
     let grows = voters.iter().copied().eq(desired.founding());
-    // There may be gaps: a scale that was cut off had removed some already, and one with a higher id not.
+    // The ids may have gaps: an interrupted scale can remove a lower id before a higher one.
     if !grows && (!voters.is_subset(&wished) || voters.last() != wished.last()) {
         return Err(Refusal::OtherSize {
             voters,

@@ -1,4 +1,4 @@
-//! What to do next while a new ensemble comes up: wait, seal it, or give up with the cause.
+//! The bootstrap planner: waits for a new ensemble's quorum, seals it, or fails with the cause.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -12,43 +12,45 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::ensemble::observed::trouble::Trouble;
 
-/// How long the cause of an earlier failure may still be visible after it was fixed, in seconds: the controllers retry
-/// within this time.
+/// The time that a failure may stay visible after its cause is fixed, in seconds. The controllers
+/// retry within this period.
 const PATIENCE: i64 = 10;
 
-/// The state of the wait.
+/// The state of the wait for bootstrap.
 #[derive(Clone, Debug, Default)]
 pub struct Waiting {
-    /// When all was there that a server needs, in seconds since 1970: what an older pod failed for may be there now.
+    /// The Unix time at which all the servers' dependencies existed. An older pod may have failed
+    /// for lack of one.
     pub began: i64,
-    /// How long the wait has lasted, in seconds.
+    /// The elapsed time, in seconds.
     pub waited: i64,
-    /// Those that were tried again, each with how long the wait had lasted then.
+    /// The retried servers, each with the elapsed time at its retry.
     pub retried: BTreeMap<ServerId, i64>,
 }
 
-/// What to do next. Decided again from a fresh look after each step.
+/// The next bootstrap action, decided from a fresh observation after each step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Next {
-    /// Nothing yet: why the quorum is not verified.
+    /// Wait, because the quorum is not verified yet.
     Wait(Unverified),
-    /// Make the seal, and mark the disks.
+    /// Create the seal and mark the disks.
     Seal,
-    /// Retry these at once: they failed before the wait began, and the cause may be fixed by now.
+    /// Retry these servers now. They failed before the wait began, and the cause may be fixed.
     Retry(BTreeSet<ServerId>),
-    /// These servers cannot come up by themselves.
+    /// These servers cannot start without intervention.
     Stop(Vec<(ServerId, Trouble)>),
-    /// Verified and sealed, with the leader.
+    /// The ensemble is verified and sealed. Holds the leader's id.
     Done(ServerId),
 }
 
 /// Decides the next step.
 ///
-/// The seal comes with the first quorum, not with the last server: from the first acknowledged write on, a server with an
-/// empty disk must not vote. If the seal cannot be seen, it is created in every round, and once more after [`Next::Done`]:
-/// creating it twice does no harm.
+/// Seals at the first quorum without waiting for the last server: once a write is acknowledged, a
+/// server with an empty disk must not vote. If the seal cannot be read, it is created in every
+/// round and once more after [`Next::Done`], which is idempotent.
 ///
-/// What was wrong before the command began may have been fixed since: it is retried once, and gets a moment to recover.
+/// A failure that predates the command may have been fixed, so the server is retried once and gets
+/// a grace period.
 pub fn next(seen: &Observed, wait: &Waiting) -> Next {
     let why = match seen.verify() {
         Ok(leader) if seen.sealed != Fact::Known(false) => return Next::Done(leader),
@@ -78,19 +80,19 @@ pub fn next(seen: &Observed, wait: &Waiting) -> Next {
 }
 
 impl Waiting {
-    /// Notes that a server was tried again just now.
     pub(crate) fn tried_again(&mut self, id: ServerId) {
         self.retried.insert(id, self.waited);
     }
 
-    /// Whether the server's pod was created after all that it needs.
+    /// Returns whether the server's pod was created after all its dependencies.
     fn is_fresh(&self, member: &Member) -> bool {
         let pod = member.pod.as_ref().filter(|pod| !pod.deleting);
         pod.is_some_and(|pod| Some(self.began) <= pod.created)
     }
 
-    /// Whether the cause may be gone. The identity exists since the wait began, but a kubelet looks for it again only after
-    /// 10 to 15 s, and it waits up to five minutes before it pulls an image again.
+    /// Returns whether to retry a server because the cause may be fixed. The identity has existed
+    /// since the wait began, but the kubelet rechecks it only after 10 to 15 s, and backs off image
+    /// pulls for up to five minutes.
     fn retries(&self, member: &Member, trouble: &Trouble) -> bool {
         let too_early = member.pod.as_ref().is_some_and(Pod::lacks_identity);
         let backs_off = member.pod.as_ref().is_some_and(Pod::fails_to_pull);
@@ -98,7 +100,8 @@ impl Waiting {
         (too_early || is_old) && !self.retried.contains_key(&member.id)
     }
 
-    /// Whether what is wrong with a server now is final. A pod that is about to go says nothing about the next one.
+    /// Returns whether a server's failure is final. A terminating pod's failure does not predict
+    /// its replacement's.
     fn had_its_time(&self, member: &Member, now: i64) -> bool {
         let due = member.pod.as_ref().and_then(|pod| pod.due);
         let goes = due.is_some_and(|due| now <= due + PATIENCE);
@@ -107,7 +110,7 @@ impl Waiting {
     }
 }
 
-/// Whether no data is lost with the pod: the data is on a disk that stays, or the pod's container never ran.
+/// Returns whether deleting the pod loses no data: its disk persists, or its container never ran.
 fn may_be_renewed(seen: &Observed, member: &Member) -> bool {
     if seen.losing_disks().contains(&member.id) {
         return false;
@@ -117,7 +120,8 @@ fn may_be_renewed(seen: &Observed, member: &Member) -> bool {
     on_a_disk || pod.is_none_or(|pod| !pod.running && pod.last_end.is_none() && pod.restarts == 0)
 }
 
-/// Whether one server leads and a majority of its configuration serves by that same configuration.
+/// Returns whether there is one leader and a majority of its voters serves with the same member
+/// list.
 fn has_quorum(seen: &Observed) -> bool {
     let Some((_, leader)) = seen.leader() else {
         return false;

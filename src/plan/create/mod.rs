@@ -1,4 +1,4 @@
-//! How an ensemble begins.
+//! Planners for creating an ensemble.
 
 pub mod begin;
 pub mod founding;

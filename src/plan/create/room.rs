@@ -1,5 +1,5 @@
-//! Which nodes could run a server, by their labels, taints and size, and whether it would get a disk. What else runs there is not
-//! known.
+//! Predicts whether servers can be scheduled, from node labels, taints and size, and whether their
+//! volumes can be provisioned. Other workloads on the nodes are not considered.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -9,37 +9,37 @@ use crate::ensemble::Quantity;
 use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Toleration;
 
-/// The effect of a taint that only asks pods to stay away.
+/// The taint effect that does not prevent scheduling.
 const MILD: &str = "PreferNoSchedule";
 
 /// A node of the cluster.
 #[derive(Clone, Debug, Default)]
 pub struct Node {
-    /// Whether it takes no new pods (`kubectl cordon`).
+    /// Whether the node is unschedulable (`kubectl cordon`).
     pub cordoned: bool,
-    /// Its labels.
+    /// The node's labels.
     pub labels: BTreeMap<String, String>,
-    /// What pods must tolerate.
+    /// The node's taints.
     pub taints: Vec<Taint>,
-    /// The memory that all its pods together may request; none if that is not known.
+    /// The allocatable memory, if known.
     pub memory: Option<Quantity>,
-    /// The same of its processors.
+    /// The allocatable CPU, if known.
     pub cpu: Option<Quantity>,
 }
 
 /// A taint of a node.
 #[derive(Clone, Debug, Default)]
 pub struct Taint {
-    /// Its key.
+    /// The taint's key.
     pub key: String,
-    /// Its value, which may be empty.
+    /// The taint's value, which may be empty.
     pub value: String,
     /// `NoSchedule`, `PreferNoSchedule` or `NoExecute`.
     pub effect: String,
 }
 
 impl Node {
-    /// Whether a server of this ensemble could run there, if nothing else did.
+    /// Returns whether a server could be scheduled on this node if the node were empty.
     pub fn takes(&self, ensemble: &Ensemble) -> bool {
         let placement = &ensemble.placement;
         let mut wanted = placement.node_selector.iter();
@@ -56,7 +56,7 @@ impl Node {
     }
 }
 
-/// In how many places servers can be kept apart: on each node that takes one, or in each zone, if that is required.
+/// Counts the eligible nodes, or their topology domains if anti-affinity requires a topology key.
 pub fn places(ensemble: &Ensemble, nodes: &[Node]) -> usize {
     let fit = nodes.iter().filter(|it| it.takes(ensemble));
     match ensemble
@@ -77,13 +77,13 @@ fn is_apart(ensemble: &Ensemble) -> bool {
     ensemble.placement.anti_affinity == AntiAffinity::Required
 }
 
-/// Why some server would find no place among these nodes.
+/// Explains why a server would be unschedulable on `nodes`, if any would.
 pub(crate) fn lack_of_nodes(ensemble: &Ensemble, nodes: &[Node]) -> Option<String> {
     let (places, servers) = (places(ensemble, nodes), ensemble.roles().len());
     if !nodes.iter().any(|it| it.takes(ensemble)) {
         return Some("no node can run a server: each is cordoned, too small, lacks a label, or has a taint that is not tolerated".to_owned());
     }
-    // Nodes without the label are not kept apart.
+    // Anti-affinity does not constrain nodes that lack the topology label.
     let key = ensemble.placement.topology_keys.first();
     let is_free =
         |node: &Node| node.takes(ensemble) && key.is_some_and(|key| !node.labels.contains_key(key));
@@ -92,7 +92,8 @@ pub(crate) fn lack_of_nodes(ensemble: &Ensemble, nodes: &[Node]) -> Option<Strin
     })
 }
 
-/// Why none of these classes, each with whether it is the default, would make the volumes.
+/// Explains why no StorageClass would provision the volumes, if none would. `classes` holds
+/// `(name, is_default)` pairs.
 pub(crate) fn lack_of_class(wanted: Option<&str>, classes: &[(String, bool)]) -> Option<String> {
     let is_meant =
         |(name, is_default): &(String, bool)| wanted.map_or(*is_default, |it| it == name);
@@ -113,7 +114,7 @@ fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {
 mod tests {
     use super::*;
 
-    /// Whether the node takes a server of an ensemble that was changed so.
+    /// Returns whether the node fits a server after `change` is applied to the ensemble.
     fn takes(node: &Node, change: impl FnOnce(&mut Ensemble)) -> bool {
         let mut ensemble = Ensemble::new("zk".parse().unwrap());
         change(&mut ensemble);

@@ -1,6 +1,8 @@
-//! How the member list comes to have the addresses that the servers' Services have: each differing line is stated again, one
-//! at a time, the leader's last, as its own text is what makes it step down (`ZooKeeper`: `Leader.getDesignatedLeader`). Before
-//! that, all voters must have the leader's text.
+//! The planner that updates the member list to the current addresses of the servers' Services.
+//!
+//! Stale entries are resubmitted one at a time. The leader's comes last, because changing it makes
+//! the leader step down (ZooKeeper: `Leader.getDesignatedLeader`). Before that, all voters must
+//! have the leader's copy of the list.
 
 use std::collections::BTreeSet;
 
@@ -36,7 +38,7 @@ pub fn next(seen: &Observed, run: &Run) -> Next {
     if let Some(id) = moved_alone(seen) {
         return Next::Refuse(Refusal::Alone(id));
     }
-    // Nothing is deleted for it: a server whose disk is being deleted may get a new address.
+    // This repair deletes nothing, so a server that is losing its disk may get a new address.
     let (going, first) = (disks::going(seen), !run.changed);
     if let Some(refusal) = disks::refused(seen, &going).filter(|_| first) {
         return Next::Refuse(refusal);
@@ -66,7 +68,8 @@ pub fn next(seen: &Observed, run: &Run) -> Next {
     }
 }
 
-/// The same after a run that was interrupted, maybe between its last reconfiguration and the write.
+/// Decides the next step when resuming a run, which may have been interrupted between its last
+/// reconfiguration and the barrier write.
 pub fn next_again(seen: &Observed, run: &Run) -> Next {
     match (next(seen, run), seen.leader()) {
         (Next::Done, Some((leader, _))) if run.barrier != run.version => {
@@ -76,7 +79,7 @@ pub fn next_again(seen: &Observed, run: &Run) -> Next {
     }
 }
 
-/// What was begun waits; what was not is refused.
+/// Waits if the run has already made a change, and refuses otherwise.
 fn undecided(run: &Run, refusal: Refusal, reason: Reason) -> Next {
     if run.changed {
         Next::Wait(reason)
@@ -85,7 +88,8 @@ fn undecided(run: &Run, refusal: Refusal, reason: Reason) -> Next {
     }
 }
 
-/// Voters that do not serve as such by this version of the list, be its text theirs or not.
+/// Returns the voters that are not voting under this version of the member list. Compares only the
+/// version, not the entries.
 fn silent(seen: &Observed, config: &Membership) -> impl Iterator<Item = ServerId> {
     let plays = |answer: &Answer| {
         let version = answer.config.as_ref().and_then(|config| config.version);
@@ -95,9 +99,11 @@ fn silent(seen: &Observed, config: &Membership) -> impl Iterator<Item = ServerId
     voters.filter(move |id| !seen.answer_of(*id).is_some_and(plays))
 }
 
-/// A voter that was restarted, and so has the leader's new address before the leader has. To it the new list would be no change
-/// (`ZooKeeper`: `QuorumPeer.processReconfig`): it would go on following a leader that has handed over and commits nothing, and
-/// where the two are a majority, for ever. Stating its own line again gives it the leader's list first.
+/// Finds a restarted voter that has the leader's new address before the leader does.
+///
+/// That voter would see the new list as no change (ZooKeeper: `QuorumPeer.processReconfig`) and
+/// keep following a leader that has handed over and commits nothing. If the two form a majority,
+/// this never ends. Resubmitting the voter's own entry gives it the leader's list first.
 fn ahead(seen: &Observed, config: &Membership, leader: &Member) -> Option<ServerId> {
     let has_it = |list: &Membership| {
         let both = list.servers.get(&leader.id).zip(leader.address.as_ref());

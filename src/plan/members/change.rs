@@ -1,5 +1,5 @@
-//! The member list on its way to the goal: what changes next, and whether a majority of the old list and of the new one is
-//! in sync (ZooKeeper, "Dynamic reconfiguration"; observers never count).
+//! Computes the next reconfiguration of a scale, and checks that majorities of both the old and the
+//! new member list are in sync (ZooKeeper, "Dynamic reconfiguration"). Observers never count.
 
 use std::collections::BTreeSet;
 
@@ -21,24 +21,25 @@ use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
-/// One change of the list.
+/// A single reconfiguration of the member list.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Change {
-    /// The servers that join, or get another role.
+    /// The servers that join or change role.
     pub(crate) join: Roles,
     /// The servers that leave.
     pub(crate) leave: BTreeSet<ServerId>,
 }
 
 impl Change {
-    /// Those that lose their vote, or their place.
+    /// Returns whether the server joins, leaves or changes role.
     fn touches(&self, id: ServerId) -> bool {
         self.leave.contains(&id) || self.join.contains_key(&id)
     }
 }
 
 impl Look<'_> {
-    /// The committed list: the only leader's. What followers say is not enough to change it by.
+    /// Returns the sole leader's member list. A follower's copy is not a safe basis for a
+    /// reconfiguration.
     pub(crate) fn config(&self) -> Option<&Membership> {
         let (_, leader) = self.seen.leader()?;
         leader.config.as_ref().filter(|it| it.version.is_some())
@@ -48,7 +49,7 @@ impl Look<'_> {
         self.config().map(quorum::voters).unwrap_or_default()
     }
 
-    /// Voters of the list that serve as such, under the same list as the leader.
+    /// Returns the voters that are voting under the leader's member list.
     pub(crate) fn synced_voters(&self) -> BTreeSet<ServerId> {
         let voters = self.voters().into_iter();
         voters
@@ -61,14 +62,14 @@ impl Look<'_> {
         answer.is_some_and(|answer| plays(answer) && answer.config.as_ref() == self.config())
     }
 
-    /// Voters that stay voters and are not in sync.
+    /// Returns the out-of-sync voters that will remain voters.
     pub(crate) fn unsynced(&self) -> impl Iterator<Item = ServerId> {
         let synced = self.synced_voters();
         let stay = self.voters().into_iter().filter(|id| self.is_voter(*id));
         stay.filter(move |id| !synced.contains(id))
     }
 
-    /// What is to change of the list, if anything is: the leader in a change of its own, after the others.
+    /// Returns the next change to the member list, if any. The leader is changed last, on its own.
     pub(crate) fn change(&self, config: &Membership) -> Option<Change> {
         let have = config.roles();
         let differs = |(id, role): &(&ServerId, &Role)| have.get(id) != Some(role);
@@ -88,7 +89,8 @@ impl Look<'_> {
         (!change.join.is_empty() || !change.leave.is_empty()).then_some(change)
     }
 
-    /// Whether everybody is where it must be before the list changes.
+    /// Checks the preconditions of a reconfiguration. The error is the wait or refusal to return
+    /// instead.
     pub(crate) fn may_reconfigure(&self, change: &Change) -> Result<(), Next> {
         if let Some(refusal) = self.disks_go(&self.voters_after(change)) {
             return Err(Next::Refuse(refusal));
@@ -122,7 +124,7 @@ impl Look<'_> {
         }
     }
 
-    /// Servers that stay, at addresses that the list does not have.
+    /// Returns the remaining servers whose address in the member list is stale.
     pub(crate) fn drifted(&self) -> BTreeSet<ServerId> {
         let drifted = self.config().map(|it| addresses::drifted(self.seen, it));
         let mut drifted = drifted.unwrap_or_default();
@@ -130,15 +132,16 @@ impl Look<'_> {
         drifted
     }
 
-    /// Disks of servers that went may be all that is left, where those of servers that stay go.
+    /// Refuses to delete the disks of removed servers while remaining voters are losing theirs.
+    /// They may be the last copies.
     pub(crate) fn keep_disks(&self) -> Option<Next> {
         let spared = BTreeSet::new();
         let refusal = || disks::refused(self.seen, &spared).map(Next::Refuse);
         self.goal.delete_data.then(refusal).flatten()
     }
 
-    /// New servers may join while disks of others are being deleted, if they are a majority without those; but no server may
-    /// leave: its disk may have the only data that stays.
+    /// Checks a scale while disks are being lost. Servers may join if the new list has a majority
+    /// without those disks. No voter may leave, because its disk may be the last copy.
     pub(crate) fn disks_go(&self, after: &BTreeSet<ServerId>) -> Option<Refusal> {
         let losing = self.seen.losing_disks();
         let going: BTreeSet<ServerId> = losing.intersection(after).copied().collect();
@@ -152,8 +155,9 @@ impl Look<'_> {
         })
     }
 
-    /// The change, if a majority of both lists is in sync with it. Observers that are to vote do not count before they do:
-    /// if they are needed for the majority, they leave the list first, and follow without a vote.
+    /// Returns the reconfiguration if majorities of both lists are in sync. Observers do not count
+    /// until promoted, so if the new majority needs them, they first leave the list and become
+    /// non-voting followers.
     pub(crate) fn allowed(&self, config: &Membership, change: Change) -> Next {
         let synced = self.synced_voters();
         let joiners: BTreeSet<ServerId> = self.joiners(&change).collect();
@@ -203,26 +207,27 @@ impl Look<'_> {
         after
     }
 
-    /// Observers that are to vote.
+    /// Returns the observers that become voters.
     fn promoted(&self, change: &Change) -> BTreeSet<ServerId> {
         let observers = self.config().into_iter().flat_map(Membership::observers);
         let votes = |id: &ServerId| change.join.get(id) == Some(&Role::Participant);
         observers.map(|(id, _)| id).filter(votes).collect()
     }
 
-    /// Those that come from outside of the list.
+    /// Returns the joining servers that are not in the member list yet.
     fn joiners(&self, change: &Change) -> impl Iterator<Item = ServerId> {
         let listed = |id: &ServerId| self.config().is_some_and(|it| it.servers.contains_key(id));
         let ids = change.join.keys().copied();
         ids.filter(move |id| !listed(id))
     }
 
-    /// A joiner in sync follows without being on the list, and has learnt the list.
+    /// Returns whether a joining server is in sync: it follows the leader and has its member list.
     fn follows(&self, id: ServerId) -> bool {
         self.is_in_step(id, |answer| answer.mode == Mode::Follower)
     }
 
-    /// Whether every desired server serves in its role under the committed list; if not, which one to wait for.
+    /// Waits for the first desired server that is not serving in its role under the committed
+    /// member list. Returns `None` if all are.
     pub(crate) fn all_in_step(&self) -> Option<Next> {
         let late = self.wanted.iter().find(|(id, role)| {
             let plays = |answer: &Answer| match role {

@@ -1,4 +1,4 @@
-//! How the list of members changes.
+//! Planners that change the member list.
 
 pub mod addresses;
 pub(crate) mod change;

@@ -1,8 +1,9 @@
-//! How an ensemble gets to the desired number of voters and observers, one safe step at a time.
+//! The scale planner: reaches the desired number of voters and observers one safe step at a time.
 //!
-//! The rules are listed in order of precedence; the first that applies decides. A joining server is in sync before it votes;
-//! a leaving server has left the member list, and a write was committed without it, before it is stopped; the leader leaves
-//! last. A half-done change is no special case: the same rules lead on from any state, or back.
+//! The first rule that applies decides. A joining server syncs before it votes. A leaving server is
+//! stopped only after it has left the member list and a write has been committed without it. The
+//! leader leaves last. An interrupted scale needs no special case: the same rules finish or revert
+//! it from any state.
 
 use std::collections::BTreeSet;
 
@@ -20,18 +21,18 @@ use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
-/// How long servers that leave have to write the new list down, in seconds: the start script looks every 5 s whether the
-/// server could not (design: "Scale down").
+/// The time that leaving servers get to persist the new member list, in seconds. The start script
+/// checks every 5 s whether the server failed to.
 pub(crate) const GUARD: i64 = 10;
 
 /// The desired state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Goal {
-    /// How many servers vote.
+    /// The number of voters.
     pub voters: Size,
-    /// How many observe.
+    /// The number of observers.
     pub observers: u8,
-    /// Whether the disks of servers that go are deleted.
+    /// Whether to delete the disks of removed servers.
     pub delete_data: bool,
 }
 
@@ -42,7 +43,7 @@ impl Goal {
     }
 }
 
-/// What the rules look at.
+/// The inputs of the scale rules.
 pub(crate) struct Look<'a> {
     pub(crate) goal: &'a Goal,
     pub(crate) seen: &'a Observed,
@@ -82,7 +83,7 @@ impl Look<'_> {
         readable(self.seen).map(Next::Refuse)
     }
 
-    /// Whether the intent says what we want.
+    /// Returns whether the stored intent matches the goal.
     fn is_intended(&self) -> bool {
         let ensemble = self.seen.ensemble();
         ensemble.is_some_and(|it| {
@@ -90,7 +91,8 @@ impl Look<'_> {
         })
     }
 
-    /// Of two that scale at once the later one has its way.
+    /// Refuses if another scale has replaced the goal. Of two concurrent scales, the later one
+    /// wins.
     fn still_ours(&self) -> Option<Next> {
         let ensemble = self.seen.ensemble()?;
         let superseded = Refusal::Superseded {
@@ -102,7 +104,8 @@ impl Look<'_> {
         (ours && !self.is_intended()).then_some(Next::Refuse(superseded))
     }
 
-    /// Nothing is begun while a server that stays is out of sync; what was begun waits for it.
+    /// Refuses to start while a remaining voter is out of sync. A scale that has started waits for
+    /// it instead.
     fn may_begin(&self) -> Option<Next> {
         if self.is_intended() {
             return None;
@@ -130,7 +133,8 @@ impl Look<'_> {
         }
     }
 
-    /// Before anything changes: a server that loses its disk while we work must not vote with no data.
+    /// Seals before any change, so that a server which loses its disk meanwhile cannot vote with no
+    /// data.
     fn seal(&self) -> Option<Next> {
         if self.seen.sealed != Fact::Known(false) {
             return None;
@@ -149,8 +153,8 @@ impl Look<'_> {
         (!self.is_intended()).then_some(Next::Do(step))
     }
 
-    /// Servers that were told to leave do leave, even if they are wanted again: the command that told them may be about to
-    /// delete them.
+    /// Stops the servers recorded as leaving even if they are desired again, because the command
+    /// that recorded them may be about to delete them.
     fn finish_leaving(&self) -> Option<Next> {
         let listed = |id: &ServerId| self.config().is_some_and(|it| it.servers.contains_key(id));
         let leaving = self.seen.leaving.iter().copied();
@@ -166,7 +170,7 @@ impl Look<'_> {
         Some(Next::Do(self.removal(&gone)))
     }
 
-    /// Raised before servers come, lowered after they are gone.
+    /// Raises the disruption budget before servers are added, and lowers it after they are removed.
     fn budget(&self) -> Option<Next> {
         let mut all: BTreeSet<ServerId> = self.wanted.keys().copied().collect();
         all.extend(self.present());
@@ -175,7 +179,7 @@ impl Look<'_> {
         (self.seen.budget != Fact::Known(Some(kept))).then_some(Next::Do(Step::Budget { servers }))
     }
 
-    /// All that join may start together: each begins without a vote.
+    /// Starts all joining servers at once, which is safe because they start without a vote.
     fn start(&self) -> Option<Next> {
         let missing = |id: &ServerId| {
             let member = self.seen.members.get(id);
@@ -201,7 +205,8 @@ impl Look<'_> {
         })
     }
 
-    /// Unwanted servers are removed once the list is as desired, all servers use it, and a write was committed under it.
+    /// Stops surplus servers once the member list is as desired, all servers use it, and a write
+    /// has been committed under it.
     fn stop(&self) -> Option<Next> {
         let wanted = |id: &ServerId| self.wanted.contains_key(id);
         let extra: BTreeSet<ServerId> = self.present().filter(|id| !wanted(id)).collect();
@@ -223,7 +228,7 @@ impl Look<'_> {
         self.ended(&extra)
     }
 
-    /// What is left of servers that are gone.
+    /// Deletes the leftover objects of removed servers.
     fn remove(&self) -> Option<Next> {
         let unwanted = |id: &ServerId| !self.wanted.contains_key(id);
         let leftover = self.seen.services.iter().chain(&self.seen.disks);
@@ -234,7 +239,7 @@ impl Look<'_> {
         }
     }
 
-    /// Done is what the servers say.
+    /// Waits until the servers themselves confirm the result.
     fn settle(&self) -> Option<Next> {
         if !self.run.acted {
             return None;
@@ -245,7 +250,7 @@ impl Look<'_> {
         }
     }
 
-    /// Stops these, and waits until their pods are gone; nothing once they are.
+    /// Stops `ids` and waits for their pods to terminate. Returns `None` once they have.
     fn ended(&self, ids: &BTreeSet<ServerId>) -> Option<Next> {
         let some = |has: fn(&crate::ensemble::Member) -> bool| -> BTreeSet<ServerId> {
             let there = |id: &ServerId| self.seen.members.get(id).is_some_and(has);

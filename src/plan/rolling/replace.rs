@@ -1,5 +1,8 @@
-//! How a server whose disk or node is gone comes back: with an empty disk, filled by the others. Nothing is deleted unless
-//! they are a majority in sync without it, and the leader does not count it.
+//! The replace planner: recreates a server that lost its disk or node with an empty disk, which it
+//! syncs from the others.
+//!
+//! Nothing is deleted unless the others are a majority in sync. An unresponsive voter is replaced
+//! only if the leader no longer counts it.
 
 use std::collections::BTreeSet;
 
@@ -20,17 +23,17 @@ use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
-/// How long after its grace period a pod still exists before its kubelet counts as down, in seconds.
+/// The time that a pod may outlast its grace period before its kubelet counts as down, in seconds.
 const LATE: i64 = 30;
 
 /// The desired state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Goal {
-    /// The server that comes back with an empty disk.
+    /// The server to replace.
     pub id: ServerId,
-    /// Whether the disk may be deleted: that is asked before, and one that was not asked about stays.
+    /// Whether deleting the disk was confirmed beforehand. If not, the disk is left alone.
     pub may_empty: bool,
-    /// Whether the disk was made since the change was announced: then it stays.
+    /// Whether the disk was created after the change was announced. If so, it is left alone.
     pub made_since: bool,
 }
 
@@ -52,8 +55,9 @@ pub fn next(goal: Goal, seen: &Observed, run: &Run) -> Next {
         .unwrap_or(Next::Done)
 }
 
-/// It serves, and would come back with an image that nobody has checked; or that image may be all that is wrong with it. One that
-/// is down for another reason, and a replacement that has begun, are not held up: `update` would refuse for their sake.
+/// Refuses if a serving server would return with an unchecked image, or if that image may be the
+/// only reason why it is down. Does not block a server that is down for another reason or a
+/// replacement in progress, because `update` would refuse in those cases.
 fn other_image(id: ServerId, seen: &Observed) -> Option<Next> {
     let change = seen.change.as_ref();
     let has_begun = change.is_some_and(|it| it.aim.verb == Verb::Replace);
@@ -63,7 +67,7 @@ fn other_image(id: ServerId, seen: &Observed) -> Option<Next> {
     (serves != runs_it).then(|| Next::Refuse(Refusal::OtherImage([id].into())))
 }
 
-/// The others must have all that was written, and go on without it.
+/// Refuses unless the other voters have every write and keep the quorum without this server.
 fn may_empty(id: ServerId, seen: &Observed) -> Option<Next> {
     let refuse = |refusal| Some(Next::Refuse(refusal));
     let has_set = seen
@@ -113,18 +117,19 @@ fn may_empty(id: ServerId, seen: &Observed) -> Option<Next> {
     }
 }
 
-/// A server that is about to stop is no part of a lasting majority.
+/// A server with a terminating pod does not count towards the remaining majority.
 fn ends(seen: &Observed, id: ServerId) -> bool {
     let pod = seen.members.get(&id).and_then(|member| member.pod.as_ref());
     pod.is_some_and(|pod| pod.deleting)
 }
 
-/// Before the disk is deleted: without the seal, a server with an empty one could vote.
+/// Seals before deleting the disk, so that the server cannot vote with an empty one.
 fn seal(seen: &Observed) -> Option<Next> {
     (seen.sealed != Fact::Known(true)).then_some(Next::Do(Step::Seal))
 }
 
-/// A disk without a mark was made since: its server is being filled, unless it cannot be.
+/// Deletes the disk. An unmarked disk is already new and syncing, so it is deleted only if its
+/// server is stuck.
 fn empty(goal: Goal, seen: &Observed, run: &Run) -> Option<Next> {
     let (id, may_empty) = (goal.id, goal.may_empty);
     let member = seen.members.get(&id)?;
@@ -142,7 +147,7 @@ fn empty(goal: Goal, seen: &Observed, run: &Run) -> Option<Next> {
     Some(Next::Do(Step::Empty { server: id, force }))
 }
 
-/// Done is what the servers say.
+/// Waits until the server is serving and in sync.
 fn filled(id: ServerId, seen: &Observed) -> Option<Next> {
     let member = seen.members.get(&id)?;
     if member.pod.as_ref().is_some_and(|pod| pod.deleting) {

@@ -1,5 +1,5 @@
-//! How servers are restarted: their templates are marked, which restarts no server, and then the pods are recreated one by
-//! one. Pods with an older template mean that a restart was cut off, and it is continued.
+//! The restart planner: marks the pod templates, which restarts nothing, and then recreates the
+//! pods one at a time. Outdated pods indicate an interrupted restart, which is resumed.
 
 use std::collections::BTreeSet;
 
@@ -16,14 +16,13 @@ use crate::plan::step::Step;
 /// The servers to restart.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Whom {
-    /// All that there are.
+    /// Every server that has a StatefulSet.
     All,
-    /// These.
+    /// The given servers.
     These(BTreeSet<ServerId>),
 }
 
 impl Whom {
-    /// Their ids.
     pub(crate) fn ids(&self, seen: &Observed) -> BTreeSet<ServerId> {
         let has_set = |id: &ServerId| seen.members[id].workload.is_some();
         match self {
@@ -59,7 +58,8 @@ pub fn next(whom: &Whom, seen: &Observed, run: &Run) -> Next {
         .unwrap_or(Next::Done)
 }
 
-/// A restart changes no image of a serving server: only `update` checks one, and can go back.
+/// Refuses to change a serving server's image. Only `update` validates an image and can roll it
+/// back.
 fn other_image(roll: &Roll<'_>) -> Option<Next> {
     let mut images = roll.seen.other_images();
     images.retain(|id, image| {
@@ -85,7 +85,8 @@ fn mark(roll: &Roll<'_>, run: &Run) -> Option<Next> {
     (!servers.is_empty()).then_some(Next::Do(Step::Mark { servers }))
 }
 
-/// Those with the mark of the announced change: this same restart was cut off after it marked them.
+/// Returns the targets that have the announced change's mark, from an interrupted run of this
+/// restart.
 fn told(roll: &Roll<'_>) -> BTreeSet<ServerId> {
     let change = roll.seen.change.as_ref();
     let change = change.filter(|change| change.aim.verb == Verb::Restart);
@@ -97,7 +98,8 @@ fn told(roll: &Roll<'_>) -> BTreeSet<ServerId> {
     roll.whom.iter().filter(|it| bears(it)).copied().collect()
 }
 
-/// Those that an interrupted restart has not marked: their marks are older than those of the servers waiting for theirs.
+/// Returns the targets that an interrupted restart did not mark. Their marks are older than those
+/// of the servers that await a restart.
 fn unmarked(roll: &Roll<'_>) -> BTreeSet<ServerId> {
     let mark = |id: &ServerId| roll.seen.members.get(id)?.workload.as_ref()?.marked;
     let last = roll.old().filter_map(|id| mark(&id)).max();

@@ -1,4 +1,5 @@
-//! When a server that does not say that it serves may be restarted: once it is certain that the others can do without it.
+//! Decides when a down or unreachable server may be restarted: only once the quorum is known not to
+//! depend on it.
 
 use std::collections::BTreeSet;
 
@@ -11,11 +12,13 @@ use crate::plan::rolling::goes_on_without;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 
-/// After how long without a leader that is no election any more, in seconds: a frozen leader is given up after 10.
+/// The time without a leader after which an election counts as an outage, in seconds. Followers
+/// abandon a frozen leader after 10 s.
 const ELECTION: i64 = 30;
 
 impl Roll<'_> {
-    /// The next one that is down, or cannot be asked; none if all answer.
+    /// Decides on the next outdated server that is down or unreachable. Returns `None` if all are
+    /// serving.
     pub(super) fn silent(&self, old: &BTreeSet<ServerId>) -> Option<Next> {
         let mut silent = old.iter().filter(|id| !self.serves(**id));
         let first = silent.clone().find(|id| self.is_missed_by_nobody(**id));
@@ -28,8 +31,8 @@ impl Roll<'_> {
         }
     }
 
-    /// The leader counts every voter as in sync, and all but this one say so themselves, or have no connection left to say it:
-    /// it may go like one that answers.
+    /// Returns whether an unreachable voter can be restarted like a serving one: the leader counts
+    /// every voter as in sync, and all others confirm that or are at their connection limit.
     fn is_counted(&self, id: ServerId) -> bool {
         let all = voters(self.seen);
         let leader = self.seen.leader();
@@ -40,13 +43,14 @@ impl Roll<'_> {
         are_all && all.contains(&id) && (is_alone || silent.iter().all(|id| self.is_used_up(*id)))
     }
 
-    /// Its AdminServer says that it serves, and takes no more connections from its own pod: those of its readiness probe neither.
+    /// Returns whether the AdminServer reports the server as serving but at the connection limit
+    /// for its own pod, which also blocks the readiness probe.
     fn is_used_up(&self, id: ServerId) -> bool {
         let member = self.seen.members.get(&id);
         member.is_some_and(|member| matches!(member.probe, Probe::UsedUp(_)))
     }
 
-    /// It does not answer, and its node says that it is well.
+    /// Returns whether the server does not respond although its pod is ready on a healthy node.
     fn is_mute(&self, id: ServerId) -> bool {
         let Some(member) = self.seen.members.get(&id) else {
             return false;
@@ -55,15 +59,17 @@ impl Roll<'_> {
         member.probe.silence().is_some() && member.pod.as_ref().is_some_and(well)
     }
 
-    /// What blocks an old pod may be just what the newest template fixes: so it is waited for, even if it is lasting.
+    /// Waits for an outdated pod even if its failure is not transient, because the latest template
+    /// may fix it.
     fn patient(&self, id: ServerId) -> Next {
         let member = self.seen.members.get(&id);
         let trouble = member.and_then(|member| member.trouble(self.seen));
         Next::Wait(Reason::Unsynced(id, trouble.map(|trouble| trouble.what)))
     }
 
-    /// The others go on without it; or there is no quorum that it could be missed by, and no election either, and it says
-    /// itself that it does not serve, or does not run.
+    /// Returns whether a restart cannot harm the quorum. Either the others have one without this
+    /// server, or there is neither a quorum nor an election and the server is known to be stopped
+    /// or not serving.
     fn is_missed_by_nobody(&self, id: ServerId) -> bool {
         let member = self.seen.members.get(&id);
         let Some((member, pod)) = member.and_then(|member| Some((member, member.pod.as_ref()?)))

@@ -1,5 +1,5 @@
-//! What the proofs of restarting, updating and replacing share: a small world, a run that is watched by a witness; and
-//! whatever may go wrong in the middle of any of the three.
+//! The model, driver and invariants shared by the restart, update and replace tests, and the fault
+//! tests for all three.
 
 pub(crate) mod cases;
 pub(crate) mod change;

@@ -1,5 +1,5 @@
-//! How an ensemble is updated: the intent first, then its objects, then the servers one by one. Changes that need no restart
-//! cause none: a server whose template stays the same is left alone.
+//! The update planner: writes the intent, applies the objects, and then restarts servers one at a
+//! time. A server whose template is unchanged is not restarted.
 
 use std::collections::BTreeSet;
 
@@ -14,22 +14,24 @@ use crate::plan::run::readable;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 
-/// What is to change, as it was found before the first step.
+/// The changes of an update, computed before its first step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Changes {
-    /// What it was.
+    /// The previous desired state.
     pub have: Option<Box<Ensemble>>,
-    /// The desired state.
+    /// The new desired state.
     pub desired: Option<Box<Ensemble>>,
-    /// Of the intent, a line per field.
+    /// The changes to the intent, one line per field.
     pub intent: Vec<String>,
     /// Objects that are not as desired, in the format of `-o name`.
     pub objects: Vec<String>,
-    /// Servers whose templates are not as desired, and whose pods have different ones.
+    /// Servers for which neither the StatefulSet nor the pod has the desired template.
     pub templates: BTreeSet<ServerId>,
-    /// Servers whose pods already have the desired templates: an update in between never reached them.
+    /// Servers whose pods already have the desired template, because an intervening update never
+    /// reached them.
     pub same: BTreeSet<ServerId>,
-    /// Servers whose next pods somebody else changed, and this update does not: they stay as they are.
+    /// Servers with externally edited templates that this update does not change. They are not
+    /// restarted.
     pub left: BTreeSet<ServerId>,
     /// Servers whose disks are smaller than desired, and the size.
     pub disks: Option<(BTreeSet<ServerId>, String)>,
@@ -67,7 +69,8 @@ pub fn next(changes: &Changes, seen: &Observed, run: &Run) -> Next {
         .unwrap_or(Next::Done)
 }
 
-/// The servers whose next pods somebody else changed, and this update does not, unless it goes on with one that was cut off.
+/// Returns the servers to skip: those with externally edited templates that this update does not
+/// change. None are skipped when resuming an interrupted update.
 pub fn left(seen: &Observed, templates: &BTreeSet<ServerId>) -> BTreeSet<ServerId> {
     let stays = |id: &ServerId| !seen.updating && seen.is_altered(*id) && !templates.contains(id);
     seen.members.keys().copied().filter(stays).collect()
@@ -79,21 +82,22 @@ fn whom(changes: &Changes, seen: &Observed) -> BTreeSet<ServerId> {
     all
 }
 
-/// Of two concurrent updates, the later one wins: a state that is neither the observed nor the desired one is someone
-/// else's.
+/// Refuses if the intent is neither the original nor this update's. Of two concurrent updates, the
+/// later one wins.
 fn overtaken(changes: &Changes, seen: &Observed, run: &Run) -> Option<Next> {
     let is_found = !run.intended && changes.have.as_deref() == seen.ensemble();
     let is_written = changes.desired.as_deref() == seen.ensemble();
     (!is_found && !is_written).then_some(Next::Refuse(Refusal::Overtaken))
 }
 
-/// What is written is not written again: what was before it would be lost.
+/// Writes the intent only if it differs. A second write would overwrite the saved previous intent.
 fn desired(changes: &Changes, seen: &Observed) -> Option<Next> {
     let (desired, changes) = (changes.desired.clone()?, changes.intent.clone());
     (seen.ensemble() != Some(&*desired)).then_some(Next::Do(Step::WriteIntent { changes, desired }))
 }
 
-/// Disks first: a StatefulSet is recreated for them only once they may grow.
+/// Expands the claims first, so that a StatefulSet is recreated only after the expansion was
+/// accepted.
 fn grow(changes: &Changes, run: &Run) -> Option<Next> {
     let (servers, size) = changes.disks.clone()?;
     (!run.grown).then_some(Next::Do(Step::Grow { servers, size }))

@@ -1,16 +1,17 @@
-//! Every set of lost servers, disturbed before every step; and each refusal.
+//! Tests the restore planner for every set of lost servers with a fault before every step, and each
+//! refusal.
 
 use super::*;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::fixture;
 
-/// Does what it is told, and knows what is really on the disks.
+/// A model that performs the steps and tracks the actual disk contents.
 struct World {
     change: Change,
     site: Site,
     data: Data,
-    /// The UUID of the data beside the old on the first disk, and of that in its place.
+    /// The UUID of the staged data on the first disk. `active` is that of the data in use.
     beside: Option<String>,
     active: Option<String>,
 }
@@ -54,7 +55,7 @@ impl World {
         }
     }
 
-    /// One step; true after the last.
+    /// Performs one step. Returns `true` after the last.
     fn step(&mut self, fresh: String) -> bool {
         let next = next(&self.change, &self.site, &self.data);
         let (site, aim, first) = (&mut self.site, self.change.aim.clone(), ServerId::any(1));
@@ -195,7 +196,8 @@ fn refusals() {
     );
 }
 
-/// `World::step` holds that no other disk than the first is there when it starts, and that no disk that was given up is written to.
+/// `World::step` asserts that only the first disk exists at startup, and that no disk declared lost
+/// is written to.
 #[test]
 fn whichever_old_disk_comes_back_at_any_step() {
     for (lost, dead, back) in

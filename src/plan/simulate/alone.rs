@@ -1,4 +1,4 @@
-//! What the world comes to when it is left alone. Must not know what was done to it.
+//! Advances the simulated ensemble to its steady state.
 
 use crate::ensemble::Member;
 use crate::ensemble::Membership;
@@ -12,14 +12,15 @@ use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 
-/// The desired servers run, in their roles and in sync; all others are gone.
+/// Makes every server with a StatefulSet serve in sync in its role, and removes the others' pods.
 pub fn settle(seen: &mut Observed) {
     if let Some(list) = seen.committed().cloned() {
         settle_by(seen, &list);
     }
 }
 
-/// The same with a known list: an ensemble of one reports none while its server restarts.
+/// Like `settle`, with a given member list. An ensemble of one reports none while its server
+/// restarts.
 pub(super) fn settle_by(seen: &mut Observed, list: &Membership) {
     seen.members.retain(|id, member| {
         if member.workload.is_none() {
@@ -37,7 +38,7 @@ pub(super) fn settle_by(seen: &mut Observed, list: &Membership) {
     count_followers(seen, list, leader);
 }
 
-/// The leader stays the same if it still votes; else the first running voter.
+/// Keeps the current leader if it is still a running voter, or else picks the first one.
 fn leader(seen: &Observed, list: &Membership) -> Option<ServerId> {
     let runs = |id: &ServerId| seen.members.get(id).is_some_and(|it| it.workload.is_some());
     let before = seen.leader().map(|(leader, _)| leader.id);

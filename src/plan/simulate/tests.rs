@@ -1,4 +1,5 @@
-//! What single steps make of the world, and what is not foretold. That plans are foretold is proven where they are made.
+//! Tests the effects of single steps and the limits of the simulation. Each planner's tests compare
+//! dry runs with real runs.
 
 use super::*;
 use crate::ensemble::Size;

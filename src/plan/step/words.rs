@@ -1,4 +1,4 @@
-//! The text of a step for people. Knows no order and no reason.
+//! The human-readable descriptions of steps.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -63,7 +63,7 @@ impl fmt::Display for Step {
     }
 }
 
-/// The objects, or, of many, how many of each kind.
+/// Lists up to three objects by name, and more as counts per kind.
 fn applied(objects: &[String]) -> String {
     if objects.len() <= 3 {
         return objects.join(", ");

@@ -1,4 +1,4 @@
-//! The table, cell by cell, and when a change that no command drives is over.
+//! Tests the conflict rule for each pair of verbs, and when an abandoned change counts as finished.
 
 use super::*;
 use crate::ensemble::change::Seeded;
@@ -23,7 +23,7 @@ fn change(aim: Aim) -> Change {
     }
 }
 
-/// Two of the same verb want different things here: the same ones go on.
+/// Returns a different goal even for the same verb, because an identical one would resume.
 fn theirs(verb: Verb) -> Aim {
     Aim {
         voters: Some(9),
@@ -44,7 +44,7 @@ fn row(mine: Verb, stand: Stand) -> String {
     told.iter().collect()
 }
 
-/// A row for the new command, a column for the announced one: `o` overtakes, `-` is refused.
+/// Rows are the new command and columns the announced one. `o` preempts, `-` is refused.
 #[test]
 fn every_cell() {
     let table = |stand| VERBS.map(|mine| row(mine, stand));
@@ -101,7 +101,7 @@ fn data_may_be_given_up_while_the_rest_is_deleted() {
     assert_eq!(told(&keep, &all, Stand::Left), Turn::Overtakes);
 }
 
-/// What an older release cannot read is not overtaken.
+/// An announcement that this release cannot read is not preempted.
 #[test]
 fn a_newer_release_is_not_overtaken() {
     let seen = fixture::ensemble(3, 3);

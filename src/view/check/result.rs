@@ -1,4 +1,4 @@
-//! The result of one check, with its word and its colour. Must not know what was checked.
+//! The result of one check, with its label and colour.
 
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -6,26 +6,26 @@ use serde::Serialize;
 use crate::health::finding::Severity;
 use crate::ui::Tone;
 
-/// How something is.
+/// The outcome of a check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum CheckResult {
-    /// As it should be.
+    /// The check passed.
     Ok,
-    /// Data or service is at risk now.
+    /// Data or availability is at risk now.
     Critical,
-    /// The next failure would hurt, or something is not as it should be.
+    /// The next failure would cause harm, or the ensemble differs from its desired state.
     Warning,
-    /// Good to know.
+    /// For information only.
     Info,
-    /// Nothing was found, but not everything could be seen.
+    /// No problem was found, but some input was unavailable.
     Unknown,
-    /// It does not apply to this ensemble.
+    /// The check does not apply to this ensemble.
     Skipped,
 }
 
 impl CheckResult {
-    /// How severe it is, if it is a finding.
+    /// Returns the severity, if the result is a finding.
     pub(crate) fn severity(self) -> Option<Severity> {
         match self {
             Self::Critical => Some(Severity::Critical),

@@ -1,4 +1,4 @@
-//! Connection strings in properties files and in XML. Knows how each quotes.
+//! Renders connection strings for Java properties files and XML.
 
 use crate::ensemble::Address;
 use crate::ensemble::ConnectString;
@@ -44,14 +44,14 @@ pub(crate) fn hbase(string: &ConnectString) -> String {
     given.map(property).collect()
 }
 
-/// A whole file for `config.d`: a node for each host, and the chroot as `<root>`.
+/// A complete file for `config.d`, with a `<node>` for each host and the chroot as `<root>`.
 pub(crate) fn clickhouse(string: &ConnectString) -> String {
     let node = |(host, port): (String, u16)| {
         format!(
             "        <node>\n            <host>{host}</host>\n            <port>{port}</port>\n        </node>\n"
         )
     };
-    // ClickHouse puts host, colon and port together itself.
+    // ClickHouse joins the host and port with a colon, so IPv6 addresses need brackets.
     let addresses = string.addresses();
     let nodes: String = addresses
         .map(|address| node((address.bracketed(), address.port())))
@@ -62,7 +62,7 @@ pub(crate) fn clickhouse(string: &ConnectString) -> String {
     format!("<clickhouse>\n    <zookeeper>\n{nodes}{root}    </zookeeper>\n</clickhouse>\n")
 }
 
-/// Text between two tags. A path has no control characters, which XML could not hold.
+/// Escapes XML text. XML cannot hold control characters, but a znode path has none.
 fn xml(text: &str) -> String {
     text.replace('&', "&amp;")
         .replace('<', "&lt;")

@@ -1,4 +1,5 @@
-//! A connection string as an object that `kubectl apply -f -` takes and pods read their environment from.
+//! Renders a connection string as a ConfigMap or Secret of environment variables, for
+//! `kubectl apply -f -`.
 
 use serde_json::Map;
 use serde_json::Value;
@@ -18,7 +19,8 @@ pub enum Kind {
     Secret,
 }
 
-/// The object, `NAME-connection`. It is the user's: without the plugin's label, `delete` leaves it alone.
+/// Builds the `NAME-connection` object. It belongs to the user and lacks the plugin's label, so
+/// `delete` ignores it.
 pub fn object(kind: Kind, view: &Connection, string: &ConnectString) -> Value {
     let labels = json!({"app.kubernetes.io/name": "zookeeper", labels::INSTANCE: view.name});
     let metadata = json!({

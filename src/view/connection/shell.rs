@@ -1,4 +1,4 @@
-//! Connection strings as a shell's variables. Knows no client's own form.
+//! Renders connection strings as shell variables.
 
 use crate::ensemble::ConnectString;
 use crate::ensemble::shell;
@@ -15,7 +15,8 @@ pub(crate) fn solr(string: &ConnectString) -> String {
     format!("ZK_HOST=\"{quoted}\"\n")
 }
 
-/// What a client needs, by the names that Stackable's discovery ConfigMaps have. A port is there where there is but one.
+/// Returns the client variables, named as in Stackable's discovery ConfigMaps. The port is included
+/// only if all hosts share it.
 pub(crate) fn variables(string: &ConnectString) -> Vec<(&'static str, String)> {
     let chroot = string.chroot.path().unwrap_or("/").to_owned();
     let port = string.port().map(|port| port.to_string());
@@ -31,7 +32,7 @@ pub(crate) fn variables(string: &ConnectString) -> Vec<(&'static str, String)> {
         .collect()
 }
 
-/// `KEY=VALUE` lines for `eval` or a file behind `set -a`.
+/// Renders `KEY=VALUE` lines for `eval`, or for a file sourced after `set -a`.
 pub(crate) fn env(string: &ConnectString) -> String {
     let variables = variables(string).into_iter();
     let line = |(key, value): (&str, String)| format!("{key}={}\n", shell::word(&value));

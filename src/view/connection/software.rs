@@ -1,4 +1,4 @@
-//! The forms in which software wants a connection string. Knows what each form cannot say; leaves the writing to its siblings.
+//! The configuration formats of client software, with their limits and usage notes.
 
 use crate::ensemble::ConnectString;
 use crate::ensemble::shell::word;
@@ -6,7 +6,7 @@ use crate::view::connection::files;
 use crate::view::connection::shell;
 use crate::view::connection::yaml;
 
-/// What the connection string is for.
+/// The client software to render a connection string for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Software {
     /// `server.properties` of Apache Kafka before 4.
@@ -31,36 +31,32 @@ pub(crate) enum Software {
     Spring,
     /// `connectString` of Apache Curator.
     Curator,
-    /// Lines that a shell takes.
+    /// Shell variable assignments.
     Env,
 }
 
-/// A text in the form, and what it cannot say.
+/// A configuration snippet and its usage notes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Rendered {
     /// The content of the file.
     pub text: String,
-    /// What else is to be known.
     pub notes: Vec<String>,
 }
 
 /// Why a format cannot express the connection string.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum Misfit {
-    /// One port for all hosts, and the addresses have several.
+    /// The format takes one port for all hosts, but the addresses have several.
     #[error("HBase takes one port for all hosts, but these addresses have several: {0}")]
     Ports(String),
-    /// An IPv6 address.
+    /// The format does not support IPv6 addresses.
     #[error(
         "HBase takes hosts without ports, and cannot recognise an IPv6 address among them: {0}"
     )]
     Ipv6(String),
 }
 
-/// Writes the string in the form that the software wants.
-///
-/// # Errors
-/// The form cannot say it.
+/// Renders the connection string in the software's configuration format.
 pub(crate) fn render(software: Software, string: &ConnectString) -> Result<Rendered, Misfit> {
     if software == Software::Hbase {
         fits_hbase(string)?;

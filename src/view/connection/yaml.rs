@@ -1,10 +1,12 @@
-//! Connection strings in YAML. Knows that Patroni and the Solr Operator take the chroot apart from the addresses.
+//! Renders connection strings as YAML for Patroni and the Solr Operator. Both take the chroot
+//! separately from the addresses.
 
 use serde_json::Value;
 
 use crate::ensemble::ConnectString;
 
-/// Top-level keys of `patroni.yaml`. Patroni's validation refuses a path behind a host, so the chroot is its `namespace`.
+/// Top-level keys of `patroni.yaml`. Patroni's validation rejects a path after a host, so the
+/// chroot becomes its `namespace`.
 pub(crate) fn patroni(string: &ConnectString) -> String {
     let path = string.chroot.path();
     let namespace = path.map(|path| format!("namespace: {}\n", quoted(path)));

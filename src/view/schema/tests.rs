@@ -1,4 +1,4 @@
-//! What no world in `tests/cli` comes to: every step, and every word of those that are told from a list.
+//! Tests the parts of the schemas that `tests/cli` does not reach: every step and every enum value.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -64,7 +64,7 @@ fn every_step() {
     holds("steps", &StepsView::new(&ensemble(3, 3), steps, true));
 }
 
-/// These words are written by hand, and their schemas derived.
+/// The `as_str` names are written manually, but their schemas are derived.
 #[test]
 fn words_are_spelled_alike() {
     use Severity::Critical;

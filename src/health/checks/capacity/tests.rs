@@ -1,11 +1,11 @@
-//! Each rule at its limit.
+//! Tests each capacity rule at its threshold.
 
 use super::*;
 use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::fixture;
 use crate::health::checks::tests::told;
 
-/// What is found where server 1 says this, on a disk of 1Gi.
+/// Returns the findings when server 1 has these `mntr` values and a 1Gi disk.
 fn found(rule: &Rule, monitor: Monitor) -> Vec<String> {
     let mut seen = fixture::ensemble(3, 3);
     seen.now = 100_000;

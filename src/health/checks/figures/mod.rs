@@ -1,5 +1,5 @@
-//! The measured figure and the limit of each rule that compares the two, to be shown when the rule passes. Of several servers,
-//! the figure is that of the one nearest to the limit. Must not know how it is printed.
+//! The measured value and the limit of each threshold rule, shown when the rule passes. The value
+//! is that of the server closest to the limit.
 
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
@@ -21,10 +21,10 @@ use crate::health::checks::znodes;
 use crate::health::max_buffer::MaxBuffer;
 use crate::health::rule::Rule;
 
-/// Gives the figure and the limit as text, or nothing if the figure is not known.
+/// Formats the measured value and the limit. Returns `None` if the value is unknown.
 type Figure = fn(&Observed) -> Option<String>;
 
-/// The rules that have one, by id.
+/// The measurements, by rule id.
 const FIGURES: &[(&str, Figure)] = &[
     (servers::BEHIND.id, lag),
     (servers::EVICTED.id, evictions),
@@ -42,13 +42,13 @@ const FIGURES: &[(&str, Figure)] = &[
     (load::LARGE_SESSION.id, sessions),
 ];
 
-/// The figure and the limit of a rule that passed: `p99 255 ms on server 2; limit 1000 ms`.
+/// Formats the measurement of a rule that passed: `p99 255 ms on server 2; limit 1000 ms`.
 pub(crate) fn figure(rule: &Rule, seen: &Observed) -> Option<String> {
     let (_, figure) = FIGURES.iter().find(|(id, _)| *id == rule.id)?;
     figure(seen)
 }
 
-/// Of amounts that each have a total, the text for the one that takes the largest part of it.
+/// Formats the `(used, total, text)` entry with the highest utilization.
 fn fullest(all: impl Iterator<Item = (u128, u128, String)>) -> Option<String> {
     let parts =
         all.filter_map(|(used, total, text)| Some(((used * 100).checked_div(total)?, used, text)));
@@ -149,7 +149,7 @@ fn connections(seen: &Observed) -> Option<String> {
     })
 }
 
-/// A single clock has no other to differ from.
+/// Returns `None` unless at least two clocks were read.
 fn clocks(seen: &Observed) -> Option<String> {
     let clocks = || reports(seen).filter_map(|(_, it)| it.ahead);
     let apart = clocks().max()? - clocks().min()?;
@@ -177,7 +177,8 @@ fn heap(seen: &Observed) -> Option<String> {
     Some(format!("about {data}Mi of {heap}Mi; limit {}Mi", heap / 3))
 }
 
-/// A server with few transactions in this epoch is not asked for its snapshot: their number is an upper bound.
+/// A server with few transactions in this epoch is not queried for its last snapshot. Its
+/// transaction count serves as an upper bound.
 fn snapshots(seen: &Observed) -> Option<String> {
     let ages = seen.serving().map(|(member, answer)| {
         let report = reports(seen).find(|(id, _)| *id == member.id);

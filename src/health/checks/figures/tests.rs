@@ -1,4 +1,4 @@
-//! Every figure, for an ensemble whose servers differ.
+//! Tests every measurement on an ensemble with uneven load.
 
 use super::*;
 
@@ -11,7 +11,7 @@ use crate::ensemble::observed::inspection::Znodes;
 use crate::health::checks::all;
 use crate::health::checks::tests::told;
 
-/// Server 2 has the highest load, and every rule with a figure passes.
+/// Returns an ensemble that passes every threshold rule, with the highest load on server 2.
 fn loaded() -> Observed {
     let mut seen = fixture::ensemble(3, 3);
     let mut admins = std::collections::BTreeMap::new();

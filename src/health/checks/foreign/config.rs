@@ -1,4 +1,5 @@
-//! A configuration that others replaced: its name stands for its files, and it cannot be edited.
+//! The rule for a configuration ConfigMap that was replaced externally. The ConfigMap is immutable,
+//! and its name is derived from its contents.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Foreign;
@@ -36,7 +37,7 @@ fn other_config(seen: &Observed) -> Vec<Case> {
     seen.foreign.iter().filter_map(case).collect()
 }
 
-/// A pod keeps the files that it was made with.
+/// Adds a restart if a pod was created after the edit, because a pod keeps its original files.
 fn mend(seen: &Observed, edit: &Foreign) -> String {
     let delete = in_namespace(seen, &format!("kubectl delete {}", edit.object));
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());

@@ -1,4 +1,5 @@
-//! An image that somebody else gave to a StatefulSet: who did, and the two ways to agree again.
+//! The rule for a StatefulSet image that was set externally. The finding names the field manager
+//! and offers to revert or adopt the image.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +23,7 @@ pub(crate) const IMAGE_DIFFERS: Rule = Rule {
     check: image_differs,
 };
 
-/// StatefulSets with another image than the ensemble's: a restart would run it.
+/// Reports StatefulSets whose image is not the desired one. A restart would run that image.
 fn image_differs(seen: &Observed) -> Vec<Case> {
     let mut images: BTreeMap<String, Vec<ServerId>> = BTreeMap::new();
     for (id, image) in seen.other_images() {
@@ -50,7 +51,7 @@ fn setter(seen: &Observed, ids: &[ServerId]) -> String {
     field.map_or_else(String::new, |it| format!(" set by {},", it.by))
 }
 
-/// Only a valid name goes into a command.
+/// Returns the hint for adopting `image`, or an empty string if it is not a valid reference.
 fn adopting(seen: &Observed, image: &str) -> String {
     let update = format!(
         "kubectl zk update {} --image {} --force-conflicts",

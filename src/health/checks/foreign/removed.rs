@@ -1,4 +1,5 @@
-//! What others took out of a server's StatefulSet. Kubernetes does not record who did.
+//! The rule for fields removed from a server's StatefulSet. Kubernetes does not record who removed
+//! a field.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +21,7 @@ pub(crate) const REMOVED_FIELD: Rule = Rule {
     check: removed_field,
 };
 
-/// Pod templates without something that the next start needs.
+/// Reports pod templates that lack a field required for the next start.
 fn removed_field(seen: &Observed) -> Vec<Case> {
     let mut same: BTreeMap<String, Vec<ServerId>> = BTreeMap::new();
     for member in seen.members.values().filter(|_| is_settled(seen)) {

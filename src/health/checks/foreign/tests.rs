@@ -1,4 +1,4 @@
-//! What others did, and how it is told.
+//! Tests the findings for external edits.
 
 use super::*;
 use crate::ensemble::observed::Fact;

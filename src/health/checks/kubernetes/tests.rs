@@ -1,4 +1,4 @@
-//! What Kubernetes' objects show.
+//! Tests the rules for Kubernetes objects.
 
 use super::*;
 use crate::ensemble::observed::Probe;
@@ -44,7 +44,7 @@ fn an_update_that_is_not_finished_says_how_to_go_on_and_back() {
     assert_eq!(told(&OLD_TEMPLATE, &seen).len(), 1);
 }
 
-/// Whether a majority is left if that node fails.
+/// The finding states whether a majority survives the node's failure.
 #[test]
 fn servers_on_one_node() {
     let on_nodes = |nodes: &[&str]| {

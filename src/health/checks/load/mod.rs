@@ -1,4 +1,4 @@
-//! What the data and the sessions ask of the servers. Only `check` looks at it. Must not know how that was asked.
+//! Rules for the load that data and sessions put on the servers. Only `check` runs them.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
@@ -27,7 +27,7 @@ pub(super) const FILLING_HEAP: Rule = Rule {
     check: filling_heap,
 };
 
-/// What Java needs for a znode beside its path and data, in bytes, roughly.
+/// The approximate heap overhead of a znode beyond its path and data, in bytes.
 const OF_A_ZNODE: u64 = 250;
 
 /// The estimated size of the data in memory, and the size of the heap, in mebibytes.
@@ -41,7 +41,8 @@ pub(super) fn data_and_heap(seen: &Observed) -> Option<(u64, i128)> {
         .zip(seen.ensemble().map(Ensemble::real_heap_mebibytes))
 }
 
-/// A server needs the room for its data more than once: it keeps the latest transactions, too. Snapshots are as large as the data.
+/// A server needs several times the data's size, because it also keeps recent transactions.
+/// Snapshots are as large as the data.
 fn filling_heap(seen: &Observed) -> Vec<Case> {
     match data_and_heap(seen) {
         Some((data, heap)) if heap <= 3 * i128::from(data) => {
@@ -62,7 +63,8 @@ pub(super) const SLOW_DISK: Rule = Rule {
     check: slow_disk,
 };
 
-/// From how many milliseconds on a sync is slow: each write waits for one on a majority of the disks.
+/// The fsync latency to report, in milliseconds. Every write waits for an fsync on a majority of
+/// the disks.
 pub(super) const SLOW: u64 = 100;
 
 fn slow_disk(seen: &Observed) -> Vec<Case> {
@@ -84,7 +86,8 @@ pub(super) const OLD_SNAPSHOT: Rule = Rule {
     check: old_snapshot,
 };
 
-/// The age is in transactions: a server that is not written to needs no snapshot. Those of earlier epochs cannot be counted.
+/// Returns the age of the last snapshot in transactions, since an idle server needs no new
+/// snapshot. Transactions of earlier epochs cannot be counted.
 pub(super) fn snapshot_age(seen: &Observed, id: ServerId, report: &AdminReport) -> Option<u64> {
     let (now, last) = (seen.answer_of(id)?.zxid, report.snapshot?);
     Some(now.0.checked_sub(last.0)?.min(now.counter().into()))
@@ -119,8 +122,9 @@ pub(super) const LARGE_SESSION: Rule = Rule {
     check: large_session,
 };
 
-/// The end of a session is one transaction with the paths of all its ephemeral znodes (ZOOKEEPER-4306), and some clients set all
-/// their watches again in one request when they reconnect (ZOOKEEPER-706).
+/// Closing a session is one transaction with the paths of all its ephemeral znodes
+/// (ZOOKEEPER-4306), and some clients restore all their watches in one request when they reconnect
+/// (ZOOKEEPER-706).
 fn large_session(seen: &Observed) -> Vec<Case> {
     let limit = MaxBuffer::of(seen);
     let cons = in_namespace(seen, &format!("kubectl zk exec {} cons", seen.name));

@@ -1,4 +1,4 @@
-//! Each rule at its limit.
+//! Tests each load rule at its threshold.
 
 use super::*;
 
@@ -10,7 +10,7 @@ use crate::health::checks::tests::told;
 use crate::health::review::Outcome;
 use crate::health::review::review;
 
-/// What is found if server 1, at the millionth transaction of epoch 2, tells this.
+/// Returns the findings when server 1, at transaction 1,000,000 of epoch 2, reports these values.
 fn found(rule: &Rule, tell: impl FnOnce(&mut Monitor, &mut AdminReport)) -> String {
     let (mut seen, mut report) = (fixture::ensemble(3, 3), AdminReport::default());
     let answer = fixture::answer_mut(seen.members.values_mut().next().unwrap());

@@ -1,4 +1,4 @@
-//! A leader that serves and commits nothing.
+//! The rule for a leader that is serving but commits no writes.
 
 use crate::ensemble::Observed;
 use crate::health::finding::Severity;
@@ -22,7 +22,8 @@ fn stalled(seen: &Observed) -> Vec<Case> {
         "server {} leads, but has committed no write for seconds while requests wait: clients cannot write or connect",
         leader.id
     );
-    // `restart` refuses while a voter is not in sync, and a new pod may have another template or an empty disk.
+    // Restart only the container: `restart` refuses while a voter is out of sync, and a new pod may
+    // get a different template or an empty disk.
     let pod = leader.pod.as_ref().filter(|_| seen.is_ours());
     let fix = pod.map(|pod| pod.end_container(&seen.namespace));
     vec![Case::new(what).about([leader.id]).mended_by(fix)]

@@ -1,4 +1,4 @@
-//! Each object that goes missing, or leads elsewhere.
+//! Tests the findings for missing and misconfigured objects.
 
 mod quiet;
 
@@ -15,7 +15,7 @@ fn id(number: u8) -> ServerId {
     ServerId::try_from(number).unwrap()
 }
 
-/// Three servers of a founded ensemble with all their objects.
+/// Returns a sealed ensemble of three servers with all its objects.
 fn whole() -> Observed {
     let mut seen = fixture::ensemble(3, 3);
     seen.sealed = Fact::Known(true);
@@ -106,7 +106,7 @@ fn the_client_service() {
     );
 }
 
-/// With some of the servers behind it, clients can connect.
+/// Clients can still connect if the Service selects some of the servers.
 #[test]
 fn a_client_service_that_leads_to_some() {
     let rated = |servers: &[u8]| {
@@ -209,7 +209,7 @@ fn the_intent() {
             "bad-intent: ConfigMap zk (the intent) cannot be read, and nothing can be changed until it can: EOF [kubectl delete configmap zk -n default && kubectl zk create zk -n default]",
         ],
     );
-    // Which servers leave stands on it, too.
+    // The intent also records which servers are leaving.
     check(
         &BAD_INTENT,
         |seen| {
@@ -218,7 +218,7 @@ fn the_intent() {
         },
         &[EDIT],
     );
-    // Settings that are remembered nowhere.
+    // The settings are not recorded anywhere else.
     check(
         &BAD_INTENT,
         |seen| {
@@ -233,7 +233,7 @@ fn the_intent() {
     assert!(told(&BAD_INTENT, &hidden).is_empty(), "it may not be seen");
 }
 
-/// A restart would run it.
+/// A restart would run the externally set image.
 #[test]
 fn an_image_of_somebody() {
     let other = |seen: &mut Observed| {
@@ -250,7 +250,7 @@ fn an_image_of_somebody() {
             "image-differs: the image of server 2 is zookeeper:9.9.9 in Kubernetes, and the ensemble's is docker.io/library/zookeeper:3.9.7: do not restart before that is changed back; to adopt it instead: kubectl zk update zk --image zookeeper:9.9.9 --force-conflicts -n default [kubectl zk update zk --force-conflicts -n default]",
         ],
     );
-    // Not even if it hangs.
+    // No restart is suggested even if the server hangs.
     let mut seen = whole();
     other(&mut seen);
     let leader = seen.members.get_mut(&id(1)).unwrap();

@@ -1,4 +1,4 @@
-//! What is peculiar about the member lists of another tool's ensemble, and what of them is not known. Must not know how they were read.
+//! Rules for unusual or unknown member lists of third-party ensembles.
 
 use crate::ensemble::Observed;
 use crate::ensemble::text::count;
@@ -16,7 +16,8 @@ pub(in crate::health::checks) const MEMBER_ELSEWHERE: Rule = Rule {
     check: elsewhere,
 };
 
-/// Members that cannot be asked from here; a warning only if the leader misses some of them.
+/// Reports members outside the namespace, which cannot be probed. Warns only if the leader does not
+/// count all of those voters as in sync.
 fn elsewhere(seen: &Observed) -> Vec<Case> {
     let case = |(id, host)| {
         let what = format!("server {id} runs outside this namespace, at {host}, and was not asked");

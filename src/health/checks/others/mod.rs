@@ -1,5 +1,7 @@
-//! What charts and operators leave to chance. Only `check` looks at what is not wrong yet. Must not name a verb that changes an
-//! ensemble: each would refuse.
+//! Rules for third-party ensembles, created by charts and operators. Only `check` reports latent
+//! risks.
+//!
+//! A fix must not suggest a mutating verb, because those refuse third-party ensembles.
 
 pub(super) mod lists;
 
@@ -28,7 +30,7 @@ pub(super) const NO_SERVICE: Rule = Rule {
     check: |seen| no_service(seen).into_iter().collect(),
 };
 
-/// Not critical: clients may know the pods by their names.
+/// Not critical, because clients may connect by pod name.
 fn no_service(seen: &Observed) -> Option<Case> {
     let (name, why) = match seen.maker.as_ref()?.reach.as_ref()? {
         Reach::Service => return None,
@@ -70,7 +72,8 @@ pub(super) const UNSAFE_DRAIN: Rule = Rule {
     check: |seen| unsafe_drain(seen).into_iter().collect(),
 };
 
-/// More voters may be evicted at once than the ensemble survives. No budget helps one that survives no failure at all.
+/// Reports budgets that allow more evictions than the quorum survives. No budget can protect an
+/// ensemble that tolerates no failure.
 fn unsafe_drain(seen: &Observed) -> Option<Case> {
     let maker = seen.maker.as_ref()?;
     if seen.standalone().is_some() || survives(seen.committed()?) == 0 {
@@ -93,7 +96,8 @@ fn unsafe_drain(seen: &Observed) -> Option<Case> {
     Some(Case::new(what).mended_by(in_namespace(seen, "kubectl get poddisruptionbudgets")))
 }
 
-/// How many voters may be evicted at once. The API server never evicts a pod that several budgets select.
+/// Returns how many voters can be evicted at once. The API server never evicts a pod that several
+/// budgets select.
 fn evicted(maker: &Maker, budgets: &[Budget], list: &Membership) -> usize {
     let selected_by = |count: usize| {
         let over = |id: &ServerId| budgets.iter().filter(|it| it.servers.contains(id)).count();
@@ -105,7 +109,7 @@ fn evicted(maker: &Maker, budgets: &[Budget], list: &Membership) -> usize {
     selected_by(0).len() + budgets.iter().map(guarded).sum::<usize>()
 }
 
-/// How many voters may fail, whichever they are.
+/// Returns how many voter failures the quorum survives in the worst case.
 fn survives(list: &Membership) -> usize {
     if list.votes.are_equal() {
         voters(list).len().saturating_sub(list.quorum())
@@ -122,7 +126,8 @@ pub(super) const BLOCKED_DRAIN: Rule = Rule {
     check: blocked_drain,
 };
 
-/// Servers under several budgets, or under one that lets none go though all pods exist.
+/// Reports servers selected by several budgets, or by one that allows no disruption although all
+/// pods exist.
 fn blocked_drain(seen: &Observed) -> Vec<Case> {
     let is_whole =
         seen.members.values().filter(|it| it.pod.is_none()).count() == seen.elsewhere().len();
@@ -147,7 +152,7 @@ pub(super) const UNSAFE_ROLLOUT: Rule = Rule {
     check: unsafe_rollout,
 };
 
-/// A StatefulSet knows only whether a pod is ready, and most probes are content with `ruok`.
+/// A StatefulSet only waits for pod readiness, and most probes check no more than `ruok`.
 fn unsafe_rollout(seen: &Observed) -> Vec<Case> {
     let several = seen.maker.iter().filter(|_| 1 < seen.members.len());
     let case = |set: &String| {
@@ -166,7 +171,7 @@ pub(super) const NEXT_ID_TAKEN: Rule = Rule {
     check: next_id_taken,
 };
 
-/// One more replica would be a second server with the same id.
+/// Reports StatefulSets whose next replica would duplicate a server id.
 fn next_id_taken(seen: &Observed) -> Vec<Case> {
     let case = |(set, id): (&String, &ServerId)| {
         let pod = &seen.members.get(id)?.pod.as_ref()?.name;
@@ -232,7 +237,7 @@ fn running_with(seen: &Observed, is_set: fn(&Properties) -> bool) -> BTreeSet<Se
         .collect()
 }
 
-/// One case about all of these servers, if there are any.
+/// Returns a single case for `ids`, or none if `ids` is empty.
 fn about(ids: BTreeSet<ServerId>, what: impl Fn(&str) -> String) -> Vec<Case> {
     if ids.is_empty() {
         Vec::new()

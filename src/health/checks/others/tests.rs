@@ -1,4 +1,4 @@
-//! What is found in ensembles that another tool made, each with one thing changed.
+//! Tests the rules for third-party ensembles, one condition at a time.
 
 use super::*;
 
@@ -20,7 +20,7 @@ fn made(size: u8, change: impl FnOnce(&mut Maker)) -> Observed {
     seen
 }
 
-/// Each budget by its name, its servers, and how many it lets go.
+/// The name, selected servers and allowed disruptions of each budget.
 type Budgets<'a> = &'a [(&'a str, &'a [u8], usize)];
 
 fn under(size: u8, budgets: Budgets<'_>) -> Observed {

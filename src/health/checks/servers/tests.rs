@@ -1,4 +1,4 @@
-//! Servers that are down for their limits.
+//! Tests the findings for servers that are down because of their resource limits.
 
 use super::*;
 use crate::ensemble::observed::End;
@@ -8,7 +8,7 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::fixture;
 use crate::health::checks::tests::told;
 
-/// What is said of server 1, which does not answer, with this pod.
+/// Returns the finding for an unresponsive server 1, with `change` applied to its pod.
 fn said(foreign: Option<Foreign>, change: impl FnOnce(&mut Pod)) -> String {
     let mut seen = fixture::ensemble(3, 3);
     seen.foreign.extend(foreign);

@@ -1,4 +1,4 @@
-//! What Kubernetes puts around the servers: zones, policies, probes. Only `check` looks at it. Must not know how it was seen.
+//! Rules for zones, network policies and readiness probes. Only `check` runs them.
 
 use std::collections::BTreeMap;
 
@@ -48,7 +48,7 @@ pub(super) const BLOCKED_PEERS: Rule = Rule {
     check: blocked_peers,
 };
 
-/// Connections that are open may outlast a new policy, until the next election.
+/// Established connections may survive a new policy, hiding its effect until the next election.
 fn blocked_peers(seen: &Observed) -> Vec<Case> {
     let names: Vec<&str> = match &seen.barriers {
         Fact::Known(names) if !names.is_empty() && 1 < seen.members.len() => {

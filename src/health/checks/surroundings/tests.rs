@@ -1,4 +1,4 @@
-//! Each rule with and without its cause.
+//! Tests each infrastructure rule with and without its cause.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Ensembles made by hand, and servers that report little.
+//! Tests the rules for manually created ensembles and restricted four-letter commands.
 
 use crate::ensemble::Observed;
 use crate::ensemble::PeerService;
@@ -10,10 +10,10 @@ use crate::health::checks::tests::first;
 use crate::health::checks::tests::last;
 use crate::health::checks::tests::told;
 
-/// What is found in each of them.
+/// The finding that every manually created ensemble has.
 const LIMITS: &str = "by-hand: made by hand, not by kubectl zk, so its intended size, its disks, and whether a server that lost its disk would vote with no data are unknown [-]";
 
-/// As if made by hand: with a Service for each server, and no intent.
+/// Makes the ensemble look manually created: one Service per server, and no intent.
 fn make_by_hand(seen: &mut Observed) {
     fixture::by_hand(seen);
     for member in seen.members.values_mut() {
@@ -45,7 +45,7 @@ fn services() {
     );
 }
 
-/// It says so only as long as nobody leads.
+/// The missing port is reported only while there is no leader.
 #[test]
 fn a_service_without_the_election_port() {
     let [mut alone, mut led] = [0, 3].map(|serving| fixture::ensemble(3, serving));

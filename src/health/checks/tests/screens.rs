@@ -1,4 +1,4 @@
-//! How wide findings are on a terminal.
+//! Checks the width of findings on a terminal.
 
 use crate::ensemble::Observed;
 use crate::health::assess;
@@ -8,7 +8,7 @@ use crate::ui::View as _;
 use crate::view::check::CheckView;
 use crate::view::status::EnsembleStatus;
 
-/// Every trouble that these tests make, as `status` and `check` show it.
+/// Asserts that the findings fit as `status` and `check` render them.
 pub(super) fn fits_80_columns(seen: &Observed) {
     let look = Look {
         wide: true,

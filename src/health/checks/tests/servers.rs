@@ -1,4 +1,4 @@
-//! What single servers report.
+//! Tests the rules for individual servers.
 
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
@@ -121,7 +121,7 @@ fn different_releases() {
     );
 }
 
-/// A moment without the probe's answer is nothing.
+/// A brief readiness probe failure is not reported.
 #[test]
 fn servers_that_serve_and_get_no_clients() {
     let unready = |seen: &mut Observed, since: i64, other: Option<Other>| {

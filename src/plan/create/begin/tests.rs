@@ -1,4 +1,4 @@
-//! Over which remains an ensemble is created, and over which not: small domains, each enumerated.
+//! Tests which existing objects and disks allow `create`, by enumerating small domains.
 
 use super::*;
 use crate::ensemble::Size;
@@ -31,7 +31,7 @@ fn empty() -> Existing {
     }
 }
 
-/// What `delete` leaves of an ensemble of `voters`, with the disks of `left`.
+/// Returns the state after `delete` of an ensemble of `voters`, with the disks of `left` retained.
 fn remains(voters: u8, left: &[u8], founded: bool) -> Existing {
     let disk = KeptDisk {
         founded: founded.then(|| "u".to_owned()),
@@ -63,7 +63,7 @@ fn on_free_ground_a_new_identity() {
     assert_eq!(begin, expected);
 }
 
-/// Its disk looks like one of a founded ensemble's before it has all data.
+/// The disk already looks bootstrapped before it has all the data.
 #[test]
 fn a_disk_that_is_being_restored_is_waited_for() {
     let mut found = remains(1, &[1], true);
@@ -115,7 +115,8 @@ fn the_same_wish_goes_on_and_another_is_refused_with_the_difference() {
     ));
 }
 
-/// Every subset of disks of every size: taken back exactly with a majority, and never founded again.
+/// For every size and subset of disks: they are reused if and only if they form a majority, and are
+/// never bootstrapped again.
 #[test]
 fn founded_disks_are_taken_back_by_a_majority_and_sealed_first() {
     for voters in 1..=9_u8 {
@@ -177,7 +178,8 @@ fn unfinished_disks_go_on_all_together_or_not_at_all() {
     ));
 }
 
-/// A scale from 5 to 3 had removed server 4, and not yet the leader, when all was deleted.
+/// The ensemble was deleted during a scale from 5 to 3 that had removed server 4, but not yet the
+/// leader.
 #[test]
 fn kept_disks_of_a_scale_that_was_cut_off() {
     let mut found = remains(5, &[1, 2, 3, 5], true);
@@ -237,7 +239,8 @@ fn a_lost_secret_is_made_again_from_the_disks_or_not_at_all() {
     assert_eq!(begin(&of(3), &unmarked), Err(Refusal::IdentityGone));
 }
 
-/// As `kubectl apply` of the printed manifests leaves it; and the same once it had a quorum.
+/// Covers the state after `kubectl apply` of the printed manifests, before and after the first
+/// quorum.
 #[test]
 fn applied_without_its_secret_it_is_finished_with_a_new_identity() {
     let applied = Existing {
@@ -261,7 +264,8 @@ fn a_name_alone_means_the_ensemble_that_is_there() {
     assert_eq!(meant(&of(3), true, &Intent::Absent), of(3));
 }
 
-/// What an interrupted `delete --delete-data` leaves; and disks that were recreated, empty, after the others were marked.
+/// Covers an interrupted `delete --delete-data`, and empty disks recreated after the others were
+/// marked.
 #[test]
 fn a_founded_ensemble_without_a_majority_of_its_disks_is_refused_even_if_its_intent_is_there() {
     let there = Intent::Known(Box::new(of(3)));

@@ -1,4 +1,4 @@
-//! The wait for a new ensemble, decided for made-up looks.
+//! Tests the bootstrap planner on synthetic observations.
 
 use super::*;
 use crate::ensemble::Mode;
@@ -8,7 +8,7 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::fixture;
 
-/// What is decided once all were tried again.
+/// Returns the decision after all servers have been retried.
 fn go(seen: &Observed, waited: i64) -> Next {
     let wait = Waiting {
         began: seen.now - waited,
@@ -18,7 +18,7 @@ fn go(seen: &Observed, waited: i64) -> Next {
     next(seen, &wait)
 }
 
-/// Every number of serving servers of every size, every leader.
+/// Covers every size, number of serving servers, and leader.
 #[test]
 fn seals_at_the_first_majority_and_ends_with_the_last_voter() {
     for size in 1..=9_u8 {
@@ -147,7 +147,8 @@ fn what_fails_in_a_pod_of_its_own_making_is_final_at_once() {
     assert!(matches!(began(91), Next::Retry(_)), "{:?}", began(91));
 }
 
-/// Three servers at the time 100; the container of the first, in a pod of this age, waits for this reason.
+/// Returns three servers at time 100. The first has a pod of this age, whose container is waiting
+/// for `reason`.
 fn first_waits(age: i64, reason: &str, message: &str) -> (Observed, ServerId) {
     let mut seen = fixture::ensemble(3, 0);
     seen.now = 100;
@@ -192,7 +193,7 @@ fn what_is_retried_late_gets_its_moment_too() {
     assert!(matches!(next(&seen, &wait), Next::Stop(_)), "it is overdue");
 }
 
-/// Without disks, a crashed container's data is in its pod, and lost with it.
+/// Without a disk, deleting the pod would lose the crashed container's data.
 #[test]
 fn a_pod_that_holds_data_is_never_made_anew() {
     let retries = |ephemeral: bool, ran: bool| {
@@ -218,7 +219,7 @@ fn a_pod_that_holds_data_is_never_made_anew() {
     assert!(!retries(true, true));
 }
 
-/// Its pod is all that keeps such a disk.
+/// Only the pod keeps a terminating claim from being removed.
 #[test]
 fn a_pod_whose_disk_is_being_deleted_is_left_alone() {
     let (mut seen, id) = first_waits(40, "ImagePullBackOff", "not found");

@@ -1,4 +1,5 @@
-//! The proof of the planner: every small ensemble, every step it may be cut off after, two runs at once, and single rules.
+//! Tests the scale planner: all small ensembles, interruption after every step, concurrent runs,
+//! and individual rules.
 
 mod addresses;
 mod change;
@@ -15,7 +16,7 @@ pub(crate) mod world;
 
 use super::*;
 
-/// A size to scale to, or from; the disks of those that go are kept.
+/// Returns a goal that retains the disks of removed servers.
 pub(crate) fn goal(voters: u8, observers: u8) -> Goal {
     Goal {
         voters: Size::try_from(voters).unwrap(),
@@ -24,7 +25,7 @@ pub(crate) fn goal(voters: u8, observers: u8) -> Goal {
     }
 }
 
-/// The same, with the disks of those that go.
+/// Returns `goal` with `delete_data` set.
 pub(crate) fn without_data(goal: Goal) -> Goal {
     Goal {
         delete_data: true,
@@ -40,12 +41,12 @@ pub(crate) fn ids(numbers: &[u8]) -> BTreeSet<ServerId> {
     numbers.iter().copied().map(id).collect()
 }
 
-/// Every size of up to so many voters and observers.
+/// Returns every size up to `voters` and `observers`.
 pub(crate) fn sizes(voters: u8, observers: u8) -> impl Iterator<Item = Goal> {
     (1..=voters).flat_map(move |voters| (0..=observers).map(move |more| goal(voters, more)))
 }
 
-/// Every pair of such sizes.
+/// Returns every pair of sizes up to `voters` and `observers`.
 pub(crate) fn pairs(voters: u8, observers: u8) -> impl Iterator<Item = (Goal, Goal)> {
     sizes(voters, observers)
         .flat_map(move |from| sizes(voters, observers).map(move |to| (from, to)))

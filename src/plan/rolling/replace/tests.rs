@@ -1,4 +1,4 @@
-//! The proof of replacing: every small ensemble, every server that may be down, each server replaced; single rules.
+//! Tests the replace planner, exhaustively on small ensembles and rule by rule.
 
 mod exhaustive;
 mod rules;

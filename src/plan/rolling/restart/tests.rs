@@ -1,4 +1,4 @@
-//! The proof of restarting: every small ensemble, every server that may be down, every pod that may be old; single rules.
+//! Tests the restart planner, exhaustively on small ensembles and rule by rule.
 
 mod exhaustive;
 mod rules;

@@ -1,4 +1,4 @@
-//! Every starting state of a small ensemble: which servers are down, which one leads, which pods are old. Knows no plan.
+//! Enumerates the initial states of small ensembles: down servers, leader, and outdated pods.
 
 use std::collections::BTreeSet;
 
@@ -10,14 +10,14 @@ use crate::plan::members::scale::tests::sampled::seed;
 use crate::plan::members::scale::tests::sizes;
 use crate::plan::rolling::tests::world::World;
 
-/// One beginning: these do not serve, this one leads if a majority does, these pods are of older templates.
+/// An initial state. There is a leader only if a majority is up.
 #[derive(Clone, Debug)]
 pub(crate) struct Beginning {
     pub(crate) size: Goal,
     pub(crate) down: BTreeSet<ServerId>,
     pub(crate) leader: Option<ServerId>,
     pub(crate) old: BTreeSet<ServerId>,
-    /// Its number.
+    /// The index of the case.
     pub(crate) number: usize,
 }
 
@@ -30,7 +30,7 @@ impl Beginning {
         self.size.roles().into_keys().collect()
     }
 
-    /// Another set of them for each neighbour.
+    /// Returns a subset of the servers that varies with the case's index.
     pub(crate) fn some(&self) -> BTreeSet<ServerId> {
         let all = self.all().into_iter().enumerate();
         let chosen = all.filter(|(bit, _)| self.number >> bit & 1 == 1);
@@ -38,7 +38,8 @@ impl Beginning {
     }
 }
 
-/// Every beginning of up to so many servers, and one in so many of more: so many seeds have them all.
+/// Calls `each` for every initial state of up to `most` servers, and for one in `one_in` of the
+/// larger ones. `one_in` consecutive seeds cover them all.
 pub(crate) fn beginnings(most: usize, one_in: usize, mut each: impl FnMut(&Beginning)) {
     let mut number = usize::try_from(seed()).unwrap();
     for size in sizes(5, 2) {

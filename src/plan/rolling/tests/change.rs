@@ -1,4 +1,5 @@
-//! What must hold before each step of an update that restarts no server: the intent, the disks, the objects, in this order.
+//! The invariants of the update steps that restart no server: intent, disks and objects, in that
+//! order.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +9,7 @@ use crate::plan::members::scale::tests::witness::holds;
 use crate::plan::rolling::update::Changes;
 use crate::plan::step::Step;
 
-/// What is still to be done of it.
+/// The outstanding parts of an update.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Change {
     changes: Changes,
@@ -65,7 +66,7 @@ impl Change {
         holds(same, "what is done is intended")
     }
 
-    /// That nothing is left to do but to restart.
+    /// Checks that only restarts remain.
     pub(crate) fn is_made(&self, seen: &Observed) -> Verdict {
         self.is_intended(seen)?;
         let rest = &self.changes;

@@ -1,4 +1,4 @@
-//! What each step makes of the small world. Knows not whether it is wise.
+//! The effect of each step on the model, without safety checks.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,6 @@ use crate::plan::rolling::tests::world::World;
 use crate::plan::step::Step;
 
 impl World {
-    /// Does a step.
     pub(crate) fn perform(&mut self, step: &Step) {
         let late = self.pace.late;
         match step {
@@ -54,7 +53,7 @@ impl World {
         }
     }
 
-    /// A pod is deleted.
+    /// Deletes a server's pod.
     fn end(&mut self, id: ServerId) {
         let (now, pace) = (self.clock, self.pace);
         let server = self.servers.get_mut(&id).unwrap();

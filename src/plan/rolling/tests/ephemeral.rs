@@ -1,4 +1,5 @@
-//! Ensembles that keep their data in the pods: a pod is deleted only while a majority of the others has its data.
+//! Tests that a pod of an ephemeral ensemble is deleted only while a majority without it has the
+//! data.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::Storage;
@@ -68,7 +69,7 @@ fn of_one_the_intent_may_change() {
     arrive(&Order::Update(Box::new(desired)), &mut world);
 }
 
-/// One that was down when it began, and serves now.
+/// Covers a server that was down at the start and is serving now.
 #[test]
 fn of_two_nobody_is_restarted_later_either() {
     let size = goal(2, 0);
@@ -119,7 +120,7 @@ fn pods_that_never_ran_are_made_anew() {
     arrive(&update_to(NEWER, &world), &mut world);
 }
 
-/// It is unknown what a container that ended has written.
+/// A terminated container may have written data.
 #[test]
 fn pods_that_ran_once_stay() {
     let mut world = ephemeral(old(3, 0));

@@ -1,4 +1,5 @@
-//! What a witness reads off the observed state: who leads, who is in step, whom the leader counts. Judges no step.
+//! The queries on an observation that the invariants use: the leader, the servers in sync, and the
+//! follower count.
 
 use crate::ensemble::Member;
 use crate::ensemble::Mode;
@@ -26,7 +27,7 @@ pub(crate) fn is_old(member: &Member) -> bool {
     }
 }
 
-/// Members of the list that do not play their parts by it.
+/// Returns the listed members that are not serving in their role under the leader's list.
 pub(crate) fn missing(seen: &Observed) -> BTreeSet<ServerId> {
     let Some((_, list)) = leading(seen) else {
         return BTreeSet::new();
@@ -42,7 +43,7 @@ pub(crate) fn missing(seen: &Observed) -> BTreeSet<ServerId> {
     missing.map(|(id, _)| *id).collect()
 }
 
-/// The voters in step but for this one.
+/// Returns the voters in sync, other than `id`.
 fn others(seen: &Observed, id: ServerId) -> BTreeSet<ServerId> {
     let Some((_, list)) = leading(seen) else {
         return BTreeSet::new();
@@ -52,7 +53,7 @@ fn others(seen: &Observed, id: ServerId) -> BTreeSet<ServerId> {
     others.collect()
 }
 
-/// Whether those of them that are not about to go are a majority.
+/// Returns whether the other voters that are in sync and not terminating form a majority.
 pub(crate) fn has_majority(seen: &Observed, id: ServerId) -> bool {
     let others = others(seen, id);
     let stay = others.iter().filter(|other| !ends(&seen.members[other]));
@@ -60,14 +61,14 @@ pub(crate) fn has_majority(seen: &Observed, id: ServerId) -> bool {
     voters.is_some_and(|voters| voters < 2 * stay.count())
 }
 
-/// Whether a voter that does not answer is not among those that the leader counts.
+/// Returns whether the leader's follower count excludes this unresponsive server.
 pub(crate) fn is_uncounted(seen: &Observed, id: ServerId) -> bool {
     let votes = leading(seen).is_some_and(|(_, list)| list.voters().any(|(voter, _)| voter == id));
     let fewer = counted(seen).is_some_and(|count| count < others(seen, id).len() as u64);
     !votes || fewer
 }
 
-/// The leader's followers with a vote.
+/// Returns the leader's count of voting followers.
 pub(crate) fn counted(seen: &Observed) -> Option<u64> {
     let monitor = seen.leader()?.1.monitor.as_ref()?;
     let voteless = monitor.synced_non_voting_followers.unwrap_or(0);

@@ -1,5 +1,5 @@
-//! What goes wrong in the middle of a plan, at each of its moments: servers crash, the leader changes, there is no leader,
-//! controllers are late and pods stop slowly.
+//! Injects faults at every point of a plan: crashes, leader changes, leader loss, slow controllers
+//! and slow pod termination.
 
 use crate::ensemble::ServerId;
 use crate::plan::members::scale::tests::goal;
@@ -21,7 +21,7 @@ fn makes_go(step: &Step) -> bool {
     matches!(step, Step::Restart { .. } | Step::Empty { .. })
 }
 
-/// Continues for a while in a world where something is wrong; what is refused is retried.
+/// Runs `turns` iterations under a fault, retrying refusals.
 fn struggles(plan: &mut Plan, world: &mut World, turns: usize) {
     for _ in 0..turns {
         if plan.turn(world).is_some() {
@@ -30,7 +30,7 @@ fn struggles(plan: &mut Plan, world: &mut World, turns: usize) {
     }
 }
 
-/// Another one of them at each moment.
+/// Picks a server round-robin by `number`.
 fn any(servers: impl IntoIterator<Item = ServerId>, number: usize) -> ServerId {
     let servers: Vec<ServerId> = servers.into_iter().collect();
     servers[number % servers.len()]
@@ -94,7 +94,7 @@ fn waits_for_a_leader(plan: &mut Plan, world: &mut World) {
     }
 }
 
-/// For longer than an election takes: a server that reports that it does not serve is restarted, and all come back.
+/// After the election timeout, a server that reports not serving is restarted, and all recover.
 #[test]
 fn nobody_leads_for_long() {
     let mut cases = 0;
@@ -110,7 +110,7 @@ fn nobody_leads_for_long() {
     println!("{cases} outages");
 }
 
-/// Everything slow in its own time.
+/// Returns every combination of delays.
 fn paces() -> impl Iterator<Item = Pace> {
     let looks = |number: u8, place: u32| number / 3_u8.pow(place) % 3;
     (0..3_u8.pow(5)).map(move |number| Pace {

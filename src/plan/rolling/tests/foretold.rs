@@ -1,4 +1,5 @@
-//! What `--dry-run` shows is what is done in a world in which nothing fails: a server that is down comes back by itself.
+//! Tests that `--dry-run` matches a real run in which nothing fails and down servers recover by
+//! themselves.
 
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
@@ -14,7 +15,7 @@ use crate::plan::run::Run;
 use crate::plan::simulate;
 use crate::plan::step::Step;
 
-/// What is done when all come back at the first wait.
+/// Returns the steps performed if all servers recover at the first wait.
 fn done(order: &Order, world: &World) -> Result<Vec<Step>, End> {
     let mut world = world.clone();
     let mut plan = Plan::new(order.clone(), &world);
@@ -75,7 +76,7 @@ fn a_new_disk_and_the_seal_are_foretold() {
     });
 }
 
-/// An update that only one server has got, which does not come up with it: going back restarts only that one.
+/// Undoing an update that failed on its first server restarts only that server.
 #[test]
 fn the_way_back_is_foretold() {
     let mut cases = 0;

@@ -1,4 +1,4 @@
-//! Plans that are cut off after each step and each wait: a new run, which knows nothing of the first, leads on.
+//! Tests that a new run with no prior state resumes a plan interrupted after any step or wait.
 
 use crate::ensemble::observed::Intent;
 use crate::plan::members::scale::tests::goal;
@@ -17,7 +17,7 @@ use crate::plan::rolling::tests::world::NEWER;
 use crate::plan::rolling::tests::world::Pace;
 use crate::plan::rolling::tests::world::World;
 
-/// How fast things go: all at once, or nothing.
+/// One configuration with no delays, and one with all of them.
 pub(crate) const PACES: [Pace; 2] = [
     Pace {
         late: 0,
@@ -35,7 +35,7 @@ pub(crate) const PACES: [Pace; 2] = [
     },
 ];
 
-/// Every moment of the way.
+/// Calls `look` at every intermediate state of a run.
 pub(crate) fn every_moment(order: &Order, mut world: World, mut look: impl FnMut(&Plan, &World)) {
     let mut plan = Plan::new(order.clone(), &world);
     loop {
@@ -47,7 +47,8 @@ pub(crate) fn every_moment(order: &Order, mut world: World, mut look: impl FnMut
     }
 }
 
-/// Some worlds, the larger of them with a server of each kind, and all that can be asked for in them.
+/// Calls `each` for a sample of models and every request that is valid in them. The larger models
+/// have a server in each role.
 pub(crate) fn ways(mut each: impl FnMut(&Order, World)) {
     for (voters, observers) in [(1, 0), (2, 0), (3, 1), (4, 0), (5, 1)] {
         for leader in [1, voters] {
@@ -62,7 +63,8 @@ pub(crate) fn ways(mut each: impl FnMut(&Order, World)) {
     }
 }
 
-/// That an update has restarted no server twice, and a replacement has deleted one disk, however often it was begun.
+/// Asserts that, across all runs, an update restarted no server twice and a replacement deleted one
+/// disk.
 pub(crate) fn has_done_no_more(order: &Order, before: &World, after: &World) {
     let disks = before.servers.values().zip(after.servers.values());
     let emptied = disks.filter(|(before, after)| before.disk.uid != after.disk.uid);
@@ -93,7 +95,8 @@ fn cut_off_anywhere_it_goes_on() {
     println!("{cases} plans cut off");
 }
 
-/// Between the disk and the pod of a server that is replaced: as long as the pod is there the disk is.
+/// Interrupts a replacement between deleting the claim and the pod. The claim remains as long as
+/// the pod does.
 #[test]
 fn cut_off_in_the_middle_of_a_step() {
     for size in sizes(5, 1).filter(|size| 3 <= size.voters.get()) {
@@ -109,7 +112,7 @@ fn cut_off_in_the_middle_of_a_step() {
     }
 }
 
-/// Objects of some servers were applied, of others not yet.
+/// Only some servers' objects were applied.
 #[test]
 fn cut_off_between_two_objects() {
     let mut world = World::new(goal(5, 1), id(3));

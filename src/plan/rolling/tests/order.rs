@@ -1,4 +1,4 @@
-//! What a user asks for, and the state once it is done. Plans nothing.
+//! The operations that a user can request, and their expected final states.
 
 use std::collections::BTreeSet;
 
@@ -29,17 +29,17 @@ pub(crate) enum Order {
     Replace(replace::Goal),
 }
 
-/// The restart of all.
+/// Requests a restart of all servers.
 pub(crate) fn restart() -> Order {
     Order::Restart(Whom::All)
 }
 
-/// The restart of these.
+/// Requests a restart of the given servers.
 pub(crate) fn restart_of(numbers: &[u8]) -> Order {
     Order::Restart(Whom::These(ids(numbers)))
 }
 
-/// The replacement of a server, with leave to delete its disk.
+/// Requests the replacement of a server, allowing its disk to be deleted.
 pub(crate) fn replacement(id: ServerId) -> Order {
     let may_empty = true;
     Order::Replace(replace::Goal {
@@ -49,7 +49,6 @@ pub(crate) fn replacement(id: ServerId) -> Order {
     })
 }
 
-/// The update to an image.
 pub(crate) fn update_to(image: &str, world: &World) -> Order {
     Order::Update(Box::new(Ensemble {
         image: image.to_owned(),
@@ -58,7 +57,7 @@ pub(crate) fn update_to(image: &str, world: &World) -> Order {
 }
 
 impl Order {
-    /// The planner's word.
+    /// Calls the planner for this request.
     pub(crate) fn next(&self, changes: &Changes, seen: &Observed, run: &Run) -> Next {
         match self {
             Self::Restart(whom) => restart::next(whom, seen, run),
@@ -67,7 +66,7 @@ impl Order {
         }
     }
 
-    /// The servers that are restarted if they are old.
+    /// Returns the servers that are restarted if they are outdated.
     pub(crate) fn chosen(&self, world: &World) -> BTreeSet<ServerId> {
         match self {
             Self::Restart(Whom::These(ids)) => ids.clone(),
@@ -76,7 +75,7 @@ impl Order {
         }
     }
 
-    /// That it is done, and that all serve.
+    /// Asserts that the request is complete and all servers are serving.
     #[track_caller]
     pub(crate) fn is_done(&self, world: &World) {
         let old = old(world);
@@ -94,8 +93,8 @@ impl Order {
         }
     }
 
-    /// What a new run would do first, except for the seal: a run that finds nothing to do while there is no leader creates
-    /// none.
+    /// Returns the first decision of a new run. Ignores the seal, which an idle run without a
+    /// leader does not create.
     fn again(&self, world: &World) -> Next {
         let changes = world.changes_of(self);
         let mut seen = world.seen.clone();
@@ -112,20 +111,20 @@ fn settled(desired: &Ensemble) -> Changes {
     }
 }
 
-/// Servers whose pods are of older templates.
+/// Returns the servers whose pods have an outdated template.
 pub(crate) fn old(world: &World) -> BTreeSet<ServerId> {
     let old = world.servers.iter().filter(|(_, server)| server.is_old());
     old.map(|(id, _)| *id).collect()
 }
 
-/// Servers that have other pods than before.
+/// Returns the servers whose pods were recreated.
 pub(crate) fn remade(before: &Servers, after: &World) -> BTreeSet<ServerId> {
     let both = before.iter().zip(after.servers.values());
     let other = both.filter(|((_, before), after)| before.pod != after.pod);
     other.map(|((id, _), _)| *id).collect()
 }
 
-/// That no server has had more than one new pod.
+/// Asserts that no pod was recreated more than once.
 #[track_caller]
 pub(crate) fn once(before: &Servers, after: &World) {
     let both = before.values().zip(after.servers.values());
@@ -134,7 +133,7 @@ pub(crate) fn once(before: &Servers, after: &World) {
 }
 
 impl World {
-    /// What differs from what is desired, as a command would find it before its first step.
+    /// Returns the differences from `desired`, as a command computes them before its first step.
     pub(crate) fn changes(&self, desired: &Ensemble) -> Changes {
         let differs = |template: &Template| template.image != desired.image;
         let renewed = self.servers.iter();
@@ -182,7 +181,7 @@ impl World {
     }
 }
 
-/// A restart of all and of one, an update to another image, and the replacement of each server that others can fill.
+/// Returns a full restart, a single restart, an image update, and every possible replacement.
 pub(crate) fn orders(world: &World) -> Vec<Order> {
     let mut orders = vec![restart(), restart_of(&[1]), update_to(NEWER, world)];
     if 3 <= world.intent().replicas.get() {

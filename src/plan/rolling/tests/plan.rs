@@ -1,4 +1,4 @@
-//! One run of a planner in the small world, watched by the witness.
+//! A test driver that runs a planner against the model and checks the invariants of each step.
 
 use crate::ensemble::Observed;
 use crate::plan::members::scale::tests::plan::End;
@@ -12,7 +12,7 @@ use crate::plan::run::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 
-/// More steps and waits than any plan has, be its world slow.
+/// An upper bound on the steps and waits of any plan, even in a slow model.
 const TURNS: usize = 600;
 
 #[derive(Clone, Debug)]
@@ -24,7 +24,7 @@ pub(crate) struct Plan {
     began: i64,
     witness: Witness,
     turns: usize,
-    /// How many waits in a row were in vain, and how many are too many.
+    /// The number of consecutive waits without progress, limited by `patience`.
     waits: usize,
     pub(crate) patience: usize,
 }
@@ -45,7 +45,7 @@ impl Plan {
         }
     }
 
-    /// Looks, and decides.
+    /// Observes the model and calls the planner.
     #[track_caller]
     pub(crate) fn decide(&mut self, world: &World) -> Next {
         let elapsed = world.clock - self.began;
@@ -58,7 +58,7 @@ impl Plan {
         next
     }
 
-    /// That nothing forbids the step.
+    /// Asserts that the step violates no invariant.
     #[track_caller]
     fn check(&self, world: &World, step: &Step) {
         if let Err(rule) = self.witness.check(&world.seen, step) {
@@ -74,7 +74,7 @@ impl Plan {
         self.steps.push(step);
     }
 
-    /// Does one step, or waits once.
+    /// Performs one step or waits once.
     #[track_caller]
     pub(crate) fn turn(&mut self, world: &mut World) -> Option<End> {
         self.turns += 1;
@@ -99,8 +99,8 @@ impl Plan {
         }
     }
 
-    /// Continues to its end, when it is done. What may pass is waited for, as the command does, but not what would be in
-    /// vain: it waits for that no longer than ten seconds.
+    /// Runs to completion. Like the command, retries transient refusals, but waits at most ten
+    /// seconds for a permanent failure.
     #[track_caller]
     pub(crate) fn arrive(&mut self, world: &mut World) {
         let mut end = self.drive(world);
@@ -115,7 +115,7 @@ impl Plan {
             end = self.drive(world);
         }
         assert_eq!(end, End::Done, "{self:#?}\n{world:#?}");
-        // Servers that were not chosen may come up later.
+        // Servers that are not targets may start later.
         if self.steps.is_empty() || world.dice.is_some() {
             world.rest();
         }
@@ -123,7 +123,7 @@ impl Plan {
     }
 }
 
-/// A new run, to its end, when it is done.
+/// Starts a new run and drives it to completion.
 #[track_caller]
 pub(crate) fn arrive(order: &Order, world: &mut World) -> Plan {
     let mut plan = Plan::new(order.clone(), world);
@@ -131,7 +131,7 @@ pub(crate) fn arrive(order: &Order, world: &mut World) -> Plan {
     plan
 }
 
-/// The first decision of a new run, after something was changed.
+/// Returns the first decision of a new run after `change` is applied.
 pub(crate) fn first(order: &Order, world: &World, change: impl FnOnce(&mut Observed)) -> Next {
     let mut seen = world.seen.clone();
     change(&mut seen);

@@ -1,4 +1,4 @@
-//! Single rules for the order of the servers: what each waits for, with its message. Not those for when a plan may begin.
+//! Tests the individual rules for restart order, with their waits and messages.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Monitor;
@@ -19,14 +19,14 @@ use crate::plan::run::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 
-/// Server 2 leads, and all pods are old.
+/// Returns a model in which server 2 leads and all pods are outdated.
 pub(crate) fn old(voters: u8, observers: u8) -> World {
     let size = goal(voters, observers);
     let all = size.roles().into_keys().collect();
     World::begun(size, Some(id(2)), &ids(&[]), &all)
 }
 
-/// What is decided of it, once something was changed.
+/// Returns the first decision of a restart after `change` is applied.
 fn after(world: &World, change: impl FnOnce(&mut Observed)) -> Next {
     first(&restart(), world, change)
 }
@@ -121,7 +121,7 @@ fn whoever_ends_ends_first() {
     assert_eq!(waits(other).to_string(), text);
 }
 
-/// Kubernetes says that a server's pod is not ready, and for how many seconds that has been so.
+/// Marks a server's pod as having been unready for `seconds`.
 pub(crate) fn unready(seen: &mut Observed, number: u8, seconds: Option<i64>) {
     let since = seconds.map(|seconds| seen.now - seconds);
     let pod = seen.members.get_mut(&id(number)).unwrap().pod.as_mut();
@@ -129,7 +129,8 @@ pub(crate) fn unready(seen: &mut Observed, number: u8, seconds: Option<i64>) {
     (pod.ready, pod.unready_since) = (false, since);
 }
 
-/// For a moment; if it stays so, its own restart may be what it needs, and comes first: nobody else's pod may be evicted.
+/// The wait is limited. A pod that stays unready is restarted first, because that may fix it and no
+/// other pod can be evicted.
 #[test]
 fn a_pod_that_is_not_ready_is_waited_for() {
     let text = "server 3 is serving, but Kubernetes does not report it ready yet";
@@ -157,7 +158,8 @@ fn a_controller_that_is_late_is_waited_for() {
     assert_eq!(waits(late).to_string(), text);
 }
 
-/// A server cannot be asked: whether it serves is then the leader's word. If that has all voters in sync, one of them can go.
+/// The leader's count decides whether an unreachable server is serving. If all voters are counted,
+/// one may be restarted.
 #[test]
 fn who_cannot_be_asked_goes_if_all_are_counted_or_nobody_counts_it() {
     let mut world = old(3, 0);
@@ -176,7 +178,7 @@ fn who_cannot_be_asked_goes_if_all_are_counted_or_nobody_counts_it() {
     assert!(matches!(unknown, Next::Wait(_)));
 }
 
-/// Otherwise the update that raises `maxClientCnxns` would wait for what only it can mend.
+/// Otherwise an update that raises `maxClientCnxns` would be blocked by the problem that it fixes.
 #[test]
 fn followers_whose_connections_are_used_up_go_while_the_leader_counts_all() {
     let used_up = Probe::UsedUp(String::new());
@@ -204,13 +206,13 @@ fn an_observer_that_cannot_be_asked_has_no_vote_to_miss() {
     }
 }
 
-/// It is never asked of a serving server; if it were, that server would be missed.
+/// The planner never calls this for a serving server, but the result must still be safe.
 #[test]
 fn who_is_counted_is_missed() {
     assert!(!goes_on_without(&old(3, 0).seen, id(1)));
 }
 
-/// Two of four are no majority, whatever their leader says.
+/// Two of four are not a majority, whatever the leader reports.
 #[test]
 fn who_is_needed_for_a_majority_is_missed() {
     let mut world = old(4, 0);
@@ -232,7 +234,7 @@ fn an_outage_is_half_a_minute_without_a_leader() {
     assert_eq!(without_leader(&world, 30), restarts(1, false, false));
 }
 
-/// A server that cannot be asked may serve; one that does not run does not.
+/// An unreachable server may be serving. A stopped one is not.
 #[test]
 fn in_an_outage_goes_only_who_is_known_not_to_serve() {
     let mut world = old(3, 0);
@@ -248,7 +250,7 @@ fn in_an_outage_goes_only_who_is_known_not_to_serve() {
     assert_eq!(without_leader(&world, 99), restarts(2, false, false));
 }
 
-/// The template of a pod whose label is gone is unknown.
+/// Without its revision label, a pod's template is unknown.
 #[test]
 fn a_pod_without_a_revision_is_not_old() {
     let next = after(&old(3, 0), |seen| {

@@ -1,4 +1,4 @@
-//! Larger ensembles in a world in which much goes wrong, at random but reproducibly.
+//! Tests rollouts of larger ensembles under seeded random faults.
 
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Fact;
@@ -14,8 +14,8 @@ use crate::plan::rolling::tests::world::World;
 
 const CASES: u64 = 200;
 
-/// A world of up to nine voters and three observers, some of their pods old and some of their disks new, where nothing is
-/// fast.
+/// Returns a slow model of up to nine voters and three observers, with some outdated pods and new
+/// disks.
 fn any_world(dice: &mut Dice) -> World {
     let size = goal(1 + dice.roll(9), dice.roll(4));
     let mut world = World::new(size, id(1 + dice.roll(size.voters.get())));
@@ -44,7 +44,7 @@ fn any_order(world: &World, dice: &mut Dice) -> Order {
     orders.swap_remove(usize::from(which))
 }
 
-/// Something that goes wrong, or ends, or a change of the goal.
+/// Injects a random fault, recovery, or change of goal.
 fn event(plan: &mut Plan, world: &mut World, dice: &mut Dice) {
     let server = any_server(world, dice);
     match dice.roll(32) {

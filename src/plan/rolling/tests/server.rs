@@ -1,13 +1,13 @@
-//! One server of the small world: its template, its pod, its disk, and how far it is. Knows no other server and no rule.
+//! The model of one server: its template, pod lifecycle and disk.
 
 use crate::ensemble::membership::Role;
 use crate::plan::rolling::tests::world::Pace;
 
-/// What a pod is made from.
+/// A pod template.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Template {
     pub(crate) image: String,
-    /// How often it was marked.
+    /// The number of times the template was marked for a restart.
     pub(crate) mark: u8,
 }
 
@@ -19,22 +19,22 @@ impl Template {
         }
     }
 
-    /// The same template is the same revision, however it came back.
+    /// Equal templates have the same revision, even after a rollback.
     pub(crate) fn revision(&self) -> String {
         format!("{}+{}", self.image, self.mark)
     }
 }
 
-/// How far a server's pod is; the numbers are looks that it takes.
+/// The lifecycle phase of a pod. The numbers are the remaining ticks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Life {
-    /// Its process does what it can.
+    /// The process is running.
     Up,
-    /// It is being deleted, and serves until it is gone.
+    /// The pod is terminating, and serves until it is gone.
     Ending(u8),
     /// There is no pod.
     Gone,
-    /// It is there and does not run yet.
+    /// The pod exists but is not running yet.
     Starting(u8),
 }
 
@@ -49,20 +49,20 @@ pub(crate) struct Disk {
 pub(crate) struct Server {
     pub(crate) role: Role,
     pub(crate) template: Template,
-    /// For how many looks its controller has not seen the newest template.
+    /// The ticks until the controller observes the latest template.
     pub(crate) late: u8,
-    /// What its pod was made from.
+    /// The template of the current pod.
     pub(crate) made_from: Template,
     pub(crate) pod: u8,
     pub(crate) born: i64,
     pub(crate) life: Life,
-    /// For how many looks Kubernetes has not seen it ready.
+    /// The ticks until Kubernetes reports the pod as ready.
     pub(crate) unready: u8,
     pub(crate) disk: Disk,
 }
 
 impl Server {
-    /// One that serves from a marked disk.
+    /// Creates a serving server with a marked disk.
     pub(crate) fn new(role: Role, image: &str) -> Self {
         let template = Template::new(image);
         Self {
@@ -90,19 +90,19 @@ impl Server {
         matches!(self.life, Life::Ending(_))
     }
 
-    /// Its template, and that of its pod, have had this image before.
+    /// Sets the image of both the template and the current pod.
     pub(crate) fn has(&mut self, image: &str) {
         image.clone_into(&mut self.template.image);
         image.clone_into(&mut self.made_from.image);
     }
 
-    /// Its template is another one now.
+    /// Changes the template. The controller observes it after `late` ticks.
     pub(crate) fn renew(&mut self, late: u8, change: impl FnOnce(&mut Template)) {
         change(&mut self.template);
         self.late = late;
     }
 
-    /// Its pod is gone, and a disk that was to go with it.
+    /// Removes the pod, and replaces its disk if that is being deleted.
     pub(crate) fn ends(&mut self) {
         self.life = Life::Gone;
         if self.disk.deleting {
@@ -114,7 +114,7 @@ impl Server {
         }
     }
 
-    /// The next pod, unless its controller has not seen its template.
+    /// Creates the next pod, once the controller has observed the template.
     pub(crate) fn begins(&mut self, now: i64, pace: Pace) {
         if self.late == 0 {
             self.made_from = self.template.clone();
@@ -123,7 +123,7 @@ impl Server {
         }
     }
 
-    /// A look later.
+    /// Advances by one tick.
     pub(crate) fn lives(&mut self, now: i64, pace: Pace) {
         self.late = self.late.saturating_sub(1);
         match self.life {

@@ -1,4 +1,5 @@
-//! When a restart is done: what the servers, their leader and Kubernetes must say once every pod has its newest template.
+//! Tests the completion conditions of a restart: what the servers, the leader and Kubernetes must
+//! report once all pods are up to date.
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Probe;
@@ -16,7 +17,7 @@ use crate::plan::run::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 
-/// What is decided once all have been restarted that were to be, after something was changed.
+/// Returns the decision once all targets have been restarted and `change` is applied.
 fn in_the_end(order: &Order, change: fn(&mut Observed)) -> Next {
     let world = World::new(goal(3, 1), id(2));
     let mut run = Run::default();
@@ -43,7 +44,7 @@ fn not_ready(seen: &mut Observed) {
     unready(seen, 1, Some(120));
 }
 
-/// Not any more: `status`, which is shown in the end, says why.
+/// Makes a pod unready for too long to be waited for. The final `status` output explains why.
 fn never_ready(seen: &mut Observed) {
     unready(seen, 1, Some(121));
 }

@@ -1,4 +1,4 @@
-//! How the small world looks: what Kubernetes and the servers would say of it. Decides nothing.
+//! Builds the observation that Kubernetes and the servers would report for the model.
 
 use crate::ensemble::Member;
 use crate::ensemble::Mode;
@@ -18,11 +18,11 @@ use crate::plan::rolling::tests::world::Bad;
 use crate::plan::rolling::tests::world::World;
 use crate::plan::rolling::tests::world::address;
 
-/// When the world began, in seconds since 1970.
+/// The model's start, in Unix time.
 const BEGAN: i64 = 1_000;
 
 impl World {
-    /// Writes down how it looks now.
+    /// Updates `seen` from the model's current state.
     pub(crate) fn show(&mut self) {
         self.seen.now = BEGAN + self.clock;
         let ids = self.servers.keys();
@@ -126,7 +126,7 @@ fn claim(id: ServerId, server: &Server) -> Claim {
     }
 }
 
-/// A pod that cannot come up, in words that say so.
+/// Gives a pod the status that Kubernetes reports for this startup failure.
 fn failed(bad: &Bad, pod: Pod) -> Pod {
     let end = End {
         reason: "Error".to_owned(),

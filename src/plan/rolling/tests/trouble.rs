@@ -1,4 +1,5 @@
-//! It stops at the first server that does not come back, while the others keep serving; and another update fixes the cause.
+//! Tests that a rollout stops at the first server that fails to start while the others keep
+//! serving, and that another update can fix it.
 
 use crate::ensemble::ServerId;
 use crate::plan::members::scale::Goal;
@@ -28,7 +29,7 @@ fn everywhere(mut each: impl FnMut(Goal, ServerId)) {
     }
 }
 
-/// The one that is stuck.
+/// Runs the request and returns the one server that gets stuck.
 #[track_caller]
 fn stuck_alone(order: Order, world: &mut World) -> ServerId {
     let end = Plan::new(order, world).drive(world);
@@ -41,7 +42,7 @@ fn stuck_alone(order: Order, world: &mut World) -> ServerId {
     id
 }
 
-/// The same; all others serve, if one may be lost.
+/// Like `stuck_alone`, and asserts that the others are serving if the ensemble tolerates a failure.
 #[track_caller]
 fn stuck(order: Order, world: &mut World) -> ServerId {
     let id = stuck_alone(order, world);
@@ -66,7 +67,8 @@ fn an_image_that_is_not_there_costs_one_server_and_going_back_restarts_that_one(
     });
 }
 
-/// Whichever it is: the servers restarted before serve, the later ones are left alone. Once fixed, it continues.
+/// Whichever server fails, earlier ones are serving and later ones are untouched. The rollout
+/// resumes after a fix.
 #[test]
 fn a_server_that_does_not_come_back_ends_it() {
     everywhere(|size, leader| {
@@ -90,7 +92,8 @@ fn a_server_that_does_not_come_back_ends_it() {
     });
 }
 
-/// Two cannot come up, and the last one only waits for them: the first of the two ends it, and the last one is left alone.
+/// Two servers cannot start, and the last only lacks a quorum. The run stops at the first and
+/// leaves the last untouched.
 #[test]
 fn who_only_waits_for_the_others_is_left_alone() {
     for size in sizes(5, 0).filter(|size| 3 <= size.voters.get()) {
@@ -109,7 +112,7 @@ fn who_only_waits_for_the_others_is_left_alone() {
     }
 }
 
-/// No server serves, and waiting is in vain for each of them: a different image still fixes it.
+/// An image update works even when every server is permanently down.
 #[test]
 fn an_outage_of_all_is_mended_by_an_update() {
     for size in sizes(5, 2) {
@@ -127,7 +130,7 @@ fn an_outage_of_all_is_mended_by_an_update() {
     }
 }
 
-/// Some were broken before, and waiting is in vain for them: they are the first, and the others serve on meanwhile.
+/// Servers that were already broken are restarted first, while the others keep serving.
 #[test]
 fn who_is_broken_is_restarted_first() {
     for size in sizes(5, 2).filter(|size| 3 <= size.voters.get()) {

@@ -1,5 +1,5 @@
-//! What must hold before each step, no matter what planned it: checked only against the observed state, independently of the
-//! planner.
+//! The safety invariants of each rollout step, checked against the observed state independently of
+//! the planner.
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -26,22 +26,22 @@ use crate::plan::rolling::tests::order::Order;
 use crate::plan::step::Step;
 use std::collections::BTreeSet;
 
-/// After how long without a leader this is no longer an election, in seconds.
+/// The time without a leader after which an election counts as an outage, in seconds.
 const LEADERLESS: i64 = 30;
 
-/// How long after its grace period a pod counts as stuck, in seconds.
+/// The time past its grace period after which a pod counts as stuck, in seconds.
 const AWAY: i64 = 30;
 
-/// Watches one run.
+/// Checks the steps of one run.
 #[derive(Clone, Debug)]
 pub(crate) struct Witness {
     order: Order,
     change: Change,
     began: bool,
-    /// What was done once and must not be done again.
+    /// This and `emptied` record steps that must not be repeated.
     marked: bool,
     emptied: bool,
-    /// When a leader was seen last, and how late it is now.
+    /// The time at which a leader was last observed.
     led: i64,
     now: i64,
 }
@@ -73,7 +73,6 @@ impl Witness {
         self.change.did(step);
     }
 
-    /// Which rule the step would break.
     pub(crate) fn check(&self, seen: &Observed, step: &Step) -> Verdict {
         let sealed = seen.sealed != Fact::Known(false) || leader(seen).is_none();
         let first = sealed || *step == Step::Seal;
@@ -142,7 +141,7 @@ impl Witness {
         }
     }
 
-    /// One that does not serve.
+    /// Checks the restart of a server that is not serving.
     fn is_missed_by_nobody(&self, seen: &Observed, member: &Member) -> Verdict {
         let (id, pod) = (member.id, member.pod.as_ref().ok_or("there is no pod")?);
         if has_majority(seen, id) && is_uncounted(seen, id) {
@@ -181,7 +180,7 @@ impl Witness {
     }
 }
 
-/// One that serves.
+/// Checks the restart of a serving server.
 fn may_go(seen: &Observed, id: ServerId, chosen: &BTreeSet<ServerId>) -> Verdict {
     let (first, list) = leading(seen).ok_or("who serves goes only under a leader")?;
     holds(missing(seen).is_empty(), "all others are in step")?;
@@ -197,7 +196,7 @@ fn may_go(seen: &Observed, id: ServerId, chosen: &BTreeSet<ServerId>) -> Verdict
     holds(kept, "what the pod has is kept by others")
 }
 
-/// One that cannot be asked, and that the leader counts like all others.
+/// Checks the restart of an unreachable server that the leader counts as in sync.
 fn may_go_unasked(seen: &Observed, id: ServerId) -> Verdict {
     let (_, list) = leading(seen).ok_or("who serves goes only under a leader")?;
     let voters = list.voters().count() as u64;
@@ -221,7 +220,8 @@ fn is_being_filled(member: &Member) -> bool {
     claim.is_some_and(|claim| !claim.marked && !claim.deleting)
 }
 
-/// Its node does not answer, or has not ended it half a minute after its time.
+/// Returns whether the pod's node is unresponsive, or the pod has outlasted its grace period by 30
+/// s.
 fn is_away(pod: &Pod, now: i64) -> bool {
     pod.node_trouble.is_some() || pod.due.is_some_and(|due| due + AWAY < now)
 }

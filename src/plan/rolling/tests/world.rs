@@ -1,5 +1,5 @@
-//! A small world to restart servers in: pods end, begin and come into step at some pace, and a leader is elected where a
-//! majority of the voters can serve. Knows no rule.
+//! A model of an ensemble for the rollout tests. Pods terminate, start and sync with configurable
+//! delays, and a leader is elected when a majority of voters can serve.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -19,33 +19,33 @@ use crate::plan::members::scale::tests::world::WAIT;
 use crate::plan::rolling::tests::server::Life;
 use crate::plan::rolling::tests::server::Server;
 
-/// The image that all begin with.
+/// The initial image.
 pub(crate) const IMAGE: &str = "zookeeper:3.9.4";
 
-/// Another one.
+/// The image to update to.
 pub(crate) const NEWER: &str = "zookeeper:3.9.5";
 
-/// How many looks things take.
+/// The model's delays, in ticks. A tick is one wait of the planner.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Pace {
-    /// Until a controller has seen a new template.
+    /// Until the controller observes a new template.
     pub(crate) late: u8,
-    /// Until a pod that was made to go is gone.
+    /// Until a deleted pod is gone.
     pub(crate) ending: u8,
-    /// Until a new pod runs, other than the first.
+    /// Until a new pod runs, not counting the first tick.
     pub(crate) starting: u8,
-    /// Until Kubernetes sees that it is ready, other than the first.
+    /// Until Kubernetes reports the pod as ready, not counting the first tick.
     pub(crate) ready: u8,
     /// Until there is a leader again.
     pub(crate) election: u8,
 }
 
-/// Pods that cannot come up.
+/// An injected failure that keeps pods from starting.
 #[derive(Clone, Debug)]
 pub(crate) enum Bad {
-    /// Those of this image: it cannot be pulled.
+    /// This image cannot be pulled.
     Image(String),
-    /// Those of this server that are made from now on: its process ends at once, each time.
+    /// Every future pod of this server crashes at startup.
     Next(ServerId),
 }
 
@@ -53,28 +53,28 @@ pub(crate) type Servers = BTreeMap<ServerId, Server>;
 
 #[derive(Clone, Debug)]
 pub(crate) struct World {
-    /// How it looks.
+    /// The current observation.
     pub(crate) seen: Observed,
-    /// Seconds since it began.
+    /// The elapsed time, in seconds.
     pub(crate) clock: i64,
     pub(crate) servers: Servers,
     pub(crate) list: Membership,
     pub(crate) leader: Option<ServerId>,
-    /// The last leader: it leads again if it can.
+    /// The previous leader, which is re-elected if possible.
     led: Option<ServerId>,
-    /// For how many looks there is no leader although there could be.
+    /// The remaining ticks of the current election.
     pub(crate) election: u8,
-    /// Processes that do not serve, no matter what.
+    /// The servers that stay down until they are recovered.
     pub(crate) down: BTreeSet<ServerId>,
-    /// Servers that serve and cannot be asked.
+    /// The servers that are serving but cannot be probed.
     pub(crate) mute: BTreeSet<ServerId>,
     pub(crate) bad: Option<Bad>,
     pub(crate) pace: Pace,
-    /// Whether the NetworkPolicy is as the intent says.
+    /// Whether the NetworkPolicy matches the desired state.
     pub(crate) policy: bool,
     /// Servers whose disks are smaller than desired.
     pub(crate) small: BTreeSet<ServerId>,
-    /// Where there are dice, pods come up by chance.
+    /// If set, pods start after a random delay.
     pub(crate) dice: Option<Dice>,
 }
 
@@ -85,7 +85,7 @@ impl World {
         Self::begun(size, Some(leader), &none, &none)
     }
 
-    /// One that this server leads, where these do not serve, and these have pods of older templates.
+    /// Creates a model with the given leader, down servers and outdated pods.
     pub(crate) fn begun(
         size: Goal,
         leader: Option<ServerId>,
@@ -114,7 +114,7 @@ impl World {
             ..Ensemble::new(seen.name.clone())
         };
         (seen.intent, seen.sealed) = (Intent::Known(Box::new(intent)), Fact::Known(true));
-        // Nobody changes Services in it.
+        // Services are not modelled.
         seen.routes = Fact::Unknown;
         Self {
             seen,
@@ -138,7 +138,7 @@ impl World {
         self.seen.ensemble().unwrap()
     }
 
-    /// Lets time pass.
+    /// Advances the model by one tick.
     pub(crate) fn pass(&mut self) {
         self.clock += WAIT;
         let (now, pace) = (self.clock, self.pace);
@@ -153,12 +153,13 @@ impl World {
         self.show();
     }
 
-    /// Lets enough time pass for every server that can come up.
+    /// Advances the model until every server that can start has done so.
     pub(crate) fn rest(&mut self) {
         (0..20).for_each(|_| self.pass());
     }
 
-    /// After how many waits in a row nothing comes of it any more: an outage is given half a minute.
+    /// Returns the number of consecutive waits after which a run is stuck. Allows 30 s for an
+    /// outage.
     pub(crate) fn patience(&self) -> usize {
         let Pace {
             late,
@@ -175,7 +176,7 @@ impl World {
         }
     }
 
-    /// A leader that no longer can does not lead.
+    /// Deposes a leader that cannot serve or has lost its majority.
     pub(crate) fn settle(&mut self) {
         let before = self.leader;
         self.led = before.or(self.led);
@@ -196,13 +197,13 @@ impl World {
         }
     }
 
-    /// There is no leader for this many looks.
+    /// Removes the leader for `looks` ticks.
     pub(crate) fn depose(&mut self, looks: u8) {
         (self.leader, self.election) = (None, looks);
         self.show();
     }
 
-    /// This one leads from now on, if it can.
+    /// Makes `id` the leader, if it can lead.
     pub(crate) fn lead(&mut self, id: ServerId) {
         if self.able().contains(&id) && self.has_majority() {
             self.leader = Some(id);
@@ -210,14 +211,13 @@ impl World {
         }
     }
 
-    /// Servers go down.
     pub(crate) fn crash(&mut self, servers: impl IntoIterator<Item = ServerId>) {
         self.down.extend(servers);
         self.settle();
         self.show();
     }
 
-    /// Everyone comes back, whatever kept them.
+    /// Clears all injected faults.
     pub(crate) fn recover(&mut self) {
         self.down.clear();
         self.mute.clear();

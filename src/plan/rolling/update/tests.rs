@@ -1,5 +1,4 @@
-//! The proof of updating: every small ensemble, every set of templates that differ, every server that may be down; single
-//! rules.
+//! Tests the update planner, exhaustively on small ensembles and rule by rule.
 
 mod exhaustive;
 mod rules;

@@ -1,5 +1,5 @@
-//! Every form, with and without a chroot, with IPv6 and with what a form must quote. Longer than 300 lines, as each
-//! snapshot shows all forms side by side.
+//! Tests every client format with and without a chroot, with IPv6, and with characters that need
+//! quoting.
 
 use serde_json::json;
 
@@ -23,7 +23,7 @@ const ALL: [Software; 12] = [
     Software::SolrOperator,
 ];
 
-/// Every form of a string, with its notes.
+/// Renders a connection string in every format, with the notes.
 fn forms(hosts: &[&str], chroot: &str) -> String {
     let string = string(hosts, chroot);
     let show = |software: Software| match render(software, &string) {
@@ -244,7 +244,7 @@ fn several_ports() {
     );
 }
 
-/// What a shell makes of the lines is what was put in.
+/// The values survive a round trip through a shell.
 #[cfg(unix)]
 #[test]
 fn a_shell_reads_what_was_written() {
@@ -265,7 +265,7 @@ fn a_shell_reads_what_was_written() {
     }
 }
 
-/// A YAML parser reads back what was put in.
+/// The values survive a round trip through a YAML parser.
 #[test]
 fn a_yaml_parser_reads_what_was_written() {
     let chroot = r#"/a: #b'"\é[&*]"#;

@@ -1,11 +1,11 @@
-//! Of what nothing is said.
+//! Tests the cases in which missing objects are not reported.
 
 use super::*;
 use crate::ensemble::change::Aim;
 use crate::ensemble::change::Change;
 use crate::health::checks::all;
 
-/// What is about to be made, or to go, and what may not be seen.
+/// Covers objects that are about to be created or deleted, or cannot be listed.
 #[test]
 fn nothing_is_said_of_what_is_made_goes_or_is_hidden() {
     let mut bare = whole();

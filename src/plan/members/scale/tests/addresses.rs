@@ -1,4 +1,4 @@
-//! Every set of servers whose Services have different addresses than the list, in every small ensemble, with every leader.
+//! Tests address repair for every small ensemble, leader, and set of stale addresses.
 
 use std::collections::BTreeSet;
 
@@ -23,7 +23,7 @@ use crate::plan::run::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 
-/// More steps and waits than it takes.
+/// An upper bound on the steps and waits of a repair.
 const ROUNDS: usize = 60;
 
 fn moved(size: Goal, leader: ServerId, servers: &BTreeSet<ServerId>) -> World {
@@ -35,7 +35,7 @@ fn moved(size: Goal, leader: ServerId, servers: &BTreeSet<ServerId>) -> World {
     world
 }
 
-/// They have started again, and have all addresses.
+/// Simulates a restart of `servers`, which gives them all current addresses.
 fn restarted(world: &mut World, servers: &[ServerId]) {
     let mut list = world.list.clone();
     for (id, line) in &mut list.servers {
@@ -46,8 +46,8 @@ fn restarted(world: &mut World, servers: &[ServerId]) {
     }
 }
 
-/// Each step restates one line that differs, through a server that the step is not about. The leader's comes after the others,
-/// and is a change to every voter; the line of one to which it would be none comes before.
+/// Asserts that a step resubmits one stale entry through another server. The leader's entry must
+/// come last and be a change for every voter, so a voter that already has it is resubmitted first.
 fn check(world: &World, step: &Step, wrote: bool) {
     let seen = &world.seen;
     let leader = seen.leader().map(|(leader, _)| leader.id).unwrap();
@@ -74,7 +74,7 @@ fn check(world: &World, step: &Step, wrote: bool) {
     }
 }
 
-/// How many lines were restated.
+/// Runs the repair and returns the number of resubmitted entries.
 fn drive(world: &mut World) -> usize {
     let (mut run, mut restated, mut wrote) = (Run::default(), 0, false);
     for _ in 0..ROUNDS {
@@ -128,7 +128,7 @@ fn every_address_comes_to_the_list() {
     println!("{cases} sets of addresses");
 }
 
-/// The refusal of a first look, after something was changed; the address of server 2 differs.
+/// Returns the initial refusal after `change`, when server 2 has a stale address.
 #[track_caller]
 fn refusal(change: impl FnOnce(&mut Observed)) -> Refusal {
     let mut world = moved(goal(3, 0), id(1), &ids(&[2]));

@@ -1,4 +1,4 @@
-//! What must hold before the list changes: which of the old and the new voters are in sync.
+//! The invariants of a reconfiguration: which old and new voters must be in sync.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ use crate::plan::members::scale::tests::witness::leading;
 use crate::plan::members::scale::tests::witness::non_voting;
 use crate::plan::members::scale::tests::witness::runs;
 
-/// One change of the list, with the servers in sync.
+/// A reconfiguration, with the servers that are in sync.
 pub(crate) struct Change<'a> {
     leader: ServerId,
     list: &'a Membership,
@@ -67,7 +67,7 @@ impl<'a> Change<'a> {
         holds(spared || only, "who is asked is not changed")
     }
 
-    /// Each change is one towards the goal; an observer may leave to come back as a voter.
+    /// Checks that the change moves towards the goal. An observer may leave to rejoin as a voter.
     fn leads_to(&self, wanted: &Roles) -> Verdict {
         holds(!self.touched.is_empty(), "a change changes something")?;
         let have = |id: &ServerId| self.list.servers.get(id).map(|line| line.role);

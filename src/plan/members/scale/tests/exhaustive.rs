@@ -1,4 +1,4 @@
-//! Every small ensemble, every goal, every set of servers that do not serve, every leader.
+//! Tests scaling for every small ensemble, goal, set of down servers, and leader.
 
 use std::collections::BTreeSet;
 
@@ -21,18 +21,18 @@ use crate::plan::run::Run;
 use crate::plan::simulate;
 use crate::plan::step::Reason;
 
-/// One beginning: these do not serve, this one leads if a majority does.
+/// An initial state and a goal. There is a leader only if a majority is up.
 struct Case {
     from: Goal,
     to: Goal,
     down: BTreeSet<ServerId>,
     leader: Option<ServerId>,
-    /// Its number.
+    /// The index of the case.
     number: usize,
 }
 
 impl Case {
-    /// Voters that stay and do not serve.
+    /// Returns the down voters that will remain voters.
     fn missing(&self) -> BTreeSet<ServerId> {
         let [have, wanted] = [self.from, self.to].map(|size| size.roles());
         let votes = |id: &ServerId| {
@@ -42,7 +42,7 @@ impl Case {
         self.down.iter().copied().filter(votes).collect()
     }
 
-    /// The expected end while no server comes back.
+    /// Asserts the expected outcome when no server recovers.
     fn check(&self, mut world: World) {
         let mut plan = Plan::new(self.to, &world);
         let end = plan.drive(&mut world);
@@ -66,8 +66,8 @@ impl Case {
         self.goes_on(plan, world);
     }
 
-    /// Nothing was touched if it was refused; and once all are back, it continues to the goal. What was not begun begins
-    /// then like another case, so that one of seven is enough.
+    /// Asserts that a refusal changed nothing, and that the goal is reached after all servers
+    /// recover. A run that had not started then duplicates another case, so one in seven is enough.
     fn goes_on(&self, mut plan: Plan, mut world: World) {
         let refuses = self.leader.is_none() || !self.missing().is_empty();
         let idle = refuses || self.from.roles() == self.to.roles();
@@ -79,7 +79,6 @@ impl Case {
     }
 }
 
-/// Every set of these.
 pub(crate) fn subsets(all: &[ServerId]) -> impl Iterator<Item = BTreeSet<ServerId>> {
     (0..1_u32 << all.len()).map(|mask| {
         let chosen = |(bit, id): (usize, &ServerId)| (mask >> bit & 1 == 1).then_some(*id);
@@ -87,7 +86,7 @@ pub(crate) fn subsets(all: &[ServerId]) -> impl Iterator<Item = BTreeSet<ServerI
     })
 }
 
-/// Every server that may lead while these are down; none if no majority of the voters is left.
+/// Returns every possible leader while `down` are down, or only `None` if no majority is left.
 pub(crate) fn leaders(from: Goal, down: &BTreeSet<ServerId>) -> Vec<Option<ServerId>> {
     let voters = from.voters.ids();
     let up: Vec<Option<ServerId>> = voters.filter(|id| !down.contains(id)).map(Some).collect();
@@ -98,7 +97,7 @@ pub(crate) fn leaders(from: Goal, down: &BTreeSet<ServerId>) -> Vec<Option<Serve
     }
 }
 
-/// Every small ensemble with some servers down.
+/// Calls `each` for every small ensemble, set of down servers, and leader.
 fn beginnings(mut each: impl FnMut(Goal, &BTreeSet<ServerId>, Option<ServerId>)) {
     for from in sizes(5, 2) {
         let all: Vec<ServerId> = from.roles().into_keys().collect();
@@ -135,7 +134,7 @@ fn every_ensemble_with_every_server_down_comes_to_every_goal() {
     println!("{number} cases of servers that are down");
 }
 
-/// What `--dry-run` shows is what is done.
+/// `--dry-run` shows the steps of the real run.
 #[test]
 fn every_plan_is_foretold() {
     let mut cases = 0;
@@ -152,7 +151,7 @@ fn every_plan_is_foretold() {
     println!("{cases} plans foretold");
 }
 
-/// Disks that were kept go once that is asked for, and come back into use if their servers do.
+/// Retained disks are deleted on request, and reused if their servers return.
 #[test]
 fn kept_disks_wait() {
     for size in sizes(3, 1) {

@@ -1,4 +1,4 @@
-//! Plans that are cut off, and worlds in which others have their hands: the same rules lead on, or back.
+//! Tests that a scale can be finished or reverted after interruptions and external changes.
 
 use crate::ensemble::ServerId;
 use crate::ensemble::membership::Role;
@@ -20,7 +20,7 @@ fn last(size: Goal) -> ServerId {
     id(size.voters.get())
 }
 
-/// Every moment of the way from one size to another.
+/// Calls `look` at every intermediate state of a scale.
 fn every_moment(from: Goal, to: Goal, mut look: impl FnMut(&Plan, &World)) {
     let mut world = World::new(from, last(from));
     let mut plan = Plan::new(to, &world);
@@ -50,7 +50,8 @@ fn cut_off_anywhere_it_goes_on_or_back() {
     println!("{cases} plans cut off");
 }
 
-/// The list is changed between a look and the step: in the same words, or without one of the servers.
+/// The member list is rewritten between observation and step, either unchanged or without one
+/// server.
 #[test]
 fn others_change_the_list_meanwhile() {
     let mut cases = 0;
@@ -90,7 +91,7 @@ fn changed_meanwhile(mut plan: Plan, mut world: World, removed: Option<ServerId>
     plan.arrive(&mut world);
 }
 
-/// A server that is wanted comes again; one that is not takes no further part.
+/// A desired server is recreated. A surplus one is not.
 #[test]
 fn a_stateful_set_is_deleted_by_hand() {
     let mut cases = 0;
@@ -165,7 +166,7 @@ fn a_joiner_crashes_after_it_is_on_the_list() {
     }
 }
 
-/// Whether the size it had can be had again while the joiner is down; once it is back it can.
+/// Scales back to `from`, and returns whether that succeeded before the joining server recovered.
 fn arrive_back(from: Goal, mut world: World) -> bool {
     let mut plan = Plan::new(from, &world);
     let end = plan.drive(&mut world);

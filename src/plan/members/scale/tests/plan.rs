@@ -1,4 +1,5 @@
-//! One run of the planner in a world, watched; and what the world must be once it says that it is done.
+//! A test driver that runs the scale planner against the model, checking each step and the final
+//! state.
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -18,15 +19,14 @@ use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
-/// More steps and waits than any plan has, be its world slow.
+/// An upper bound on the steps and waits of any plan, even in a slow model.
 const TURNS: usize = 400;
 
-/// How a run ends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum End {
     Done,
     Refused(Refusal),
-    /// It waits, and nothing comes of it.
+    /// The run waits without making progress.
     Stuck(Reason),
 }
 
@@ -38,7 +38,7 @@ pub(crate) struct Plan {
     began: i64,
     witness: Witness,
     turns: usize,
-    /// How many waits in a row were in vain, and how many are too many.
+    /// The number of consecutive waits without progress, limited by `patience`.
     waits: usize,
     patience: usize,
 }
@@ -57,7 +57,7 @@ impl Plan {
         }
     }
 
-    /// Looks, and decides.
+    /// Observes the model and calls the planner.
     #[track_caller]
     pub(crate) fn decide(&mut self, world: &World) -> Next {
         let elapsed = world.clock - self.began;
@@ -70,13 +70,13 @@ impl Plan {
         next
     }
 
-    /// That nothing forbids the step.
+    /// Asserts that the step violates no invariant.
     #[track_caller]
     pub(crate) fn check(&self, world: &World, step: &Step) {
         self.holds(world, step, self.witness.check(&world.seen, step));
     }
 
-    /// That nothing but another's goal forbids the step.
+    /// Like `check`, but allows the intent to hold another run's goal.
     #[track_caller]
     pub(crate) fn check_but_intent(&self, world: &World, step: &Step) {
         self.holds(
@@ -94,7 +94,7 @@ impl Plan {
         }
     }
 
-    /// Does a step, or learns that it was too late for it.
+    /// Performs a step, unless the model rejects it as stale.
     pub(crate) fn perform(&mut self, world: &mut World, step: Step) {
         if world.perform(&step) {
             self.witness.did(&step);
@@ -103,7 +103,8 @@ impl Plan {
         }
     }
 
-    /// Does one step, or waits once. Afterwards, the budget covers the same servers as before.
+    /// Performs one step or waits once. Asserts that a sufficient disruption budget stays
+    /// sufficient.
     #[track_caller]
     pub(crate) fn turn(&mut self, world: &mut World) -> Option<End> {
         self.turns += 1;
@@ -138,7 +139,7 @@ impl Plan {
         }
     }
 
-    /// Continues until a step of this kind was done.
+    /// Runs until a step that matches `kind` has been performed.
     #[track_caller]
     pub(crate) fn until(&mut self, world: &mut World, kind: fn(&Step) -> bool) {
         while !self.steps.last().is_some_and(kind) {
@@ -146,7 +147,7 @@ impl Plan {
         }
     }
 
-    /// Continues to its end, which is the goal; what may pass is waited for, as the command does.
+    /// Runs until the goal is reached, retrying transient refusals as the command does.
     #[track_caller]
     pub(crate) fn arrive(&mut self, world: &mut World) {
         let mut end = self.drive(world);
@@ -164,7 +165,7 @@ impl Plan {
     }
 }
 
-/// A new run, to its end, which is the goal.
+/// Starts a new run and drives it to the goal.
 #[track_caller]
 pub(crate) fn arrive(goal: Goal, world: &mut World) -> Plan {
     let mut plan = Plan::new(goal, world);
@@ -172,7 +173,7 @@ pub(crate) fn arrive(goal: Goal, world: &mut World) -> Plan {
     plan
 }
 
-/// That the world is as the goal says, and that there is nothing more to do.
+/// Asserts that the model matches the goal and no step remains.
 #[track_caller]
 pub(crate) fn arrived(world: &World, goal: Goal) {
     let (seen, wanted) = (&world.seen, goal.roles());
@@ -190,7 +191,7 @@ pub(crate) fn arrived(world: &World, goal: Goal) {
     assert_eq!(again, Next::Done, "{world:#?}");
 }
 
-/// The first decision, after something was changed.
+/// Returns the first decision after `change` is applied.
 pub(crate) fn first(to: Goal, mut world: World, change: impl FnOnce(&mut Observed)) -> Next {
     change(&mut world.seen);
     next(&to, &world.seen, &Run::default())
@@ -212,7 +213,7 @@ pub(crate) fn waits(next: Next) -> Reason {
     }
 }
 
-/// A run that has reached the change of the list, and the world that it is in.
+/// Returns a run that is about to reconfigure, and its model.
 pub(crate) fn before_the_change(from: Goal, to: Goal) -> (Plan, World) {
     let mut world = World::new(from, id(1));
     let mut plan = Plan::new(to, &world);

@@ -1,4 +1,4 @@
-//! Each refusal, with its words.
+//! Tests each scale refusal and its message.
 
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;

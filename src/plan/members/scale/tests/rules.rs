@@ -1,4 +1,4 @@
-//! Single rules: what each waits for, with its words, and what each does.
+//! Tests the steps, waits and messages of individual scale rules.
 
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
@@ -27,7 +27,7 @@ fn leader(seen: &mut Observed) -> &mut Monitor {
     answer.monitor.as_mut().unwrap()
 }
 
-/// What the leader says counts, as well as what each server says about itself.
+/// Both the leader's count and each server's own response must show it in sync.
 #[test]
 fn the_leader_counts_who_is_in_sync() {
     let (mut plan, world) = before_the_change(goal(3, 0), goal(5, 0));
@@ -85,7 +85,7 @@ fn an_observer_votes_once_it_is_in_sync() {
     }
 }
 
-/// Voters that leave need not be in sync, but for the majority of the old list.
+/// Leaving voters need to be in sync only if the old list's majority depends on them.
 #[test]
 fn a_majority_of_the_old_voters_is_in_sync() {
     let of_another = |seen: &mut Observed, number: u8| {
@@ -111,7 +111,8 @@ fn what_is_begun_waits_for_who_stays() {
     assert_eq!(none, "no server leads");
 }
 
-/// From a fresh run on: the earlier one may have been cut off the moment after its change.
+/// The delay restarts with a new run, because the previous one may have been interrupted right
+/// after reconfiguring.
 #[test]
 fn who_leaves_has_time_to_write_the_list_down() {
     let (mut plan, mut world) = before_the_change(goal(5, 0), goal(3, 1));
@@ -132,7 +133,7 @@ fn who_leaves_has_time_to_write_the_list_down() {
     assert!(matches!(late, Reason::Unsynced(late, _) if late == id(4)));
 }
 
-/// The list alone does not say that a voter votes no more.
+/// The member list alone does not prove that a demoted server has stopped voting.
 #[test]
 fn who_observes_says_so() {
     let mut world = world(3, 0);
@@ -162,7 +163,7 @@ fn a_write_counts_under_its_list_alone() {
     ));
 }
 
-/// Servers that were told to leave, seen by a run that wants them again, or that finds them on the list.
+/// Covers servers recorded as leaving that a later run desires again, or finds in the member list.
 #[test]
 fn who_was_told_to_go_goes() {
     let mut world = world(5, 0);
@@ -220,7 +221,7 @@ fn done_is_what_the_servers_say() {
     assert!(matches!(waits(plan.decide(&world)), Reason::Quorum(_)));
 }
 
-/// Each voter says that it follows; the leader says otherwise.
+/// Every voter reports that it follows, but the leader's count disagrees.
 #[test]
 fn done_is_what_the_leader_says() {
     let mut world = world(1, 0);

@@ -1,4 +1,4 @@
-//! Larger ensembles in a world in which much goes wrong, at random but reproducibly.
+//! Tests scaling of larger ensembles under seeded random faults.
 
 use crate::ensemble::ServerId;
 use crate::plan::members::scale::Goal;
@@ -11,7 +11,7 @@ use crate::plan::members::scale::tests::world::World;
 
 const CASES: u64 = 2000;
 
-/// From the environment, to run other cases than the usual ones.
+/// Returns the random seed. Set `PLAN_SEED` to run different cases.
 pub(crate) fn seed() -> u64 {
     let seed = std::env::var("PLAN_SEED").ok();
     seed.and_then(|seed| seed.parse().ok()).unwrap_or(1)
@@ -31,7 +31,7 @@ fn any_server(world: &World, dice: &mut Dice) -> ServerId {
     *world.seen.members.keys().nth(chosen).unwrap()
 }
 
-/// Something that goes wrong, or ends, or a change of the goal.
+/// Injects a random fault, recovery, or change of goal.
 fn event(plan: &mut Plan, world: &mut World, dice: &mut Dice) {
     let server = any_server(world, dice);
     match dice.roll(24) {

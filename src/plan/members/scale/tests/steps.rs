@@ -1,4 +1,4 @@
-//! Plans as people read them: which steps, in which order, through which server, and what they take away.
+//! Tests the steps of example plans: their order, the server they use, and which are destructive.
 
 use crate::ensemble::ServerId;
 use crate::plan::members::scale::Goal;
@@ -88,7 +88,8 @@ fn the_leader_leaves_last() {
     plan(goal(5, 0), id(4), goal(2, 2), &steps);
 }
 
-/// Observers do not count before they vote: where a majority needs them, they leave and follow first.
+/// Observers do not count until they vote. If the new majority needs them, they first leave and
+/// become non-voting followers.
 #[test]
 fn observers_that_a_majority_needs_leave_first() {
     let steps = [
@@ -106,7 +107,7 @@ fn observers_that_a_majority_needs_leave_first() {
     plan(goal(3, 2), id(3), goal(5, 0), &steps);
 }
 
-/// A leader that leaves is not asked, unless no other server can be.
+/// A reconfiguration is sent through a leaving leader only if no other server is available.
 #[test]
 fn who_is_changed_is_not_asked() {
     let via = |world: &World, to: Goal| {

@@ -1,7 +1,9 @@
-//! Two concurrent runs with different goals. A step is decided from a look and done later: the other run may have done much
-//! between the two. What production checks when it does a step is checked here: that the intent, and the note of which
-//! servers leave, are unchanged (to write the intent, to stop and to remove), and that the list has its version. A step that
-//! is not done in the time that servers have to write a list down is given up.
+//! Tests two concurrent scales with different goals.
+//!
+//! The other run may act between a decision and its execution. The tests apply the same
+//! preconditions as production: writing the intent, stopping and removing require an unchanged
+//! intent and record of leaving servers, and reconfiguring requires an unchanged list version. A
+//! step is dropped if it is delayed beyond the time that servers get to persist a member list.
 
 use std::collections::BTreeSet;
 
@@ -24,13 +26,13 @@ use crate::plan::refusal::Refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 
-/// How many orders of each two runs are tried by chance.
+/// The number of random interleavings per pair of runs.
 const CASES: usize = 40;
 
-/// More turns than two runs take.
+/// An upper bound on the iterations of two runs.
 const TURNS: usize = 400;
 
-/// A step that was decided and not done yet.
+/// A step that has been decided but not yet performed.
 #[derive(Clone, Debug)]
 struct Pending {
     step: Step,
@@ -40,7 +42,7 @@ struct Pending {
 }
 
 impl Pending {
-    /// Whether production would still do it.
+    /// Returns whether production would still perform the step.
     fn is_fresh(&self, world: &World) -> bool {
         let same = self.intent == world.seen.intent && self.leaving == world.seen.leaving;
         let compared = matches!(
@@ -56,7 +58,7 @@ struct Runner {
     plan: Plan,
     pending: Option<Pending>,
     end: Option<End>,
-    /// How often it was told to wait.
+    /// The number of transient refusals so far.
     refused: usize,
 }
 
@@ -70,7 +72,8 @@ impl Runner {
         }
     }
 
-    /// Looks and decides, or does what it decided. Whether it did something.
+    /// Performs the pending step, or else decides the next one. Returns whether a step was
+    /// performed.
     fn turn(&mut self, world: &mut World) -> bool {
         if self.end.is_some() {
             return false;
@@ -101,7 +104,7 @@ impl Runner {
         fresh
     }
 
-    /// What is compared before it is done holds when it is done.
+    /// Asserts that a step guarded by preconditions is still safe when it is performed.
     fn still_holds(&self, world: &World, step: &Step) {
         let stale = matches!(step, Step::Reconfigure { version, .. } if world.list.version != Some(*version));
         let strict = matches!(
@@ -123,11 +126,11 @@ fn pending(step: Step, world: &World) -> Pending {
     }
 }
 
-/// Two runs, and what they came to.
+/// Two concurrent runs on one model.
 struct Race {
     world: World,
     runners: [Runner; 2],
-    /// Something was done after one said that all was done.
+    /// Whether a step was performed after the other run reported completion.
     late: bool,
 }
 
@@ -149,7 +152,7 @@ impl Race {
         self.late |= did && before == Some(End::Done) && !own;
     }
 
-    /// Both go on in this order, and then by turns.
+    /// Advances the runs in `order`, and then alternately.
     fn run(&mut self, order: impl Iterator<Item = usize>) {
         for which in order.chain([0, 1].into_iter().cycle()).take(TURNS) {
             self.turn(which);
@@ -160,8 +163,8 @@ impl Race {
         panic!("no end: {:#?}", self.runners);
     }
 
-    /// The run whose goal is the intent has reached it; the other reached its goal before, or knows that it has been
-    /// superseded.
+    /// Asserts that the run whose goal is in the intent reached it, and that the other finished
+    /// earlier or was superseded.
     fn check(&mut self) {
         let [first, second] = &self.runners;
         let (winner, loser) = if is_intended(&self.world.seen, first.plan.goal) {
@@ -184,7 +187,7 @@ impl Race {
     }
 }
 
-/// Where they start, and where they want to go.
+/// Returns the initial size and the two goals of each race.
 fn races() -> Vec<(Goal, [Goal; 2])> {
     let sizes = [(1, 0), (3, 0), (3, 1), (5, 0)].map(|(voters, more)| goal(voters, more));
     let mut races = Vec::new();
@@ -197,13 +200,14 @@ fn races() -> Vec<(Goal, [Goal; 2])> {
     races
 }
 
-/// The other may have looked before; the first goes so far, then the other so far, then the first a little further.
+/// Interleaves the runs in blocks: an optional early observation by the second, then the first, the
+/// second, and the first again.
 #[test]
 fn of_two_at_once_the_later_one_has_its_way() {
     let (mut cases, mut late) = (0, 0);
     for (from, goals) in races() {
         for (some, more) in (0..24).flat_map(|some| (1..24).map(move |more| (some, more))) {
-            // Neighbours are much alike.
+            // Adjacent cases are similar, so sample them.
             if (some + more + cases) % 11 == 0 {
                 let blocks = [(1, cases % 2), (0, some), (1, more), (0, 1 + cases % 5)];
                 let order = blocks
@@ -239,8 +243,8 @@ fn of_two_at_once_in_any_order_one_has_its_way() {
     println!("{cases} orders of two runs by chance");
 }
 
-/// What the first decided is done late, when the other, which had looked before, is finished: it must not have stopped a
-/// server that this step puts on the list.
+/// The first run's step is delayed until the second, which observed earlier, has finished. The
+/// second must not have stopped a server that this step adds to the list.
 #[test]
 fn what_was_under_way_is_done_before_anyone_is_stopped() {
     let mut race = Race::new(goal(3, 0), [goal(5, 0), goal(3, 0)]);
@@ -252,7 +256,7 @@ fn what_was_under_way_is_done_before_anyone_is_stopped() {
     );
 }
 
-/// The second run found its goal written down by one that was cut off.
+/// The second run finds its goal already stored by an interrupted run.
 #[test]
 fn a_goal_that_was_found_is_superseded_too() {
     let (up, down) = (goal(5, 0), goal(1, 0));

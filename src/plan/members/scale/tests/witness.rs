@@ -1,5 +1,5 @@
-//! What must hold before each step, no matter what planned it: checked only against the observed state, independently of the
-//! planner.
+//! The safety invariants of each scale step, checked against the observed state independently of
+//! the planner.
 
 use std::collections::BTreeSet;
 
@@ -18,19 +18,19 @@ use crate::plan::step::Step;
 
 pub(crate) const VOTES: [Mode; 2] = [Mode::Leader, Mode::Follower];
 
-/// Watches one run.
+/// Checks the steps of one run.
 #[derive(Clone, Debug)]
 pub(crate) struct Witness {
     goal: Goal,
     wanted: Roles,
     /// The version under which the run committed a write.
     barrier: Option<u64>,
-    /// The list's version, and when it was seen first.
+    /// The member list's version, and when it was first observed.
     version: (Option<u64>, i64),
     now: i64,
 }
 
-/// Or the rule that is broken.
+/// The error names the violated invariant.
 pub(crate) type Verdict = Result<(), &'static str>;
 
 pub(crate) fn holds(fact: bool, rule: &'static str) -> Verdict {
@@ -62,7 +62,6 @@ impl Witness {
         }
     }
 
-    /// Which rule the step would break.
     pub(crate) fn check(&self, seen: &Observed, step: &Step) -> Verdict {
         if !matches!(step, Step::Seal | Step::Intend { .. }) {
             holds(is_intended(seen, self.goal), "what is done is intended")?;
@@ -124,7 +123,7 @@ impl Witness {
         })
     }
 
-    /// Whether it is done, according to the servers.
+    /// Returns whether the servers confirm that the goal is reached.
     pub(crate) fn is_served(&self, seen: &Observed) -> bool {
         leading(seen).is_some_and(|(_, list)| self.all_in_step(seen, list))
     }
@@ -200,7 +199,7 @@ pub(crate) fn present(seen: &Observed) -> BTreeSet<ServerId> {
     there.map(|member| member.id).collect()
 }
 
-/// Whether the budget keeps all of so many servers but one.
+/// Returns whether the budget keeps all but one of `servers` available.
 pub(crate) fn covers(seen: &Observed, servers: usize) -> bool {
     let Fact::Known(Some(kept)) = seen.budget else {
         return false;

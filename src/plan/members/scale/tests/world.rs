@@ -1,4 +1,5 @@
-//! A small world to plan in: servers go down, come back, and come into step at once or by chance. Knows no rule.
+//! A model of an ensemble for the scale tests. Servers crash, recover, and sync either immediately
+//! or after a random delay.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -18,10 +19,10 @@ use crate::plan::members::scale::Goal;
 use crate::plan::simulate;
 use crate::plan::step::Step;
 
-/// How long a wait lasts, in seconds: less than the guard.
+/// The duration of one wait, in seconds. Shorter than `PERSIST_DELAY`.
 pub(crate) const WAIT: i64 = 5;
 
-/// Chance that can be had again.
+/// A seeded xorshift generator.
 #[derive(Clone, Debug)]
 pub(crate) struct Dice(u64);
 
@@ -30,7 +31,7 @@ impl Dice {
         Self(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1)
     }
 
-    /// One of `0..sides`.
+    /// Returns a number in `0..sides`.
     pub(crate) fn roll(&mut self, sides: u8) -> u8 {
         self.0 ^= self.0 << 13;
         self.0 ^= self.0 >> 7;
@@ -42,13 +43,13 @@ impl Dice {
 #[derive(Clone, Debug)]
 pub(crate) struct World {
     pub(crate) seen: Observed,
-    /// Servers that do not serve, no matter what.
+    /// The servers that stay down until they are recovered.
     pub(crate) down: BTreeSet<ServerId>,
-    /// Seconds since it began.
+    /// The elapsed time, in seconds.
     pub(crate) clock: i64,
-    /// The list as it was committed last.
+    /// The last committed member list.
     pub(crate) list: Membership,
-    /// Where there are dice, servers come into step by chance.
+    /// If set, servers sync after a random delay.
     pub(crate) dice: Option<Dice>,
 }
 
@@ -85,7 +86,8 @@ impl World {
         }
     }
 
-    /// Does a step. False if the list is not the one that the step was meant for.
+    /// Performs a step. Returns `false` if a reconfiguration finds another list version or no
+    /// leader.
     pub(crate) fn perform(&mut self, step: &Step) -> bool {
         if let Step::Reconfigure { version, .. } = step
             && (self.list.version != Some(*version) || self.seen.leader().is_none())
@@ -98,7 +100,7 @@ impl World {
         true
     }
 
-    /// Lets time pass.
+    /// Advances the clock by one wait.
     pub(crate) fn pass(&mut self) {
         self.clock += WAIT;
         let before = self.dice.is_some().then(|| self.seen.members.clone());
@@ -113,26 +115,25 @@ impl World {
         self.hush();
     }
 
-    /// Servers go down.
     pub(crate) fn crash(&mut self, servers: impl IntoIterator<Item = ServerId>) {
         self.down.extend(servers);
         self.hush();
     }
 
-    /// Everyone comes back.
+    /// Brings all crashed servers back.
     pub(crate) fn recover(&mut self) {
         self.down.clear();
         self.settle();
     }
 
-    /// Someone deletes a StatefulSet by hand.
+    /// Simulates the manual deletion of a StatefulSet.
     pub(crate) fn lose(&mut self, id: ServerId) {
         if let Some(member) = self.seen.members.get_mut(&id) {
             (member.workload, member.probe) = (None, Probe::NotAsked);
         }
     }
 
-    /// Someone else changes the list.
+    /// Simulates an external reconfiguration.
     pub(crate) fn reconfigure(&mut self, change: impl FnOnce(&mut Membership)) {
         let Some(leader) = self.seen.leader().map(|(leader, _)| leader.id) else {
             return;
@@ -144,7 +145,7 @@ impl World {
         self.note();
     }
 
-    /// Every server comes back, and every server on the list has a StatefulSet again.
+    /// Recovers all servers and recreates the missing StatefulSets of listed ones.
     pub(crate) fn heal(&mut self) {
         let runs = |id: &ServerId| {
             let member = self.seen.members.get(id);
@@ -177,7 +178,7 @@ impl World {
         }
     }
 
-    /// All that can serve serve by the list, if there is a quorum.
+    /// Syncs every running server to the member list, if there is a quorum.
     fn settle(&mut self) {
         let held = self.hold();
         if self.has_majority() {
@@ -202,7 +203,7 @@ impl World {
         held.collect()
     }
 
-    /// A leader that is gone, or led beside another, leads no more.
+    /// Elects a leader unless there is exactly one and it is up.
     fn elect(&mut self) {
         let up = self.up();
         let leaders = self.seen.leaders();
@@ -219,7 +220,7 @@ impl World {
         }
     }
 
-    /// A server that is down says nothing; without a majority none serves.
+    /// Stops down servers from serving, and all servers if there is no majority.
     fn hush(&mut self) {
         let alone = !self.has_majority();
         for (id, member) in &mut self.seen.members {
@@ -243,7 +244,7 @@ fn list(seen: &Observed, size: Goal) -> Membership {
     }
 }
 
-/// This server leads by this list.
+/// Makes `leader` the leader, with `list` as its member list.
 fn lead(seen: &mut Observed, list: &Membership, leader: ServerId) {
     let mut one = fixture::ensemble(1, 1);
     let mut member = one.members.pop_first().map(|(_, member)| member).unwrap();

@@ -1,5 +1,5 @@
-//! Every small ensemble, every set of servers that do not serve, every leader: each server is replaced, be it one that
-//! serves; its disk may be new already, or must not be deleted.
+//! Tests replacing each server, serving or not, for every small ensemble, set of down servers, and
+//! leader. The disk may be old, already new, or protected from deletion.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +19,7 @@ use crate::plan::step::Reason;
 struct Case<'a> {
     start: &'a Beginning,
     goal: Goal,
-    /// Whether its disk is of before.
+    /// Whether the disk predates the replacement.
     marked: bool,
 }
 
@@ -28,7 +28,7 @@ impl Case<'_> {
         self.start.down.contains(&self.goal.id)
     }
 
-    /// The voters that serve, but for this one.
+    /// Counts the serving voters other than the target.
     fn others(&self) -> usize {
         let voters: BTreeSet<ServerId> = self.start.size.voters.ids().collect();
         let mut serving = &voters - &self.start.down;
@@ -40,7 +40,7 @@ impl Case<'_> {
         self.marked && self.goal.may_empty
     }
 
-    /// The expected end while no server comes back.
+    /// Asserts the expected outcome when no server recovers.
     fn check(&self) {
         let mut world = self.start.world();
         let Goal { id, .. } = self.goal;
@@ -69,7 +69,7 @@ impl Case<'_> {
         self.goes_on(plan, world);
     }
 
-    /// Once all are back it comes to its end, unless the others never are a majority.
+    /// Asserts that the run finishes after all servers recover, if the others can form a majority.
     fn goes_on(&self, mut plan: Plan, mut world: World) {
         if self.start.number.is_multiple_of(7) && 3 <= self.start.size.voters.get() {
             world.recover();
@@ -80,7 +80,8 @@ impl Case<'_> {
     }
 }
 
-/// What is old plays no part here, and stands for the disk: one of before, one that is new, one that must not be deleted.
+/// Outdated pods are irrelevant here, so their count selects the kind of disk: old, new, or
+/// protected.
 fn kind(start: &Beginning) -> Option<usize> {
     let first = start.all().into_iter().take(start.old.len());
     let kind = start.old.len();

@@ -1,4 +1,5 @@
-//! Each refusal of a replacement with its words, and single rules: the seal, the force, the disk that is being filled.
+//! Tests the refusals of the replace planner, and its rules for sealing, forced deletion and
+//! syncing disks.
 
 use crate::ensemble::Observed;
 use crate::ensemble::Right;
@@ -31,7 +32,7 @@ fn empty(number: u8, force: bool) -> Next {
     Next::Do(Step::Empty { server, force })
 }
 
-/// What is decided of server 3, once something was changed.
+/// Returns the first decision for replacing server 3, after `change` is applied.
 fn after(world: &World, change: impl FnOnce(&mut Observed)) -> Next {
     first(&replacement(id(3)), world, change)
 }
@@ -80,7 +81,7 @@ fn the_others_are_a_majority() {
     assert_eq!(after(&world, |_| {}), empty(3, false));
 }
 
-/// A pod that is told to stop still serves for a moment.
+/// A terminating pod keeps serving briefly.
 #[test]
 fn who_is_about_to_go_is_no_part_of_a_majority() {
     let mut world = world(5, 0);
@@ -123,7 +124,7 @@ fn the_seal_comes_first() {
     }
 }
 
-/// A pod on a node that does not answer is not waited for; nor is one that should have been gone for half a minute.
+/// A pod is force-deleted if its node is unresponsive, or 30 s after its grace period.
 #[test]
 fn a_node_that_is_away_is_not_waited_for() {
     let world = world(3, 0);
@@ -137,7 +138,7 @@ fn a_node_that_is_away_is_not_waited_for() {
     }
 }
 
-/// A disk without a mark is new, and is left alone: unless it is on its way out, or its server cannot come up.
+/// An unmarked disk is new and is left alone, unless it is terminating or its server cannot start.
 #[test]
 fn a_disk_that_is_being_filled_is_left_alone() {
     let mut world = world(3, 0);
@@ -161,7 +162,8 @@ fn a_disk_that_is_being_filled_is_left_alone() {
     assert_eq!(none, empty(3, false));
 }
 
-/// Once is enough, whatever becomes of it: a server that cannot come up ends it, the others' troubles do not.
+/// The disk is deleted at most once. The run fails if the target cannot start, but not if other
+/// servers fail.
 #[test]
 fn nothing_is_emptied_twice() {
     let mut world = world(3, 0);
@@ -184,7 +186,7 @@ fn nothing_is_emptied_twice() {
     plan.arrive(&mut world);
 }
 
-/// Only of this one is it asked whether it serves.
+/// Only the replaced server has to be serving.
 #[test]
 fn done_is_what_the_server_says() {
     let mut world = world(5, 1);

@@ -1,5 +1,5 @@
-//! Every small ensemble, every set of servers that do not serve, every leader, every set of old pods: all are restarted, or
-//! some.
+//! Tests full and partial restarts for every small ensemble, set of down servers, leader, and set
+//! of outdated pods.
 
 use std::collections::BTreeSet;
 
@@ -26,13 +26,13 @@ struct Case<'a> {
 }
 
 impl Case<'_> {
-    /// The chosen servers that serve, if none is stopped.
+    /// Returns whether any target is serving initially.
     fn serves(&self) -> bool {
         let Beginning { leader, down, .. } = self.start;
         leader.is_some() && !self.chosen.is_subset(down)
     }
 
-    /// The servers that must not be down at the same time.
+    /// Returns the down servers that are not targets.
     fn beside(&self) -> BTreeSet<ServerId> {
         &self.start.down - &self.chosen
     }
@@ -41,7 +41,8 @@ impl Case<'_> {
         self.serves() && !self.beside().is_empty()
     }
 
-    /// Those that are to get new pods: the old ones of a restart that was cut off, or all.
+    /// Returns the targets due for a new pod: the outdated ones of an interrupted restart, or else
+    /// all.
     fn due(&self) -> BTreeSet<ServerId> {
         let old = &self.start.old & &self.chosen;
         if old.is_empty() {
@@ -51,12 +52,12 @@ impl Case<'_> {
         }
     }
 
-    /// What was cut off is not marked again.
+    /// An interrupted restart does not mark the templates again.
     fn is_marked(&self) -> bool {
         self.start.old.is_disjoint(&self.chosen) && !self.is_refused()
     }
 
-    /// Those that get them while no server comes back.
+    /// Returns the servers that get a new pod when no server recovers.
     fn reached(&self) -> BTreeSet<ServerId> {
         let Beginning { leader, down, .. } = self.start;
         match leader {
@@ -66,7 +67,7 @@ impl Case<'_> {
         }
     }
 
-    /// The one that is waited for while no server comes back.
+    /// Returns the server that the run waits for when no server recovers.
     fn late(&self) -> Option<ServerId> {
         let Beginning { leader, down, .. } = self.start;
         match leader {
@@ -75,7 +76,7 @@ impl Case<'_> {
         }
     }
 
-    /// The expected end while no server comes back.
+    /// Asserts the expected outcome when no server recovers.
     fn check(&self) {
         let mut world = self.start.world();
         let before = world.servers.clone();
@@ -96,7 +97,7 @@ impl Case<'_> {
         self.goes_on(plan, world, &before);
     }
 
-    /// Once all are back it comes to its end. One of seven is enough.
+    /// Asserts that the run finishes after all servers recover. Samples one case in seven.
     fn goes_on(&self, mut plan: Plan, mut world: World, before: &Servers) {
         if self.start.number.is_multiple_of(7) {
             world.recover();

@@ -1,4 +1,4 @@
-//! When a restart may begin, each refusal with its words, and what marking is.
+//! Tests the preconditions, refusal messages and template marking of a restart.
 
 use crate::ensemble::Member;
 use crate::ensemble::Mode;
@@ -51,7 +51,7 @@ fn only_servers_that_are_there_are_restarted() {
     assert_eq!(refused(none), Refusal::NoServer(ids(&[])));
 }
 
-/// A StatefulSet is not everything that has an id.
+/// A member can have an id but no StatefulSet.
 #[test]
 fn all_are_those_that_have_a_stateful_set() {
     let next = first(&restart(), &world(3, 0), |seen| {
@@ -118,7 +118,7 @@ fn the_seal_comes_first_and_with_a_quorum() {
     assert_eq!(first(&restart(), &down, unsealed), mark(&[1, 2, 3]));
 }
 
-/// An interrupted restart is continued; servers that were not chosen do not matter.
+/// An interrupted restart is resumed, regardless of the servers that are not targets.
 #[test]
 fn who_is_old_is_not_marked() {
     let begun = World::begun(goal(3, 0), Some(id(1)), &ids(&[]), &ids(&[3]));
@@ -127,7 +127,7 @@ fn who_is_old_is_not_marked() {
     assert_eq!(first(&restart_of(&[1, 2]), &begun, |_| {}), mark(&[1, 2]));
 }
 
-/// Servers that are added to the chosen later, or removed, do not matter once it has begun.
+/// Once the restart has begun, the failure of another server causes a wait instead of a refusal.
 #[test]
 fn what_has_begun_is_not_refused() {
     let mut world = world(5, 0);

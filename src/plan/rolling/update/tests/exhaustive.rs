@@ -1,5 +1,5 @@
-//! Every small ensemble, every set of servers that do not serve, every leader, every set of old pods: the intent changes, the
-//! templates of all or of some, or neither.
+//! Tests updates for every small ensemble, set of down servers, leader, and set of outdated pods.
+//! An update changes the intent, some or all templates, or neither.
 
 use std::collections::BTreeSet;
 
@@ -22,7 +22,7 @@ use crate::plan::step::Step;
 /// A starting state, and the desired state.
 struct Case<'a> {
     start: &'a Beginning,
-    /// Whether the intent is another one.
+    /// Whether the intent changes.
     intent: bool,
     /// The servers whose templates differ.
     templates: BTreeSet<ServerId>,
@@ -42,7 +42,8 @@ impl Case<'_> {
         }
     }
 
-    /// An earlier update may have been cut off: the intent, or some of the objects, are already as desired.
+    /// Builds the model. After an interrupted update, the intent or some objects are already as
+    /// desired.
     fn world(&self) -> World {
         let mut world = self.start.world();
         for (id, server) in &mut world.servers {
@@ -62,12 +63,12 @@ impl Case<'_> {
         world
     }
 
-    /// Those that are to get new pods.
+    /// Returns the servers due for a new pod.
     fn due(&self) -> BTreeSet<ServerId> {
         &self.start.old | &self.templates
     }
 
-    /// Those that get them while no server comes back.
+    /// Returns the servers that get a new pod when no server recovers.
     fn reached(&self) -> BTreeSet<ServerId> {
         match self.start.leader {
             Some(_) if !self.start.down.is_empty() => &self.due() & &self.start.down,
@@ -75,7 +76,8 @@ impl Case<'_> {
         }
     }
 
-    /// The one that is waited for while no server comes back, if there is anything to do.
+    /// Returns the server that the run waits for when no server recovers, unless there is nothing
+    /// to do.
     fn late(&self, steps: &[Step]) -> Option<ServerId> {
         let idle = steps.is_empty() && self.due().is_empty();
         match self.start.leader {
@@ -85,7 +87,7 @@ impl Case<'_> {
         }
     }
 
-    /// The expected end while no server comes back.
+    /// Asserts the expected outcome when no server recovers.
     fn check(&self) {
         let mut world = self.world();
         let before = world.servers.clone();
@@ -99,7 +101,7 @@ impl Case<'_> {
         self.goes_on(plan, world, &before);
     }
 
-    /// Once all are back it comes to its end. One of seven is enough.
+    /// Asserts that the run finishes after all servers recover. Samples one case in seven.
     fn goes_on(&self, mut plan: Plan, mut world: World, before: &Servers) {
         if self.start.number.is_multiple_of(7) {
             world.recover();

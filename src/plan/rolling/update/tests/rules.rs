@@ -1,4 +1,5 @@
-//! The order of an update: the seal, the intent, disks, objects, and then servers; when it may begin, and when it ends.
+//! Tests the preconditions, completion and order of an update: seal, intent, disks, objects,
+//! servers.
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
@@ -34,7 +35,7 @@ fn world() -> World {
     World::new(goal(3, 0), id(1))
 }
 
-/// An update of the NetworkPolicy, which no pod knows of.
+/// Requests a NetworkPolicy change, which affects no pod template.
 fn policy(world: &World) -> Order {
     Order::Update(Box::new(Ensemble {
         network_policy: true,
@@ -129,7 +130,8 @@ fn what_is_so_is_done() {
     assert_eq!(first(&same, &scaling, |_| {}), Next::Done);
 }
 
-/// Objects that someone changed are changed back, be there a quorum or not, and then it is done once all serve.
+/// External edits are reverted even without a quorum. The update completes once all servers are
+/// serving.
 #[test]
 fn objects_need_no_quorum() {
     let mut world = world();
@@ -167,7 +169,7 @@ fn what_may_not_be_seen_is_not_updated() {
     assert!(matches!(refused(unseen), Refusal::Unseen(_)));
 }
 
-/// Of two that change it at once the later one has its way.
+/// Of two concurrent updates, the later one wins.
 #[test]
 fn who_is_overtaken_is_told() {
     let mut world = world();
@@ -183,7 +185,8 @@ fn who_is_overtaken_is_told() {
     assert!(!refusal.may_pass());
 }
 
-/// If the intent is already as desired, there is nothing to write; a different intent is someone else's.
+/// An intent that is already as desired needs no write. Any other intent comes from a concurrent
+/// change.
 #[test]
 fn who_is_overtaken_before_the_first_step_is_told() {
     let world = world();
@@ -196,7 +199,7 @@ fn who_is_overtaken_before_the_first_step_is_told() {
     assert_eq!(refused(next), Refusal::Overtaken);
 }
 
-/// A step that was done is not done again, though what differs was looked up before the first.
+/// No step is repeated, although the differences are computed only once.
 #[test]
 fn what_was_done_is_remembered() {
     let mut world = world();
@@ -224,7 +227,7 @@ fn done_is_what_the_servers_say() {
     world.crash([id(3)]);
     let text = "server 3 is not in sync under the ensemble's member list: it is running and looking for a quorum";
     assert_eq!(waits(plan.decide(&world)).to_string(), text);
-    // Another run continues it, and waits for the same.
+    // A new run resumes the update and waits for the same condition.
     let settled = Changes {
         have: world.seen.ensemble().cloned().map(Box::new),
         desired: world.seen.ensemble().cloned().map(Box::new),
