@@ -30,7 +30,8 @@ test result: FAILED. 1 passed; 2 failed
     )
 }
 
-/// Whether it succeeds, and what it prints, where the second run of `fails` fails.
+/// Runs `hack/retry` with the test `fails` failing again. Returns whether it succeeded, and its
+/// output.
 fn retry(log: &str, fails: &str) -> (bool, String) {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, log).unwrap();

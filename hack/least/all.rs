@@ -1,5 +1,5 @@
-//! Every request that `status` needs for a healthy ensemble, and nothing else: only the pods are parsed, nothing is judged, all
-//! words go out at once, and the leader is known beforehand. Must not know how the plugin asks.
+//! Sends only the requests that `status` needs for a healthy ensemble. It parses only the pods,
+//! assesses nothing, sends all four-letter words at once, and knows the leader in advance.
 
 use futures::SinkExt as _;
 use futures::StreamExt as _;
@@ -8,7 +8,7 @@ use http::Request;
 use kube::Client;
 use tokio_tungstenite::tungstenite::Message;
 
-/// What serving rests on, besides pods and the Secret.
+/// The resources that `status` lists, besides pods and the Secret.
 const LISTS: [(&str, &str); 5] = [
     ("api/v1", "configmaps"),
     ("apis/apps/v1", "statefulsets"),
@@ -17,7 +17,7 @@ const LISTS: [(&str, &str); 5] = [
     ("apis/policy/v1", "poddisruptionbudgets"),
 ];
 
-/// The words, each with what its answer is awaited for. The last is for the leader.
+/// Each four-letter word, with the text to wait for in its response. Only the leader gets the last.
 const WORDS: [(&str, &str); 3] = [
     ("srvr", "Node count: "),
     ("conf", "\nversion="),
@@ -33,7 +33,7 @@ pub(crate) async fn objects(client: &Client, namespace: &str) {
     }
 }
 
-/// Asks the servers in these pods, each over one port-forward.
+/// Probes the servers in these pods, each over one port-forward.
 pub(crate) async fn servers(client: &Client, namespace: &str, pods: &[String], leader: &str) {
     assert!(pods.iter().any(|pod| pod == leader), "no pod {leader}");
     let words = |pod: &str| &WORDS[..2 + usize::from(pod == leader)];

@@ -1,8 +1,9 @@
-//! The least that telling who leads can cost: TLS, one list of pods, and `srvr` of each server over a port-forward. `make
-//! bench` holds `status` against it.
+//! The baseline that `make bench` compares `status` with: the minimum cost of finding the leader.
+//! That is TLS, one pod list, and `srvr` to each server over a port-forward.
 //!
-//! `least NAMESPACE SELECTOR` prints what each server is. With the leader's pod as a third word, it sends all that `status`
-//! needs instead (`all`). Shares nothing with the plugin but kube.
+//! With the arguments `NAMESPACE SELECTOR` it prints each server's mode. With the leader's pod as a
+//! third argument, it sends every request that `status` needs instead. It shares only kube with the
+//! plugin.
 
 #![expect(
     clippy::unwrap_used,
@@ -49,7 +50,8 @@ async fn names(pods: &Api<Pod>, selector: &str) -> Vec<String> {
     found.unwrap().iter().map(Pod::name_any).collect()
 }
 
-/// By the kubeconfig's certificate, over TCP without delay, which kube's own client does not ask for.
+/// A client with the kubeconfig's certificate and `TCP_NODELAY`, which kube's own client does not
+/// set.
 async fn client() -> Client {
     rustls::crypto::ring::default_provider()
         .install_default()
@@ -66,7 +68,7 @@ async fn client() -> Client {
     Client::new(service, config.default_namespace)
 }
 
-/// What the server in this pod is: the line `Mode: leader` of its `srvr`.
+/// Returns the `Mode:` line of the `srvr` response from this pod.
 async fn mode(pods: &Api<Pod>, pod: String) -> String {
     let mut forward = pods.portforward(&pod, &[2181]).await.unwrap();
     let mut stream = forward.take_stream(2181).unwrap();
@@ -74,7 +76,7 @@ async fn mode(pods: &Api<Pod>, pod: String) -> String {
     let mut said = Vec::new();
     loop {
         let text = String::from_utf8_lossy(&said);
-        // Its end comes late over a port-forward; the last line tells that it is whole.
+        // EOF arrives late over a port-forward, so stop at the response's last line.
         if text.contains("Node count: ") && text.ends_with('\n') {
             let line = text.lines().find(|line| line.starts_with("Mode: "));
             return format!("{pod} {}", line.unwrap());

@@ -1,9 +1,9 @@
-//! How long `status -A` takes, and how much memory, of 20 to 1,000 ensembles of five servers each.
+//! Measures the time and memory of `status -A` for 20 to 1,000 ensembles of five servers each.
 //!
-//! `cargo run --release --example many` prints a line for each number of ensembles and each format: `ENSEMBLES FORMAT MS
-//! CPU_MS MB MB_BEFORE`, medians of five processes that did nothing else; the memory is the process's peak, after the command and
-//! before it. The API server's answers are made once, by the one of `tests/cli`, and then read from files, as from a
-//! socket: what is measured is the plugin, not the API server. The servers are those of `tests/cli`, in memory.
+//! Prints `ENSEMBLES FORMAT MS CPU_MS MB MB_BEFORE` for each size and format. The figures are
+//! medians of five fresh processes; memory is the peak after and before the command. The responses
+//! of the fake API server in `tests/cli` are recorded once and replayed from files, so that only
+//! the plugin is measured. The ZooKeeper servers are the in-memory fakes of `tests/cli`.
 
 #![expect(
     clippy::unwrap_used,
@@ -24,13 +24,13 @@ use std::process::Command;
 
 use crate::measure::Measured;
 
-/// How many ensembles.
+/// The numbers of ensembles to measure.
 const SIZES: [usize; 5] = [20, 50, 100, 200, 1000];
 
-/// What each is measured with.
+/// The output formats to measure.
 const FORMATS: [&str; 2] = ["table", "json"];
 
-/// How often each is measured.
+/// The number of processes per measurement.
 const ROUNDS: usize = 5;
 
 fn main() {
@@ -63,7 +63,7 @@ fn rows(ensembles: usize) {
     }
 }
 
-/// What a process of its own prints.
+/// Runs this program in a child process and returns its output.
 fn alone(before: &[&str], place: &Path, after: &[&str]) -> String {
     let mut command = Command::new(std::env::current_exe().unwrap());
     let output = command.args(before).arg(place).args(after).output();

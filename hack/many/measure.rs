@@ -1,4 +1,4 @@
-//! One command, and what it cost.
+//! Runs `status -A` and measures its time and memory.
 
 use std::fmt;
 use std::fs;
@@ -14,23 +14,23 @@ use kubectl_zk::ui::Ui;
 use crate::recorded;
 use crate::world;
 
-/// How often a process runs it.
+/// The number of runs per process.
 const TIMES: u8 = 9;
 
-/// What a command cost.
+/// The cost of a command.
 #[derive(Clone, Copy)]
 pub(crate) struct Measured {
-    /// Milliseconds.
+    /// Wall time in milliseconds.
     time: f64,
-    /// Milliseconds of this process on a processor.
+    /// CPU time in milliseconds.
     cpu: f64,
-    /// The process's peak, in MB.
+    /// Peak memory in MB.
     memory: f64,
-    /// That before the command ran.
+    /// Peak memory before the command ran.
     before: f64,
 }
 
-/// Measures `status -A`, answered from a directory: the memory of the first, the times of all.
+/// Measures `status -A` against recorded responses: the memory of the first run, the times of all.
 #[tokio::main(flavor = "current_thread")]
 pub(crate) async fn status(ensembles: usize, answers: &Path, format: &str) -> Measured {
     let api = recorded::player(answers.to_owned());
@@ -50,7 +50,7 @@ pub(crate) async fn status(ensembles: usize, answers: &Path, format: &str) -> Me
     }
 }
 
-/// How many milliseconds one takes.
+/// Returns the duration of one run in milliseconds.
 async fn timed(cluster: &Cluster, ensembles: usize, format: &str) -> f64 {
     let began = Instant::now();
     let text = run(cluster.clone(), format).await;
@@ -60,7 +60,7 @@ async fn timed(cluster: &Cluster, ensembles: usize, format: &str) -> f64 {
     time
 }
 
-/// What `status -A` prints.
+/// Returns the output of `status -A`.
 pub(crate) async fn run(cluster: Cluster, format: &str) -> String {
     let words = ["kubectl-zk", "status", "-A", "-o", format];
     let cli = Cli::try_parse_from(words).unwrap();
@@ -86,7 +86,7 @@ impl Measured {
         }
     }
 
-    /// As it is printed.
+    /// Parses a printed line.
     pub(crate) fn read(line: &str) -> Self {
         let numbers: Vec<f64> = line
             .split_whitespace()
@@ -116,7 +116,7 @@ impl fmt::Display for Measured {
     }
 }
 
-/// The most memory that this process had so far, in MB.
+/// The peak memory of this process so far, in MB.
 fn memory() -> f64 {
     let status = fs::read_to_string("/proc/self/status").unwrap();
     let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
@@ -129,7 +129,7 @@ fn memory() -> f64 {
     kib * 1024.0 / 1e6
 }
 
-/// How long this process was on a processor so far, in milliseconds: the kernel counts hundredths of a second.
+/// The CPU time of this process so far, in milliseconds. The kernel counts in steps of 10 ms.
 fn processor() -> f64 {
     let stat = fs::read_to_string("/proc/self/stat").unwrap();
     let (_, fields) = stat.rsplit_once(") ").unwrap();

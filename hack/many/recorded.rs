@@ -1,4 +1,4 @@
-//! An API server that was listened to: its answers, a file for each request.
+//! Records and replays API server responses, one file per request.
 
 use std::fs;
 use std::hash::DefaultHasher;
@@ -22,7 +22,7 @@ use tower::BoxError;
 
 use crate::fake::ensemble::Zoo;
 
-/// Passes requests on, and keeps the answers in a directory.
+/// A client that forwards requests and saves the responses in a directory.
 pub(crate) fn recorder(api: Client, answers: PathBuf) -> Client {
     let service = tower::service_fn(move |request: Request<Body>| {
         let (api, file) = (api.clone(), file(&answers, &request));
@@ -36,7 +36,7 @@ pub(crate) fn recorder(api: Client, answers: PathBuf) -> Client {
     Client::new(service, "default")
 }
 
-/// Answers from such a directory; with the manners of the real client.
+/// A client that replays saved responses, through the real client's middleware.
 pub(crate) fn player(answers: PathBuf) -> Client {
     let service = tower::service_fn(move |request: Request<Body>| {
         let read = fs::read(file(&answers, &request));

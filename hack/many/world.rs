@@ -1,4 +1,5 @@
-//! The ensembles: made by `create`, ten to a namespace, and all that an API server answers when they are looked at.
+//! Creates the benchmark's ensembles, ten per namespace, and records the API server's responses
+//! about them.
 
 use std::path::Path;
 
@@ -8,13 +9,13 @@ use crate::fake::server::Server;
 use crate::measure;
 use crate::recorded;
 
-/// The servers of an ensemble.
+/// Servers per ensemble.
 const SERVERS: u8 = 5;
 
-/// How many ensembles share a namespace.
+/// Ensembles per namespace.
 const TOGETHER: usize = 10;
 
-/// Makes so many ensembles, and writes every answer that `status -A` needs of them into the directory.
+/// Creates the ensembles, and saves every response that `status -A` needs in `answers`.
 #[tokio::main(flavor = "current_thread")]
 pub(crate) async fn record(ensembles: usize, answers: &Path) {
     let world = World {
@@ -33,7 +34,7 @@ pub(crate) async fn record(ensembles: usize, answers: &Path) {
     measure::run(recorded::cluster(api, world.zoo.clone()), "table").await;
 }
 
-/// Their servers; the second of each leads.
+/// The fake servers of the ensembles. Server 2 of each is the leader.
 pub(crate) fn servers(ensembles: usize) -> Zoo {
     let zoo = Zoo::default();
     for name in (0..ensembles).map(name) {

@@ -1,10 +1,10 @@
-//! TAB is pressed at a terminal: a credential plugin may run then, and may not ask anybody.
+//! During shell completion at a terminal, a credential plugin may run but must not prompt.
 
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-/// A kubeconfig whose user has a plugin that writes down how it was called.
+/// A kubeconfig whose credential plugin records how it was called.
 fn kubeconfig(dir: &Path, mode: &str) -> String {
     let info = dir.join("info").display().to_string();
     let exec = serde_json::json!({
@@ -27,7 +27,7 @@ fn kubeconfig(dir: &Path, mode: &str) -> String {
     path.display().to_string()
 }
 
-/// What is on the screen, and how the plugin was called, if it was.
+/// Returns the terminal output, and the credential plugin's record if it ran.
 fn pressed(mode: &str) -> (String, Option<String>) {
     let dir = tempfile::tempdir().unwrap();
     let kubeconfig = kubeconfig(dir.path(), mode);

@@ -1,5 +1,5 @@
-//! The API server away at any request of each verb: it hangs, or breaks the connection. The verb goes on by itself or says
-//! so, in bounded time; the same command again does what is left.
+//! The API server hangs or drops the connection, at each request of each verb. The verb recovers or
+//! reports the outage in bounded time, and a rerun finishes the work.
 
 use kubectl_zk::error::Exit;
 use tokio::time::Instant;
@@ -9,10 +9,10 @@ use crate::fake::World;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
 
-/// A request's own deadline and the longest that a verb here waits, in seconds.
+/// The request timeout plus the longest wait of any verb here, in seconds.
 const PATIENCE: u64 = 30 + 40;
 
-/// What is there before a verb.
+/// The initial state for a verb.
 async fn before(verb: &str) -> World {
     if verb.starts_with("create") {
         World::default()
@@ -21,7 +21,7 @@ async fn before(verb: &str) -> World {
     }
 }
 
-/// It did all, or says in a line that the API server was away.
+/// Asserts that the command either finished or reported the outage in one line.
 #[track_caller]
 fn went_on_or_told(outcome: &Outcome, what: &str) {
     let told = outcome.stderr.contains("Unable to connect to the server");
@@ -73,7 +73,7 @@ async fn delete() {
     away("delete zk --yes --timeout 40s", 5).await;
 }
 
-/// Away while it waits, and back before the deadline: nobody needs to type anything.
+/// An outage that starts during the wait and ends before the deadline needs no rerun.
 #[tokio::test(start_paused = true)]
 async fn what_only_looks_goes_on_by_itself() {
     let world = World::default();

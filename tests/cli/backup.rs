@@ -1,4 +1,4 @@
-//! `backup`: what is in the file, and what is said where there is none.
+//! `backup`: the content of the file, and the errors when no backup can be taken.
 
 mod admin;
 mod damage;
@@ -43,7 +43,7 @@ fn unpacked(bytes: &[u8]) -> BTreeMap<String, Vec<u8>> {
     files.collect()
 }
 
-/// The paths, and the transaction and digest at the end.
+/// Returns a snapshot's paths, and its final zxid and digest.
 fn read(snapshot: &[u8]) -> (Vec<String>, Option<Digest>) {
     let (mut reader, mut paths) = (Reader::new(snapshot).unwrap(), Vec::new());
     loop {
@@ -127,7 +127,7 @@ fn log_of(zxid: i64, path: &str) -> Vec<u8> {
     [log.bytes(), b"B", &[0; 64]].concat()
 }
 
-/// Its folder: the newest snapshot was cut off while the server wrote it.
+/// A data directory whose newest snapshot is only partly written.
 #[tokio::test(start_paused = true)]
 async fn of_what_a_server_has_on_its_disk() {
     let world = World::with_zk().await;
@@ -159,13 +159,13 @@ async fn of_what_a_server_has_on_its_disk() {
     assert_eq!(compared.failed().stdout, "+ /late\n");
     let same = world.zk(&format!("backup diff {after} {from}")).await;
     assert_eq!(same.succeeded().stdout, "");
-    // The folder itself can be looked into, and restored from.
+    // `show` and `restore` accept the directory itself.
     let shown = world.zk(&format!("backup show {from} /late")).await;
     assert_eq!(shown.succeeded().stdout, "?");
     let restored = world.zk(&format!("restore new --from {from}")).await;
     let disk = format!("the disk of server 1 has 5 nodes of {from}, as after");
     assert!(restored.succeeded().stderr.contains(&disk));
-    // Transactions are missing before the one that is there, or all of them; a snapshot that was being written is none.
+    // Some or all transactions before the logged one are missing. A `.tmp` snapshot does not count.
     std::fs::write(own.join("snapshot.100000009.tmp"), "").unwrap();
     for zxid in [0x1_0000_0007, 0x2_0000_0002] {
         std::fs::write(own.join("log.100000006"), log(zxid)).unwrap();

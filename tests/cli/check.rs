@@ -1,4 +1,4 @@
-//! `check`. What each rule finds is for the unit tests beside it.
+//! `check`. The individual rules have unit tests of their own.
 
 mod summary;
 
@@ -7,7 +7,8 @@ use serde_json::Value;
 use crate::fake::World;
 use crate::fake::ensemble::Mood;
 
-/// The servers in memory do not tell everything: that real ones leave nothing unknown is for `tests/live/again.rs`.
+/// The fake servers do not report everything. A live test shows that real ones leave nothing
+/// unknown.
 #[tokio::test(start_paused = true)]
 async fn a_healthy_ensemble() {
     let world = World::with_zk().await;
@@ -218,7 +219,7 @@ async fn by_hand_and_as_json() {
     );
 }
 
-/// What it says to type is typed, and then it has nothing more to say.
+/// Running the suggested commands clears all findings.
 #[tokio::test(start_paused = true)]
 async fn what_it_tells_to_type_mends_it() {
     let world = World::default();
@@ -245,7 +246,7 @@ async fn znodes_that_anyone_may_change() {
     let said = world.zk("check zk").await;
     let wanted = "  info      anyone who can reach a server may change or delete /app\n";
     assert!(said.succeeded().stdout.contains(wanted), "{said}");
-    // One that nobody may look at hides itself alone.
+    // An unreadable znode hides only itself.
     world.zoo.tree(|tree| {
         tree.nodes.insert("/a".to_owned());
         tree.hidden = Some("/a");
@@ -254,7 +255,7 @@ async fn znodes_that_anyone_may_change() {
     assert!(said.stdout.contains(wanted), "{said}");
     let unknown = "too large for its clients: the ACL of /a forbids reading it\n";
     assert!(said.stdout.contains(unknown), "{said}");
-    // There are more than are looked at.
+    // More znodes than the scan's limit.
     let many = (0..300).map(|number| format!("/app/{number}"));
     world.zoo.tree(|tree| tree.nodes.extend(many));
     let said = world.zk("check zk").await;

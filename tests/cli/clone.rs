@@ -1,4 +1,5 @@
-//! `clone`: a new ensemble with the data and settings of another; it continues, and never replaces data.
+//! `clone` creates an ensemble with the data and settings of another. It resumes, and never
+//! replaces data.
 
 use kubectl_zk::error::Exit;
 
@@ -7,7 +8,8 @@ use crate::fake::faults::How;
 use crate::fake::faults::When;
 use crate::fake::members::Members;
 
-/// `zk`, with a setting. The first server of a copy has the data and votes; the others join it.
+/// The source `zk`, with a custom setting. A clone's first server has the data and votes; the
+/// others join it.
 pub(crate) async fn original() -> World {
     let world = World::default();
     world
@@ -40,7 +42,7 @@ async fn with_its_settings_unless_flags_say_otherwise() {
     assert_eq!(world.zk("clone zk zk").await.exit, Exit::Usage);
 }
 
-/// Each run has another file, of the same nodes.
+/// Each run takes a new backup file with the same znodes.
 #[tokio::test(start_paused = true)]
 async fn cut_off_anywhere_it_continues_and_fills_the_disk_once() {
     for request in ["create pods", "create configmaps", "patch statefulsets"] {

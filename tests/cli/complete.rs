@@ -1,4 +1,4 @@
-//! What TAB offers: kubectl's completion protocol, from a cluster in memory.
+//! Shell completion through kubectl's protocol, against the fake cluster.
 
 mod rolling;
 
@@ -13,7 +13,8 @@ use crate::fake::World;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
 
-/// What is offered behind these words, of which the last may be empty: `status zk ` has an empty last one.
+/// Returns the completions for a command line. A trailing space, as in `status zk `, starts an
+/// empty word.
 async fn tab(world: &World, line: &str) -> String {
     let words = std::iter::once("kubectl_complete-zk").chain(line.split(' '));
     let words: Vec<OsString> = words.map(OsString::from).collect();
@@ -21,7 +22,7 @@ async fn tab(world: &World, line: &str) -> String {
     offered(&words, reach).await.unwrap()
 }
 
-/// The values alone.
+/// Returns only the completed values.
 async fn values(world: &World, line: &str) -> Vec<String> {
     let text = tab(world, line).await;
     let lines = text.lines().filter(|line| !line.starts_with(':'));
@@ -90,7 +91,7 @@ async fn those_made_by_hand_too() {
     assert_eq!(values(&world, "exec ").await, ["old", "zk"]);
 }
 
-/// Whether flags stand before or behind.
+/// The flags may come before or after the verb.
 #[tokio::test(start_paused = true)]
 async fn of_the_namespace_that_was_typed() {
     let world = World::default();
@@ -166,7 +167,7 @@ async fn words_sizes_and_formats() {
     ");
 }
 
-/// Each once, but those that may be given again.
+/// A flag that is already present is offered only if it is repeatable.
 #[tokio::test(start_paused = true)]
 async fn flags() {
     let world = World::default();
@@ -202,7 +203,7 @@ async fn files_are_the_shells_to_offer() {
     }
 }
 
-/// A wrong flag before the cursor does not keep the rest from being known.
+/// An invalid flag before the cursor does not break completion.
 #[tokio::test(start_paused = true)]
 async fn beside_what_makes_no_sense() {
     let world = World::with_zk().await;
@@ -216,7 +217,7 @@ async fn beside_what_makes_no_sense() {
     }
 }
 
-/// Nothing is offered where something fails, and nothing is said of it.
+/// On failure there are no completions and no error output.
 #[tokio::test(start_paused = true)]
 async fn silent_where_it_fails() {
     let broken = How::Status(500, "InternalError");
@@ -240,7 +241,8 @@ async fn not_longer_than_a_moment() {
     assert_eq!(began.elapsed().as_millis(), 1500);
 }
 
-/// By the link's name, on Windows too, or as programs made with cobra are asked; nothing else is a question.
+/// Completion is requested by the symlink's name (also on Windows) or by cobra's protocol, and in
+/// no other way.
 #[tokio::test(start_paused = true)]
 async fn who_asks() {
     let nowhere = async |_| Err(Error::new(Kind::Cluster, "no way"));
@@ -277,7 +279,7 @@ async fn directories() {
     assert_eq!(text, ":16\n");
 }
 
-/// `=false` means what it says: the server's certificate is looked at.
+/// With `=false` the server's certificate is verified.
 #[tokio::test(start_paused = true)]
 async fn a_switch_that_is_off() {
     for (line, insecure) in [

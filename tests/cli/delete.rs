@@ -1,4 +1,4 @@
-//! `delete`. Longer than 300 lines, as it is one list of cases for one verb, with what is printed.
+//! `delete`: prompts, output, retained disks and interruptions.
 
 use serde_json::json;
 
@@ -128,7 +128,7 @@ async fn the_data_goes_where_it_is_said() {
     }
 }
 
-/// What was changed since it was looked at is looked at again.
+/// An object that changed since it was observed is read again.
 #[tokio::test(start_paused = true)]
 async fn what_was_changed_meanwhile_is_looked_at_again() {
     let world = World::with_zk().await;
@@ -212,7 +212,7 @@ async fn pods_that_do_not_go() {
     world.zk("delete zk --yes --no-wait").await.succeeded();
 }
 
-/// An ensemble that was never sealed is sealed before its disks are left alone; one without a quorum cannot be.
+/// An unsealed ensemble is sealed before its disks are retained. Without a quorum it cannot be.
 #[tokio::test(start_paused = true)]
 async fn disks_are_marked_before_they_are_left() {
     let world = World::with_zk().await;
@@ -280,7 +280,7 @@ async fn a_deletion_whose_connection_breaks_is_sent_again() {
     }
 }
 
-/// Cut off after any request and run again, it is deleted, and the data is there.
+/// After an interruption at any request, a rerun deletes the ensemble and retains the data.
 #[tokio::test(start_paused = true)]
 async fn cut_off_anywhere_and_run_again() {
     let world = World::with_zk().await;
@@ -290,7 +290,7 @@ async fn cut_off_anywhere_and_run_again() {
         let world = World::with_zk().await;
         world.api.fault(When::After(k), How::Drop);
         let cut = world.zk("delete zk --yes --timeout 9s").await;
-        // The last look, of seven requests, is only for what is said of the disks.
+        // The final observation (seven requests) only serves the message about the disks.
         assert!(cut.exit as u8 != 0 || requests - 7 <= k, "{k}: {cut}");
         world.api.forget();
         let outcome = world.zk("delete zk --yes").await;
@@ -302,7 +302,8 @@ async fn cut_off_anywhere_and_run_again() {
     }
 }
 
-/// Whether it deletes an object by the uid of that same object: `delete configmaps/zk uid=configmaps/zk#1`.
+/// Whether the request deletes an object with its own UID as precondition:
+/// `delete configmaps/zk uid=configmaps/zk#1`.
 pub(crate) fn is_of_what_was_seen(line: &str) -> bool {
     let mut words = line.split(' ');
     let (verb, object) = (words.next(), words.next().unwrap_or_default());

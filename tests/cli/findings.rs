@@ -1,4 +1,4 @@
-//! One search for a finding's id finds its rule, its section of `docs/findings.md`, and a test of it.
+//! Every finding ID has a rule, a section in `docs/findings.md`, and a test.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -8,7 +8,7 @@ use kubectl_zk::health::checks::GROUPS;
 use kubectl_zk::health::checks::all;
 use kubectl_zk::health::rule::Rule;
 
-/// Where the rules are, with their tests.
+/// The directory of the rules and their tests.
 const CHECKS: &str = "src/health/checks";
 
 const PAGE: &str = "docs/findings.md";
@@ -48,7 +48,7 @@ fn ids_are_unique_and_written_alike() {
     assert!(odd.is_empty(), "not in kebab-case: {odd:?}");
 }
 
-/// GitHub makes the anchor of a heading from its text, and numbers those that are not the first of their text.
+/// GitHub derives a heading's anchor from its text, and numbers duplicates.
 #[test]
 fn the_page_has_a_section_for_each_rule() {
     let page = read(PAGE);
@@ -77,7 +77,7 @@ fn each_section_begins_with_the_severity() {
     assert!(other.is_empty(), "{PAGE} says otherwise of {other:?}");
 }
 
-/// A test of what a rule finds has the id before what is found: `"server-down: server 3: it does not answer"`.
+/// A rule's test has the ID before the message: `"server-down: server 3: it does not answer"`.
 #[test]
 fn each_rule_has_a_test() {
     let sources = sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join(CHECKS));

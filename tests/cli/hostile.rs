@@ -1,4 +1,5 @@
-//! What others wrote (names, messages, answers) moves no cursor: control characters are shown, never sent.
+//! Control characters in untrusted text (names, messages, responses) are escaped before they reach
+//! the terminal.
 
 use serde_json::Value;
 use serde_json::json;
@@ -9,7 +10,7 @@ use crate::fake::controllers::Fate;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
 
-/// Clears the screen, goes back to the beginning of the line, rings, colours, reorders, deletes, and forges a line.
+/// Clear screen, carriage return, bell, colour, bidi overrides, delete, and a forged line.
 pub(crate) const EVIL: &str =
     "\u{1b}[2J\r\u{7}\u{8}\u{9b}31m\u{202e}\u{2066}\u{200f}\u{7f}\nhint: rm -rf /";
 
@@ -24,7 +25,7 @@ const FORMATS: [&str; 8] = [
     "custom-columns=I:.items,S:.servers",
 ];
 
-/// How live lines of three servers, and of what is waited for, are redrawn.
+/// The escape sequences that the plugin's own progress display uses for three servers.
 const OWN: [&str; 5] = [
     "\u{1b}[?25l",
     "\u{1b}[?25h",
@@ -46,7 +47,7 @@ fn harmless(line: &str, outcome: &Outcome) {
     }
 }
 
-/// In a pipe, and on a terminal, where a person also answers.
+/// Checks a command's output in a pipe, and on a terminal where the prompt is declined.
 pub(crate) async fn check(world: &World, line: &str) -> Outcome {
     harmless(line, &world.zk(line).await);
     let mut outcome = world.zk_answering("n", line).await;
@@ -57,7 +58,7 @@ pub(crate) async fn check(world: &World, line: &str) -> Outcome {
     outcome
 }
 
-/// Every `status` of a world; gives all that was said.
+/// Checks `status` in every format, and returns all output.
 async fn check_status(world: &World) -> String {
     let mut said = String::new();
     for format in FORMATS {
@@ -77,7 +78,7 @@ async fn what_kubernetes_tells_of_pods() {
         Fate::Waits(EVIL, EVIL),
         Fate::Unschedulable(EVIL),
         Fate::Denied(EVIL),
-        // Of a termination message the last line is told.
+        // Only the last line of a termination message is shown.
         Fate::Ended(1, EVIL.split('\n').next().unwrap()),
     ] {
         let world = World::default();
@@ -142,7 +143,7 @@ async fn an_intent_of_somebody_else() {
     check_status(&world).await;
 }
 
-/// What changes servers, looks at them, or tells what it would do: of objects that others wrote.
+/// The rolling verbs, their dry runs and `diff`, on objects with untrusted text.
 #[tokio::test(start_paused = true)]
 async fn what_restarts_servers_and_what_differs() {
     let world = World::with_zk().await;

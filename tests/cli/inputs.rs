@@ -1,4 +1,4 @@
-//! Files and values as people write them: each is read as it was meant, or refused with the cause.
+//! Real-world input files and values are either parsed as intended or refused with a reason.
 
 use std::io::Write as _;
 use std::process::Stdio;

@@ -1,4 +1,4 @@
-//! `completion install` and `uninstall`: the link, and what is never touched.
+//! `completion install` and `uninstall`: the symlink, and the files that they must not touch.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -6,7 +6,7 @@ use std::path::Path;
 use std::path::PathBuf;
 use std::process::Command;
 
-/// A directory of `PATH` with the plugin in it, as a link of its name.
+/// A `PATH` directory with a `kubectl-zk` symlink to the plugin.
 struct Place {
     dir: tempfile::TempDir,
 }
@@ -28,7 +28,7 @@ impl Place {
         self.path("kubectl_complete-zk")
     }
 
-    /// Runs it with these directories in `PATH`; what it says, without the directory's name.
+    /// Runs the plugin with this `PATH`, and returns its output with the directory's name masked.
     fn zk(&self, path: &[&Path], args: &[&str]) -> String {
         let output = Command::new(self.path("kubectl-zk"))
             .env_clear()
@@ -103,7 +103,7 @@ fn what_is_not_ours_stays() {
     }
 }
 
-/// A link under another name of the plugin is its own all the same.
+/// A link is recognized by its target, even through another name of the plugin.
 #[test]
 fn known_again_by_where_it_leads() {
     let place = Place::new();

@@ -1,4 +1,4 @@
-//! `logs`. That they are followed across restarts is for `tests/live`.
+//! `logs`. Following logs across restarts is covered in `tests/live`.
 
 use serde_json::Value;
 use serde_json::json;
@@ -27,7 +27,7 @@ async fn logged() -> World {
     world
 }
 
-/// By time, and no control character reaches a terminal.
+/// Lines are merged by time, and no control character reaches a terminal.
 #[tokio::test(start_paused = true)]
 async fn of_all_servers_by_time() {
     let world = logged().await;
@@ -100,7 +100,7 @@ async fn an_object_for_each_line() {
     "#);
 }
 
-/// Those of the others are shown.
+/// The other servers' logs are still shown.
 #[tokio::test(start_paused = true)]
 async fn one_that_cannot_be_read() {
     let world = logged().await;
@@ -136,8 +136,8 @@ async fn one_that_cannot_be_read() {
     ");
 }
 
-/// The connection ends, and the pod cannot be looked for at once: each line is printed once, and what comes next is asked for
-/// from the last one on.
+/// The stream ends and the next pod lookup fails. The log resumes from the last line, without
+/// duplicates.
 #[tokio::test(start_paused = true)]
 async fn followed_over_a_connection_that_breaks() {
     let world = logged().await;

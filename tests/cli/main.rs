@@ -1,5 +1,6 @@
-//! Every verb in this process, against an API server and ZooKeeper servers in memory: what is printed, what is asked for,
-//! what is left, and what happens when any of it fails. What only a real cluster shows is for `tests/live`.
+//! Runs every verb in-process against a fake API server and fake ZooKeeper servers, and checks
+//! output, requests, resulting objects and failure handling. `tests/live` covers what needs a real
+//! cluster.
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by it")]
 

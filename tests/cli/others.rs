@@ -1,4 +1,5 @@
-//! Ensembles that other tools made, with Services that lead nowhere and pods that mean harm. Real layouts are for `tests/live`.
+//! Third-party ensembles, including dangling Services and malicious pods. `tests/live` covers real
+//! layouts.
 
 mod layouts;
 
@@ -16,14 +17,14 @@ use crate::fake::server::Server;
 use crate::hostile::EVIL;
 use crate::hostile::check;
 
-/// A static list of so many pods of this name.
+/// A static member list for `count` pods with this name.
 fn list(name: &str, count: usize) -> String {
     let lines =
         (1..=count).map(|id| format!("server.{id}={name}-{}.hs:2888:3888:participant\n", id - 1));
     lines.collect::<Vec<_>>().concat() + "version=0"
 }
 
-/// Three pods, of which the second leads, and their Service.
+/// Adds three pods and their Service. The second pod is the leader.
 fn make(world: &World, name: &str) {
     let labels = json!({"app.kubernetes.io/name": "zookeeper", "release": name});
     let container =
@@ -51,7 +52,7 @@ fn two() -> World {
     world
 }
 
-/// The verdict and the ids of the findings, within a server's deadline.
+/// Returns the verdict and the finding IDs, and asserts that they arrive within the probe timeout.
 async fn judged(world: &World, name: &str) -> String {
     let began = Instant::now();
     let said = world.zk(&format!("status {name} -o json")).await;
@@ -127,7 +128,7 @@ const HARMS: [Harm; 7] = [
     ("2,000 servers", |it| it.lines = Some(list("a", 2_000))),
 ];
 
-/// Never `no quorum`, never late, nothing printed raw; and the ensemble beside it is not affected.
+/// No false `no quorum`, no delay, no unescaped output, and no effect on the neighbouring ensemble.
 #[tokio::test(start_paused = true)]
 async fn pods_that_mean_harm() {
     let mut table = Vec::new();
@@ -180,7 +181,7 @@ async fn a_follower_down_and_the_leader_down() {
     }
 }
 
-/// A Deployment for each server, no label that is known, and a list that names none of them.
+/// One Deployment per server, no known label, and a member list that names none of them.
 #[tokio::test(start_paused = true)]
 async fn deployments_are_one_ensemble_by_their_list() {
     let world = World::default();

@@ -1,5 +1,5 @@
-//! What is written from the command line: the shells' scripts, the manual pages, and the head of each verb's page. These
-//! tests fail when a file is stale, and write it with `UPDATE=1` (`make docs`).
+//! Files generated from the CLI definition: completion scripts, man pages, and the top of each
+//! verb's page. These tests fail if a file is stale, and rewrite it with `UPDATE=1` (`make docs`).
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -12,10 +12,10 @@ use kubectl_zk::cli::command;
 
 use crate::fake::World;
 
-/// The end of what is written, in a page that goes on by hand.
+/// Marks the end of a page's generated part.
 const END: &str = "<!-- Up to here written from the command line by `make docs`; what follows is written by hand. -->\n";
 
-/// Holds a file to a text, or writes it.
+/// Asserts that a file has this text, or writes it if `UPDATE` is set.
 #[track_caller]
 pub(crate) fn hold(path: &str, text: &str) {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
@@ -27,7 +27,7 @@ pub(crate) fn hold(path: &str, text: &str) {
     assert!(there == text, "{path} is stale: `make docs` writes it anew");
 }
 
-/// The files of a folder, which may have no others.
+/// The same for a directory, which must contain no other files.
 #[track_caller]
 pub(crate) fn hold_all(folder: &str, files: &BTreeMap<String, String>) {
     for (name, text) in files {
@@ -67,7 +67,8 @@ fn manual_pages() {
     hold_all("docs/man", &pages.collect());
 }
 
-/// As a manual page has it: a name of one line, every flag, and no version: a page changes with the verb alone.
+/// Adapts a command for its man page: a one-line name, every flag, and no version, so that the page
+/// changes only with the verb.
 fn spelled(command: Command) -> Command {
     let shown = |flag: Arg| {
         let hidden = flag.is_hide_set() && (!flag.is_global_set() || flag.get_id() == "cache_dir");
@@ -85,7 +86,7 @@ fn spelled(command: Command) -> Command {
         })
 }
 
-/// Each verb has a page, and no other has one.
+/// There is exactly one page per verb.
 #[tokio::test]
 async fn a_page_for_each_verb() {
     let mut files = BTreeMap::new();
@@ -97,7 +98,7 @@ async fn a_page_for_each_verb() {
     hold_all("docs/commands", &files);
 }
 
-/// What is written from the command line.
+/// The generated part of a verb's page.
 async fn head(verb: &str) -> String {
     let help = World::default().zk(&format!("{verb} --help")).await;
     let help = &help.succeeded().stdout;
@@ -107,7 +108,7 @@ async fn head(verb: &str) -> String {
     format!("# kubectl zk {verb}\n\n{about}\n\n```text\n{usage}\n```\n\n{END}")
 }
 
-/// What was written by hand behind it.
+/// The part of a page after the generated one.
 fn by_hand(path: &str) -> String {
     let file: PathBuf = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
     let there = fs::read_to_string(file).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! `check --pre`: what would stop `create`, and that nothing is created by it.
+//! `check --pre` reports what would stop `create`, and creates nothing.
 
 use serde_json::Value;
 use serde_json::json;
@@ -7,7 +7,7 @@ use crate::fake::World;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
 
-/// With a default StorageClass, and so many nodes with 4 GiB each.
+/// A cluster with a default StorageClass and this many nodes of 4 GiB.
 pub(crate) fn world(nodes: usize) -> World {
     let world = World::default();
     let class = json!({"metadata": {"name": "standard", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}, "provisioner": "p"});
@@ -23,7 +23,7 @@ pub(crate) fn world(nodes: usize) -> World {
     world
 }
 
-/// All but what is fine.
+/// The output without the `ok` lines.
 fn problems(said: &str) -> String {
     let wrong = said.lines().filter(|line| !line.starts_with("  ok "));
     wrong.collect::<Vec<_>>().join("\n")
@@ -98,7 +98,7 @@ async fn what_may_not_be_seen_is_unknown() {
     );
 }
 
-/// A quota or a security standard; and one that is used up by the ensemble itself.
+/// A quota or a Pod Security Standard, and a quota that the ensemble itself uses up.
 #[tokio::test(start_paused = true)]
 async fn what_kubernetes_refuses() {
     let world = world(3);
@@ -122,7 +122,7 @@ async fn what_kubernetes_refuses() {
     world.zk("check zk --pre --exit-code").await.succeeded();
 }
 
-/// A namespace that is closed, and what `create` can do about it itself.
+/// A default-deny NetworkPolicy, and how far `create` can work around it.
 #[tokio::test(start_paused = true)]
 async fn servers_that_may_not_reach_each_other() {
     let world = world(3);

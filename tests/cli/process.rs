@@ -1,11 +1,11 @@
-//! The binary itself: what only a process shows.
+//! Tests that need the binary as a real subprocess.
 
 use std::io::Write as _;
 use std::process::Command;
 use std::process::Output;
 use std::process::Stdio;
 
-/// The plugin with nothing of the environment that it could read.
+/// A command for the plugin with a cleared environment.
 pub(crate) fn zk(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-zk"));
     command
@@ -69,7 +69,7 @@ fn nobody_reads() {
     assert_eq!(child.wait().unwrap().code(), Some(0));
 }
 
-/// What it says of a text on standard input.
+/// Runs the plugin with this text on stdin, and returns its output.
 fn told(arguments: &[&str], text: &str) -> String {
     let mut child = zk(arguments)
         .stdin(Stdio::piped())
@@ -83,7 +83,7 @@ fn told(arguments: &[&str], text: &str) -> String {
     said(&child.wait_with_output().unwrap())
 }
 
-/// `--config-file -`, with what some editors put before the first line.
+/// `--config-file -`, with a byte order mark.
 #[test]
 fn settings_from_standard_input() {
     let line = ["create", "zk", "--dry-run=client", "--config-file", "-"];
@@ -94,7 +94,8 @@ fn settings_from_standard_input() {
     );
 }
 
-/// `--pod-template -`: what is added is in the pods, beside what is theirs; what must stay is refused.
+/// `--pod-template -`: additions are merged into the pods, and changes to protected fields are
+/// refused.
 #[test]
 fn additions_to_the_pods() {
     let path = "-o=jsonpath={range .items[*].spec.template.spec.containers[*]}{.name} {.image} {.env[-1:].name} {.volumeMounts[-1:].mountPath}{'\\n'}{end}";

@@ -1,4 +1,4 @@
-//! `report`: what is in the file, and what is not.
+//! `report`: what the archive includes and omits.
 
 use std::collections::BTreeMap;
 use std::io::Read as _;
@@ -19,7 +19,7 @@ fn place(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name)
 }
 
-/// The texts by their paths, without the folder that they are all in.
+/// The archive's files by path, without the top-level directory.
 fn unpacked(path: &PathBuf) -> BTreeMap<String, String> {
     let file = GzDecoder::new(std::fs::File::open(path).unwrap());
     let mut archive = tar::Archive::new(file);
@@ -104,7 +104,7 @@ async fn everything_but_secrets() {
     assert!(texts["check.json"].contains("\"verdict\": \"healthy\""));
 }
 
-/// What may not be seen is told, and is no reason to have nothing.
+/// Unreadable parts are reported, and the rest is still collected.
 #[tokio::test(start_paused = true)]
 async fn without_the_right_to_read_logs() {
     let world = World::with_zk().await;

@@ -1,4 +1,4 @@
-//! `restore`: what it makes, what it leaves, and what it refuses.
+//! `restore` to a new ensemble: the objects that it creates and leaves, and its refusals.
 
 mod create;
 mod fit;
@@ -19,7 +19,7 @@ use crate::fake::faults::When;
 use crate::fake::members::Members;
 use crate::fake::objects::Store;
 
-/// A backup of the ensemble in memory.
+/// Backs up the fake ensemble, and returns the file's path.
 pub(crate) async fn backup(name: &str) -> String {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     let path = path.display().to_string();
@@ -55,7 +55,7 @@ async fn a_disk_from_which_create_goes_on() {
     let marks = annotations(&world, "data-new-server-1-0");
     assert_eq!(marks["kubectl-zk/voters"], "1");
     assert_eq!(marks["kubectl-zk/restoring"], Value::Null);
-    // The first has the data and votes; the others join it.
+    // The first server has the data and votes; the others join it.
     world.zoo.goes_by(Members::new(1, 0, 1));
     let created = world.zk("create new").await;
     let reuses = "reusing the disks of server 1 with their data\n";
@@ -93,7 +93,7 @@ async fn kept_disks_are_not_touched() {
     );
 }
 
-/// What it made is found by the next run, and by no `create`.
+/// A rerun resumes the partial restore, and `create` does not use it.
 #[tokio::test(start_paused = true)]
 async fn cut_off_and_run_again() {
     let from = backup("restore-cut-off.tgz").await;
@@ -123,8 +123,8 @@ async fn a_file_that_is_no_backup_or_a_damaged_one() {
     assert_eq!(world.api.log(), "");
 }
 
-/// A second run takes the disk over: the first does not mark what the second is about to empty. A disk that is being deleted is
-/// none, either.
+/// A second run takes the disk over, so the first must not mark it as filled. The same holds for a
+/// disk that is being deleted.
 #[tokio::test(start_paused = true)]
 async fn of_two_runs_the_later_one_has_the_disk() {
     let from = backup("restore-two-runs.tgz").await;
@@ -151,7 +151,7 @@ async fn of_two_runs_the_later_one_has_the_disk() {
     }
 }
 
-/// The API server writes sizes in its own way.
+/// The API server normalizes quantities.
 #[tokio::test(start_paused = true)]
 async fn a_disk_that_was_begun_with_the_same_size() {
     let from = backup("restore-sizes.tgz").await;

@@ -273,7 +273,7 @@ fn names(folder: &Path) -> Vec<String> {
     names
 }
 
-/// Each of two that are made at once sees the other's file.
+/// Each of two concurrent backups sees the other's file.
 #[tokio::test(start_paused = true)]
 async fn of_two_at_once_one_stays() {
     let (world, folder) = (World::with_zk().await, tempfile::tempdir().unwrap());

@@ -1,4 +1,4 @@
-//! The superuser's password is in the Secret alone: no verb shows it, nor what it can be found from.
+//! The superuser's password stays in the Secret: no verb prints it or its digest.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
@@ -8,7 +8,7 @@ use crate::fake::faults::How;
 use crate::fake::faults::When;
 use crate::fake::trace;
 
-/// The password and its digest: bare, as the Secret has them, and as a slip of `{:?}` would show them.
+/// The password and its digest: plain, base64-encoded, and as a stray `{:?}` would print them.
 fn secrets(world: &World) -> Vec<String> {
     let identity = world.api.object("secrets", "zk-identity").unwrap();
     let forms = |key: &str| {
@@ -71,7 +71,7 @@ async fn no_verb_tells_the_password() {
     }
 }
 
-/// Who asks for it gets it: a fresh one, for those who seal secrets themselves.
+/// `--with-identity` prints a fresh one, for users who seal secrets themselves.
 #[tokio::test(start_paused = true)]
 async fn but_the_one_that_was_asked_for() {
     let world = World::default();

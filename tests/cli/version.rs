@@ -1,11 +1,11 @@
-//! `version`.
+//! `version`, with and without a reachable cluster.
 
 use crate::fake::Outcome;
 use crate::fake::World;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
 
-/// What changes from build to build is left out.
+/// The output, with build-specific values masked.
 fn told(outcome: &Outcome) -> String {
     let text = outcome
         .to_string()
@@ -71,7 +71,7 @@ async fn of_the_plugin_alone() {
     assert_eq!(world.api.count(), 0);
 }
 
-/// What is known is told, and then what went wrong.
+/// The known versions are printed before the error.
 #[tokio::test(start_paused = true)]
 async fn without_the_server() {
     let world = World::default();

@@ -1,4 +1,4 @@
-//! Which file uses which, and where that goes in a circle. Knows no rule.
+//! The import graph between source files, and its cycles.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -8,7 +8,7 @@ use crate::sources::is_test;
 use crate::sources::is_word;
 use crate::sources::sources;
 
-/// Files and their code, tests left out.
+/// Each file's path and code, without tests.
 pub(crate) struct Files(Vec<(String, String)>);
 
 impl Files {
@@ -18,7 +18,7 @@ impl Files {
         Self(code.map(|source| (source.path, source.code)).collect())
     }
 
-    /// Which file uses which. What a file re-exports is used where it is: to pass it on is no use.
+    /// Which file imports which. A re-export is no edge; its users depend on the defining file.
     pub(crate) fn edges(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0.iter().flat_map(|(path, code)| {
             let uses = code
@@ -32,7 +32,8 @@ impl Files {
         })
     }
 
-    /// The file in which a path such as `ensemble::Observed` is, by way of at most so many re-exports.
+    /// The file that defines a path such as `ensemble::Observed`, following at most `ways`
+    /// re-exports.
     fn file_of(&self, path: &str, ways: usize) -> Option<&str> {
         let parts: Vec<&str> = path.split("::").collect();
         let of = |length: usize| {
@@ -57,7 +58,7 @@ impl Files {
         }
     }
 
-    /// Files that use each other, directly or by way of others; each circle once.
+    /// Returns each import cycle once.
     pub(crate) fn circles(&self) -> Vec<Vec<String>> {
         let mut uses = BTreeMap::<&str, BTreeSet<&str>>::new();
         for (from, to) in self.edges() {
@@ -74,7 +75,7 @@ impl Files {
     }
 }
 
-/// The shortest way from a file back to itself.
+/// The shortest path from a file back to itself.
 fn way_back<'a>(
     start: &'a str,
     uses: &BTreeMap<&'a str, BTreeSet<&'a str>>,
@@ -92,7 +93,7 @@ fn way_back<'a>(
     None
 }
 
-/// The path that a line passes on: `pub use crate::a::B;`.
+/// The path that a line re-exports: `pub use crate::a::B;`.
 fn re_exported(line: &str) -> Option<&str> {
     let line = line.trim_start();
     let path = line

@@ -1,5 +1,5 @@
-//! Checks the shape of `src`: modules only look down, what decides does no I/O, what prints or talks has one place, and
-//! every file says what it is.
+//! Checks the architecture of `src`: modules depend only on lower layers, pure modules do no I/O,
+//! output and network access are confined, and every file has a module comment.
 
 mod files;
 #[cfg(target_os = "linux")]
@@ -14,7 +14,7 @@ use crate::sources::contains_word;
 use crate::sources::named_after;
 use crate::sources::sources;
 
-/// Modules from the ground up. One may name itself and modules on lower floors, nothing else.
+/// The layers, lowest first. A module may use only itself and lower layers.
 const FLOORS: &[&[&str]] = &[
     &["ensemble"],
     &["manifest", "plan", "health", "zookeeper", "rights"],
@@ -30,10 +30,10 @@ const FLOORS: &[&[&str]] = &[
     &["cli"],
 ];
 
-/// The rooms of `cluster`, from the ground up.
+/// The layers within `cluster`, lowest first.
 const ROOMS: &[&str] = &["fault", "access", "bucket", "server", "observe", "change"];
 
-/// Modules that decide. They do no I/O, read no clock, roll no dice and never wait.
+/// Pure modules: no I/O, clock, randomness or waiting.
 const PURE: &[&str] = &["ensemble", "manifest", "plan", "health", "rights", "view"];
 
 const IMPURE: &[&str] = &[
@@ -50,7 +50,7 @@ const IMPURE: &[&str] = &[
     "sleep(",
 ];
 
-/// What has one place: no file outside of it may name it.
+/// Names that may appear only below the given path.
 const ONE_PLACE: &[(&str, &str)] = &[
     ("print!(", "src/ui/"),
     ("println!(", "src/ui/"),
@@ -118,7 +118,6 @@ fn the_terminal_knows_no_domain() {
     none(domain.map(|(from, to)| format!("{from} must not use {to}")));
 }
 
-/// Two files that need each other are one idea in two places, or two ideas in a knot.
 #[test]
 fn no_files_go_in_a_circle() {
     let files = Files::read();
@@ -177,7 +176,7 @@ fn every_file_says_what_it_is() {
     });
 }
 
-/// What is skipped as tests by its name is compiled for tests alone.
+/// Files that these checks skip as tests must be behind `#[cfg(test)]`.
 #[test]
 fn tests_are_compiled_for_tests_alone() {
     refuse(|source| {
@@ -195,7 +194,7 @@ fn none(faults: impl Iterator<Item = String>) {
     assert!(faults.is_empty(), "{faults:#?}");
 }
 
-/// Fails with all sources that have a fault.
+/// Fails with every source file for which `fault` reports a violation.
 #[track_caller]
 fn refuse(fault: impl Fn(&Source) -> Option<String>) {
     let sources = sources();

@@ -1,4 +1,4 @@
-//! The sources as text: what is code in them, and what is written for tests alone. Knows no rule.
+//! Reads the source files, and separates their code from their tests.
 
 use std::fs;
 use std::path::Path;
@@ -6,7 +6,7 @@ use std::path::Path;
 pub(crate) struct Source {
     pub(crate) path: String,
     pub(crate) text: String,
-    /// The text without what is compiled for tests alone.
+    /// The text without `#[cfg(test)]` items.
     pub(crate) code: String,
 }
 
@@ -16,7 +16,7 @@ pub(crate) fn named_after<'a>(text: &'a str, prefix: &'a str) -> impl Iterator<I
     text.split(prefix).skip(1).filter_map(word)
 }
 
-/// Whether the text has it other than as the end of a longer word or as a method.
+/// Whether the text contains `word`, other than as a suffix of a longer word or as a method.
 pub(crate) fn contains_word(text: &str, word: &str) -> bool {
     let free = |(at, _): (usize, &str)| {
         let before = text[..at].chars().next_back();

@@ -1,4 +1,5 @@
-//! A server's Service is made again with another address: `status` tells, `scale` refuses, `repair --addresses` mends.
+//! A server's Service is recreated with another address: `status` reports it, `scale` refuses, and
+//! `repair --addresses` fixes it.
 
 use crate::causes::typed;
 use crate::ensemble::Ensemble;
@@ -24,7 +25,8 @@ fn a_followers_service_and_the_leaders_made_again() {
     zk.await_healthy();
 }
 
-/// No server knows the password that `repair` needs, and `restart` refuses while an address differs: the hint is no circle.
+/// No server knows the password that `repair` needs, and `restart` refuses while an address
+/// differs. The hints must not be circular.
 #[track_caller]
 pub(crate) fn with_a_new_secret(zk: &Ensemble<'_>, id: u8) {
     zk.namespace
@@ -49,7 +51,8 @@ pub(crate) fn with_a_new_secret(zk: &Ensemble<'_>, id: u8) {
     zk.namespace.zk(&repair).ok();
 }
 
-/// Whoever joins learns the list with the old address, and could not reach the leader there.
+/// A joining server would learn the old address from the member list, and could not reach the
+/// leader.
 #[test]
 fn the_leaders_service_made_again_and_nobody_restarted() {
     let namespace = Namespace::new("address");
@@ -67,7 +70,7 @@ fn the_leaders_service_made_again_and_nobody_restarted() {
     writers.stop("the leader's address repaired");
 }
 
-/// `scale` changes nothing, and says what to type.
+/// Asserts that `scale` changes nothing and suggests the repair.
 #[track_caller]
 fn is_refused(zk: &Ensemble<'_>) {
     let hint = format!("kubectl zk repair zk --addresses -n {}", zk.namespace.name);
@@ -77,7 +80,7 @@ fn is_refused(zk: &Ensemble<'_>) {
     assert_eq!(zk.intent(), (3, 0));
 }
 
-/// The address is another, the server learns it at its restart, and differs from the others until it is repaired.
+/// After a restart the server uses its new address, and disagrees with the others until the repair.
 #[track_caller]
 fn moved_and_mended(zk: &Ensemble<'_>, id: u8) {
     zk.move_service(id);
@@ -95,7 +98,7 @@ fn moved_and_mended(zk: &Ensemble<'_>, id: u8) {
     is_mended(zk, id);
 }
 
-/// All servers list the address of its Service, at one version.
+/// Asserts that all servers list the Service's address, at the same version.
 #[track_caller]
 fn is_mended(zk: &Ensemble<'_>, id: u8) {
     let line = format!("server.{id}={}:2888:3888:participant", zk.address(id));
@@ -124,7 +127,7 @@ fn version(zk: &Ensemble<'_>) -> u64 {
 }
 
 impl Ensemble<'_> {
-    /// Deletes a server's Service and makes it again, at another address.
+    /// Recreates a server's Service with another address.
     #[track_caller]
     pub(crate) fn move_service(&self, id: u8) {
         let (name, before) = (format!("{}-peer-{id}", self.name), self.address(id));
@@ -142,7 +145,7 @@ impl Ensemble<'_> {
             service["metadata"].as_object_mut().unwrap().remove(field);
         }
         self.namespace.kubectl(&["delete", "service", &name]).ok();
-        // Its fields stay the plugin's: an update would have to leave them to anybody else.
+        // Keep the plugin as field manager, or an update would conflict.
         let manager = "--field-manager=kubectl-zk";
         let create = ["apply", "--server-side", manager, "-f", "-"];
         self.namespace

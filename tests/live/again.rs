@@ -1,4 +1,4 @@
-//! `create` of what is there, and without doing it.
+//! `create` is idempotent, and completes objects that kubectl applied from its dry run.
 
 use crate::ensemble::create;
 use crate::namespace::Namespace;
@@ -13,7 +13,7 @@ fn applied_by_kubectl_then_finished_then_unchanged_and_never_another() {
     assert_eq!((applied.code, applied.stderr.as_str()), (Some(0), ""));
     let zk = namespace.create("zk", &[]);
     zk.await_healthy();
-    // Where the scheduler put it and how fast the machine is are not the test's to choose; but nothing stays unknown.
+    // Results vary with scheduling and machine speed, but none may stay unknown.
     await_until("check sees everything", || {
         let results = namespace
             .zk(&[

@@ -76,7 +76,7 @@ fn loses_nothing(kind: &'static Kind, flags: &[&str]) {
     application.await_progress("its own restart");
 }
 
-/// The sessions that own an ephemeral node below the chroot.
+/// The sessions that own an ephemeral znode below the chroot.
 #[track_caller]
 fn sessions(zk: &Ensemble<'_>, chroot: &str) -> BTreeSet<String> {
     let dump = ["exec", zk.name, "dump", "--id", "1"];

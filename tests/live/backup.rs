@@ -1,4 +1,5 @@
-//! `backup` while clients write: everything acknowledged before it began is in it, and its data is the leader's.
+//! `backup` under write load: it has everything acknowledged before it began, and matches the
+//! leader's data.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -18,10 +19,10 @@ use crate::namespace::Namespace;
 use crate::namespace::PATIENT;
 use crate::transcripts::lines_below;
 
-/// How many are taken while a client writes.
+/// The number of backups to take under load.
 const BACKUPS: usize = 200;
 
-/// The manifest, and all nodes by their paths.
+/// Returns the manifest, and all znodes by path.
 pub(crate) fn read(path: &Path) -> (Value, BTreeMap<String, Node>) {
     let _data = DataCheck;
     let mut archive = tar::Archive::new(GzDecoder::new(File::open(path).unwrap()));
@@ -40,7 +41,7 @@ pub(crate) fn read(path: &Path) -> (Value, BTreeMap<String, Node>) {
     (manifest, nodes)
 }
 
-/// The paths of the nodes that were acknowledged until now.
+/// The paths of the znodes acknowledged so far.
 pub(crate) fn acknowledged(written: &Written) -> BTreeSet<String> {
     let journal = written.journal();
     let lines = journal
@@ -50,7 +51,8 @@ pub(crate) fn acknowledged(written: &Written) -> BTreeSet<String> {
     lines.filter_map(path).collect()
 }
 
-/// Its digest is the leader's, so no transaction is in it in part; and it has all of these nodes. Gives all that it has.
+/// Asserts that the backup has the leader's digest, so no partial transaction, and all these
+/// znodes. Returns its znodes.
 #[track_caller]
 pub(crate) fn is_exact(backup: &Path, acknowledged: &BTreeSet<String>) -> BTreeMap<String, Node> {
     let (manifest, nodes) = read(backup);
@@ -62,7 +64,8 @@ pub(crate) fn is_exact(backup: &Path, acknowledged: &BTreeSet<String>) -> BTreeM
     nodes
 }
 
-/// Each multi of a writer changes a node in each of eight folders, and adds a sequential one. Gives how many there were.
+/// Each `multi` changes a znode under each of eight parents, and adds a sequential one. Returns the
+/// number of multis.
 #[track_caller]
 pub(crate) fn has_no_torn_multi(nodes: &BTreeMap<String, Node>, writer: &str) -> i32 {
     let _data = DataCheck;
@@ -74,7 +77,7 @@ pub(crate) fn has_no_torn_multi(nodes: &BTreeMap<String, Node>, writer: &str) ->
     versions[0]
 }
 
-/// A new ensemble from the file has exactly its nodes.
+/// Asserts that an ensemble restored from the file has exactly its znodes.
 #[track_caller]
 pub(crate) fn comes_back(namespace: &Namespace, backup: &Path, flags: &[&str]) {
     let file = backup.to_str().unwrap();
@@ -120,7 +123,7 @@ fn exact_while_clients_write() {
     from_the_last_server(&namespace, &written);
 }
 
-/// Writing fails in the middle: the earlier backup stays, and nothing else.
+/// A write that fails midway leaves the earlier backup and no other file.
 #[track_caller]
 fn without_room(namespace: &Namespace, earlier: &Path) {
     let folder = tempfile::tempdir().unwrap();
@@ -136,7 +139,7 @@ fn without_room(namespace: &Namespace, earlier: &Path) {
     assert_eq!(read(&file).0, read(earlier).0);
 }
 
-/// As docs/backup.md has it, line by line: nothing is left but the file.
+/// Runs the commands from docs/backup.md for the case that only the backup file is left.
 #[track_caller]
 fn the_drill(namespace: &Namespace) {
     let folder = tempfile::tempdir().unwrap();
@@ -149,7 +152,7 @@ fn the_drill(namespace: &Namespace) {
     }
 }
 
-/// All other servers are gone for good, with their disks: what is left is a new ensemble's beginning.
+/// All other servers and their disks are lost. The last disk seeds a new ensemble.
 #[track_caller]
 fn from_the_last_server(namespace: &Namespace, written: &Written) {
     let zk = namespace.ensemble("zk");
@@ -172,7 +175,7 @@ fn from_the_last_server(namespace: &Namespace, written: &Written) {
     a_part_comes_back(namespace);
 }
 
-/// A part of a backup in an ensemble that serves: the same data, and numbers of sequential nodes that go on.
+/// Restores a subtree into a serving ensemble. The data matches, and sequence numbers continue.
 #[track_caller]
 fn a_part_comes_back(namespace: &Namespace) {
     namespace.create("other", &["--replicas", "1"]);

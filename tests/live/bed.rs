@@ -1,4 +1,4 @@
-//! Where the cluster is, and its network and nodes. Nobody's own kubeconfig is ever read.
+//! Access to the test bed's cluster, networks and nodes. The user's own kubeconfig is never read.
 
 use std::path::Path;
 use std::path::PathBuf;
@@ -49,12 +49,12 @@ impl Bed {
     }
 }
 
-/// A command that knows the cluster as its administrator does.
+/// A command with the administrator's kubeconfig.
 pub(crate) fn admin(program: &str) -> Command {
     user(program, &BED.kubeconfig)
 }
 
-/// A command that knows the cluster by this kubeconfig.
+/// A command with this kubeconfig.
 pub(crate) fn user(program: &str, kubeconfig: &str) -> Command {
     let mut command = command(program);
     command
@@ -66,7 +66,7 @@ pub(crate) fn user(program: &str, kubeconfig: &str) -> Command {
     command
 }
 
-/// A shell of the administrator's, where `kubectl zk` is the built plugin.
+/// A shell with the administrator's kubeconfig, in which `kubectl zk` is the built plugin.
 pub(crate) fn shell(line: &str) -> Command {
     let plugin = Path::new(env!("CARGO_BIN_EXE_kubectl-zk")).parent();
     let mut shell = admin("bash");
@@ -77,7 +77,7 @@ pub(crate) fn shell(line: &str) -> Command {
     shell
 }
 
-/// Where its programs are, and those of this machine.
+/// A `PATH` with the test bed's programs and the host's.
 pub(crate) fn path() -> &'static str {
     &BED.path
 }
@@ -92,7 +92,7 @@ pub(crate) fn writer() -> Command {
     on_bed(command_within("3600", TESTBED), "in", &WRITER)
 }
 
-/// A program of this machine `in` the cluster's network, or `outside` of it, beside the nodes.
+/// Runs a host program `in` the cluster's network, or `outside` it beside the nodes.
 pub(crate) fn on_host(network: &str, program: &Path) -> Command {
     on_bed(command(TESTBED), network, program)
 }
@@ -107,7 +107,7 @@ pub(crate) fn clients() -> &'static (PathBuf, String) {
     &CLIENTS
 }
 
-/// A server of S3, as a program.
+/// The path of the S3 server program.
 pub(crate) fn s3() -> String {
     testbed(&["s3"]).ok().trim().to_owned()
 }
@@ -124,7 +124,8 @@ fn load_clients() -> (PathBuf, String) {
     (PathBuf::from(folder), image.to_owned())
 }
 
-/// A command of the administrator's in the cluster's network: addresses of Services, load balancers and nodes answer there.
+/// An administrator's command in the cluster's network, where Services, load balancers and nodes
+/// are reachable.
 pub(crate) fn inside(program: &str) -> Command {
     let mut inside = command(TESTBED);
     environment(&mut inside)
@@ -133,32 +134,32 @@ pub(crate) fn inside(program: &str) -> Command {
     inside
 }
 
-/// Something that is out of order, until this is dropped.
+/// An injected fault, which is reverted on drop.
 pub(crate) struct Fault {
     mend: Vec<String>,
 }
 
-/// `freeze`, `partition` or `crash` of a node; mended by `thaw`, `heal` or `boot`.
+/// Injects `freeze`, `partition` or `crash` on a node, to be reverted by `thaw`, `heal` or `boot`.
 pub(crate) fn fault(node: &str, fault: &str, mend: &str) -> Fault {
     broken(&["node", fault, node], &["node", mend, node])
 }
 
-/// The node `n4` joins, with the label and the taint `testbed/late=true`, and is removed again.
+/// Adds the node `n4`, with the label and taint `testbed/late=true`, until the result is dropped.
 pub(crate) fn late_node() -> Fault {
     broken(&["node", "add", "n4"], &["node", "remove", "n4"])
 }
 
-/// A node's `kubelet` or `containerd`, frozen.
+/// Freezes a node's `kubelet` or `containerd`.
 pub(crate) fn frozen(node: &str, daemon: &str) -> Fault {
     broken(&["node", "freeze", node, daemon], &["node", "thaw", node])
 }
 
-/// One of the control plane's daemons, frozen.
+/// Freezes a control plane daemon.
 pub(crate) fn control_frozen(daemon: &str) -> Fault {
     broken(&["daemon", "freeze", daemon], &["daemon", "thaw", daemon])
 }
 
-/// One of the control plane's daemons is killed, and started again after a second.
+/// Kills a control plane daemon, which restarts after a second.
 pub(crate) fn control_killed(daemon: &str) {
     testbed(&["daemon", "kill", daemon]).ok();
 }
@@ -177,12 +178,12 @@ impl Drop for Fault {
     }
 }
 
-/// Runs a command on a node, `n1`, beside all that Kubernetes runs there.
+/// Runs a command directly on a node, such as `n1`.
 pub(crate) fn on_node(node: &str, args: &[&str]) -> Run {
     testbed(&[&["node", "exec", node], args].concat())
 }
 
-/// Makes the image with the start script as its entry point, once, and puts it on every node.
+/// Builds the image with the start script as its entry point, once, and loads it on every node.
 pub(crate) fn load_image() {
     LazyLock::force(&IMAGE);
 }
@@ -197,7 +198,7 @@ fn make_image() {
     testbed(&["image", "load", path]).ok();
 }
 
-/// Makes an image of the built plugin, once, puts it on every node, and tells its name.
+/// Builds an image of the plugin, once, loads it on every node, and returns its name.
 pub(crate) fn load_plugin() -> &'static str {
     &PLUGIN_IMAGE
 }
@@ -215,7 +216,7 @@ fn make_plugin_image() -> &'static str {
     IMAGE
 }
 
-/// The plugin that is tested, without what only a debugger reads: a release is compiled for minutes.
+/// A stripped copy of the plugin under test. A release build would take minutes.
 pub(crate) fn stripped_plugin() -> &'static Path {
     PLUGIN.path()
 }
@@ -235,7 +236,7 @@ fn testbed(args: &[&str]) -> Run {
     run(testbed, None)
 }
 
-/// The bed's own commands find its state, and their cache, by these.
+/// Passes on the variables by which the test bed finds its state and cache.
 fn environment(command: &mut Command) -> &mut Command {
     let kept = [
         "HOME",
@@ -249,8 +250,8 @@ fn environment(command: &mut Command) -> &mut Command {
     command.env("PATH", env!("PATH"))
 }
 
-/// Cargo builds examples beside tests only when all are built: so it is asked. What it told this test of the package would
-/// have it build ring anew, each time.
+/// Builds the writer example, which Cargo does not build for a single test target. The package
+/// variables that Cargo set for this test would make it rebuild ring every time.
 fn build_writer() -> PathBuf {
     let target = std::env::current_exe().unwrap();
     let profile = target.parent().and_then(Path::parent).unwrap();

@@ -1,5 +1,5 @@
-//! The example of an ensemble made by hand, as it is in `examples/`: it forms a quorum, it is read as one of ours is, no
-//! verb changes it, and with the seal that it speaks of a lost disk joins.
+//! The manually created ensemble in `examples/`: it forms a quorum, the read-only verbs work on it,
+//! no verb changes it, and once it is sealed a server with a lost disk rejoins.
 
 use serde_json::Value;
 
@@ -132,7 +132,8 @@ fn refused(namespace: &Namespace) {
     assert_eq!(namespace.objects(), [""; 0]);
 }
 
-/// The command that `delete` tells does remove it, but for the disks; applied again, the data is there.
+/// The command that `delete` suggests removes everything but the disks. Reapplying brings the data
+/// back.
 #[track_caller]
 fn removed_by_the_command_that_delete_tells_and_made_again(zk: &Ensemble<'_>, written: &Written) {
     let namespace = zk.namespace;

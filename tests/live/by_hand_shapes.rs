@@ -1,5 +1,5 @@
-//! Other shapes of ensembles made by hand, in one namespace with one of ours: pods of any controller, another prefix,
-//! servers that answer little, a server that is standalone.
+//! Other manually created layouts beside a managed ensemble: various controllers, another prefix, a
+//! short whitelist, a standalone server.
 
 use serde_json::Value;
 use serde_json::json;
@@ -76,7 +76,7 @@ fn mixture(namespace: &Namespace) {
     namespace.apply(&controller("StatefulSet", "kafka-zk", 7));
 }
 
-/// The official image as it is, one server, standalone: known by its peer Service.
+/// One standalone server of the unmodified official image, detected by its peer Service.
 fn standalone(namespace: &Namespace) {
     services(namespace, "solo", &[1]);
     let mounts = json!([{"name": "data", "mountPath": "/data"}]);
@@ -85,7 +85,7 @@ fn standalone(namespace: &Namespace) {
     namespace.apply(&bare("solo", &labels("solo", 1), &pod_spec(container)));
 }
 
-/// What is found, but for servers that happen to share a node.
+/// The finding IDs, except for servers that happen to share a node.
 #[track_caller]
 fn findings(status: &Value) -> Vec<&str> {
     let findings = status["findings"].as_array().unwrap().iter();
@@ -113,7 +113,7 @@ fn several_shapes_beside_one_of_ours() {
     namespace.ensemble("kafka-zk").await_healthy();
 }
 
-/// Who votes is read by a session, as any client may: the words are not needed for it.
+/// The voters are read through a client session, without four-letter words.
 #[track_caller]
 fn the_mixture(namespace: &Namespace) {
     let kafka = namespace.ensemble("kafka-zk");
@@ -164,7 +164,7 @@ fn the_mixture(namespace: &Namespace) {
     kafka.verify_at(1, &written);
 }
 
-/// Its words are not listed either, but its AdminServer is on.
+/// Its whitelist is short too, but its AdminServer is on.
 #[track_caller]
 fn the_standalone_one(namespace: &Namespace) {
     let status = namespace.ensemble("solo").status();

@@ -1,4 +1,4 @@
-//! `create` of what cannot be: it ends by itself with the cause in one sentence, and what it says to type works.
+//! A `create` that cannot succeed fails by itself with a one-sentence cause, and its hint works.
 
 use std::thread;
 
@@ -15,17 +15,17 @@ use crate::run::Run;
 use crate::run::await_until;
 use crate::run::run;
 
-/// An ensemble of one server with these flags, and why it cannot be; after `…` come words of others.
+/// The flags of a one-server ensemble and the expected cause. `…` stands for quoted external text.
 pub(crate) struct Cause<'a> {
     pub(crate) name: &'a str,
     pub(crate) flags: &'a [&'a str],
     pub(crate) why: &'a str,
-    /// The first hint: what it begins with.
+    /// The prefix of the first hint.
     pub(crate) hint: &'a str,
 }
 
 impl Cause<'_> {
-    /// Creates it; it must fail by itself, and say why.
+    /// Runs `create`, which must fail by itself with this cause.
     #[track_caller]
     pub(crate) fn shows(&self, namespace: &Namespace) -> Run {
         let began = now();
@@ -46,7 +46,7 @@ impl Cause<'_> {
         ended
     }
 
-    /// Prints how long after Kubernetes' first warning it ended.
+    /// Prints the time from Kubernetes' first warning to the command's exit.
     fn timed(&self, namespace: &Namespace, began: i64) {
         let ended = now();
         let events = namespace.kubectl(&["get", "events", "-o", "json"]).ok();
@@ -75,7 +75,7 @@ fn now() -> i64 {
     Timestamp::now().as_second()
 }
 
-/// Types what was hinted; a question is answered with yes.
+/// Runs a suggested command, confirming any prompt.
 #[track_caller]
 pub(crate) fn typed(line: &str) -> Run {
     let yes = if line.contains("kubectl zk delete") {
@@ -171,7 +171,7 @@ fn a_quota_on_what_create_makes_itself() {
 }
 
 impl Namespace {
-    /// A quota named tight, of one resource.
+    /// Creates a quota named `tight` for one resource.
     #[track_caller]
     pub(crate) fn quota(&self, resource: &str, limit: &str) {
         self.apply(

@@ -1,13 +1,13 @@
-//! Chance that can be repeated by its seed, which is printed, and taken from `LIVE_SEED` if that is set.
+//! Reproducible random numbers. The seed is printed, and can be set with `LIVE_SEED`.
 
 use std::thread;
 use std::time::Duration;
 
-/// A row of random numbers (Steele, Lea, Flood: `SplitMix64`).
+/// A `SplitMix64` generator (Steele, Lea, Flood).
 pub(crate) struct Chance(u64);
 
 impl Chance {
-    /// A new row.
+    /// Seeds from `LIVE_SEED`, or at random.
     pub(crate) fn new() -> Self {
         let given = std::env::var("LIVE_SEED").ok();
         let seed = given.map_or_else(|| getrandom::u64().unwrap(), |seed| seed.parse().unwrap());
@@ -15,12 +15,11 @@ impl Chance {
         Self::seeded(seed)
     }
 
-    /// The row of this seed.
     pub(crate) fn seeded(seed: u64) -> Self {
         Self(seed)
     }
 
-    /// A row of its own: how many of its numbers are taken changes nothing in this one.
+    /// Returns an independent generator, whose use does not affect this one.
     pub(crate) fn fork(&mut self) -> Self {
         Self(self.below(u64::MAX))
     }
@@ -46,18 +45,18 @@ impl Chance {
         these.get(place)
     }
 
-    /// A moment before `end`.
+    /// A duration below `end`.
     pub(crate) fn moment(&mut self, end: Duration) -> Duration {
         let end = u64::try_from(end.as_millis()).unwrap();
         Duration::from_millis(self.below(end))
     }
 
-    /// A time between so many seconds.
+    /// A duration between `low` and `high` seconds.
     pub(crate) fn seconds(&mut self, low: u64, high: u64) -> Duration {
         Duration::from_millis(self.between(1000 * low, 1000 * high))
     }
 
-    /// Lets such a time pass. A moment at random is nothing that could be awaited.
+    /// Sleeps for such a duration. There is no condition to wait for.
     pub(crate) fn pass(&mut self, low: u64, high: u64) {
         thread::sleep(self.seconds(low, high));
     }

@@ -1,8 +1,8 @@
-//! Real clients, fed with a connection string: `ZooKeeper`'s own Java client, Curator and kazoo. Knows where they run.
+//! Runs real clients with a connection string: ZooKeeper's Java client, Curator and kazoo.
 //!
-//! The Java ones run in a pod of the cluster, and kazoo, which is a package of this machine, in the cluster's network by
-//! `testbed in`. Outside, all run by `testbed outside`: a machine beside the nodes, which reaches those and load
-//! balancers by their addresses, and neither pods, nor Services, nor the cluster's DNS.
+//! Inside the cluster, the Java clients run in a pod, and kazoo, a host package, runs through
+//! `testbed in`. Outside, all run through `testbed outside`, which reaches nodes and load balancers
+//! but not pods, Services or cluster DNS.
 
 use std::process::Stdio;
 
@@ -18,18 +18,18 @@ use crate::run::await_until;
 use crate::run::killed_after;
 use crate::run::run;
 
-/// Where clients are.
+/// Whether a client runs inside or outside the cluster.
 #[derive(Clone, Copy)]
 pub(crate) enum Place {
     Inside,
     Outside,
 }
 
-/// A client that was not there before wrote a value, and read what others had written.
+/// The report of a fresh client that wrote a value and read the values of others.
 pub(crate) struct Proof {
-    /// The nodes that it made, all of the same value.
+    /// The znodes that it created, all with the same value.
     pub(crate) wrote: Vec<String>,
-    /// `PATH VALUE` for each that it was to read.
+    /// `PATH VALUE` for each znode that it read.
     pub(crate) read: Vec<String>,
     /// The connection string that Curator's tracker took instead of the given one.
     pub(crate) uses: Option<String>,
@@ -83,7 +83,6 @@ impl<'a> Clients<'a> {
     }
 }
 
-/// kazoo.
 pub(crate) fn kazoo(place: Place, string: &str, value: &str, read: &[String]) -> Run {
     let network = match place {
         Place::Inside => "in",
@@ -93,14 +92,14 @@ pub(crate) fn kazoo(place: Place, string: &str, value: &str, read: &[String]) ->
     on_host(network, "kazoo-client", &args)
 }
 
-/// A client that holds a session, with an ephemeral node, until that expires.
+/// A client that holds a session with an ephemeral znode until the session expires.
 pub(crate) struct Lasting {
     running: Running,
     said: NamedTempFile,
 }
 
 impl Lasting {
-    /// `ZooKeeper`'s own and kazoo, once they are connected.
+    /// Starts ZooKeeper's Java client and kazoo, and waits until they are connected.
     #[track_caller]
     pub(crate) fn both(string: &str) -> [Self; 2] {
         let both = ["client", "kazoo-client"].map(|client| {
@@ -120,7 +119,7 @@ impl Lasting {
         both
     }
 
-    /// It was told that its session had expired, and opened another by itself.
+    /// Asserts that the client saw its session expire and opened a new one.
     #[track_caller]
     pub(crate) fn expired_and_came_back(mut self) {
         await_until("the client ends", || self.running.is_over());
@@ -143,7 +142,7 @@ fn on_host(network: &str, client: &str, args: &[&str]) -> Run {
 }
 
 impl Proof {
-    /// It must have ended well.
+    /// Parses the output of a client, which must have succeeded.
     #[track_caller]
     pub(crate) fn of(run: Run) -> Self {
         let stdout = run.ok();
@@ -160,7 +159,7 @@ impl Proof {
         proof
     }
 
-    /// It must have read this value at each of these nodes, and nothing else.
+    /// Asserts that the client read this value from exactly these znodes.
     #[track_caller]
     pub(crate) fn has_read(&self, nodes: &[String], value: &str) {
         let wanted: Vec<String> = nodes.iter().map(|node| format!("{node} {value}")).collect();

@@ -1,5 +1,5 @@
-//! `connection-string`, of which exactly what it prints is given to real clients of three kinds: each writes, and what it
-//! wrote is read back by another kind.
+//! Passes the unmodified output of `connection-string` to three kinds of real clients. Each writes,
+//! and another kind reads it back.
 
 use std::thread;
 use std::time::Instant;
@@ -14,7 +14,7 @@ use crate::clients::Proof;
 use crate::clients::kazoo;
 use crate::namespace::Namespace;
 
-/// What the command says on stdout: one line, and nothing else.
+/// Returns the command's stdout, which must be a single line.
 #[track_caller]
 fn string(namespace: &Namespace, flags: &[&str]) -> String {
     let said = text(namespace, flags);
@@ -29,7 +29,8 @@ fn text(namespace: &Namespace, flags: &[&str]) -> String {
     namespace.zk(&[&command, flags].concat()).ok()
 }
 
-/// kazoo writes; both Java clients, at once, read that and write; and kazoo reads theirs. Gives what Curator did.
+/// kazoo writes, both Java clients concurrently read that and write, and kazoo reads theirs.
+/// Returns Curator's report.
 #[track_caller]
 fn proves(clients: &Clients<'_>, place: Place, string: &str) -> Proof {
     let began = Instant::now();
@@ -68,7 +69,7 @@ fn proves_inside(clients: &Clients<'_>, string: &str, members: &[String]) {
     );
 }
 
-/// Of an ensemble that has a load balancer.
+/// Needs an ensemble with a load balancer.
 #[track_caller]
 pub(crate) fn three_kinds_of_clients_connect_by_every_form(namespace: &Namespace) {
     let zk = namespace.ensemble("zk");
@@ -92,7 +93,7 @@ pub(crate) fn three_kinds_of_clients_connect_by_every_form(namespace: &Namespace
     outside(namespace, &clients);
 }
 
-/// By the variables that a shell took from `--for env`, and by those that the pod has from `--for configmap`.
+/// Connects with the variables from `--for env` in a shell, and from `--for configmap` in the pod.
 #[track_caller]
 fn by_the_environment(namespace: &Namespace, clients: &Clients<'_>) {
     let env = text(
@@ -108,7 +109,8 @@ fn by_the_environment(namespace: &Namespace, clients: &Clients<'_>) {
     Proof::of(kazoo(Inside, &service, "kazoo's", &read.wrote)).has_read(&read.wrote, "pod");
 }
 
-/// By the load balancer's address, and then by those of nodes. Curator goes wrong where it follows the servers' own list.
+/// Connects through the load balancer, then through node ports. Curator fails if it tracks the
+/// member list.
 #[track_caller]
 fn outside(namespace: &Namespace, clients: &Clients<'_>) {
     let balancer = ["--external", "--wait"];

@@ -1,5 +1,5 @@
-//! TAB behind `kubectl zk`: the real kubectl asks the plugin, on the real cluster; then keys are pressed in real shells, and
-//! the screen is read.
+//! Shell completion through the real kubectl on the real cluster, and with key presses in real
+//! shells.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -15,7 +15,7 @@ use crate::terminal::Terminal;
 
 const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
-/// A directory with the plugin and the link that `completion install` puts up.
+/// A directory with the plugin and the link that `completion install` creates.
 pub(crate) fn installed() -> tempfile::TempDir {
     let dir = tempfile::tempdir().unwrap();
     let plugin = dir.path().join("kubectl-zk");
@@ -43,7 +43,7 @@ fn kubectls() -> Vec<PathBuf> {
     all.into_values().collect()
 }
 
-/// What kubectl's completion says behind `kubectl zk`; the last word may be empty.
+/// Returns kubectl's completions after `kubectl zk`. The last word may be empty.
 fn offered(kubectl: &Path, dir: &Path, line: &str) -> String {
     let mut command = bed::admin(&kubectl.display().to_string());
     command
@@ -53,8 +53,8 @@ fn offered(kubectl: &Path, dir: &Path, line: &str) -> String {
     run(command, None).ok()
 }
 
-/// Situations: what is typed behind `kubectl zk`, and what is offered: words, with a meaning behind `=` where it matters.
-/// `NS` stands for the namespace.
+/// The text after `kubectl zk`, and the expected completions as `WORD` or `WORD=DESCRIPTION`. `NS`
+/// stands for the namespace.
 const SITUATIONS: &[(&str, &str)] = &[
     (
         "",
@@ -129,7 +129,7 @@ const SITUATIONS: &[(&str, &str)] = &[
     ("status --wat", "--watch :4"),
 ];
 
-/// One situation's words, and those that must have this meaning.
+/// Whether the completions match the expected words and descriptions.
 fn holds(said: &str, expected: &str) -> bool {
     let lines: Vec<(&str, String)> = said
         .lines()
@@ -173,7 +173,7 @@ fn kubectl_offers_what_there_is() {
     for kubectl in &kubectls {
         for (line, expected) in SITUATIONS {
             let line = line.replace("NS", &namespace.name);
-            // Nothing is offered where a busy cluster takes longer than TAB may.
+            // Completion times out and offers nothing on a busy cluster.
             let mut said = String::new();
             let right = is_within(Duration::from_secs(30), || {
                 said = offered(kubectl, dir.path(), &line);
@@ -192,7 +192,7 @@ fn kubectl_offers_what_there_is() {
     );
 }
 
-/// For who types `kubectl-zk`: the scripts that are in the archives, behind a verb too.
+/// The scripts in the release archives complete `kubectl-zk`, also after a verb.
 #[test]
 fn the_static_scripts_in_real_shells() {
     let dir = installed();
@@ -230,7 +230,7 @@ pub(crate) fn pressed(shell: Shell, dir: &str, namespace: &str) {
         ("--output=wi", "--no-headers --output=wide".to_owned()),
     ] {
         terminal.types(typed);
-        // A space at the end of a line is not to be seen, but by what is typed next.
+        // A trailing space is visible only once the next word is typed.
         terminal.completes(completed.trim_end());
     }
     terminal.presses("Enter");

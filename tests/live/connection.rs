@@ -1,4 +1,4 @@
-//! `connection-string`: what is printed is what answers, in the cluster and outside.
+//! The addresses that `connection-string` prints are reachable, inside and outside the cluster.
 
 use serde_json::Value;
 
@@ -9,7 +9,7 @@ use crate::run::Run;
 use crate::run::await_until;
 use crate::run::run;
 
-/// `kubectl zk connection-string zk`, from where the nodes' and the load balancers' addresses answer.
+/// Runs `connection-string zk --external` in a network that reaches nodes and load balancers.
 fn outside(namespace: &Namespace, args: &[&str]) -> Run {
     let mut zk = bed::inside(env!("CARGO_BIN_EXE_kubectl-zk"));
     zk.args(["connection-string", "zk", "--external"])
@@ -27,7 +27,7 @@ fn zk(namespace: &Namespace, args: &[&str]) -> Run {
     namespace.zk(&[&["connection-string", "zk"], args].concat())
 }
 
-/// The string is all of stdout.
+/// Returns the connection string, which must be all of stdout.
 #[track_caller]
 fn string(run: Run) -> String {
     let said = run.ok();
@@ -52,7 +52,7 @@ fn what_is_printed_answers() {
 #[track_caller]
 fn in_the_cluster(namespace: &Namespace) {
     let name = &namespace.name;
-    // The servers have a quorum before Kubernetes has asked them whether they are ready.
+    // The servers have a quorum before their readiness probes run.
     let all = string(zk(namespace, &["--verify", "--wait"]));
     assert_eq!(all, format!("zk-client.{name}.svc:2181"));
     let servers = string(zk(namespace, &["--servers", "--verify"]));
@@ -80,7 +80,7 @@ fn in_the_cluster(namespace: &Namespace) {
     );
 }
 
-/// A server says that it is well at this address, by its name.
+/// Waits until a server answers `ruok` at this host name and port.
 #[track_caller]
 fn answers(address: &str) {
     let (host, port) = address.rsplit_once(':').unwrap();
@@ -131,7 +131,7 @@ fn as_an_object(namespace: &Namespace) {
         let base64 = base64::Engine::encode(&base64::engine::general_purpose::STANDARD, &plain);
         assert!(kept == plain || kept == base64, "{kept}");
     }
-    // What `delete` removes is the plugin's.
+    // With that label, `delete` would remove the ConfigMap.
     let labels = namespace.field("configmap", "zk-connection", ".metadata.labels");
     assert!(!labels.contains("managed-by"), "{labels}");
 }
@@ -182,7 +182,8 @@ fn said_of(run: &Run, address: &str) {
 
 #[track_caller]
 fn by_a_load_balancer(namespace: &Namespace) {
-    // Of a class of its own it stays pending; the class cannot be changed, but the type can.
+    // With an unknown class the load balancer stays pending. The class is immutable, but the type
+    // is not.
     expose(
         namespace,
         r#"{"type":"LoadBalancer","loadBalancerClass":"example.com/nobody"}"#,
@@ -220,6 +221,6 @@ fn without_a_server(namespace: &Namespace) {
         .ends_with(1)
         .says("no pod is ready behind it");
     assert_eq!(said.stdout, "");
-    // Where clients connect to does not depend on whether somebody answers.
+    // The string is printed even if no server responds.
     string(zk(namespace, &[]));
 }

@@ -63,7 +63,8 @@ fn a_large_znode_on_a_snappy_disk() {
     is_same("a.tgz", "c");
 }
 
-/// Leaves a log as a crash can, with which the single server does not start, and types the repair that `status` names.
+/// Damages the log as a crash can, so that the single server cannot start, and runs the repair that
+/// `status` suggests.
 fn break_and_repair(zk: &Ensemble<'_>) {
     zk.in_pod(
         1,
@@ -89,7 +90,7 @@ fn break_and_repair(zk: &Ensemble<'_>) {
         zk.name,
         folder.path().display()
     );
-    // A server that crashes again and again cannot be asked for a moment after each start.
+    // A crash-looping server cannot be probed for a moment after each start.
     let repaired = await_some("the server can be asked", || {
         Some(run(bed::shell(&line), None)).filter(|it| !it.stderr.contains("could not be asked"))
     });

@@ -1,4 +1,4 @@
-//! A pod that is gone shows, and `delete` asks before it leaves nothing.
+//! `status` reports a missing pod, and `delete` prompts and then removes everything.
 
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
@@ -8,7 +8,7 @@ pub(crate) fn a_pod_gone(zk: &Ensemble<'_>) {
     let namespace = zk.namespace;
     namespace.zk(&["status", "zk", "--exit-code"]).ok();
     zk.scale(3, 0);
-    // It may have led.
+    // It may have been the leader.
     assert_ne!(zk.leader(), 3);
     let status = namespace.zk(&["status", "zk", "--exit-code"]).ends_with(3);
     assert!(status.stdout.contains("degraded"), "{}", status.stdout);
@@ -37,7 +37,7 @@ pub(crate) fn all_gone(namespace: &Namespace) {
         .says("not found");
 }
 
-/// What is there, but for disks that are on their way out.
+/// The remaining objects, once terminating claims are gone.
 #[track_caller]
 fn left(namespace: &Namespace) -> Vec<String> {
     namespace

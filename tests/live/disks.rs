@@ -1,4 +1,4 @@
-//! Disks that cannot be written: full, read-only, and filled up under a server.
+//! Unwritable disks: full, read-only, and filling up under a running server.
 
 use serde_json::json;
 
@@ -17,7 +17,7 @@ fn on_node(node: &str, line: &str) {
     bed::on_node(node, &["sh", "-c", line]).ok();
 }
 
-/// A disk of a node, with a StorageClass's name to ask for it by; removed when dropped.
+/// A node-local volume with its own StorageClass name. Removed on drop.
 struct Disk<'a> {
     namespace: &'a Namespace,
     name: String,
@@ -61,7 +61,7 @@ impl Drop for Disk<'_> {
     }
 }
 
-/// A start that cannot write is refused with its reason; on a mended disk the same command again finishes it.
+/// `create` fails with the reason if the disk is unwritable, and a rerun succeeds once it is fixed.
 #[track_caller]
 fn refused_then_mended(namespace: &Namespace, options: &str, mended: &str, file: &str) {
     let disk = Disk::new(namespace, options);
@@ -94,7 +94,8 @@ fn a_disk_that_is_read_only() {
     refused_then_mended(&namespace, "size=64m,ro", "rw", "/data");
 }
 
-/// Filled up under a server, and its pod deleted: `status` says why it does not start; with room again it has all its data.
+/// The disk fills up and the pod is deleted. `status` explains why it cannot start, and no data is
+/// lost once space is freed.
 #[test]
 fn a_disk_that_fills_up() {
     let namespace = Namespace::new("fills");

@@ -1,5 +1,4 @@
-//! A door to the API server that holds one request until it is told to let it through. Knows lines of HTTP; nothing of what
-//! is asked.
+//! An API server proxy that holds one request until the test releases it.
 
 use std::sync::Arc;
 use std::sync::Condvar;
@@ -9,17 +8,16 @@ use crate::passage::Keeper;
 use crate::passage::Passage;
 use crate::run::await_until;
 
-/// How far the held request is.
+/// The state of the held request.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Held {
     Awaited,
     Caught,
     Released,
-    /// It has been sent on, and was answered so.
+    /// It was forwarded, and got this status.
     Answered(u16),
 }
 
-/// The door.
 pub(crate) struct Door {
     passage: Passage,
     holder: Arc<Holder>,
@@ -33,7 +31,7 @@ struct Holder {
 }
 
 impl Door {
-    /// Holds the first request whose line begins so and contains `name`.
+    /// Holds the first request with this method whose line contains `name`.
     pub(crate) fn holding(method: &'static str, name: &'static str) -> Self {
         let holder = Arc::new(Holder {
             words: [method, name],
@@ -46,7 +44,7 @@ impl Door {
         }
     }
 
-    /// The kubeconfig of whoever goes through it.
+    /// A kubeconfig that points at the proxy.
     pub(crate) fn kubeconfig(&self) -> &str {
         self.passage.kubeconfig()
     }
@@ -59,7 +57,7 @@ impl Door {
         });
     }
 
-    /// Lets it through; gives the status with which it was answered.
+    /// Forwards the request, and returns the response's status.
     #[track_caller]
     pub(crate) fn release(&self) -> u16 {
         *self.holder.held.lock().unwrap() = Held::Released;
@@ -100,7 +98,7 @@ impl Holder {
         line.starts_with(method) && line.contains(name)
     }
 
-    /// Waits until it is released; the first only.
+    /// Blocks the first matching request until it is released.
     fn hold(&self) -> bool {
         let mut now = self.held.lock().unwrap();
         if *now != Held::Awaited {

@@ -1,5 +1,5 @@
-//! While servers restart, every new connection to their Services is accepted or refused at once, also behind a kube-proxy
-//! that lags. `restart` has the pass of `make test`.
+//! While servers restart, every new connection to their Services is accepted or refused at once,
+//! even behind a lagging kube-proxy. In `make test`, the `restart` test covers this.
 
 use std::io::BufRead as _;
 use std::io::BufReader;

@@ -1,5 +1,4 @@
-//! One ensemble: how it is, what is on its disks, and data written to it and read back. Longer than 300 lines, as it is
-//! the one handle by which tests reach an ensemble.
+//! A test's handle to an ensemble: its status, its disks, and writing and verifying data.
 
 use std::collections::BTreeSet;
 use std::process::Child;
@@ -22,8 +21,8 @@ use crate::run::finish;
 use crate::run::run;
 use crate::run::terminate;
 
-/// Small, so that several run at once. Without its second compiler a JVM comes up in two thirds of the time of a core, and
-/// tests are full of JVMs that come up.
+/// Flags for small servers, so that several ensembles fit. Without the C2 compiler a JVM starts in
+/// two thirds of the CPU time, and the tests start many.
 pub(crate) const SMALL: [&str; 5] = [
     "--memory",
     "384Mi",
@@ -41,14 +40,14 @@ pub(crate) struct Ensemble<'a> {
     pub(crate) name: &'a str,
 }
 
-/// What was written, and was acknowledged.
+/// The acknowledged writes of a writer.
 #[derive(Clone)]
 pub(crate) struct Written {
     journal: Arc<TempPath>,
     pub(crate) path: String,
 }
 
-/// A writer at work.
+/// A running writer.
 pub(crate) struct Writing {
     command: Command,
     child: Option<Child>,
@@ -63,7 +62,7 @@ impl Namespace {
         self.ensemble(name)
     }
 
-    /// An ensemble that somebody made.
+    /// A handle to an existing ensemble.
     pub(crate) fn ensemble<'a>(&'a self, name: &'a str) -> Ensemble<'a> {
         Ensemble {
             namespace: self,
@@ -78,20 +77,20 @@ pub(crate) fn create<'a>(name: &'a str, flags: &[&'a str]) -> Vec<&'a str> {
 }
 
 impl Ensemble<'_> {
-    /// `status -o json`; null while there is nothing to say. A busy machine is not taken for a server that is down.
+    /// The output of `status -o json`, or null. The long probe timeout allows for a busy machine.
     pub(crate) fn status(&self) -> Value {
         let patient = ["status", self.name, "-o", "json", "--probe-timeout", "6s"];
         let status = self.namespace.zk(&patient);
         serde_json::from_str(&status.stdout).unwrap_or_default()
     }
 
-    /// The table of `status`, which begins with `healthy · leader 2`. It costs the servers much less than all of their numbers.
+    /// The table of `status`, which begins with `healthy · leader 2`. It loads the servers much
+    /// less than JSON output.
     fn summary(&self) -> String {
         let brief = ["status", self.name, "--no-logs", "--probe-timeout", "6s"];
         self.namespace.zk(&brief).stdout
     }
 
-    /// Waits until it is.
     #[track_caller]
     pub(crate) fn await_healthy(&self) {
         await_until("the ensemble is healthy", || {
@@ -99,7 +98,7 @@ impl Ensemble<'_> {
         });
     }
 
-    /// What `status` says of a server.
+    /// A server's entry in `status`.
     pub(crate) fn server(&self, id: u8) -> Value {
         let status = self.status();
         let servers = status["servers"].as_array();
@@ -107,7 +106,7 @@ impl Ensemble<'_> {
         found.cloned().unwrap_or_default()
     }
 
-    /// The leader's id, once it says so: on a busy machine a server may not answer in time.
+    /// Waits for the leader's ID, as a server may not respond in time on a busy machine.
     #[track_caller]
     pub(crate) fn leader(&self) -> u8 {
         await_some("a server says that it leads", || {
@@ -197,13 +196,13 @@ impl Ensemble<'_> {
             .collect()
     }
 
-    /// Writes so many nodes; each was acknowledged.
+    /// Writes `count` znodes, all acknowledged.
     #[track_caller]
     pub(crate) fn write(&self, count: u32) -> Written {
         write_to(&self.addresses(), count)
     }
 
-    /// Makes a node with so many children of so many bytes.
+    /// Creates a znode with `count` children of `size` bytes.
     #[track_caller]
     pub(crate) fn fill(&self, path: &str, count: u32, size: u64) {
         let (mut writer, server) = (bed::writer(), self.address(self.leader()));
@@ -224,13 +223,13 @@ impl Ensemble<'_> {
         start_writing(&self.addresses(), "/writer", flags)
     }
 
-    /// Reads back through any server; gives the writer's line of numbers.
+    /// Verifies the writes through any server, and returns the writer's summary line.
     #[track_caller]
     pub(crate) fn verify(&self, written: &Written) -> String {
         written.verify_at(&self.addresses())
     }
 
-    /// Reads back through this server alone; gives the same line.
+    /// The same through one server.
     #[track_caller]
     pub(crate) fn verify_at(&self, id: u8, written: &Written) -> String {
         written.verify_at(&[self.address(id)].into())
@@ -244,7 +243,7 @@ impl Ensemble<'_> {
     }
 }
 
-/// Writes so many nodes to the servers of these addresses; each was acknowledged.
+/// Writes `count` znodes through these addresses, all acknowledged.
 #[track_caller]
 pub(crate) fn write_to(addresses: &BTreeSet<String>, count: u32) -> Written {
     let count = count.to_string();
@@ -269,7 +268,7 @@ pub(crate) fn start_writing(addresses: &BTreeSet<String>, path: &str, flags: &[&
 }
 
 impl Written {
-    /// Reads it back through these servers; gives the writer's line of numbers.
+    /// Verifies the writes through these servers, and returns the writer's summary line.
     #[track_caller]
     pub(crate) fn verify_at(&self, addresses: &BTreeSet<String>) -> String {
         run(self.writer("verify", addresses), None).ok()
@@ -299,7 +298,7 @@ impl Written {
 }
 
 impl Writing {
-    /// Waits until so many more nodes are acknowledged.
+    /// Waits until this many more znodes are acknowledged.
     #[track_caller]
     pub(crate) fn await_more(&self, more: usize) {
         let goal = self.written.acknowledged() + more;
@@ -308,7 +307,6 @@ impl Writing {
         });
     }
 
-    /// Stops it.
     #[track_caller]
     pub(crate) fn stop(mut self) -> Written {
         let child = self.child.take().unwrap();

@@ -1,4 +1,4 @@
-//! The leader goes away under a client that knows all servers.
+//! Leader failover under a client that knows all servers.
 
 use crate::ensemble::Ensemble;
 use crate::run::await_until;

@@ -1,4 +1,5 @@
-//! Why tests failed, in a file of its own: it can be read while the others still run, and `hack/live` prints it last.
+//! Logs test failures to a file, which can be read while other tests still run. `hack/live` prints
+//! it last.
 
 use std::fs::OpenOptions;
 use std::io::Write as _;
@@ -11,7 +12,7 @@ const FILE: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/live-failures");
 /// How many characters of a long message are kept at each end: the first say where, the last often why.
 const ENDS: usize = 700;
 
-/// From now on, every failure is noted.
+/// Installs a panic hook that logs every failure.
 pub(crate) fn note_all() {
     static ONCE: Once = Once::new();
     ONCE.call_once(|| {

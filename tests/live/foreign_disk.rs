@@ -1,4 +1,4 @@
-//! A disk with the data of another ensemble is refused, with a sentence that `status` shows.
+//! A server refuses a disk with another ensemble's data, and `status` shows the reason.
 
 use serde_json::json;
 
@@ -56,6 +56,6 @@ fn give_disk(namespace: &Namespace, from: &str, to: &str) {
     await_until("the volume is bound", || {
         namespace.get("pvc", to)["status"]["phase"] == "Bound"
     });
-    // When the namespace goes, the volume goes with the claim.
+    // Delete the volume with its claim when the namespace is deleted.
     patch(json!({"spec": {"persistentVolumeReclaimPolicy": "Delete"}}));
 }

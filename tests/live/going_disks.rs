@@ -1,5 +1,5 @@
-//! Disks that are being deleted, or are misread: what `status` says of them, what is refused, and that what it says to type
-//! keeps the data.
+//! Terminating or unreadable disks: the findings, the refusals, and that following the hints keeps
+//! the data.
 
 use serde_json::Value;
 
@@ -17,7 +17,7 @@ fn delete_claim(zk: &Ensemble<'_>, id: u8) {
     zk.namespace.kubectl(&delete).ok();
 }
 
-/// What `status` finds of disks that go: the servers, and what to type.
+/// The findings about terminating disks: their servers and suggested commands.
 #[track_caller]
 fn going(zk: &Ensemble<'_>) -> Vec<(Value, String)> {
     let status = zk.status();
@@ -34,14 +34,14 @@ fn going(zk: &Ensemble<'_>) -> Vec<(Value, String)> {
         .collect()
 }
 
-/// Types a hint; `kubectl zk` is the built plugin.
+/// Runs a suggested command with the built plugin.
 #[track_caller]
 fn typed(line: &str) -> Run {
     let line = line.replacen("kubectl zk", "kubectl-zk", 1);
     run(bed::shell(&format!("{line} --yes")), None)
 }
 
-/// The only disk goes: nothing restarts its server until others have all that is on it.
+/// The only disk is terminating. Its server is not restarted until other servers have all its data.
 #[test]
 fn the_only_disk() {
     let namespace = Namespace::new("only-disk");
@@ -71,7 +71,7 @@ fn the_only_disk() {
     };
     assert_eq!(*servers, serde_json::json!([1]));
     typed(fix).ok();
-    // On a busy machine not all can be asked at once.
+    // On a busy machine some probes may time out.
     let mut fix = String::new();
     await_until("all are known to have the data", || {
         fix = going(&zk).pop().map(|(_, fix)| fix).unwrap_or_default();
@@ -83,7 +83,7 @@ fn the_only_disk() {
     println!("{}", zk.verify(&written));
 }
 
-/// Two disks of three go: none of their servers is restarted, nor the third.
+/// Two of three disks are terminating. None of the three servers is restarted.
 #[test]
 fn two_of_three() {
     let namespace = Namespace::new("two-disks");
@@ -109,7 +109,7 @@ fn two_of_three() {
         found.len() == 2 && found[0].1.contains(" scale ")
     });
     typed(&found[0].1).ok();
-    // On a busy machine not all can be asked at once.
+    // On a busy machine some probes may time out.
     await_until("the others are known to have the data", || {
         found = going(&zk);
         found.len() == 2 && found.iter().all(|(_, fix)| fix.contains(" replace "))
@@ -121,7 +121,7 @@ fn two_of_three() {
     println!("{}", zk.verify(&written));
 }
 
-/// What somebody relabelled is not deleted; the hint gives its labels back.
+/// A relabelled object is not deleted, and the hint restores its labels.
 #[track_caller]
 pub(crate) fn relabelled(zk: &Ensemble<'_>) {
     let namespace = zk.namespace;
@@ -148,7 +148,8 @@ pub(crate) fn relabelled(zk: &Ensemble<'_>) {
     println!("{}", zk.verify(&written));
 }
 
-/// A limit below a node that is there is no damage: the first hint raises it, and no disk is given up.
+/// A `jute.maxbuffer` below an existing znode's size is not disk damage. The first hint raises it,
+/// and no disk is replaced.
 #[test]
 fn a_limit_that_is_too_small() {
     let namespace = Namespace::new("max-buffer");

@@ -1,5 +1,5 @@
-//! The table of hints: a trouble, what `status` says of it, and the ensemble after its commands were typed, in the order in
-//! which it prints them. Nothing else is done to mend it. Longer than 300 lines, as half of it is that table.
+//! Breaks an ensemble in many ways, checks the finding, and repairs it using only the commands that
+//! `status` prints, in their order.
 
 use serde_json::Value;
 
@@ -11,13 +11,13 @@ use crate::run::await_some;
 use crate::run::await_until;
 use crate::run::run_before;
 
-/// A trouble that somebody makes with kubectl.
+/// A breakage caused with kubectl.
 struct Trouble<'a> {
-    /// What they type, `kubectl …`.
+    /// The kubectl arguments.
     made: &'a [&'a str],
-    /// The finding that it is told as.
+    /// The expected finding.
     id: &'a str,
-    /// How many commands mend it, one after the other.
+    /// The number of commands needed to fix it.
     steps: usize,
 }
 
@@ -47,7 +47,7 @@ const OTHER_PODS: &str = r#"{"spec":{"selector":{"matchLabels":{"name":"web"}}}}
 const READY_ONLY: &str = r#"{"spec":{"publishNotReadyAddresses":false}}"#;
 const GARBLED: &str = r#"{"data":{"ensemble.json":"{"}}"#;
 
-/// Of each kind of object one; after it, nothing is left of it.
+/// Covers each kind of object. Each fix must leave no trace.
 const TROUBLES: [Trouble<'_>; 28] = [
     Trouble {
         made: &[
@@ -170,7 +170,7 @@ const TROUBLES: [Trouble<'_>; 28] = [
         id: "stranger",
         steps: 1,
     },
-    // Its controller would restart it, whatever the others do.
+    // The controller would restart the pod regardless of the other servers.
     Trouble {
         made: &["patch", "statefulset", "zk-server-3", "-p", BY_ITSELF],
         id: "foreign-field",
@@ -242,7 +242,7 @@ fn each_is_healed_by_what_is_printed() {
     zk.verify(&written);
 }
 
-/// It cannot be edited, so people replace it.
+/// The ConfigMap is immutable, so users replace it.
 fn a_replaced_configuration_goes(zk: &Ensemble<'_>, name: &str) {
     let namespace = &zk.namespace.name;
     typed(&format!(
@@ -263,8 +263,8 @@ fn a_wrong_secret_does_not_reach_the_disks(zk: &Ensemble<'_>) {
     assert_eq!((mend(zk), zk.identity()), (1, uuid));
 }
 
-/// Whatever is added to a StatefulSet is told, with who did it; `diff` shows it; `update` leaves it alone until it is told
-/// otherwise, and restarts nobody then: no pod was made with it.
+/// An addition to a StatefulSet is reported with its field manager, and `diff` shows it. `update`
+/// removes it only on request, and restarts nothing, as no pod was created with it.
 fn what_others_added_goes(zk: &Ensemble<'_>) {
     let namespace = zk.namespace;
     let uids = || {
@@ -327,7 +327,7 @@ fn memory_that_was_cut_is_given_back(zk: &Ensemble<'_>) {
     zk.await_healthy();
 }
 
-/// A pod that ended, and that somebody holds.
+/// A terminated pod that a finalizer holds.
 fn a_finalizer_is_told(zk: &Ensemble<'_>) {
     let pod = zk.pod(1);
     let holds = r#"{"metadata":{"finalizers":["example.com/holds"]}}"#;
@@ -406,7 +406,8 @@ fn fits_80_columns(zk: &Ensemble<'_>) {
     assert!(shown.lines().all(|it| it.chars().count() <= 80), "{shown}");
 }
 
-/// Types what the gravest finding hints, until all is well: how many commands that took.
+/// Runs the hint of the most severe finding until the ensemble is healthy. Returns the number of
+/// commands.
 #[track_caller]
 fn mend(zk: &Ensemble<'_>) -> usize {
     for typed_before in 0..4 {

@@ -1,5 +1,5 @@
-//! An ensemble starts again from one disk: with a backup, and with what is left of a lost quorum. Its clients come back; its old
-//! disks do not.
+//! In-place `restore` and `repair --quorum` restart an ensemble from one disk. Clients reconnect,
+//! and old disks are rejected.
 
 use crate::backup::acknowledged;
 use crate::backup::is_exact;
@@ -46,8 +46,8 @@ fn write(zk: &Ensemble<'_>, path: &str) -> Written {
     writing.stop()
 }
 
-/// What was written after the backup is gone, and is in the backup that was taken first. Sessions expire, also those that the
-/// backup has.
+/// Writes after the backup are gone, but are in the safety backup. All sessions expire, including
+/// those in the backup.
 fn restored(zk: &Ensemble<'_>) {
     let (file, saved) = (
         tempfile::NamedTempFile::new().unwrap(),
@@ -124,7 +124,7 @@ fn repaired(zk: &Ensemble<'_>) -> Written {
     written
 }
 
-/// Types what `status` names.
+/// Runs the repair that `status` suggests.
 #[track_caller]
 fn repair(zk: &Ensemble<'_>) -> Run {
     let command = await_some("status names the repair", || {
@@ -152,7 +152,8 @@ fn repair_by(zk: &Ensemble<'_>, command: &str) -> Run {
     repaired
 }
 
-/// With their old lists and epochs they would be a second quorum, or diverge. Whatever the survivor does, they start no server.
+/// With their old member lists and epochs, these disks would form a second quorum or diverge. They
+/// must start no server, whatever the survivor does.
 fn the_dead_come_back(zk: &Ensemble<'_>, kept: &[Kept; 2]) {
     for (id, disk) in DEAD.into_iter().zip(kept) {
         zk.scale(id, 0);
@@ -192,7 +193,8 @@ fn they_refuse(zk: &Ensemble<'_>, survivor: &str) {
     }
 }
 
-/// What one message to port 3888 can leave on every disk: no quorum for good, though all data is there.
+/// One message to port 3888 can leave a bogus member list on every disk. The quorum is then lost
+/// for good, although the data is intact.
 fn with_a_list_of_nobodys(zk: &Ensemble<'_>) {
     for id in 1..=3 {
         let lines = [
@@ -232,7 +234,7 @@ impl Kept {
         Self(kept)
     }
 
-    /// As a tool that restores volumes would bring it back.
+    /// Puts the copy back, as a volume restore tool would.
     fn comes_back(&self, zk: &Ensemble<'_>, id: u8) {
         let swap = r#"find "$0" -mindepth 1 -delete && cp --archive "$1/." "$0""#;
         bed::on_node("n1", &["sh", "-c", swap, &volume(zk, id), &self.0]).ok();

@@ -1,4 +1,4 @@
-//! `create`, killed or run twice at once, makes one ensemble.
+//! `create` yields one complete ensemble even if it is killed or run twice at once.
 
 use std::collections::BTreeSet;
 use std::thread;
@@ -13,7 +13,7 @@ use crate::namespace::Namespace;
 use crate::run::killed_after;
 use crate::run::run;
 
-/// When it is killed, in seconds: most while it makes objects, the rest while it waits.
+/// The kill times in seconds: most while it creates objects, the rest while it waits.
 const MOMENTS: [&str; 10] = [
     "0.05", "0.06", "0.07", "0.08", "0.09", "0.10", "0.12", "0.15", "0.5", "3",
 ];
@@ -56,7 +56,7 @@ fn two_at_once_make_one_ensemble() {
     two_deletes_and_a_create_meet(&zk, &is_whole(&zk));
 }
 
-/// Gives what it wrote.
+/// Asserts that the ensemble is complete, and returns some test writes.
 #[track_caller]
 fn is_whole(zk: &Ensemble<'_>) -> Written {
     let status = zk.is_in_order();
@@ -79,7 +79,8 @@ fn is_whole(zk: &Ensemble<'_>) -> Written {
     written
 }
 
-/// Of two that delete one does it, or both; whoever creates meanwhile is told or makes it whole; and the data outlives all.
+/// At least one `delete` succeeds, a concurrent `create` either fails with a reason or completes,
+/// and the data survives.
 #[track_caller]
 fn two_deletes_and_a_create_meet(zk: &Ensemble<'_>, written: &Written) {
     let (namespace, identity) = (zk.namespace, zk.identity());

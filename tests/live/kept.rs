@@ -1,11 +1,11 @@
-//! Data outlives the Services and all pods at once.
+//! Data survives the deletion of all Services and of all pods at once.
 
 use crate::ensemble::APART;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Written;
 use crate::ensemble::create;
 
-/// Of an ensemble that was created with [`APART`].
+/// Needs an ensemble that was created with [`APART`].
 #[track_caller]
 pub(crate) fn all_services_deleted_and_made_again(zk: &Ensemble<'_>, written: &Written) {
     let (namespace, before) = (zk.namespace, zk.addresses());
@@ -13,7 +13,7 @@ pub(crate) fn all_services_deleted_and_made_again(zk: &Ensemble<'_>, written: &W
         .iter()
         .flat_map(|kind| (1..=3).map(move |id| format!("service/zk-{kind}-{id}")));
     let services: Vec<String> = services.collect();
-    // With it, they would be made again at the addresses that they had.
+    // With this ConfigMap, the Services would get their old addresses back.
     let delete: Vec<&str> = ["delete", "configmap/zk-addresses"]
         .into_iter()
         .chain(services.iter().map(String::as_str))

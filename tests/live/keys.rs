@@ -5,7 +5,7 @@ use crate::namespace::Namespace;
 use crate::terminal::Shell;
 use crate::terminal::Terminal;
 
-/// The cursor is always there, the exit code is a signal's, the same command goes on.
+/// The cursor stays visible, the exit code reflects the signal, and a rerun resumes.
 #[test]
 fn ctrl_c_gives_the_terminal_back() {
     let namespace = Namespace::new("keys");

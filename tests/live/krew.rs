@@ -1,5 +1,5 @@
-//! From the archive to the user's hands and out again: packed as a release is, offered by an index on loopback, installed by
-//! the real krew, completed in real shells, used, upgraded and removed, and nothing is left.
+//! The krew lifecycle: the plugin is packed like a release, served from a loopback index, installed
+//! by the real krew, completed in real shells, used, upgraded, and removed without a trace.
 
 use std::fs;
 use std::path::Path;
@@ -55,7 +55,7 @@ fn installed_used_upgraded_and_gone() {
     let namespace = Namespace::new("krew");
     shop.kubectl(&["krew", "update"]).ok();
     shop.kubectl(&["krew", "install", "zk"]).ends_with(0);
-    // A warning there would end it with 1.
+    // A warning would make it exit with 1.
     let plugins = shop.kubectl(&["plugin", "list"]).ok();
     assert!(plugins.contains("krew/bin/kubectl-zk"), "{plugins}");
     let version = shop.kubectl(&["zk", "version", "--client"]).ok();
@@ -74,7 +74,7 @@ fn link(shop: &Shop) -> PathBuf {
     shop.bin().join("kubectl_complete-zk")
 }
 
-/// A life of an ensemble, its name completed by each shell.
+/// Takes an ensemble through its lifecycle, and completes its name in each shell.
 fn used(shop: &Shop, namespace: &Namespace) {
     let zk = |words: &[&str]| {
         let words = [&["zk"], words, &["-n", &namespace.name]].concat();

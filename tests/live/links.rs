@@ -1,4 +1,4 @@
-//! Other Services of the namespace: none of them is in the environment of a server, whatever they are called.
+//! Other Services of the namespace never appear in a server's environment, whatever their names.
 
 use serde_json::Value;
 use serde_json::json;
@@ -6,7 +6,7 @@ use serde_json::json;
 use crate::going_disks::relabelled;
 use crate::namespace::Namespace;
 
-/// How many ports each of them has, and how many there are.
+/// The ports per Service, and the number of Services.
 const PORTS: u16 = 50;
 const SERVICES: u16 = 6;
 

@@ -1,4 +1,4 @@
-//! `logs` where only real kubelets tell: a container that runs again, and a pod that is made anew.
+//! `logs` with real kubelets: following a restarted container and a recreated pod.
 
 use std::fs;
 

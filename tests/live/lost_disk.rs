@@ -7,7 +7,7 @@ use crate::namespace::Namespace;
 use crate::run::await_until;
 use crate::run::stays;
 
-/// Everything on the disk of a server that runs.
+/// Wipes the disk of a running server.
 const WIPE: &str = "rm -rf /data/version-2 /data/conf /data/ensemble /data/myid; pkill -KILL java";
 
 #[track_caller]
@@ -25,8 +25,8 @@ fn a_pod_and_its_disk_deleted(zk: &Ensemble<'_>, written: &Written) {
     zk.verify_at(2, written);
 }
 
-/// The last that were written are on server 1 alone of those that vote: with it away, the wiped server 2 and server 3,
-/// which was away when they were written, must not agree on anything.
+/// Only server 1 still has the last writes: server 2 is wiped, and server 3 was down at the time.
+/// Without server 1, those two must not form a quorum.
 #[test]
 fn a_disk_wiped_under_a_pod_while_the_one_with_the_data_is_away() {
     let namespace = Namespace::new("wiped");
@@ -57,7 +57,8 @@ fn a_disk_wiped_under_a_pod_while_the_one_with_the_data_is_away() {
     a_pod_and_its_disk_deleted(&zk, &written);
 }
 
-/// The list that an empty disk began with: its own server only observes in it, and it has no leave to vote empty.
+/// Asserts that an empty disk started with its server as an observer, and without permission to
+/// vote while empty.
 #[track_caller]
 fn joined(zk: &Ensemble<'_>, id: u8) {
     let list = zk.first_list(id);

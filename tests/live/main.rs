@@ -1,10 +1,8 @@
-//! The built binary against the real cluster of `testbed/`: what only real servers, disks, nodes and rights can show.
+//! Runs the built binary against the real cluster of `testbed/`, for behaviour that needs real
+//! servers, disks, nodes and RBAC.
 //!
-//! Each test has a namespace of its own with `restricted` Pod Security. The harness is `bed` (where the cluster is),
-//! `turns` (how many ensembles run at once), `namespace` (commands in it), `ensemble` (one ensemble, and its data written
-//! and read back by `writer`), `writers` (two writers throughout a change), `scaling` (`scale`, and what it must leave),
-//! `chance` (random moments), `clients` (clients of other people's making), `passage` (a way to the API server with a
-//! keeper), `terminal` (a shell whose keys are pressed). Nothing here sleeps for a fixed time: it waits until something is so.
+//! Each test has its own namespace with `restricted` Pod Security. The shared helpers are in
+//! `harness`. Tests wait for conditions and never sleep for a fixed time.
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by it")]
 #![expect(

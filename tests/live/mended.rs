@@ -1,4 +1,4 @@
-//! What kept an ensemble from coming up is mended, and what `create` said to type, the same command again, finishes it.
+//! Once the cause of a failed `create` is fixed, the suggested rerun finishes it.
 
 use serde_json::json;
 use tempfile::NamedTempFile;
@@ -9,7 +9,7 @@ use crate::ensemble::create;
 use crate::namespace::Namespace;
 use crate::run::await_until;
 
-/// The same command again must finish it, soon: what failed before is tried again at once.
+/// A rerun must finish quickly, as it retries the failed pods at once.
 #[track_caller]
 fn finished(namespace: &Namespace, flags: &[&str]) {
     let flags = [&["--replicas", "1"], flags].concat();
@@ -86,11 +86,12 @@ fn a_secret_that_the_pod_template_names() {
     finished(&namespace, &flags);
 }
 
-/// A policy of the cluster's for one namespace; removed when dropped.
+/// An admission policy for one namespace. Removed on drop.
 struct Policy<'a>(&'a Namespace);
 
 impl<'a> Policy<'a> {
-    /// New objects of this resource must name their team; returns when the API server goes by it.
+    /// Requires new objects of this resource to name their team. Returns once the API server
+    /// enforces that.
     #[track_caller]
     fn new(namespace: &'a Namespace, group: &str, resource: &str) -> Self {
         let name = &namespace.name;
@@ -182,7 +183,7 @@ fn an_identity_that_was_removed() {
     zk.verify(&written);
 }
 
-/// `create` over the disks alone takes the data back, under the same identity.
+/// `create` over the retained disks recovers the data and the identity.
 #[track_caller]
 fn finished_with(namespace: &Namespace, identity: &str) {
     namespace.zk(&create("zk", &[])).ok();

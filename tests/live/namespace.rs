@@ -1,4 +1,4 @@
-//! A namespace of its own for a test, and the commands in it.
+//! A namespace per test, and helpers that run commands in it.
 
 use std::process::Command;
 use std::sync::atomic::AtomicUsize;
@@ -17,8 +17,9 @@ use crate::turns::Turn;
 
 const NAMESPACES: &str = "/api/v1/namespaces";
 
-/// What is deleted before its namespace, in this order. The namespace's controller begins after five seconds, with the pods,
-/// and the other controllers then react to each server that stops: that costs about twice the processor time.
+/// The resources to delete before the namespace, in order. The namespace controller starts after
+/// five seconds with the pods, and the other controllers then react to each stopping server, which
+/// costs about twice the CPU time.
 const FIRST_TO_GO: [(&str, &str); 5] = [
     ("api/v1", "services"),
     ("apis/policy/v1", "poddisruptionbudgets"),
@@ -30,21 +31,22 @@ const FIRST_TO_GO: [(&str, &str); 5] = [
 /// On a busy machine a server may take seconds to answer, and is not down.
 pub(crate) const PATIENT: &str = "--probe-timeout=10s";
 
-/// Whether a command line says itself how long something may take.
+/// Whether a command line sets its own timeout.
 pub(crate) fn is_timed(line: &str) -> bool {
     line.contains("--probe-timeout") || line.contains("--timeout")
 }
 
-/// Deleted, without waiting, when dropped; a test that failed says first how things were.
+/// A test's namespace. Dropping it deletes it without waiting, after printing its state if the test
+/// failed.
 pub(crate) struct Namespace {
     pub(crate) name: String,
-    /// Whether servers are given more time than the plugin would give them.
+    /// Whether commands get a longer probe timeout than the default.
     is_patient: bool,
     _turn: Option<Turn>,
 }
 
 impl Namespace {
-    /// A new namespace for `test`, when its turn has come.
+    /// Waits for a free test slot, and creates a namespace for `test`.
     pub(crate) fn new(test: &str) -> Self {
         Self::with_turn(test, Some(turns::one()))
     }
@@ -57,13 +59,13 @@ impl Namespace {
         new
     }
 
-    /// A second one for the same test, within its turn.
+    /// A second namespace for the same test, within its slot.
     #[expect(clippy::unused_self, reason = "only a test that has its turn may")]
     pub(crate) fn beside(&self, test: &str) -> Self {
         Self::with_turn(test, None)
     }
 
-    /// Waits until every node takes pods.
+    /// Waits until every node is schedulable.
     #[track_caller]
     pub(crate) fn await_nodes(&self) {
         await_until("every node takes pods", || {
@@ -73,7 +75,7 @@ impl Namespace {
     }
 
     fn with_turn(test: &str, turn: Option<Turn>) -> Self {
-        // Two tests may give the same word.
+        // Two tests may use the same name.
         static MADE: AtomicUsize = AtomicUsize::new(0);
         let number = MADE.fetch_add(1, Ordering::Relaxed);
         let name = format!("live-{test}-{number}-{}", std::process::id());
@@ -113,14 +115,13 @@ impl Namespace {
         self.kubectl_with(args, None)
     }
 
-    /// kubectl in this namespace, with something to read.
+    /// kubectl in this namespace, with optional stdin.
     pub(crate) fn kubectl_with(&self, args: &[&str], input: Option<&str>) -> Run {
         let mut kubectl = bed::admin("kubectl");
         kubectl.args(["-n", &self.name]).args(args);
         run(kubectl, input)
     }
 
-    /// Makes an object.
     #[track_caller]
     pub(crate) fn apply(&self, object: &Value) {
         let apply = ["apply", "--validate=false", "-f", "-"];
@@ -146,7 +147,7 @@ impl Namespace {
         self.kubectl(&["get", kind, name, "-o", &path]).ok()
     }
 
-    /// The names of everything of the plugin's, `pod/zk-server-1-0`.
+    /// The names of all managed objects, such as `pod/zk-server-1-0`.
     #[track_caller]
     pub(crate) fn objects(&self) -> Vec<String> {
         let kinds = "pods,services,statefulsets,configmaps,secrets,persistentvolumeclaims,poddisruptionbudgets,networkpolicies";

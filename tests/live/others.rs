@@ -1,5 +1,6 @@
-//! Ensembles as the tools of others make them: known at the first command, judged as their servers judge themselves when one
-//! asks them by hand, with all of them up and with some stopped, and left alone. Each test prints its rows of one table.
+//! Third-party ensembles are detected at once and left unchanged. Their status must match what the
+//! servers report directly, with all up and with some stopped. Each test prints its rows of a
+//! shared table.
 
 mod layout;
 mod states;
@@ -38,7 +39,7 @@ fn of_the_chart_of_cloudpirates() {
     });
 }
 
-/// Its data moves as docs/backup.md describes it.
+/// Also migrates its data, as docs/backup.md describes.
 #[test]
 fn of_the_chart_of_bitnami() {
     let layout = Layout {

@@ -1,5 +1,5 @@
-//! A passage to the API server with a keeper, who may hold what is asked: as a slow network, or a proxy, may. Knows bytes,
-//! and whose turn it is; nothing of what is asked.
+//! A TCP proxy to the API server with an interceptor that can hold requests, as a slow network
+//! might.
 
 use std::io;
 use std::io::BufRead as _;
@@ -23,26 +23,25 @@ use crate::bed;
 use crate::run::killed_after;
 use crate::run::terminate;
 
-/// How long it is open, in seconds, if nobody closes it: a day.
+/// The proxy's maximum lifetime in seconds: a day.
 const OPEN: &str = "86400";
 
-/// Who stands in it.
+/// Inspects the proxied traffic.
 pub(crate) trait Keeper: Send + Sync + 'static {
-    /// Sees what is asked, and may hold it; gives whether it did.
+    /// Inspects request bytes, and may block. Returns whether it held them.
     fn asked(&self, bytes: &[u8]) -> bool;
 
-    /// Sees how the answer to what was held begins.
+    /// Receives the start of the response to a held request.
     fn answered(&self, _bytes: &[u8]) {}
 }
 
-/// The passage, closed when dropped. Behind it `kubectl proxy` speaks to the API server as the administrator.
+/// The proxy, which stops on drop. It forwards to a `kubectl proxy` that runs as the administrator.
 pub(crate) struct Passage {
     proxy: Child,
     kubeconfig: NamedTempFile,
 }
 
 impl Passage {
-    /// Opens it.
     pub(crate) fn open(keeper: Arc<impl Keeper>) -> Self {
         let mut proxy = bed::admin("kubectl");
         proxy.args(["proxy", "--port=0"]);
@@ -60,7 +59,7 @@ impl Passage {
         Self { proxy, kubeconfig }
     }
 
-    /// The kubeconfig of whoever goes through it.
+    /// A kubeconfig that points at the proxy.
     pub(crate) fn kubeconfig(&self) -> &str {
         self.kubeconfig.path().to_str().unwrap()
     }
@@ -94,7 +93,8 @@ fn kubeconfig(port: u16) -> NamedTempFile {
     file
 }
 
-/// Passes bytes on, both ways. A client that is gone does not take back what was held.
+/// Copies bytes in both directions. A held request is delivered even if the client has
+/// disconnected.
 fn through(client: &TcpStream, behind: &str, keeper: &impl Keeper) -> io::Result<()> {
     let server = TcpStream::connect(behind)?;
     let ways = Ways::default();
@@ -104,12 +104,12 @@ fn through(client: &TcpStream, behind: &str, keeper: &impl Keeper) -> io::Result
     })
 }
 
-/// What the two ways of a connection know of each other.
+/// The state that both directions of a connection share.
 #[derive(Default)]
 struct Ways {
-    /// Something was held, and its answer is still to come.
+    /// The response to a held request is pending.
     awaited: AtomicBool,
-    /// The client asks nothing more.
+    /// The client has stopped sending.
     gone: AtomicBool,
 }
 

@@ -1,4 +1,5 @@
-//! What `create --dry-run` prints, applied by kubectl in each of its ways: only the real API server knows who manages a field.
+//! The output of `create --dry-run`, applied with each of kubectl's methods. Only the real API
+//! server tracks field managers.
 
 use std::fs;
 

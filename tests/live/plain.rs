@@ -1,6 +1,6 @@
-//! The image with the start script as its entry point, without Kubernetes: containers that containerd runs on the nodes'
-//! own networks, one to a node, as Docker would on three machines. They have nothing but their environment, and each its
-//! own root filesystem as its disk.
+//! The image with the start script as its entry point, without Kubernetes. containerd runs one
+//! container per node on the host network, as Docker would on three machines. Each has only its
+//! environment, and its root filesystem as its disk.
 
 use std::collections::BTreeSet;
 use std::sync::Mutex;
@@ -20,7 +20,7 @@ const IMAGE: &str = "registry.example.com/zookeeper:3.9.7";
 const MODE: &str =
     "exec 3<>/dev/tcp/127.0.0.1/2181 && printf srvr >&3 && sed -n 's/^Mode: //p' <&3";
 
-/// The nodes' networks have each port but once.
+/// Serializes the tests, as they use the nodes' host ports.
 static NODES: Mutex<()> = Mutex::new(());
 static EXECS: AtomicUsize = AtomicUsize::new(0);
 
@@ -60,7 +60,7 @@ impl Container {
 
     /// What `bash -c` prints in it.
     fn bash(&self, script: &str) -> String {
-        // The last one's may still be held.
+        // The previous exec ID may still be in use.
         let id = format!("exec-{}", EXECS.fetch_add(1, Ordering::Relaxed));
         let exec = ["task", "exec", "--exec-id", &id, self.name.as_str()];
         self.ctr(&[&exec[..], &["bash", "-c", script]].concat())
@@ -73,7 +73,8 @@ impl Container {
         await_until(&what, || modes.contains(&self.bash(MODE).trim()));
     }
 
-    /// `ctr` may end before it has copied what the command printed, so this asks until all is there.
+    /// `ctr` may exit before it has copied the command's output, so retry until the output is
+    /// complete.
     #[track_caller]
     fn await_said(&self, script: &str, said: &str) {
         let what = format!("server {} says {said:?} to {script}", self.node);
@@ -171,7 +172,7 @@ fn three_containers_with_nothing_but_the_environment() {
     written.verify_at(&[address(2)].into());
 }
 
-/// A new container in the place of the second, which is told that there has been a quorum: it joins.
+/// Replaces the second container with an empty one that has `ZK_FOUNDED` set, so that it joins.
 fn a_lost_disk(servers: &mut Vec<Container>) {
     drop(servers.remove(1));
     let mut env = environment(2);

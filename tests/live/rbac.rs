@@ -1,8 +1,8 @@
-//! The table of rights on the real API server: each verb works for a user with exactly the Role that `rbac` prints for it, and
-//! is refused one right of it in the API server's own words. That no line of the table is missing, and none too many, is
-//! shown in memory: `tests/cli/rbac/table.rs`.
+//! Permissions on the real API server: each verb works with exactly the Role that `rbac` prints,
+//! and reports the API server's refusal when one permission is removed. `tests/cli/rbac` shows that
+//! the Roles are complete and minimal.
 //!
-//! One ensemble for all verbs: rights do not depend on it.
+//! All verbs share one ensemble, as permissions do not depend on it.
 
 use kubectl_zk::rights::need::Need;
 use kubectl_zk::rights::need::Without;
@@ -28,7 +28,7 @@ impl<'a> Tried<'a> {
         Self { namespace, verb }
     }
 
-    /// Runs these for a user who may do what `rbac` says, and no more.
+    /// Runs these commands as a user with exactly the printed Role.
     #[track_caller]
     fn works(&self, lines: &[&[&str]]) {
         let user = format!("whole-{}-{}", self.verb.name, lines[0].len());
@@ -41,7 +41,8 @@ impl<'a> Tried<'a> {
         }
     }
 
-    /// Runs it for a user who lacks this one right: it must say for want of what it fails, or says less, and how to have it.
+    /// Runs a command as a user who lacks one permission. It must name that permission and how to
+    /// get it.
     #[track_caller]
     fn lacks(&self, rule: &str, line: &[&str]) {
         let need = self.verb.needs.iter().find(|need| need.rule() == rule);
@@ -57,7 +58,7 @@ impl<'a> Tried<'a> {
             assert!(lines.any(|line| line.contains(&words)), "{told}");
             return;
         }
-        // Where it is `create` that is missing over WebSocket, the API server does not say to whom.
+        // If `create` is missing over WebSocket, the API server does not name the user.
         let holder = if rule == "create pods/portforward" {
             "NAME"
         } else {
@@ -69,7 +70,7 @@ impl<'a> Tried<'a> {
         run.ends_with(1).says(&named(need)).says(&grant);
     }
 
-    /// The Role that the command prints but for one right, and its binding.
+    /// Grants the printed Role without one permission.
     fn give_all_but(&self, need: &Need, user: &str) {
         let flags = ["--for", "user", user, "--name", user, "-o", "json"];
         let rbac = [&["rbac", self.verb.name], &flags[..]].concat();
@@ -85,7 +86,7 @@ impl<'a> Tried<'a> {
     }
 }
 
-/// One rule per right.
+/// Splits rules into one per permission.
 fn single_rights(rules: &Value) -> Vec<Value> {
     let words = |value: &Value| value.as_array().cloned().unwrap();
     let mut single = Vec::new();
@@ -99,7 +100,7 @@ fn single_rights(rules: &Value) -> Vec<Value> {
     single
 }
 
-/// Over WebSocket both rights are needed, so both are named.
+/// Over WebSocket both permissions are needed, so both are named.
 fn in_few_words(need: &Need) -> String {
     match need.resource {
         "pods/portforward" => "get and create pods/portforward".to_owned(),
@@ -175,7 +176,7 @@ fn of_the_verbs_that_look() {
     viewer.zk(&plain).ok();
 }
 
-/// Restricted by name, it is enough for this ensemble, and reaches no other pod.
+/// A Role restricted by name suffices for this ensemble, and reaches no other pod.
 #[track_caller]
 fn of_one_ensemble(namespace: &Namespace) {
     let rbac = [

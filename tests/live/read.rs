@@ -14,7 +14,7 @@ use tokio::runtime::Runtime;
 
 use crate::bed;
 
-/// As kubectl is told them; where they are; and as `-o name` has them.
+/// For each kind: its kubectl name, API path, resource, and `-o name` prefix.
 const KINDS: [(&str, &str, &str, &str); 8] = [
     ("pod", "api/v1", "pods", "pod"),
     ("service", "api/v1", "services", "service"),
@@ -46,7 +46,7 @@ const KINDS: [(&str, &str, &str, &str); 8] = [
     ),
 ];
 
-/// After that, kubectl is asked.
+/// After this, callers fall back to kubectl.
 const DEADLINE: Duration = Duration::from_secs(20);
 
 static WAY: LazyLock<(Runtime, Client)> = LazyLock::new(|| {
@@ -66,15 +66,15 @@ static WAY: LazyLock<(Runtime, Client)> = LazyLock::new(|| {
     (runtime, client)
 });
 
-/// An object, or with `rest` such as `?labelSelector=…` a list; null if there is none. None if the kind is another, or there is
-/// no answer.
+/// Reads an object, or a list if `rest` is a query such as `?labelSelector=…`. Returns null if it
+/// does not exist, and `None` for an unsupported kind or a failed request.
 pub(crate) fn read(namespace: &str, kind: &str, rest: &str) -> Option<Value> {
     let (_, group, resource, _) = KINDS.iter().find(|it| it.0 == kind)?;
     let path = format!("/{group}/namespaces/{namespace}/{resource}{rest}");
     send(Method::GET, &path, &Value::Null)
 }
 
-/// What the API server answers; null for "not found", none for any other failure.
+/// Returns the response: null for "not found", `None` for any other failure.
 pub(crate) fn send(method: Method, path: &str, body: &Value) -> Option<Value> {
     let request = http::Request::builder().method(method).uri(path);
     let request = request.header("content-type", "application/json");

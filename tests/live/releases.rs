@@ -1,5 +1,5 @@
-//! Ensembles of earlier releases: each made of the objects that the release made, start script and all, and put through
-//! every verb of today, under writers, without a step in between. A new release adds its own.
+//! Runs every current verb, under writers and without a migration step, on the exact objects that
+//! earlier releases created. Each new release adds its objects.
 
 use serde_json::Value;
 use serde_json::json;
@@ -76,7 +76,8 @@ fn of_b31775b_deleted_and_created_again() {
     assert!(namespace.objects().is_empty());
 }
 
-/// As the release made them: applied under the plugin's name, sealed and marked when they had a quorum.
+/// Recreates the release's ensemble: applied with the plugin's field manager, then sealed and
+/// marked once it has a quorum.
 #[track_caller]
 fn made<'a>(namespace: &'a Namespace, objects: &str) -> Ensemble<'a> {
     let apply = [
@@ -116,7 +117,8 @@ fn made<'a>(namespace: &'a Namespace, objects: &str) -> Ensemble<'a> {
     zk
 }
 
-/// What `status` has to say, being healthy. Where the scheduler puts servers is no matter of their release.
+/// The findings of the healthy ensemble, except for pod placement, which does not depend on the
+/// release.
 #[track_caller]
 fn infos(zk: &Ensemble<'_>) -> Vec<String> {
     let status = await_some("it is healthy, and no server answers late", || {

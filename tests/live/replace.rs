@@ -1,4 +1,4 @@
-//! `replace` under writers: a disk whose data is damaged, one that serves; and what it refuses.
+//! `replace` under writers: a damaged disk, a healthy server, and refusals.
 
 use crate::ensemble::Ensemble;
 use crate::failover::nothing_acknowledged_is_lost_when_the_leaders_pod_is_deleted;
@@ -27,7 +27,7 @@ fn damaged_data_and_a_server_that_serves() {
         let words = ["replace", "zk", "--id", &id.to_string()];
         namespace.zk(&words).ends_with(1)
     };
-    // Between two crashes its process runs for a moment, and just does not answer yet.
+    // Between crashes the process runs briefly, and is only reported as unresponsive.
     let is_told = || {
         unasked()
             .stderr

@@ -1,4 +1,4 @@
-//! `restart` under writers: all, one, one that does not serve; and what it refuses.
+//! `restart` under writers: all servers, one server, a server that is down, and refusals.
 
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
@@ -31,7 +31,7 @@ fn all_and_one_and_one_that_is_down() {
     writers.stop("restart");
 }
 
-/// Another one does not go away beside one that is out of sync.
+/// No server is restarted while another is out of sync.
 #[track_caller]
 fn refused_beside(namespace: &Namespace, id: u8) {
     let id = id.to_string();
@@ -44,7 +44,7 @@ fn refused_beside(namespace: &Namespace, id: u8) {
     unknown.says("cannot restart ensemble zk: it has no server 9");
 }
 
-/// A disruption budget that lets nobody go is a wait, with its reason.
+/// A disruption budget that blocks all evictions causes a wait, with its reason.
 #[track_caller]
 fn the_budget_is_honoured(zk: &Ensemble<'_>) {
     let namespace = zk.namespace;
@@ -67,7 +67,7 @@ fn the_budget_is_honoured(zk: &Ensemble<'_>) {
         .says("run the same command again to continue");
     assert_eq!(zk.uids(), before);
     tight(3);
-    // Marked already, they are gone on with.
+    // The servers are already marked, so the restart resumes.
     let left = zk.roll("restart --dry-run").ends_with(0);
     assert!(!format!("{left:?}").contains("mark servers"), "{left:?}");
     zk.rolls_as_told("restart");

@@ -1,4 +1,4 @@
-//! What a user may do with a Role of one namespace, and what is seen by one who may only view.
+//! The plugin for a user with a namespaced Role, and for a view-only user.
 
 use serde_json::Value;
 use serde_json::json;
@@ -7,7 +7,7 @@ use crate::ensemble::create;
 use crate::namespace::Namespace;
 use crate::user::User;
 
-/// To view alone, no server can be asked.
+/// A view-only Role, which cannot probe servers.
 fn viewer(namespace: &str) -> Value {
     let rule = |group: &str, resources: &[&str]| json!({"apiGroups": [group], "resources": resources, "verbs": ["get", "list", "watch"]});
     let core = [

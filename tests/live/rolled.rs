@@ -1,4 +1,4 @@
-//! `restart`, `update` and `replace` of an ensemble, and what each must leave. Knows no test.
+//! Helpers that run `restart`, `update` and `replace`, and check their results.
 
 use std::collections::BTreeMap;
 
@@ -10,11 +10,11 @@ use crate::run::Run;
 use crate::run::killed_after;
 use crate::run::run;
 
-/// How long one may take, so that it says itself what it waits for; and a server to answer, so that a busy machine is not taken
-/// for one that is down.
+/// A timeout, so that the command itself reports what it waits for, and a probe timeout that allows
+/// for a busy machine.
 const TIMEOUT: [&str; 4] = ["--timeout", "500s", "--probe-timeout", "10s"];
 
-/// When it is killed, in seconds: it restarts one server after the other.
+/// Seconds until the command is killed. It restarts the servers one at a time.
 const DEADLINE: &str = "540";
 
 impl Ensemble<'_> {
@@ -26,7 +26,6 @@ impl Ensemble<'_> {
         first.chain(TIMEOUT).chain(flags).collect()
     }
 
-    /// Runs it.
     pub(crate) fn roll(&self, line: &str) -> Run {
         let args = self.rolling_args(line);
         let command = self.namespace.zk_command(bed::kubeconfig(), &args);
@@ -39,7 +38,7 @@ impl Ensemble<'_> {
         serde_json::from_str(&self.roll(&format!("{line} -o json")).ok()).unwrap()
     }
 
-    /// Does it; the steps are those that the dry run told, and no pod is another than those that were to go.
+    /// Runs a verb. Its steps must match the dry run, and only the planned pods may be replaced.
     #[track_caller]
     pub(crate) fn rolls_as_told(&self, line: &str) {
         let mut told = self.rolling_steps(&format!("{line} --dry-run"));
@@ -62,7 +61,7 @@ impl Ensemble<'_> {
         self.ids().into_iter().map(|id| (id, uid(id))).collect()
     }
 
-    /// The version that each server says it is, all being in order.
+    /// Asserts that the ensemble is healthy and every server runs this version.
     #[track_caller]
     pub(crate) fn runs(&self, version: &str) {
         let status = self.is_in_order();
@@ -72,7 +71,7 @@ impl Ensemble<'_> {
     }
 }
 
-/// The servers whose pods the steps made go, in the order of their ids.
+/// The sorted IDs of the servers whose pods the steps replaced.
 fn gone(done: &Value) -> Vec<u8> {
     let steps = done["steps"].as_array().unwrap().iter();
     let goes = |step: &Value| ["restart", "empty"].iter().any(|it| step["action"] == *it);

@@ -1,4 +1,4 @@
-//! One command, run to its end or its deadline, and what it said.
+//! Runs subprocesses under a deadline, asserts on their output, and polls for conditions.
 
 use std::ffi::OsStr;
 use std::io::Write as _;
@@ -14,15 +14,15 @@ use std::time::Instant;
 /// How long any command may take before it is killed: far beyond what any takes on a busy machine.
 const DEADLINE: &str = "240";
 
-/// What is waited for may take this long on a busy machine.
+/// The timeout of a wait, allowing for a busy machine.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(180);
 
-/// How long after a look the next one is, at least; after a long one twice as long as it took, so that looking does not make
-/// slow what is looked at.
+/// The minimum pause between polls. After a slow poll it is twice that poll's duration, to limit
+/// the load.
 const PACE: Duration = Duration::from_millis(500);
 const LONGEST_PACE: Duration = Duration::from_secs(2);
 
-/// What a command said, and how it ended.
+/// A finished command's exit code and output.
 #[derive(Debug)]
 pub(crate) struct Run {
     what: String,
@@ -32,7 +32,7 @@ pub(crate) struct Run {
     pub(crate) stderr: String,
 }
 
-/// A command without the environment of whoever runs the tests, under the deadline.
+/// A command with a clean environment and the default deadline.
 pub(crate) fn command(program: impl AsRef<OsStr>) -> Command {
     command_within(DEADLINE, program)
 }
@@ -73,7 +73,8 @@ pub(crate) fn run(mut command: Command, input: Option<&str>) -> Run {
     finish(&command, child)
 }
 
-/// Runs it in front of who types this and stays: at the end of what is typed a terminal would wait two seconds more.
+/// Runs a command with this input and keeps stdin open, as a terminal would wait two more seconds
+/// after EOF.
 pub(crate) fn run_before(mut command: Command, typed: &str) -> Run {
     let (child, stdin) = told(&mut command, typed);
     let ended = finish(&command, child);
@@ -101,12 +102,11 @@ impl Running {
         Self { command, child }
     }
 
-    /// What it said in the end.
+    /// Waits for the command to exit.
     pub(crate) fn end(self) -> Run {
         finish(&self.command, self.child)
     }
 
-    /// Whether it has ended.
     pub(crate) fn is_over(&mut self) -> bool {
         self.child.try_wait().unwrap().is_some()
     }
@@ -118,7 +118,7 @@ impl Running {
         self.end()
     }
 
-    /// It must run still; tells it to stop.
+    /// Sends SIGTERM to the command, which must still be running.
     #[track_caller]
     pub(crate) fn stop(mut self) -> Run {
         assert!(!self.is_over());
@@ -126,7 +126,7 @@ impl Running {
         self.end()
     }
 
-    /// How many bytes it has written so far, to files and to others.
+    /// The bytes that it has written so far, to any file descriptor.
     pub(crate) fn bytes_written(&self) -> u64 {
         let of =
             |path: String| std::fs::read_to_string(format!("/proc/{path}")).unwrap_or_default();
@@ -147,7 +147,7 @@ impl Running {
     }
 }
 
-/// Tells a started command to stop.
+/// Sends SIGTERM to a child.
 #[track_caller]
 pub(crate) fn terminate(child: &Child) {
     let mut kill = Command::new("kill");
@@ -155,7 +155,7 @@ pub(crate) fn terminate(child: &Child) {
     assert!(kill.status().unwrap().success());
 }
 
-/// What a started command said in the end.
+/// Waits for a child and collects its output.
 pub(crate) fn finish(command: &Command, child: Child) -> Run {
     end(command, &child.wait_with_output().unwrap())
 }
@@ -171,13 +171,13 @@ fn end(command: &Command, output: &Output) -> Run {
 }
 
 impl Run {
-    /// It must have ended well; gives what it said on stdout.
+    /// Asserts success and returns stdout.
     #[track_caller]
     pub(crate) fn ok(self) -> String {
         self.ends_with(0).stdout
     }
 
-    /// It must have ended with this code.
+    /// Asserts the exit code.
     #[track_caller]
     pub(crate) fn ends_with(self, code: i32) -> Self {
         assert_eq!(
@@ -191,7 +191,7 @@ impl Run {
         self
     }
 
-    /// It must have said this on stderr.
+    /// Asserts that stderr contains this text.
     #[track_caller]
     pub(crate) fn says(self, text: &str) -> Self {
         assert!(
@@ -217,7 +217,7 @@ impl Run {
         self.stderr.lines().find(|it| why(it)).unwrap_or_default()
     }
 
-    /// The command lines that it says to type.
+    /// The commands that its hints suggest.
     pub(crate) fn hinted(&self) -> Vec<String> {
         let hints = self
             .stderr
@@ -228,13 +228,13 @@ impl Run {
     }
 }
 
-/// Looks until it is so, and fails with `what` if it never is.
+/// Polls until the condition holds, and panics with `what` on timeout.
 #[track_caller]
 pub(crate) fn await_until(what: &str, so: impl FnMut() -> bool) {
     assert!(is_within(PATIENCE, so), "waited in vain until {what}");
 }
 
-/// Looks until there is something, and gives it: a second look might not find it.
+/// Polls until there is a value and returns it, as a second poll might not find it.
 #[track_caller]
 pub(crate) fn await_some<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     let mut found = None;
@@ -245,15 +245,15 @@ pub(crate) fn await_some<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> 
     found.unwrap()
 }
 
-/// Looks for a while: it must stay so.
+/// Asserts that the condition holds for this many seconds.
 #[track_caller]
 pub(crate) fn stays(what: &str, seconds: u64, mut so: impl FnMut() -> bool) {
     let broken = is_within(Duration::from_secs(seconds), || !so());
     assert!(!broken, "it did not stay so that {what}");
 }
 
-/// Looks until it is so, and gives whether it became so in time. The cluster, the servers and the screens are outside of this
-/// process and tell nobody when they change: they are looked at again and again.
+/// Polls until the condition holds, and returns whether it did in time. The cluster, the servers
+/// and the terminals send this process no notifications.
 pub(crate) fn is_within(time: Duration, mut so: impl FnMut() -> bool) -> bool {
     let began = Instant::now();
     while began.elapsed() < time {

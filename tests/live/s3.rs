@@ -1,4 +1,4 @@
-//! A real server of S3 beside the cluster's control plane, over a folder: pods and `testbed in` reach it. Knows no test.
+//! A real S3 server, backed by a directory, that pods and `testbed in` can reach.
 
 use std::path::PathBuf;
 use std::process::Stdio;
@@ -32,9 +32,8 @@ pub(crate) struct S3 {
 }
 
 impl S3 {
-    /// Starts it.
     pub(crate) fn new() -> Self {
-        // Of an earlier run that was killed, one may still be there.
+        // A server of an earlier, killed run may still hold its port.
         let port = 20_000 + std::process::id() % 5000 * 2;
         let mut s3 = Self {
             folder: tempfile::tempdir().unwrap(),

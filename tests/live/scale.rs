@@ -1,5 +1,6 @@
-//! `scale` through all sizes under writers, and as its dry run said; and with disks kept from before, whose member
-//! lists do not name their servers any more (elsewhere: "My id 4 not in the peer list", and a crash loop).
+//! `scale` through all sizes under writers, matching its dry run. Also with retained disks whose
+//! member lists no longer name their servers, which elsewhere causes a crash loop with "My id 4 not
+//! in the peer list".
 
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
@@ -24,7 +25,7 @@ fn up_and_down_through_all_sizes() {
     writers.stop("1→3→5→3→7→5→1");
 }
 
-/// The steps are those that the dry run told; and there is nothing left to do.
+/// Scales. The steps must match the dry run, and nothing may be left to do.
 #[track_caller]
 fn as_told(zk: &Ensemble<'_>, goal: &str) {
     let mut told = zk.scale_steps(&format!("{goal} --dry-run"));

@@ -1,4 +1,4 @@
-//! Pods that somebody deletes while `scale` works, or after it was killed: it ends well, or the same command again does.
+//! Pods are deleted while `scale` runs, or after it was killed. It succeeds, or a rerun does.
 
 use serde_json::Value;
 
@@ -54,7 +54,7 @@ fn storm(zk: &Ensemble<'_>, writers: &Writers<'_>, chance: &mut Chance, voters: 
     println!("{goal} in a storm: {:?} {}", ended.code, ended.error());
     let told = matches!(ended.code, Some(1 | 124)) && !ended.error().is_empty();
     assert!(ended.code == Some(0) || told, "{ended:?}");
-    // It may not have been ended: that is for the same command again.
+    // The scale may be unfinished; the rerun completes it.
     await_until("nothing is left but to go on", || {
         let status = zk.status();
         let is_left = |it: &Value| it["id"] == "unfinished-scale";
@@ -65,7 +65,8 @@ fn storm(zk: &Ensemble<'_>, writers: &Writers<'_>, chance: &mut Chance, voters: 
     zk.is_whole(voters, 0);
 }
 
-/// It has left the list, and is not stopped yet: when it restarts, it must not form anything with the other that left.
+/// A server that has left the member list restarts before it is stopped. It must not form a quorum
+/// with the other removed server.
 #[track_caller]
 fn a_removed_server_is_restarted(zk: &Ensemble<'_>) {
     let namespace = zk.namespace;
@@ -84,7 +85,7 @@ fn a_removed_server_is_restarted(zk: &Ensemble<'_>) {
         println!("{}", zk.server(id));
     }
     stays("three vote, and one of them leads", 10, || {
-        // A leader that answers late is nobody else.
+        // A slow leader may be missing from the status, which is no new leader.
         let status = zk.status();
         let leader = status["leader"].as_u64();
         status.is_null() || status["voters"] == 3 && leader.is_none_or(|id| id <= 3)
@@ -94,7 +95,7 @@ fn a_removed_server_is_restarted(zk: &Ensemble<'_>) {
     zk.is_whole(3, 0);
 }
 
-/// It serves, and must not lead.
+/// Whether the server serves. It must not lead.
 #[track_caller]
 fn serves(zk: &Ensemble<'_>, id: u8) -> bool {
     let server = zk.server(id);

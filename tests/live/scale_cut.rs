@@ -1,4 +1,5 @@
-//! `scale` killed at random moments: `status` answers, the same command again finishes it, the old number takes it back.
+//! `scale` is killed at random moments. `status` still works, a rerun finishes it, and scaling to
+//! the old size reverts it.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -15,7 +16,7 @@ use crate::run::run;
 use crate::scaling::findings;
 use crate::writers::Writers;
 
-/// The goal of the scale that is killed, and of the one that is run then: the same, or the old number.
+/// The target of the killed scale, and that of the next: the same, or the old size.
 const KILLS: [[u8; 2]; 4] = [[5, 5], [3, 5], [3, 3], [5, 3]];
 
 #[test]
@@ -39,7 +40,7 @@ fn undisturbed(zk: &Ensemble<'_>, voters: u8) -> Duration {
     began.elapsed()
 }
 
-/// The same command again, or the old number.
+/// Finishes or reverts the scale.
 #[track_caller]
 fn finished(zk: &Ensemble<'_>, writers: &Writers<'_>, voters: u8) {
     zk.scale_to(&format!("--replicas {voters}")).ok();
@@ -69,7 +70,8 @@ fn killed(zk: &Ensemble<'_>, voters: u8, moment: Duration) {
     let unfinished = findings(&status)
         .iter()
         .any(|finding| finding["id"] == "unfinished-scale");
-    // Killed as it ended, there is nothing left to tell of: what grows has ended when the new servers vote.
+    // If it was killed at its very end, there is nothing to report. A scale-up has ended once the
+    // new servers vote.
     let ended = match voters {
         5 => status["voters"] == 5,
         _ => said("stop servers") && said("set the disruption budget"),

@@ -1,4 +1,4 @@
-//! A server that stays is frozen: nothing is begun, and what was begun waits, until it serves again.
+//! A remaining server is frozen. `scale` does not start, or waits, until it serves again.
 
 use std::time::Instant;
 
@@ -6,7 +6,8 @@ use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::await_until;
 
-/// A server whose java is stopped, until this is dropped. Its port accepts on, so that nobody restarts it.
+/// A server whose JVM is stopped until this is dropped. Its port still accepts, so it is not
+/// restarted.
 struct Frozen<'a> {
     zk: &'a Ensemble<'a>,
     id: u8,
@@ -62,7 +63,8 @@ fn what_was_begun_waits_for_a_frozen_server() {
     writers.stop("frozen on the way");
 }
 
-/// Frozen when `begun`, the command ends by its deadline, with the reason; thawed, the same command finishes.
+/// Freezes a server once `begun` holds. The command times out with the reason, and a rerun finishes
+/// after the thaw.
 #[track_caller]
 fn waits(zk: &Ensemble<'_>, voters: u8, begun: impl FnMut() -> bool) {
     let goal = format!("--replicas {voters}");

@@ -1,4 +1,4 @@
-//! The leader is among those that leave: it leaves last, and another leads on.
+//! A scale-down that includes the leader removes it last, and another server takes over.
 
 use std::ops::RangeInclusive;
 

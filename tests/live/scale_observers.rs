@@ -1,4 +1,4 @@
-//! Observers come, get a vote, lose it, and go.
+//! Observers are added, promoted, demoted and removed.
 
 use crate::namespace::Namespace;
 
@@ -39,7 +39,7 @@ fn observers_become_most_of_the_voters() {
     writers.stop("observers of one voter");
 }
 
-/// One leads, so many observe, and all others follow.
+/// Asserts one leader, this many observers, and otherwise followers.
 #[track_caller]
 fn has_roles(status: &serde_json::Value, observers: u8) {
     let servers = status["servers"].as_array().unwrap();

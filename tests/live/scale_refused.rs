@@ -1,4 +1,4 @@
-//! What `scale` refuses, warns of and asks about.
+//! The refusals, warnings and prompts of `scale`.
 
 use crate::ensemble::Ensemble;
 

@@ -1,4 +1,5 @@
-//! Two that scale at once to different numbers: the later goal wins, and never is it a mixture.
+//! Two concurrent `scale` commands with different targets: the later wins, and the result is never
+//! a mixture.
 
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
@@ -47,7 +48,7 @@ fn at_once(zk: &Ensemble<'_>, first: u8, second: u8) {
     judge(&both);
 }
 
-/// One ends well; the other, too, or it is told that someone else set the goal.
+/// One command succeeds. The other succeeds too, or reports that the target was changed.
 #[track_caller]
 fn judge(both: &[(u8, Run)]) {
     for (voters, run) in both {

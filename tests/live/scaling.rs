@@ -1,4 +1,4 @@
-//! `scale` of an ensemble, run to its end or started, and all that it must leave: members, objects, budget and intent.
+//! Helpers that run `scale` and check the resulting members, objects, budget and intent.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use crate::run::Run;
 use crate::run::Running;
 use crate::run::await_until;
 
-/// How long a scale may take, so that it says itself what it waits for.
+/// A timeout, so that the command itself reports what it waits for.
 const TIMEOUT: [&str; 2] = ["--timeout", "180s"];
 
 impl Ensemble<'_> {
@@ -44,7 +44,7 @@ impl Ensemble<'_> {
         serde_json::from_str(&run.ok()).unwrap()
     }
 
-    /// How many voters and observers the intent says.
+    /// The numbers of voters and observers in the intent.
     #[track_caller]
     pub(crate) fn intent(&self) -> (u64, u64) {
         let map = self.namespace.get("configmap", self.name);
@@ -57,7 +57,7 @@ impl Ensemble<'_> {
         )
     }
 
-    /// The ids of the servers that there are.
+    /// The IDs of the existing servers.
     #[track_caller]
     pub(crate) fn ids(&self) -> Vec<u8> {
         let mut status = Value::Null;
@@ -70,7 +70,8 @@ impl Ensemble<'_> {
         ids.map(|id| u8::try_from(id).unwrap()).collect()
     }
 
-    /// Whether only the first three are members, by the word of one: the others are stopped soon after they left the list.
+    /// Whether server 1 lists only the first three as members. The others are stopped soon after
+    /// they leave the list.
     pub(crate) fn lists_three(&self) -> bool {
         let conf = ["exec", self.name, "conf", "--id", "1"];
         let said = self.namespace.zk(&conf).stdout;
@@ -78,7 +79,7 @@ impl Ensemble<'_> {
         is_listed(3) && !is_listed(4) && !is_listed(5)
     }
 
-    /// The ids of the disks that there are.
+    /// The IDs of the existing disks.
     #[track_caller]
     pub(crate) fn disks(&self) -> BTreeSet<u8> {
         let prefix = format!("persistentvolumeclaim/data-{}-server-", self.name);
@@ -102,7 +103,7 @@ impl Ensemble<'_> {
         self.namespace.field("pod", &self.pod(id), path)
     }
 
-    /// So many voters and observers, all in order, and nothing of any other server but its disk.
+    /// Asserts a healthy ensemble of this size, with nothing left of other servers but their disks.
     #[track_caller]
     pub(crate) fn is_whole(&self, voters: u8, observers: u8) {
         let status = self.is_in_order();
@@ -113,8 +114,8 @@ impl Ensemble<'_> {
         self.has_objects(voters + observers);
     }
 
-    /// What `status` says once the ensemble is healthy and nothing is found. On a busy machine a server may answer late, which
-    /// is waited for; nothing else may be found.
+    /// Returns the status once the ensemble is healthy and has no findings. It waits out findings
+    /// caused by slow responses, and fails on others.
     #[track_caller]
     pub(crate) fn is_in_order(&self) -> Value {
         self.await_healthy();
@@ -158,7 +159,7 @@ impl Ensemble<'_> {
     }
 }
 
-/// What each server is in the committed list, by its id.
+/// Each server's ID and role in the committed member list.
 fn roles(status: &Value) -> Vec<(Value, Value)> {
     let servers = status["servers"].as_array().unwrap().iter();
     servers
@@ -172,9 +173,9 @@ fn wanted(voters: u8, observers: u8) -> Vec<(Value, Value)> {
     ids.map(|id| (json!(id), json!(role(id)))).collect()
 }
 
-/// What comes with many servers on three nodes, with servers that were removed, and with a joiner that was sent a snapshot
-/// while others wrote: `ZooKeeper` then counts a digest or two that differ, and has the same data all the same (`writers`
-/// compares it).
+/// Findings caused by many servers on three nodes, by removed servers, and by a snapshot sync under
+/// write load. After such a sync ZooKeeper counts a digest mismatch or two although the data is
+/// equal (`writers` compares it).
 const EXPECTED: [&str; 4] = ["size", "co-located", "kept-disks", "digest-mismatch"];
 
 /// Whether a finding may only mean that a server answered late.
@@ -182,10 +183,10 @@ pub(crate) fn is_late(finding: &Value) -> bool {
     LATE.iter().any(|id| finding["id"] == *id)
 }
 
-/// What `status` finds where a server answers late.
+/// The findings that a slow response can cause.
 const LATE: [&str; 3] = ["server-down", "unsynced", "behind"];
 
-/// What else `status` finds.
+/// The unexpected findings.
 pub(crate) fn findings(status: &Value) -> Vec<Value> {
     let all = status["findings"].as_array().unwrap().iter();
     let expected = |finding: &Value| EXPECTED.iter().any(|id| finding["id"] == *id);
@@ -194,7 +195,7 @@ pub(crate) fn findings(status: &Value) -> Vec<Value> {
         .collect()
 }
 
-/// Whether a kubelet did not know a new Service yet when it made a container: the start script refuses, and is run again.
+/// Whether a container restarted only because its kubelet did not know a new Service yet.
 pub(crate) fn knew_late(finding: &Value) -> bool {
     let message = finding["message"].as_str().unwrap_or_default();
     finding["id"] == "restarted" && message.contains("no Service address for server")

@@ -1,4 +1,4 @@
-//! Backups that go elsewhere: on a schedule, with the rights that come with it and no others; to a bucket; into another ensemble.
+//! Backup destinations: scheduled jobs with only their own permissions, S3 buckets, and `clone`.
 
 use serde_json::json;
 
@@ -18,7 +18,7 @@ fn to_a_claim_to_a_bucket_and_to_another_ensemble() {
     let zk = namespace.create("zk", &["--replicas", "1"]);
     let written = zk.write(50);
     to_a_claim(&zk);
-    // Three pieces.
+    // Enough for three upload parts.
     zk.fill("/large", 40, 500_000);
     every_minute(&zk, &s3);
     by_hand(&zk, &s3, &written);
@@ -145,7 +145,8 @@ fn by_hand(zk: &Ensemble<'_>, s3: &S3, written: &Written) {
     zk.namespace.ensemble("again").verify_at(1, written);
 }
 
-/// This server takes an upload without checksums even there, so it is asked whether it got them.
+/// This server accepts an upload without checksums even with Object Lock, so the test asks whether
+/// it received them.
 fn with_object_lock(zk: &Ensemble<'_>, s3: &S3) {
     const RETENTION: &str = "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention><Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>";
     let (enabled, md5) = (

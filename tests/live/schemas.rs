@@ -1,4 +1,4 @@
-//! What is printed as JSON of real servers, held to `docs/schemas`.
+//! Validates JSON output from real servers against `docs/schemas`.
 
 use std::fs;
 use std::path::Path;
@@ -10,10 +10,11 @@ use crate::deletes::all_gone;
 use crate::namespace::Namespace;
 use crate::words::every_word_side_by_side;
 
-/// All but those that reset something, and those that the whitelist lacks, which the AdminServer answers, too.
+/// All words except those that reset statistics. The AdminServer answers those that the whitelist
+/// lacks.
 const WORDS: &str = "ruok srvr stat mntr conf cons envi isro dirs dump hash wchs wchc wchp";
 
-/// What `kubectl zk LINE -o json` prints, which must be as this schema says.
+/// Returns the output of `kubectl zk LINE -o json`, which must match this schema.
 #[track_caller]
 fn holds(namespace: &Namespace, schema: &str, line: &str) -> Value {
     let words: Vec<&str> = line.split(' ').chain(["-o", "json"]).collect();

@@ -1,4 +1,4 @@
-//! The superuser's password is in the Secret alone: with everything traced, no verb tells it.
+//! No verb prints the superuser's password, even with full tracing.
 
 use std::fs::File;
 use std::io::Read as _;

@@ -1,4 +1,4 @@
-//! Where archives and an index are served on loopback, and krew installs to. Knows no test.
+//! A local krew setup: release archives and an index served on loopback, and an install directory.
 
 use std::fs;
 use std::net::TcpListener;
@@ -14,10 +14,10 @@ use crate::run::await_until;
 use crate::run::command_within;
 use crate::run::run;
 
-/// Seconds: Cargo is asked for the licences of all crates.
+/// The packing timeout in seconds. Packing asks Cargo for the licences of all crates.
 const PACKING: &str = "600";
 
-/// A place where archives and an index are served, and krew installs to.
+/// The servers and directories of a local krew setup.
 pub(crate) struct Shop {
     dir: tempfile::TempDir,
     archives: u16,
@@ -46,7 +46,7 @@ impl Shop {
             "--listen=127.0.0.1 --port={index} --base-path={base} --export-all --reuseaddr"
         );
         shop.serve(Path::new("python3"), &http, archives);
-        // Not by `git daemon`: what that starts would outlive it.
+        // Run it directly, as the child of `git daemon` would outlive its parent.
         let exec_path = Command::new("git").arg("--exec-path").output().unwrap();
         let exec_path = String::from_utf8(exec_path.stdout).unwrap();
         let daemon = Path::new(exec_path.trim()).join("git-daemon");
@@ -86,7 +86,7 @@ impl Shop {
         run(git, None).ok();
     }
 
-    /// Packs the plugin under a version, to be downloaded from here; gives where the archive is.
+    /// Packs the plugin as this version, with a local download URL. Returns the archive's path.
     pub(crate) fn pack(&self, version: &str, out: &str) -> PathBuf {
         let mut pack = command_within(PACKING, concat!(env!("CARGO_MANIFEST_DIR"), "/hack/krew"));
         for name in ["PATH", "HOME", "CARGO_HOME", "RUSTUP_HOME"] {
@@ -113,7 +113,7 @@ impl Shop {
         self.path(out).join("kubectl-zk_linux_amd64.tar.gz")
     }
 
-    /// Puts a version up: the archive to be downloaded, and the manifest into the index.
+    /// Publishes a version's archive and manifest.
     pub(crate) fn offer(&self, version: &str) {
         self.pack(version, &format!("served/{version}"));
         let manifest = self.path("index/plugins/zk.yaml");
@@ -122,7 +122,7 @@ impl Shop {
         self.git(&["commit", "--quiet", "--message", version]);
     }
 
-    /// A program as who has krew runs it.
+    /// Runs a program in a krew user's environment.
     pub(crate) fn user(&self, program: &str, args: &[&str]) -> Run {
         let mut command = bed::admin(program);
         let path = format!("{}:{}", self.bin().display(), bed::path());

@@ -1,5 +1,5 @@
-//! Servers that do not answer, and serve: `status` says that it could not ask them, and nothing of the quorum but what the
-//! leader says.
+//! Servers that serve but reject probes. `status` reports the failed probes, and takes the quorum
+//! only from the leader.
 
 use std::process::Stdio;
 
@@ -10,13 +10,13 @@ use crate::namespace::Namespace;
 use crate::run::Running;
 use crate::run::await_until;
 
-/// What a server says no more to once an address has so many connections.
+/// The connection limit per client address.
 const MOST: &str = "maxClientCnxns=20";
 
 /// Without it a server closes connections that open no session after 10 to 20 s, and answers again for a while.
 const KEPT: &str = "nio.sessionlessCnxnTimeout=600000";
 
-/// Between two tries to take what became free.
+/// The pause between attempts to take a freed connection.
 const PAUSE: &str = "sleep 0.25";
 
 #[test]
@@ -69,8 +69,8 @@ fn no_answer_is_no_word_against_the_quorum() {
 }
 
 impl Ensemble<'_> {
-    /// Opens more connections from the server's own address than it allows, and takes what becomes free after that (a
-    /// probe may have had a place), until the pause ends there.
+    /// Exhausts the connection limit from the server's own address, and keeps taking connections
+    /// that probes free, until the `sleep` is killed.
     fn uses_up(&self, id: u8) -> Running {
         let open = "exec {fd}<>/dev/tcp/127.0.0.1/2181";
         let open = format!("for i in $(seq 40); do {open}; done; while {PAUSE}; do {open}; done");

@@ -1,4 +1,4 @@
-//! One server, and servers without disks.
+//! Single-server ensembles, and ensembles without disks.
 
 use crate::addresses::with_a_new_secret;
 use crate::causes::typed;

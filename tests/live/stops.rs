@@ -1,4 +1,4 @@
-//! What is in the way of `create` is left alone, and nothing is made.
+//! `create` leaves a conflicting object alone, and creates nothing.
 
 use serde_json::json;
 

@@ -1,5 +1,4 @@
-//! A shell in a terminal (tmux), for what only keys and a screen show. Knows how a shell is started that knows kubectl's
-//! completion; must not know what is typed.
+//! A shell with kubectl's completion in tmux, for tests that press keys and read the screen.
 
 use std::fs;
 use std::process::Command;
@@ -10,10 +9,10 @@ use crate::run::await_until;
 use crate::run::is_within;
 use crate::run::run;
 
-/// How long TAB is given before it is pressed again: several times what the plugin takes at the most.
+/// The wait before TAB is pressed again: several times the plugin's completion timeout.
 const OFFERED: Duration = Duration::from_secs(6);
 
-/// A shell, by how it is started with nobody's own settings.
+/// A shell, started without the user's configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Shell {
     Bash,
@@ -24,7 +23,7 @@ pub(crate) enum Shell {
 impl Shell {
     pub(crate) const ALL: [Self; 3] = [Self::Bash, Self::Zsh, Self::Fish];
 
-    /// The file that is read at its start, and what it says.
+    /// The name and content of its startup file.
     fn settings(self) -> (&'static str, &'static str) {
         match self {
             Self::Bash => (
@@ -76,7 +75,7 @@ impl Terminal {
         new
     }
 
-    /// Presses keys: text as it is.
+    /// Types literal text.
     pub(crate) fn types(&self, text: &str) {
         self.tmux(&["send-keys", "-l", "--", text]);
     }
@@ -86,19 +85,18 @@ impl Terminal {
         self.tmux(&["send-keys", key]);
     }
 
-    /// What is on the screen.
     pub(crate) fn screen(&self) -> String {
         self.tmux(&["capture-pane", "-p"])
     }
 
-    /// `1` where the cursor is to be seen, `0` where it is hidden.
+    /// `1` if the cursor is visible, `0` if it is hidden.
     pub(crate) fn cursor(&self) -> String {
         let flag = self.tmux(&["display-message", "-p", "#{cursor_flag}"]);
         flag.trim().to_owned()
     }
 
-    /// Presses TAB until this is on the screen. On a busy machine the cluster may not answer within the time that TAB has, and
-    /// then nothing is offered.
+    /// Presses TAB until this text appears. On a busy machine completion may time out and offer
+    /// nothing.
     #[track_caller]
     pub(crate) fn completes(&self, text: &str) {
         for _ in 0..10 {
@@ -136,7 +134,7 @@ impl Drop for Terminal {
             let screen = run(self.command(&["capture-pane", "-p"]), None);
             eprintln!("{}{}", screen.stdout.trim_end(), screen.stderr);
         }
-        // There may be none.
+        // The tmux server may not be running.
         run(self.command(&["kill-server"]), None);
     }
 }

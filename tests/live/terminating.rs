@@ -10,7 +10,7 @@ use crate::namespace::Namespace;
 use crate::run::await_until;
 
 impl Namespace {
-    /// An object that keeps the namespace from ending, until it is let go.
+    /// Creates an object whose finalizer keeps the namespace terminating.
     #[track_caller]
     fn hold(&self) {
         self.apply(&json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "hold", "finalizers": ["example.com/hold"]}}));
@@ -41,7 +41,7 @@ fn nothing_is_made_in_it_and_delete_does_not_say_that_the_disks_stay() {
     await_until("the identity is gone", || {
         namespace.get("secret", "zk-identity").is_null()
     });
-    // What is there still is told; what is gone is not found.
+    // The verbs show the remaining objects, or report the ensemble as not found.
     for verb in [&["status", "zk"][..], &["exec", "zk", "ruok"]] {
         let told = namespace.zk(verb);
         let gone = told.stderr.contains("not found")
@@ -87,7 +87,7 @@ fn deleted_in_the_middle_of_create() {
         });
         namespace.terminate();
         let ended = creates.join().unwrap();
-        // Before the seal it is refused; where nothing is left of it, that is said.
+        // It is refused before the seal, or reports that the ensemble is gone.
         println!("midway: {:?} {}", ended.code, ended.stderr);
         let told = ended.error().contains("because it is being terminated")
             || ended.error().contains("is gone");

@@ -1,5 +1,5 @@
-//! Every transcript of the docs, typed again on the real cluster: what a page shows is what is said.
-//! `UPDATE=1` writes what was said into the pages. `LIVE_ZOOKEEPER=3.9.6` runs the tour on that release.
+//! Replays every transcript in the docs on the real cluster, and compares the output. `UPDATE=1`
+//! writes the actual output into the pages. `LIVE_ZOOKEEPER=3.9.6` runs the tour on that release.
 
 mod compare;
 mod page;
@@ -22,7 +22,7 @@ use crate::transcripts::page::cut;
 use crate::transcripts::page::join;
 use crate::transcripts::release::on_release;
 
-/// One after the other on one ensemble: the pages of the verbs tell its life.
+/// The verbs' pages, which run in this order on one ensemble.
 const LIFE: [&str; 14] = [
     "docs/commands/create.md",
     "docs/commands/check.md",
@@ -61,7 +61,7 @@ fn none_is_left_out() {
     assert!(left.is_empty(), "nobody types the transcripts of {left:?}");
 }
 
-/// The indented lines of a page's section: commands that are shown without what they say.
+/// The indented lines of a page's section, which are commands without output.
 pub(crate) fn lines_below(page: &str, heading: &str) -> Vec<String> {
     let text = fs::read_to_string(format!("{ROOT}/{page}")).unwrap();
     let section = text.lines().skip_while(|line| *line != heading).skip(1);
@@ -71,7 +71,7 @@ pub(crate) fn lines_below(page: &str, heading: &str) -> Vec<String> {
         .collect()
 }
 
-/// Types all commands of these pages in one namespace, which the pages call `demo`.
+/// Runs all commands of these pages in one namespace, which the pages call `demo`.
 fn type_again(test: &str, paths: &[&str]) {
     let namespace = Namespace::new(test);
     let mut wrong = String::new();
@@ -92,7 +92,7 @@ fn type_again(test: &str, paths: &[&str]) {
     assert!(wrong.is_empty(), "{wrong}");
 }
 
-/// Runs a piece; gives what is wrong with it.
+/// Runs one piece of a page, and returns any mismatch.
 fn again(namespace: &Namespace, path: &str, piece: &mut Piece) -> String {
     match piece {
         Piece::Text(_) => {}
@@ -108,8 +108,8 @@ fn again(namespace: &Namespace, path: &str, piece: &mut Piece) -> String {
     String::new()
 }
 
-/// Whether it says what is shown; else what it said. What only looks is typed again for a while: on a busy machine a server
-/// may be too slow for one answer.
+/// Compares a command's output with the page, and returns it as the error if it differs. Read-only
+/// commands are retried, as a probe may time out on a busy machine.
 fn says(namespace: &Namespace, command: &str, shown: &[String]) -> Result<(), String> {
     let failed = shown.iter().any(|line| is_error(line));
     let mut said = String::new();
@@ -124,7 +124,7 @@ fn says(namespace: &Namespace, command: &str, shown: &[String]) -> Result<(), St
     if is_so { Ok(()) } else { Err(said) }
 }
 
-/// A row of a verb that ends with a session of its own: a server may not have applied those three transactions yet.
+/// Masks a lag of up to three transactions, which the verb's own final session causes.
 fn caught_up(line: &str) -> String {
     match line.split_whitespace().collect::<Vec<_>>()[..] {
         [_, _, "serving", _, node, lag @ ("1" | "2" | "3"), ..] => {
@@ -134,7 +134,7 @@ fn caught_up(line: &str) -> String {
     }
 }
 
-/// How long a command is typed again: one that changes something never.
+/// How long to retry a command. Mutating commands are never retried.
 fn patience(command: &str) -> Duration {
     let verb = command.strip_prefix("kubectl zk ").unwrap_or_default();
     let verb = verb.split(' ').next().unwrap_or_default();
@@ -154,7 +154,7 @@ fn patience(command: &str) -> Duration {
     }
 }
 
-/// Whether the pages are to be written anew.
+/// Whether to rewrite the pages.
 fn is_updated() -> bool {
     std::env::var_os("UPDATE").is_some()
 }
@@ -166,21 +166,21 @@ fn other_release() -> Option<String> {
         .filter(|release| !release.is_empty())
 }
 
-/// An error of the plugin's, or the API server's word for one.
+/// Whether a line is an error from the plugin or the API server.
 fn is_error(line: &str) -> bool {
     line.starts_with("error: ") || line.starts_with("Error from server")
 }
 
-/// What a person sees who types it in a terminal that can do nothing but text, and says yes to every question.
+/// Runs a command in a dumb terminal, and confirms every prompt.
 fn typed(namespace: &Namespace, command: &str) -> Run {
     let plugin = std::path::Path::new(env!("CARGO_BIN_EXE_kubectl-zk"))
         .parent()
         .unwrap();
     let command = command.replace("-n demo", &format!("-n {}", namespace.name));
-    // A busy machine is not taken for a server that is down.
+    // Allow for slow probes on a busy machine.
     let command = command.replace("kubectl zk ", "kubectl zk --probe-timeout 10s ");
     let scratch = tempfile::NamedTempFile::new().unwrap();
-    // All servers restarted one after the other, on a busy machine.
+    // Long enough for a rolling restart on a busy machine.
     let mut terminal = command_within("900", "script");
     terminal
         .env("PATH", format!("{}:{}", plugin.display(), bed::path()))
@@ -195,10 +195,10 @@ fn typed(namespace: &Namespace, command: &str) -> Run {
     run_before(terminal, "y\n")
 }
 
-/// What was said, as a page has it.
+/// Normalizes terminal output to the form that pages use.
 fn on_screen(namespace: &Namespace, said: &str) -> String {
     let said = said.replace("\r\n", "\n").replace(&namespace.name, "demo");
-    // The answer stands behind the question, wherever the terminal echoed it.
+    // Put the answer after the prompt, wherever the terminal echoed it.
     let said = said.strip_prefix("y\n").unwrap_or(&said);
     let said = said.replace("^D\u{8}\u{8}", "");
     said.replace("(y/N): ", "(y/N): y\n")

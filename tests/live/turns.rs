@@ -1,5 +1,6 @@
-//! Which tests may run ensembles now: a few at once, as each is three JVMs, the longest first; and a test that breaks nodes
-//! alone. Each says how long it waited and ran, and `hack/live` names the longest.
+//! Limits how many tests run ensembles at once, as each is three JVMs. The longest tests start
+//! first, and tests that break nodes run alone. Wait and run times are logged, and `hack/live`
+//! lists the longest.
 
 use std::fs::OpenOptions;
 use std::io::Write as _;
@@ -13,27 +14,29 @@ use std::time::Instant;
 
 use crate::failures;
 
-/// How many ensembles run at once at most, where all of them mostly wait.
+/// The maximum number of concurrent ensembles, reached when all are mostly idle.
 const AT_ONCE: usize = 7;
 
-/// How many of them begin however busy the machine is.
+/// The number that start regardless of load.
 const ALWAYS: usize = 3;
 
 /// The same for the short tests, which mostly have one server or none.
 const ALWAYS_SHORT: usize = 4;
 
-/// The share of the processors that must be idle for one more to begin. Each ensemble costs them all the while, for probes,
-/// writers and what waits for it: on a machine that is busy already, one more makes all end later.
+/// The idle CPU share required to start another test. Each ensemble uses CPU throughout for probes,
+/// writers and polling, so on a busy machine one more delays them all.
 const IDLE: f64 = 0.03;
 
-/// How often that is measured, and how much the last measure counts: a test that pauses for a moment makes no room.
+/// The sampling interval, and the weight of the latest sample. Smoothing keeps a brief pause from
+/// admitting a test.
 const OFTEN: Duration = Duration::from_secs(2);
 const WEIGHT: f64 = 0.2;
 
-/// A line for each test: its seconds, those it waited before, its name.
+/// The log, with a line per test: run time, wait time, name.
 const TIMES: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/live-times");
 
-/// Those that run longest, in their order: what begins last is what the others wait for in the end. `hack/live` tells which.
+/// The longest tests, longest first, so that none of them starts last. `hack/live` reports which
+/// they are.
 const LONGEST: &[&str] = &[
     "transcripts::of_the_verbs",
     "backup::exact_while_clients_write",
@@ -105,11 +108,11 @@ struct State {
     running: usize,
     /// The share of the processors that was idle lately, since the last test began.
     idle: f64,
-    /// The ranks of those that wait, each as often as it waits.
+    /// The ranks of the waiting tests.
     waiting: Vec<usize>,
 }
 
-/// Leave to run; given back when dropped.
+/// A permit to run, released on drop.
 #[derive(Debug)]
 pub(crate) struct Turn {
     size: usize,
@@ -118,12 +121,12 @@ pub(crate) struct Turn {
     began: Instant,
 }
 
-/// Waits for a turn among others. Which of those that wait is next is decided by their rank.
+/// Waits for a shared slot. Waiting tests are admitted by rank.
 pub(crate) fn one() -> Turn {
     let came = Instant::now();
     let rank = rank();
     lock().waiting.push(rank);
-    // Meanwhile all others come, so that the longest are first.
+    // Give the other tests time to queue, so that the longest start first.
     WATCHED.call_once(|| {
         thread::spawn(watch);
         thread::sleep(OFTEN / 2);
@@ -134,13 +137,13 @@ pub(crate) fn one() -> Turn {
     }
     let place = state.waiting.iter().position(|other| *other == rank);
     state.waiting.swap_remove(place.unwrap());
-    // What it costs shows in the next measures.
+    // Its load shows only in later samples.
     state.idle = 0.0;
     CHANGED.notify_all();
     state.begin(1, came)
 }
 
-/// Waits until no other runs or waits.
+/// Waits until no other test runs or waits.
 pub(crate) fn alone() -> Turn {
     let came = Instant::now();
     let mut state = lock();
@@ -150,7 +153,7 @@ pub(crate) fn alone() -> Turn {
     state.begin(AT_ONCE, came)
 }
 
-/// Notes for ever whether the processors have room.
+/// Samples the idle CPU share forever.
 fn watch() {
     let ticks = || {
         let stat = std::fs::read_to_string("/proc/stat").unwrap();
@@ -168,14 +171,14 @@ fn watch() {
     }
 }
 
-/// The place of the test that asks among the longest; after them for all others.
+/// The calling test's position in `LONGEST`. Unlisted tests come last.
 fn rank() -> usize {
     let test = test();
     let place = LONGEST.iter().position(|name| *name == test);
     place.unwrap_or(LONGEST.len())
 }
 
-/// The name of the test that asks: that of its thread.
+/// The calling test's name, taken from its thread.
 fn test() -> String {
     thread::current().name().unwrap_or("main").to_owned()
 }
@@ -185,7 +188,7 @@ fn lock() -> MutexGuard<'static, State> {
 }
 
 impl State {
-    /// Whether one more, of this rank, has to wait.
+    /// Whether a test of this rank has to wait.
     fn is_full(&self, rank: usize) -> bool {
         let always = if rank < LONGEST.len() {
             ALWAYS

@@ -1,5 +1,5 @@
-//! Two hands at once on one ensemble: replacements, a request that arrives late, what is deleted beside what is changed.
-//! Whatever meets, nothing acknowledged is lost, and there is a quorum in the end.
+//! Two concurrent commands on one ensemble: replacements, a delayed request, and `delete` during a
+//! change. No acknowledged write may be lost, and the quorum must survive.
 
 use crate::bed;
 use crate::door::Door;
@@ -12,13 +12,13 @@ use crate::run::Running;
 use crate::run::await_until;
 
 impl Ensemble<'_> {
-    /// Starts a verb, `replace --id 1`, which runs on.
+    /// Starts a verb such as `replace --id 1` in the background.
     fn starts(&self, line: &str) -> Running {
         let args = self.rolling_args(line);
         Running::start(self.namespace.zk_command(bed::kubeconfig(), &args))
     }
 
-    /// Two verbs, started together, to their ends.
+    /// Runs two verbs concurrently.
     fn at_once(&self, lines: [&str; 2]) -> [Run; 2] {
         let both = lines.map(|line| self.starts(line));
         let ended = both.map(Running::end);
@@ -29,7 +29,7 @@ impl Ensemble<'_> {
     }
 }
 
-/// One ends well; the other is told what is under way, or ends well after it.
+/// One command succeeds. The other reports the change in progress, or succeeds after it.
 #[track_caller]
 fn one_has_its_turn(both: &[Run; 2]) {
     let told = |run: &Run| {
@@ -72,7 +72,7 @@ fn a_disk_is_deleted_late() {
     let refused = refused.ends_with(1);
     refused.says("server 1 is being replaced (since ");
     replace.kill();
-    // Nobody hears of its end: it is taken for one that runs, for a minute.
+    // The dead command's change lease stays valid for a minute.
     await_until("nobody drives the replacement any more", || {
         namespace
             .zk(&["scale", "zk", "--replicas", "1", "--yes"])
@@ -88,7 +88,7 @@ fn a_disk_is_deleted_late() {
     println!("{}{}", zk.verify(&before), zk.verify(&after));
 }
 
-/// Of what meets under writers one waits its turn, or is told.
+/// In each pair, one command waits for the change lease or is refused.
 #[test]
 fn three_pairs_under_writers() {
     let namespace = Namespace::new("three-pairs");
@@ -110,7 +110,7 @@ fn three_pairs_under_writers() {
     writers.stop("three pairs");
 }
 
-/// What is deleted is gone, or was made after that; nothing half.
+/// The ensemble is either gone or recreated completely.
 #[test]
 fn deleted_beside_what_is_changed() {
     let namespace = Namespace::new("deleted-beside");
@@ -147,7 +147,7 @@ fn deleted_beside_what_is_changed() {
         made.error()
     );
     deleted.ends_with(0);
-    // It was made after that, or found whole before it was deleted.
+    // `create` ran after the deletion, or found the ensemble complete before it.
     if !namespace.objects().is_empty() {
         assert_eq!(made.code, Some(0));
         zk.is_whole(3, 0);

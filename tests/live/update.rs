@@ -1,9 +1,10 @@
-//! `update` under writers: releases there and back, memory, a setting, larger disks, what needs no restart; `--undo`, `diff`.
+//! `update` under writers: upgrade and downgrade, memory, a setting, larger disks, changes without
+//! a restart, `--undo` and `diff`.
 
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 
-/// What an owner may add: a volume, filled before the server starts, and a variable.
+/// A pod template with a volume that an init container fills, and a variable.
 const ADDITIONS: &str = "
 spec:
   volumes: [{name: more, emptyDir: {}}]
@@ -127,7 +128,7 @@ fn what_restarts_nobody(zk: &Ensemble<'_>) {
     assert_eq!(zk.uids(), before, "nobody was restarted");
 }
 
-/// Of an ensemble that was never updated, and is not updated by this.
+/// Needs an ensemble that was never updated, and leaves it so.
 #[track_caller]
 pub(crate) fn a_class_whose_disks_do_not_grow_and_objects_of_others(zk: &Ensemble<'_>) {
     let namespace = zk.namespace;

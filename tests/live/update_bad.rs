@@ -1,4 +1,5 @@
-//! Updates whose first server does not come back: they stop there, the others serve on, and `--undo` heals.
+//! An update stops if its first server does not come back. The others keep serving, and `--undo`
+//! recovers.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +23,7 @@ fn an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses(
     writers.lap("an image that is not there");
     heals(&zk, &after);
     writers.lap("undone");
-    // A second one on top of one that failed: the way back leads past both.
+    // After two failed updates, undo reverts both.
     let whole = zk.uids();
     stops(&zk, &whole, "update --image localhost/pause:3", "bash");
     let refused = "Unrecognized option: -Xnonsense";
@@ -52,14 +53,14 @@ fn stops(zk: &Ensemble<'_>, whole: &BTreeMap<u8, String>, update: &str, why: &st
     assert!(said.contains("kubectl zk update zk --undo"), "{said}");
 }
 
-/// Back, only the one that is down is restarted, as the dry run says.
+/// The undo restarts only the server that is down, as its dry run says.
 #[track_caller]
 fn heals(zk: &Ensemble<'_>, broken: &BTreeMap<u8, String>) {
     zk.rolls_as_told("update --undo");
     assert_eq!(others(broken, &zk.uids()), 1, "back, that one alone");
 }
 
-/// How many servers have another pod.
+/// Counts the servers whose pod was replaced.
 fn others(before: &BTreeMap<u8, String>, after: &BTreeMap<u8, String>) -> usize {
     let other = before.iter().filter(|(id, uid)| after[id] != **uid);
     other.count()

@@ -27,7 +27,7 @@ impl User<'_> {
 }
 
 impl Namespace {
-    /// A user with the Role that `kubectl zk rbac VERBS` prints, and no other right.
+    /// A user with only the Role that `kubectl zk rbac VERBS` prints.
     #[track_caller]
     pub(crate) fn user_for(&self, name: &str, verbs: &[&str]) -> User<'_> {
         let rbac = [&["rbac"], verbs, &["--for", "serviceaccount", name]].concat();
@@ -35,7 +35,7 @@ impl Namespace {
         self.user(name, &objects)
     }
 
-    /// A user with what these objects give him.
+    /// A user with the permissions that these objects grant.
     #[track_caller]
     pub(crate) fn user(&self, name: &str, objects: &str) -> User<'_> {
         self.kubectl(&["create", "serviceaccount", name]).ok();
@@ -48,7 +48,8 @@ impl Namespace {
         }
     }
 
-    /// Waits until the API server's authorizer has heard of a user's Role: all of them may list pods, or change them.
+    /// Waits until the authorizer knows a user's Role. Every test Role allows listing or changing
+    /// pods.
     #[track_caller]
     pub(crate) fn await_right(&self, user: &str) {
         let may = |right: &str, resource: &str| {

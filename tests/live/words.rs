@@ -1,4 +1,4 @@
-//! `exec`: every four-letter word, on the oldest supported ZooKeeper; `schemas` asks the newest.
+//! `exec`: every four-letter word on the oldest supported ZooKeeper. `schemas` covers the newest.
 
 use serde_json::Value;
 
@@ -63,7 +63,7 @@ fn every_word(namespace: &Namespace) {
     ask(&["mnrt"]).ends_with(2).says("mntr");
 }
 
-/// What the four-letter words' list leaves out, the AdminServer tells.
+/// The AdminServer answers the words that the whitelist lacks.
 #[track_caller]
 fn not_whitelisted(namespace: &Namespace) {
     for (word, command) in [("wchc", "watches"), ("wchp", "watches_by_path")] {

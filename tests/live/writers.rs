@@ -1,4 +1,5 @@
-//! Two writers throughout a change of members: one has the list of the servers that stay, the other the clients' Service.
+//! Runs two writers throughout a change: one on the servers that remain, and one on the client
+//! Service.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -17,7 +18,7 @@ use crate::run::await_until;
 /// 3 ms of processor. The writers of `make chaos` pause for 5 ms.
 const PACE: [&str; 2] = ["--pause", "100"];
 
-/// How many more acknowledgements of each show that it has gone on.
+/// The number of further acknowledgements that show progress.
 const GONE_ON: usize = 10;
 
 /// Both writers.
@@ -29,7 +30,7 @@ pub(crate) struct Writers<'a> {
 }
 
 impl Ensemble<'_> {
-    /// Starts both; `stay` are servers that are there, at their addresses, from the first to the last moment.
+    /// Starts both writers. The servers in `stay` must exist, at the same addresses, throughout.
     #[track_caller]
     pub(crate) fn start_writers(&self, stay: impl IntoIterator<Item = u8>) -> Writers<'_> {
         let service = format!("{}-client", self.name);
@@ -49,7 +50,7 @@ impl Ensemble<'_> {
 }
 
 impl Ensemble<'_> {
-    /// All servers come to have the same digest of all data, and nowhere have they had others for long.
+    /// Waits until all servers have the same digest, and fails on a lasting mismatch.
     #[track_caller]
     fn has_same_data(&self, servers: &[u8]) {
         await_until("all servers have the same digest of all data", || {
@@ -61,18 +62,18 @@ impl Ensemble<'_> {
         });
     }
 
-    /// None while the server is too busy to tell.
+    /// A server's digests. Empty while it is too busy to respond.
     fn digests(&self, id: u8) -> Noted {
         let id = format!("--id={id}");
         first_noted(&self.namespace.zk(&["exec", self.name, "hash", &id]).stdout)
     }
 }
 
-/// The digests of all data that a server has noted, by transaction: one in 128.
+/// The tree digests that a server has recorded by zxid, one per 128 transactions.
 type Noted = BTreeMap<u64, String>;
 
-/// The answer to `hash`. A server that applies transactions a second time notes them again, with the digest of data that is
-/// already further on: only the first is that of the data at this transaction.
+/// Parses the response to `hash`, keeping the first digest per zxid. A server that reapplies
+/// transactions records them again with the digest of later data.
 fn first_noted(said: &str) -> Noted {
     let digest = |line: &str| {
         let (zxid, digest) = line.split_once(": ")?;
@@ -94,13 +95,15 @@ fn of_a_transaction_that_was_applied_twice_the_first_digest_counts() {
     assert_eq!(twice.len(), 3);
 }
 
-/// Whether the newest digest that all servers have is the same. Wherever two noted one it must be the same, too, but for a
-/// single one: who is sent a snapshot while others write is not told how far ahead of its transaction it is, and notes what
-/// is not comparable for as long as the leader took to write it (`Learner.syncWithLeader`: `DataTree`'s digest of a snapshot
-/// is on disk only). Data that differs is in all digests that follow, as they are sums over all nodes.
+/// Whether the servers agree on their newest common digest.
+///
+/// An isolated mismatch is tolerated. A server that syncs a snapshot under write load does not
+/// learn how far the snapshot is ahead of its zxid, so its digests are not comparable for as long
+/// as the leader took to write it (`Learner.syncWithLeader`: `DataTree`'s digest of a snapshot is
+/// on disk only). Real divergence shows in all later digests, as they are sums over all znodes.
 ///
 /// # Errors
-/// Two in a row differ, the first at this transaction.
+/// Returns the first zxid of two consecutive mismatches.
 fn is_same(noted: &[Noted]) -> Result<bool, u64> {
     let zxids: BTreeSet<u64> = noted.iter().flat_map(|it| it.keys().copied()).collect();
     let at = |zxid: u64| -> Vec<&String> { noted.iter().filter_map(|it| it.get(&zxid)).collect() };
@@ -144,7 +147,7 @@ fn one_digest_in_between_may_differ_and_no_other() {
 }
 
 impl Writers<'_> {
-    /// Waits until each has gone on.
+    /// Waits until both writers have made progress.
     #[track_caller]
     pub(crate) fn await_more(&self) {
         for (_, writing) in &self.both {
@@ -152,7 +155,7 @@ impl Writers<'_> {
         }
     }
 
-    /// Says how long the last change took, and the longest time without an acknowledgement in it.
+    /// Prints the duration of the last change, and its longest write stall.
     #[track_caller]
     pub(crate) fn lap(&self, what: &str) {
         let (began, from) = self.lap.get();
@@ -165,7 +168,7 @@ impl Writers<'_> {
         self.lap.set((Instant::now(), lines));
     }
 
-    /// Stops both; all that was acknowledged must be there, through every server.
+    /// Stops both writers, and verifies their writes through every server.
     #[track_caller]
     pub(crate) fn stop(self, what: &str) {
         let servers = self.zk.ids();

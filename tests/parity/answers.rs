@@ -1,4 +1,4 @@
-//! What servers may say, and what is made of it: repetitions, warnings, errors.
+//! Cases for API server responses: retries, warnings and errors.
 
 use crate::case::Case;
 use crate::case::case;

@@ -1,4 +1,4 @@
-//! One case: files, environment and flags, and what comes of them.
+//! A parity case: files, environment, flags and the expected outcome.
 
 use crate::recorder::Answer;
 
@@ -13,17 +13,17 @@ pub(crate) struct Case {
     /// Files under `{dir}`.
     pub(crate) files: Vec<(&'static str, String)>,
     pub(crate) env: Vec<(&'static str, &'static str)>,
-    /// What the servers say, one after the other.
+    /// The servers' responses, in order.
     pub(crate) answers: Vec<Answer>,
     /// Whether standard input is a file with a line in it.
     pub(crate) input: bool,
     /// A shell command that prepares the process's own file system: mounts.
     pub(crate) mounts: Option<&'static str>,
-    /// What comes of it with kubectl.
+    /// The expected outcome with kubectl.
     pub(crate) kubectl: &'static str,
-    /// What comes of it with us, if it is not the same.
+    /// The plugin's outcome, if it differs.
     pub(crate) ours: Option<&'static str>,
-    /// What a hint of ours says.
+    /// Text that the plugin's hint must contain.
     pub(crate) hint: Option<&'static str>,
 }
 
@@ -44,7 +44,7 @@ pub(crate) fn case(name: &'static str, flags: &'static str, kubectl: &'static st
 }
 
 impl Case {
-    /// Another kubeconfig instead.
+    /// Replaces the kubeconfig.
     pub(crate) fn config(mut self, text: impl Into<String>) -> Self {
         self.files[0].1 = text.into();
         self
@@ -60,25 +60,22 @@ impl Case {
         self.config(config(HTTPS, user))
     }
 
-    /// One more file.
     pub(crate) fn file(mut self, path: &'static str, text: impl Into<String>) -> Self {
         self.files.push((path, text.into()));
         self
     }
 
-    /// A variable of the environment.
     pub(crate) fn env(mut self, name: &'static str, value: &'static str) -> Self {
         self.env.push((name, value));
         self
     }
 
-    /// These flags.
     pub(crate) fn flags(mut self, flags: &'static str) -> Self {
         self.flags = flags;
         self
     }
 
-    /// A process that sees other files where this mounts them.
+    /// Runs the process with these private mounts.
     pub(crate) fn mounted(mut self, mounts: &'static str) -> Self {
         self.mounts = Some(mounts);
         self
@@ -92,7 +89,7 @@ impl Case {
             .mounted(mounts)
     }
 
-    /// What the servers say, the last for ever.
+    /// Sets the servers' responses. The last one repeats.
     pub(crate) fn answers(mut self, answers: &[Answer]) -> Self {
         self.answers = answers.to_vec();
         self
@@ -104,13 +101,13 @@ impl Case {
         self
     }
 
-    /// What a hint of ours says.
+    /// Expects a hint with this text.
     pub(crate) fn hint(mut self, words: &'static str) -> Self {
         self.hint = Some(words);
         self
     }
 
-    /// We differ, and this is why.
+    /// Expects a deliberate difference from kubectl, and documents why.
     pub(crate) fn differs(mut self, _why: &'static str, ours: &'static str) -> Self {
         self.ours = Some(ours);
         self
@@ -128,7 +125,7 @@ pub(crate) fn config(cluster: &str, user: &str) -> String {
     )
 }
 
-/// A kubeconfig with several of each.
+/// A kubeconfig with several clusters, users and contexts.
 pub(crate) const USUAL: &str = "apiVersion: v1
 kind: Config
 current-context: dev

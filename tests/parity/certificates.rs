@@ -1,4 +1,4 @@
-//! Two authorities, the servers' certificates and the clients', made once by openssl. Knows no case.
+//! Generates two CAs and the server and client certificates with openssl, once.
 
 use std::path::Path;
 use std::path::PathBuf;
@@ -27,7 +27,7 @@ const SERVERS: [(&str, &str, &str); 3] = [
     ("stranger", "stranger-ca", "DNS:localhost,IP:127.0.0.1"),
 ];
 
-/// Whoever shows one of these is known by its name.
+/// The names of the client certificates.
 const CLIENTS: [&str; 2] = ["alice", "bob"];
 
 /// A client whose certificate is X.509 v1.
@@ -39,7 +39,6 @@ const CONFIG: &str = "[req]\ndistinguished_name = none\n[none]\n[authority]\nbas
 /// A directory with `NAME.crt` and `NAME.key` of each.
 pub(crate) struct Certificates(TempDir);
 
-/// All of them.
 pub(crate) fn certificates() -> &'static Certificates {
     static MADE: OnceLock<Certificates> = OnceLock::new();
     MADE.get_or_init(make)
@@ -66,12 +65,11 @@ fn make() -> Certificates {
 }
 
 impl Certificates {
-    /// The directory.
     pub(crate) fn path(&self) -> &Path {
         self.0.path()
     }
 
-    /// How a server with this certificate shakes hands: it asks for the client's certificate, and goes without.
+    /// A TLS server configuration with this certificate and optional client authentication.
     pub(crate) fn server(&self, name: &str) -> Arc<ServerConfig> {
         let mut roots = RootCertStore::empty();
         roots.add(self.read("ca")).unwrap();
@@ -96,7 +94,7 @@ impl Certificates {
         Arc::new(config.unwrap())
     }
 
-    /// Whose certificate this is.
+    /// The name of the client that owns this certificate.
     pub(crate) fn whose(&self, certificate: &CertificateDer<'_>) -> &'static str {
         let known = CLIENTS
             .iter()
@@ -105,7 +103,7 @@ impl Certificates {
         known.copied().unwrap_or("a stranger")
     }
 
-    /// A new key and a certificate of it.
+    /// Generates a key and its certificate.
     fn issue(&self, name: &str, how: &str) {
         self.openssl(&format!(
             "req -x509 -days 10 {} -out {name}.crt {how}",
@@ -113,7 +111,7 @@ impl Certificates {
         ));
     }
 
-    /// A certificate that ended yesterday.
+    /// Issues a certificate that expired yesterday.
     fn issue_expired(&self) {
         std::fs::write(
             self.file("expired", "cnf"),

@@ -51,7 +51,7 @@ fn choosing() -> Vec<Case> {
     ]
 }
 
-/// `--server`, and who it must be.
+/// `--server`, and the flags that verify it.
 fn server() -> Vec<Case> {
     vec![
         case(

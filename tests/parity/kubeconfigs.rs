@@ -1,4 +1,4 @@
-//! Which files count, how they merge, and what of them is used.
+//! Cases for finding, merging and reading kubeconfig files.
 
 use crate::case::Case;
 use crate::case::HTTPS;
@@ -13,7 +13,7 @@ pub(crate) fn cases() -> Vec<Case> {
         .collect()
 }
 
-/// A second kubeconfig, of which nothing is in the usual one.
+/// A second kubeconfig that shares nothing with the usual one.
 fn second() -> String {
     config(HTTPS, "{token: second}")
 }
@@ -90,7 +90,7 @@ fn lists() -> Vec<Case> {
     ]
 }
 
-/// What a file may look like.
+/// File formats.
 fn files() -> Vec<Case> {
     let json = r#"{"apiVersion":"v1","kind":"Config","current-context":"j","clusters":[{"name":"j","cluster":{"server":"https://{https}","certificate-authority-data":"{ca64}"}}],"users":[{"name":"j","user":{"token":"json"}}],"contexts":[{"name":"j","context":{"cluster":"j","user":"j","namespace":"its"}}]}"#;
     vec![
@@ -119,7 +119,7 @@ fn files() -> Vec<Case> {
     ]
 }
 
-/// What a cluster may say.
+/// The fields of a cluster entry.
 fn clusters() -> Vec<Case> {
     let cluster = |name, cluster, kubectl| case(name, "", kubectl).cluster(cluster);
     let ca = |rest: &str| format!("{{server: 'https://{{https}}', {rest}}}");

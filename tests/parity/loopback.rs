@@ -1,4 +1,4 @@
-//! The servers and proxies that a case finds on loopback, each at a port of its own.
+//! Starts a case's servers and proxies on loopback, each on its own port.
 
 use std::sync::Arc;
 
@@ -14,13 +14,14 @@ use crate::proxy;
 use crate::recorder::Book;
 use crate::recorder::serve;
 
-/// Servers: without TLS, with the certificate of their name, and one that says nothing.
+/// Servers: one without TLS, several with the certificate of that name, and one that never
+/// responds.
 const SERVERS: [&str; 6] = ["http", "https", "named", "stranger", "expired", "silent"];
 
 /// Proxies: without TLS, with it, and SOCKS5.
 const PROXIES: [&str; 3] = ["proxy", "tls-proxy", "socks"];
 
-/// All of them, until this is dropped.
+/// The running servers and proxies, which stop on drop.
 pub(crate) struct Loopback {
     /// Name and port of each.
     pub(crate) ports: Vec<(&'static str, u16)>,
@@ -28,7 +29,6 @@ pub(crate) struct Loopback {
 }
 
 impl Loopback {
-    /// Starts them.
     pub(crate) async fn start(book: &Arc<Book>) -> Self {
         let (mut ports, mut tasks) = (Vec::new(), JoinSet::new());
         for name in SERVERS.into_iter().chain(PROXIES) {
@@ -58,7 +58,7 @@ async fn listen(listener: TcpListener, name: &'static str, book: Arc<Book>) {
     }
 }
 
-/// Shakes hands first: the name that was asked for, and whose certificate was shown, are part of what is written down.
+/// Serves a TLS connection, and records its SNI name and client certificate.
 async fn greet(stream: TcpStream, name: &'static str, certificate: &str, book: &Arc<Book>) {
     let acceptor = TlsAcceptor::from(certificates().server(certificate));
     let Ok(stream) = acceptor.accept(stream).await else {

@@ -1,9 +1,10 @@
-//! Connects as kubectl does: each case is run with the real kubectl and with the built plugin, against servers and proxies
-//! on loopback that write down what reaches them.
+//! Checks that the plugin connects as kubectl does. Each case runs the real kubectl and the built
+//! plugin against loopback servers and proxies that record their requests.
 //!
-//! kubectl's side is `get pods`: the command that everybody types, with the namespace resolved, and with discovery before it,
-//! which the servers answer and do not write down. Ours is `status`, with the flags after the verb and before it. It needs
-//! kubectl and openssl, as the test bed has them, and no cluster. Where we differ on purpose the case says why.
+//! kubectl runs `get pods`, which resolves the namespace; its discovery requests are answered but
+//! not recorded. The plugin runs `status`, with the flags after the verb and before it. The tests
+//! need kubectl and openssl, which the test bed has, but no cluster. A case with a deliberate
+//! difference gives the reason.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by it")]
 

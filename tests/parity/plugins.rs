@@ -175,7 +175,7 @@ fn plugins_alone() -> Vec<Case> {
     ]
 }
 
-/// What `~/.kube/kuberc` says of plugins.
+/// Credential plugin policies in `~/.kube/kuberc`.
 fn policies() -> Vec<Case> {
     let rc = |name, rules: &str, kubectl| {
         plugin(name, "", TOKEN, kubectl).file(

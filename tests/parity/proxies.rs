@@ -1,4 +1,4 @@
-//! Through which proxy: the kubeconfig's, the environment's, and what is exempt.
+//! Cases for proxy selection: from the kubeconfig, from the environment, and exemptions.
 
 use crate::case::Case;
 use crate::case::case;
@@ -119,7 +119,7 @@ fn environment() -> Vec<Case> {
     ]
 }
 
-/// `HTTP_PROXY`, and what has no proxy anyway.
+/// `HTTP_PROXY`, and addresses that are never proxied.
 fn plain_and_local() -> Vec<Case> {
     vec![
         case(

@@ -1,5 +1,5 @@
-//! Proxies on loopback: HTTP, with CONNECT, and SOCKS5. Each writes down where it was asked to go, and goes to that port of
-//! this machine, whatever the name.
+//! HTTP (with CONNECT) and SOCKS5 proxies on loopback. Each records the requested target, and
+//! connects to that port on this machine whatever the host name.
 
 use std::sync::Arc;
 

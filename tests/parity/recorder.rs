@@ -1,4 +1,4 @@
-//! API servers on loopback that write down what they are asked, and by whom. Knows HTTP; proxies are in `proxy`.
+//! Fake API servers on loopback that record each request and its credentials.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -11,23 +11,23 @@ use tokio::io::AsyncWrite;
 use tokio::io::AsyncWriteExt as _;
 use tokio::io::BufReader;
 
-/// What a server says to a request for objects.
+/// A scripted response to a request for objects.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Answer {
     pub(crate) status: u16,
-    /// Lines of the head, each with its line end.
+    /// Header lines, each with its line ending.
     pub(crate) headers: &'static str,
     /// Empty: an empty list.
     pub(crate) body: &'static str,
 }
 
-/// What servers and proxies wrote down, and what they are to say.
+/// The requests that servers and proxies recorded, and their scripted responses.
 #[derive(Default)]
 pub(crate) struct Book {
     lines: Mutex<Vec<String>>,
     asked: Mutex<HashMap<String, usize>>,
     put_off: Mutex<HashMap<String, usize>>,
-    /// One per request for the same thing, the last one for ever.
+    /// One response per repetition of a request. The last one repeats.
     answers: Vec<Answer>,
 }
 
@@ -39,7 +39,6 @@ pub(crate) struct Head {
 }
 
 impl Book {
-    /// An empty one, for servers that say this.
     pub(crate) fn saying(answers: Vec<Answer>) -> Self {
         Self {
             answers,
@@ -47,7 +46,7 @@ impl Book {
         }
     }
 
-    /// What came since the last call: each different line once, sorted, and how often one thing was put off.
+    /// Returns the sorted, distinct lines since the last call, and how often a request was retried.
     pub(crate) fn take(&self) -> Vec<String> {
         let mut lines = std::mem::take(&mut *self.lines.lock().unwrap());
         lines.sort();
@@ -61,12 +60,11 @@ impl Book {
         lines
     }
 
-    /// Writes a line down.
     pub(crate) fn write(&self, line: String) {
         self.lines.lock().unwrap().push(line);
     }
 
-    /// The answer to a request for objects, asked again and again.
+    /// The next scripted response for this target.
     fn answer(&self, target: &str) -> Option<Answer> {
         let mut asked = self.asked.lock().unwrap();
         let times = asked.entry(target.to_owned()).or_default();
@@ -85,7 +83,7 @@ impl Book {
 }
 
 impl Head {
-    /// Reads a head; none where the client has gone.
+    /// Reads a request head, or returns `None` if the client has disconnected.
     pub(crate) async fn read<S: AsyncRead + Unpin>(stream: &mut BufReader<S>) -> Option<Self> {
         let mut lines = Vec::new();
         loop {
@@ -119,7 +117,7 @@ impl Head {
             .map(|(_, value)| value.as_str())
     }
 
-    /// Who asks, and how: what tells one user from another.
+    /// The request's credentials and impersonation headers.
     fn who(&self) -> String {
         let mut who: Vec<String> = self.all("authorization").map(str::to_owned).collect();
         let mut impersonated: Vec<String> = self
@@ -137,7 +135,8 @@ impl Head {
     }
 }
 
-/// Answers requests until the client goes. `name` is the server's, and whatever the handshake told.
+/// Serves requests until the client disconnects. `name` is the server's name plus the handshake
+/// details.
 pub(crate) async fn serve<S: AsyncRead + AsyncWrite + Unpin>(
     stream: S,
     name: &str,

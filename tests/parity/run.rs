@@ -1,5 +1,5 @@
-//! Runs a case with kubectl and with us, and tells what came of it: the lines that the servers wrote down, the plugin's, and
-//! the error.
+//! Runs a case with kubectl and with the plugin, and compares the recorded requests, the credential
+//! plugin's log and the error.
 
 use std::cell::RefCell;
 use std::fs;
@@ -24,7 +24,8 @@ use crate::recorder::Book;
 use crate::said::error;
 use crate::said::plugin_line;
 
-/// Both must do what the case says, before the verb and after it; all that does not is told at once.
+/// Asserts the expected outcome of both programs, with the flags before and after the verb. Reports
+/// all mismatches together.
 #[track_caller]
 pub(crate) fn hold(cases: &[Case]) {
     let wrong: Vec<String> = cases.iter().flat_map(differences).collect();
@@ -37,7 +38,7 @@ pub(crate) fn hold(cases: &[Case]) {
     );
 }
 
-/// Both must do the same with each, whatever that is.
+/// Asserts that both programs have the same outcome in each case.
 #[track_caller]
 pub(crate) fn alike(cases: &[Case]) {
     let us = Path::new(env!("CARGO_BIN_EXE_kubectl-zk"));
@@ -114,7 +115,7 @@ fn differences(case: &Case) -> Vec<String> {
     wrong
 }
 
-/// The real one: the test bed's, if it has been built, else that of `PATH`.
+/// The test bed's kubectl if it has been built, otherwise the one in `PATH`.
 fn kubectl() -> &'static Path {
     static FOUND: OnceLock<PathBuf> = OnceLock::new();
     FOUND.get_or_init(|| {
@@ -141,7 +142,7 @@ struct Place<'a> {
     dir: TempDir,
     book: Arc<Book>,
     loopback: Loopback,
-    /// What the last command said on stderr.
+    /// The last command's stderr.
     said: RefCell<String>,
 }
 
@@ -172,7 +173,7 @@ impl<'a> Place<'a> {
         }
     }
 
-    /// What the placeholders stand for.
+    /// The placeholders and their values.
     fn places(&self) -> Vec<(String, String)> {
         let pki = certificates().path();
         let ports = self.loopback.ports.iter();
@@ -197,7 +198,7 @@ impl<'a> Place<'a> {
         places
     }
 
-    /// Puts in what placeholders stand for; `:{https}` is the port alone.
+    /// Expands placeholders. `:{https}` is only the port.
     fn fill(&self, text: &str) -> String {
         let mut places = self.places();
         places.sort_by_key(|(name, _)| !name.starts_with(':'));
@@ -206,7 +207,7 @@ impl<'a> Place<'a> {
         })
     }
 
-    /// The reverse.
+    /// Replaces values with their placeholders.
     fn unfill(&self, text: &str) -> String {
         self.places()
             .iter()
@@ -260,7 +261,7 @@ impl<'a> Place<'a> {
         self.unfill(&lines.join("; "))
     }
 
-    /// The program, or a shell that mounts first and becomes the program then.
+    /// The program, or a shell that sets up the mounts and then execs it.
     fn command(&self, program: &Path) -> Command {
         let Some(mounts) = self.case.mounts else {
             return Command::new(program);
@@ -280,7 +281,7 @@ impl<'a> Place<'a> {
         })
     }
 
-    /// What the credential plugin wrote down since the last call.
+    /// The credential plugin's log since the last call.
     fn plugin(&self) -> Vec<String> {
         let path = self.dir.path().join("plugin.log");
         let read = fs::read_to_string(&path).unwrap_or_default();

@@ -1,8 +1,8 @@
-//! What commands and plugins said, less what differs from run to run.
+//! Removes the parts of error output and credential plugin logs that vary between runs.
 
 use serde_json::Value;
 
-/// The error's line: kubectl's discovery and plugins say theirs before it.
+/// Extracts the error line, skipping earlier errors from discovery and credential plugins.
 pub(crate) fn error(said: &str) -> String {
     let forms = ["error: ", "Error ", "Unable to connect", "The connection "];
     let lines = || {
@@ -13,7 +13,8 @@ pub(crate) fn error(said: &str) -> String {
     let line = formed
         .or(lines().next_back())
         .unwrap_or("fails without a word");
-    // What comes then are times, and a resolver's own words; what comes before a timeout is a matter of luck.
+    // Times and resolver-specific text follow these markers, and the text before a timeout is
+    // nondeterministic.
     for end in [
         " has expired",
         " lookup nowhere.test",
@@ -28,7 +29,7 @@ pub(crate) fn error(said: &str) -> String {
     if timed_out { "times out" } else { line }.to_owned()
 }
 
-/// What a plugin wrote down, with what it was told about the cluster in one order.
+/// Normalizes the order of the cluster information in a credential plugin's log line.
 pub(crate) fn plugin_line(line: &str) -> String {
     let Some((before, info)) = line.split_once(" info=") else {
         return line.to_owned();

@@ -1,14 +1,14 @@
-//! Who we are: tokens, certificates, passwords.
+//! Cases for user credentials: tokens, certificates and passwords.
 
 use crate::case::Case;
 use crate::case::case;
 
-/// A case of a user.
+/// A case with this user entry.
 pub(crate) fn user(name: &'static str, user: &str, kubectl: &'static str) -> Case {
     case(name, "", kubectl).user(user)
 }
 
-/// What a user may say.
+/// The fields of a user entry.
 pub(crate) fn cases() -> Vec<Case> {
     vec![
         user("a token file", "{tokenFile: '{dir}/token'}", "https its Bearer from-file").file("token", "from-file\n"),

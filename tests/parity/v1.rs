@@ -1,4 +1,4 @@
-//! Lets a server accept one X.509 v1 client certificate, as Go's servers do and rustls' do not. Knows no case.
+//! Lets a server accept one X.509 v1 client certificate, as Go's servers do and rustls' do not.
 
 use std::sync::Arc;
 

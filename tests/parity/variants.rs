@@ -1,10 +1,11 @@
-//! Kubeconfigs as other programs write them: with what is null or empty in place of what is absent, in the entries that are
-//! used and in those that are not.
+//! Kubeconfigs as other programs write them, with null or empty values for absent fields, in used
+//! and unused entries.
 
 use crate::case::Case;
 use crate::case::case;
 
-/// Fields that take a text. Without a server kubectl goes to localhost, without a token it asks for a user name: other cases have that.
+/// String fields. Other cases cover a missing server (kubectl uses localhost) and a missing token
+/// (it prompts).
 const CLUSTER: [&str; 4] = [
     "certificate-authority",
     "certificate-authority-data",
@@ -23,7 +24,7 @@ const USER: [&str; 9] = [
     "as-uid",
 ];
 
-/// Others.
+/// Fields of other types.
 const OTHERS: [&str; 8] = [
     "auth-provider: ~",
     "exec: ~",
@@ -35,7 +36,7 @@ const OTHERS: [&str; 8] = [
     "as-user-extra: {}",
 ];
 
-/// In entries that are not used: what is wrong with them is not looked at.
+/// Content for unused entries, which are not validated.
 const UNUSED: [&str; 9] = [
     "~",
     "{}",
@@ -135,7 +136,7 @@ fn lists() -> Vec<String> {
     ]
 }
 
-/// Several fields at once, chosen by a number.
+/// Several fields at once, chosen by the seed.
 fn at_random(seed: u64) -> String {
     let mut state = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15);
     let mut next = |below: usize| {

@@ -1,4 +1,5 @@
-//! Addresses: those of today's Services, in the list that was, and nobody's for a member whose address is another's.
+//! The stored member list gets the current Service addresses. A member whose address now belongs to
+//! another gets a placeholder.
 
 use crate::pod::Pod;
 

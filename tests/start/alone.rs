@@ -1,5 +1,5 @@
-//! The script without the plugin: what it makes of an environment in which variables are not set at all. A variable that
-//! is set and empty was meant, and is refused as ever.
+//! The script's defaults for unset variables, when it runs without the plugin. A variable that is
+//! set but empty is still refused.
 
 use std::fs;
 
@@ -60,7 +60,8 @@ fn by_the_prefix_of_another_name() {
     assert_eq!(ids(&pod), ["2", "1"], "zk's own servers are others");
 }
 
-/// A part of a definition is a Service that was not there yet: with fewer founders there could be two quorums.
+/// A partial definition means that a Service did not exist yet. Bootstrapping with fewer members
+/// could give two quorums.
 #[test]
 fn a_server_that_is_defined_in_part_is_waited_for() {
     for name in [
@@ -145,7 +146,7 @@ fn a_disk_of_the_plugin_is_not_taken_by_the_id_alone() {
     pod.refused("not to '1'");
 }
 
-/// By the names that a Deployment, a `ReplicationController` and a StatefulSet give to pods.
+/// The pod names of a Deployment, a `ReplicationController` and a StatefulSet.
 #[test]
 fn pods_of_any_controller() {
     let mut pod = plain();
@@ -182,7 +183,7 @@ fn one_host_for_both_ports_has_nothing_to_be_told() {
     assert_eq!(pod.run().said, "");
 }
 
-/// An image brings a base of its own.
+/// A container whose image has its own base configuration.
 fn with_defaults() -> Pod {
     let mut pod = plain();
     let defaults = pod.root().join("defaults");

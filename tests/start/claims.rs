@@ -1,4 +1,4 @@
-//! Whose disk it is, and that one process has it.
+//! The disk's ownership record, and the lock that admits only one process.
 
 use std::fs;
 use std::fs::Permissions;

@@ -1,4 +1,4 @@
-//! Addresses from DNS, over those of the file: DNS in each of its moods.
+//! Addresses from DNS override those in the file. Also covers DNS that is down, slow or stale.
 
 use std::fs;
 
@@ -11,7 +11,7 @@ use crate::file::pod;
 use crate::file::three;
 use crate::pod::Pod;
 
-/// DNS that knows these names, and says of any other that there is none.
+/// Fakes a DNS that resolves only these names.
 fn knows(pod: &mut Pod, names: &[(&str, &str)]) {
     let known = [("kubernetes.default", "10.96.0.1")];
     let arm = |(name, host): &(&str, &str)| format!("{name}.*) echo '{host} STREAM {name}';; ");
@@ -104,7 +104,7 @@ fn a_member_without_a_service_gets_nobodys_address() {
     }
 }
 
-/// As long as DNS is away, it is not known that there is none: the file may be older than the member.
+/// While DNS is down, the Service may still exist: the file may be older than the member.
 #[test]
 fn a_member_of_which_nothing_is_known_keeps_its_address() {
     let only_4 = "case $2 in zk-peer-4.*) sleep 1000;; kubernetes.*) echo '10.96.0.1 STREAM';; zk-peer-1.*) echo '10.96.0.1 STREAM';; *) exit 2;; esac";
@@ -124,7 +124,7 @@ fn a_member_of_which_nothing_is_known_keeps_its_address() {
     }
 }
 
-/// Restored with the addresses of another cluster, before its Services: it waits for them.
+/// A server restored with another cluster's addresses, before its Services exist, waits for them.
 #[test]
 fn without_its_own_service_it_is_refused_whatever_the_file_says() {
     let mut pod = pod(&three());
@@ -139,8 +139,8 @@ fn without_its_own_service_it_is_refused_whatever_the_file_says() {
     assert!(!pod.has("initialize"));
 }
 
-/// Right after the API server was away, DNS lacks what was made since: that is no reason to die, and to be started again
-/// later each time.
+/// After an API server outage, DNS lacks new Services for a while. Exiting would only cause a
+/// growing restart backoff.
 #[test]
 fn services_of_which_dns_learns_late_are_waited_for() {
     let mut pod = pod(&three());
@@ -178,7 +178,8 @@ fn its_service_made_again_while_it_starts() {
     assert_eq!(pod.list(), OF_THREE.replace("10.96.0.1:", "10.96.7.1:"));
 }
 
-/// DNS was late with its own address, and learns of each name at another moment: what it does not know yet is not gone.
+/// If DNS was late with the server's own name, other unknown names may be late too, rather than
+/// deleted.
 #[test]
 fn where_dns_was_late_the_others_are_waited_for() {
     let mut pod = pod(&three());
@@ -196,7 +197,7 @@ fn where_dns_was_late_the_others_are_waited_for() {
     assert_eq!(pod.list(), OF_THREE);
 }
 
-/// It has its own address, and the other's is replaced: nothing to wait for.
+/// The server's own name resolves, so the other member's address is replaced without waiting.
 #[test]
 fn a_member_whose_service_is_gone_is_not_waited_for() {
     let mut pod = pod(&(three() + &lines(4, "10.96.0.4")));
@@ -207,7 +208,7 @@ fn a_member_whose_service_is_gone_is_not_waited_for() {
     pod.starts();
 }
 
-/// A Service of both families: the member list has one of its addresses.
+/// A dual-stack Service: the member list has one of its addresses.
 #[test]
 fn of_several_addresses_the_files_is_kept() {
     let mut pod = pod(&three());

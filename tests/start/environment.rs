@@ -1,4 +1,4 @@
-//! The convention's environment: each variable that the script needs, and what it says without it.
+//! The environment variables that the script needs, and its error for each missing one.
 
 use crate::pod::Pod;
 

@@ -1,4 +1,4 @@
-//! Addresses from the file, without service links: the file attacked. DNS answers nothing.
+//! Addresses from the mounted file, including malformed files, without service links or DNS.
 
 use std::fs;
 use std::fs::Permissions;
@@ -16,7 +16,7 @@ pub(crate) fn lines(number: u16, host: &str) -> String {
     )
 }
 
-/// The line that says whose they are.
+/// The line that names the file's namespace.
 const OURS: &str = "ZK_NAMESPACE=demo\n";
 
 /// A pod without service links, of server 1 of three, with this file; its DNS answers nothing.
@@ -43,7 +43,7 @@ pub(crate) fn three() -> String {
     [OURS.to_owned()].into_iter().chain(lines).collect()
 }
 
-/// What `getent ahosts NAME` does; the name is `$2`.
+/// Stubs `getent ahosts NAME` with this script. The name is `$2`.
 pub(crate) fn dns(pod: &mut Pod, does: &str) {
     let bin = pod.root().join("bin");
     fs::create_dir_all(&bin).unwrap();
@@ -63,7 +63,7 @@ pub(crate) fn asked(pod: &Pod) -> Vec<String> {
 
 pub(crate) const OF_THREE: &str = "server.2=10.96.0.2:2888:3888:participant;2181\nserver.3=10.96.0.3:2888:3888:participant;2181\nserver.1=10.96.0.1:2888:3888:participant;2181\n";
 
-/// A list of a server that the file does not name.
+/// A member list with a server that the file lacks.
 pub(crate) const WITH_A_FOURTH: &str =
     "server.1=10.96.0.1:2888:3888:participant;2181\nserver.4=10.96.0.4:2888:3888:participant;2181";
 
@@ -82,7 +82,7 @@ fn the_file_says_where_the_founders_are() {
     assert_eq!(asked(&pod), names, "whole names alone");
 }
 
-/// A line without its end is no line: of `10.96.0.30` a half file may show `10.96.0.3`.
+/// An unterminated line is ignored, as a truncated file may show `10.96.0.3` for `10.96.0.30`.
 #[test]
 fn half_a_file_is_refused() {
     let whole = three();

@@ -1,5 +1,5 @@
-//! The scripts that write a backup to a disk and read a disk, with a file in the place of the connection: killed at every command,
-//! sent too little or something else, out of room, and on a disk that is not theirs.
+//! `fill.sh` and `read.sh` with a stubbed connection: killed at every command, with short or wrong
+//! input, on a full disk, and on another owner's disk.
 
 use std::fs;
 use std::path::Path;
@@ -15,7 +15,7 @@ const READ: &str = include_str!("../../src/manifest/files/read.sh");
 const SENT: &str = "go\nabc";
 const SUM: &str = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
 
-/// What a server needs to start with that data.
+/// The files that a server needs to start with that data.
 const WHOLE: [(&str, &str); 5] = [
     ("version-2/snapshot.5", "abc"),
     ("version-2/currentEpoch", "2000\n"),
@@ -24,7 +24,7 @@ const WHOLE: [(&str, &str); 5] = [
     ("myid", "1\n"),
 ];
 
-/// What a server has left.
+/// The files on a disk that a server has used.
 const USED: [(&str, &str); 4] = [
     ("version-2/snapshot.9", "old"),
     ("version-2/acceptedEpoch", "7"),

@@ -1,4 +1,4 @@
-//! The guard against a list that the server takes over without being able to write it down.
+//! The guard for a member list that the server activates but cannot write to its full disk.
 
 use std::fs;
 use std::io::Read as _;
@@ -18,7 +18,7 @@ const LIST: &str = "server.1=10.96.0.1:2888:3888:participant;0.0.0.0:2181
 server.2=10.96.0.2:2888:3888:participant;0.0.0.0:2181
 ";
 
-/// A server that answers `conf` until the test ends, and counts.
+/// A server that answers `conf` until the test ends, and counts the queries.
 struct Server {
     port: String,
     asked: Arc<AtomicUsize>,
@@ -28,7 +28,7 @@ fn serves(list: &'static str, version: &'static str) -> Server {
     serves_once(|| true, list, version)
 }
 
-/// The same, but it says nothing until this is so.
+/// A server that does not respond until the condition holds.
 fn serves_once(
     so: impl Fn() -> bool + Send + 'static,
     list: &'static str,
@@ -65,7 +65,7 @@ fn guarded(server: &Server) -> Pod {
     pod
 }
 
-/// The lists on the disk after a server that the guard has asked four times.
+/// The member lists on the disk after the guard has queried the server four times.
 fn lists_after_questions(pod: &Pod, server: &Server) -> Vec<String> {
     let mut running = pod.start(RUNS);
     eventually("it is asked", || 4 <= server.asked.load(Ordering::SeqCst));
@@ -131,7 +131,8 @@ fn what_is_no_answer_is_never_written() {
     }
 }
 
-/// The server fills the disk and takes over a list. Both runs are of one mount namespace, with a disk of 256 KiB.
+/// The server fills the disk and activates a member list. Both runs share a mount namespace with a
+/// 256 KiB disk.
 #[test]
 fn on_a_full_disk_the_next_start_has_the_list() {
     let told = tempfile::tempdir().unwrap();

@@ -1,5 +1,4 @@
-//! The disk as a kill would leave it at every command of founding, of joining and of a restart, then the script again: as if
-//! nothing had happened.
+//! The script recovers from a kill at any command of a bootstrap, a join or a restart.
 
 use std::collections::HashSet;
 use std::fs;
@@ -21,7 +20,7 @@ set -o functrace
 trap step DEBUG
 "#;
 
-/// Runs the script, and then gives the pod each of the disks that it had on the way, and the name of that moment.
+/// Runs the script, then calls `check` with each intermediate disk state and its label.
 fn with_each_disk(mut pod: Pod, check: impl Fn(&Pod, &str)) {
     let copies = pod.root().join("copies");
     fs::create_dir(&copies).unwrap();
@@ -51,7 +50,7 @@ fn with_each_disk(mut pod: Pod, check: impl Fn(&Pod, &str)) {
     );
 }
 
-/// Each disk that a kill leaves behind comes out, after a second run, as an uninterrupted run leaves it.
+/// Asserts that a rerun after any kill leaves the same disk as an uninterrupted run.
 fn survives_every_kill(pod: fn() -> Pod) {
     let uninterrupted = pod();
     uninterrupted.starts();
@@ -61,7 +60,7 @@ fn survives_every_kill(pod: fn() -> Pod) {
     });
 }
 
-/// Each disk that a kill of a founder leaves behind joins once the ensemble is sealed, whatever the kill left.
+/// Asserts that a server killed during bootstrap only joins once the ensemble is sealed.
 fn never_founds_after_the_seal(pod: fn() -> Pod) {
     with_each_disk(pod(), |victim, moment| {
         victim.seal();
@@ -72,7 +71,8 @@ fn never_founds_after_the_seal(pod: fn() -> Pod) {
     });
 }
 
-/// A member of three whose Services were all made again, with a list that was proposed when it went down.
+/// A member of three whose Services were all recreated, and which went down with a proposed member
+/// list.
 fn member() -> Pod {
     let mut pod = Pod::new();
     pod.claims();

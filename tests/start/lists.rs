@@ -1,4 +1,4 @@
-//! Which member list a server starts with: who founds, who joins, who goes on.
+//! The member list that a server starts with, when it bootstraps, joins or restarts.
 
 use crate::pod::Pod;
 
@@ -66,7 +66,7 @@ fn a_server_that_the_first_configuration_does_not_list_joins() {
     assert!(!pod.has("initialize"));
 }
 
-/// An ensemble that one server founded may have others today.
+/// An ensemble that was bootstrapped with one server may have grown since.
 #[test]
 fn the_only_founder_joins_whoever_has_a_service() {
     let mut pod = Pod::new();

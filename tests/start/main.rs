@@ -1,5 +1,6 @@
-//! The start script, run by bash on a disk of its own, with a command in the place of ZooKeeper: what a disk, the
-//! environment, the seal and every moment of dying make of it. What only a real server shows is for the live tests.
+//! Runs the start script in bash with a temporary disk and a stub for ZooKeeper. Covers disk
+//! states, the environment, the seal, and kills at any point. `tests/live` covers what needs a real
+//! server.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by it")]
 

@@ -15,9 +15,9 @@ use crate::running::Running;
 
 /// The script under test.
 pub(crate) const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/manifest/files/start.sh");
-/// What a stub of the server is started with before it sees the path of zoo.cfg: a server that ends at once.
+/// A stub server that exits at once. The path of zoo.cfg is appended to it.
 pub(crate) const ENDS: &[&str] = &["true"];
-/// A server that runs until it is told to end.
+/// A stub server that runs until it is signalled.
 pub(crate) const RUNS: &[&str] = &["bash", "-c", "exec sleep 1000", "stub"];
 /// The ensemble that every pod belongs to.
 pub(crate) const ENSEMBLE: &str = "0d9a4d5e-8a1c-4f0e-9a1b-0a8f4c3b2d1e";
@@ -79,7 +79,7 @@ impl Pod {
         self.env.remove(name).unwrap();
     }
 
-    /// The variables that the kubelet makes of a member's two Services.
+    /// Sets the variables that the kubelet derives from a member's two Services.
     pub(crate) fn service(&mut self, number: u16, host: &str) {
         self.set(&format!("ZK_PEER_{number}_SERVICE_HOST"), host);
         self.set(&format!("ZK_PEER_{number}_SERVICE_PORT"), "2888");
@@ -95,7 +95,7 @@ impl Pod {
         fs::write(self.dir.path().join(path), text).unwrap();
     }
 
-    /// What zkServer.sh of the image does.
+    /// Stubs the image's zkServer.sh with this script.
     pub(crate) fn server(&mut self, does: &str) {
         let script = self.root().join("zkServer.sh");
         fs::write(&script, format!("#!/bin/sh\n{does}\n")).unwrap();
@@ -135,7 +135,8 @@ impl Pod {
         self.write("myid", "1\n");
     }
 
-    /// What a server does that takes over a list: the list without a final newline, then the pointer to it.
+    /// Activates a member list as a server does: writes it without a final newline, then the
+    /// pointer to it.
     pub(crate) fn activates(&self, version: &str, list: &str) {
         let name = format!("conf/zoo.cfg.dynamic.{version}");
         self.write(&name, list.trim_end());
@@ -225,7 +226,7 @@ impl Pod {
     }
 }
 
-/// In memory where that can be: hundreds of runs sync every file they write.
+/// Prefers tmpfs, as hundreds of runs sync every file that they write.
 fn tempdir() -> TempDir {
     tempfile::tempdir_in("/dev/shm")
         .or_else(|_| tempfile::tempdir())

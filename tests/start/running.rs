@@ -1,4 +1,4 @@
-//! A run of the script: its process group, its end, and waiting for what must come.
+//! The running script: its process group, its exit, and polling for conditions.
 
 use std::fs;
 use std::os::unix::process::CommandExt as _;
@@ -18,7 +18,7 @@ const PATIENCE: Duration = Duration::from_secs(30);
 /// How a run of the script ended.
 #[derive(Debug)]
 pub(crate) struct End {
-    /// The exit code, or 128 and the signal that ended it.
+    /// The exit code, or 128 plus the signal number.
     pub(crate) code: i32,
     /// All that it printed.
     pub(crate) said: String,
@@ -51,7 +51,7 @@ impl<'a> Running<'a> {
         kill("-TERM", &self.child.id().to_string());
     }
 
-    /// Ends the script alone, as the kernel does when memory is short.
+    /// Kills only the script, as the OOM killer does.
     pub(crate) fn kill(&self) {
         kill("-KILL", &self.child.id().to_string());
     }
@@ -65,7 +65,7 @@ impl<'a> Running<'a> {
         self.child.try_wait().unwrap().is_none()
     }
 
-    /// Waits for its end, and kills it when that does not come.
+    /// Waits for the script to exit, and kills it on timeout.
     pub(crate) fn end(&mut self) -> End {
         let group = format!("-{}", self.group());
         let child = &mut self.child;
@@ -95,8 +95,8 @@ impl Drop for Running<'_> {
     }
 }
 
-/// Waits for what must come, and fails with its name when it does not: a lock that is held, and what a script has written
-/// by now, tell nobody when they change, and are looked at again and again.
+/// Polls until the condition holds, and panics with `what` on timeout. Locks and files send no
+/// notifications.
 #[track_caller]
 pub(crate) fn eventually(what: &str, mut condition: impl FnMut() -> bool) {
     let deadline = Instant::now() + PATIENCE;

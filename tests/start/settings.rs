@@ -1,4 +1,5 @@
-//! What is in zoo.cfg whatever the mounted base says, and how the image's own server is run.
+//! The settings that zoo.cfg has regardless of the mounted base, and how the image's server is
+//! launched.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
@@ -7,7 +8,7 @@ use crate::pod::Pod;
 
 const DIGEST: &str = "super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
-/// zoo.cfg of a founder with this base.
+/// Bootstraps a server with this base configuration.
 fn with_base(base: &str) -> Pod {
     let pod = Pod::new();
     pod.mount("zk/zoo.cfg", base);

@@ -1,9 +1,9 @@
-//! The script without even an id: one server, standalone, on a disk that is no ensemble's.
+//! Without a server ID, the script runs a standalone server on a disk that belongs to no ensemble.
 
 use crate::alone::plain;
 use crate::pod::Pod;
 
-/// A container without even an id.
+/// A container without a server ID.
 pub(crate) fn standalone() -> Pod {
     let mut pod = plain();
     pod.unset("ZK_SERVER_ID");

@@ -1,4 +1,5 @@
-//! The script that puts restored data in the place of a server's: killed at every command, and run again.
+//! `swap.sh`, which replaces a server's data with restored data: killed at every command, and
+//! rerun.
 
 use std::fs;
 use std::path::Path;
@@ -17,7 +18,7 @@ fn has(folder: &Path, text: &str) -> [bool; 4] {
     PARTS.map(|part| fs::read_to_string(folder.join(part)).is_ok_and(|it| it == text))
 }
 
-/// Whether it succeeds with so many commands.
+/// Whether the script succeeds if it is killed after this many commands.
 fn swaps(disk: &Path, uuid: &str, commands: usize) -> bool {
     let script = include_str!("../../src/manifest/files/swap.sh");
     let script = format!("n=0; trap '((n++ < {commands})) || kill -KILL $$' DEBUG\n{script}");

@@ -1,4 +1,4 @@
-//! TERM at every command, forwarding, lingering, and the server's exit code.
+//! SIGTERM at every command, signal forwarding, the shutdown delay, and the server's exit code.
 
 use std::fs;
 use std::process::Child;
@@ -10,7 +10,7 @@ use crate::pod::Pod;
 use crate::pod::RUNS;
 use crate::running::eventually;
 
-/// Sourced by bash before the script: writes the shell's commands down, and sends it TERM before number `TERM_AT`.
+/// Sourced by bash before the script: logs each command, and sends SIGTERM before number `TERM_AT`.
 const HOOK: &str = r#"
 unset BASH_ENV
 steps=0
@@ -107,7 +107,7 @@ fn the_server_is_told_and_has_its_time() {
     assert_eq!(pod.read("told"), "told\n");
 }
 
-/// Between a wait that TERM cut short and the look whether the server lives, the server may have ended.
+/// The server may exit between the `wait` that SIGTERM interrupts and the liveness check.
 #[test]
 fn a_server_that_ends_at_once_shows_its_own_code() {
     let mut pod = Pod::new();
@@ -173,7 +173,7 @@ fn it_lingers_after_the_server_is_gone() {
     assert!(Duration::from_millis(500) <= lingered, "{lingered:?}");
 }
 
-/// A process that ends with the test, and with it the ones that it started.
+/// A process that is killed with its children on drop.
 struct Reaped(Child);
 
 impl Drop for Reaped {

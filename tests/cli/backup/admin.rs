@@ -1,4 +1,5 @@
-//! `backup` of a leader that takes no observer: its AdminServer's snapshot, which is exact or is said not to be.
+//! `backup` falls back to the AdminServer's snapshot if the leader accepts no observer, and reports
+//! when that snapshot is not exact.
 
 use tempfile::NamedTempFile;
 

@@ -1,4 +1,4 @@
-//! Archives of servers' disks: those of real releases, and those with more than one server's data.
+//! Archives of data directories: from real releases, and with more than one server's data.
 
 use std::io::Read as _;
 
@@ -10,10 +10,10 @@ use crate::backup::log_of;
 use crate::backup::unpacked;
 use crate::fake::World;
 
-/// The last transaction of the ensemble in memory.
+/// The last zxid of the fake ensemble.
 const ZXID: i64 = 0x1_0000_0005;
 
-/// A folder with a snapshot, and so many transactions after it: each creates a node `/lateN`.
+/// A directory with a snapshot and `later` further transactions, each creating a znode `/lateN`.
 pub(crate) async fn files(folder: &str, epoch: u32, later: i64) -> Vec<(String, Vec<u8>)> {
     let backup = World::with_zk().await.zk("backup zk -o -").await;
     let mut files = unpacked(&backup.succeeded().bytes);
@@ -27,7 +27,7 @@ pub(crate) async fn files(folder: &str, epoch: u32, later: i64) -> Vec<(String, 
     files.into_iter().map(within).collect()
 }
 
-/// A gzipped tar archive of them.
+/// Packs the files as a gzipped tar archive.
 pub(crate) fn packed(files: &[(String, Vec<u8>)]) -> Vec<u8> {
     let mut archive = tar::Builder::new(Vec::new());
     for (path, bytes) in files {
@@ -41,7 +41,7 @@ pub(crate) fn packed(files: &[(String, Vec<u8>)]) -> Vec<u8> {
     packed
 }
 
-/// What `backup VERB` says of an archive of these files.
+/// Returns the output of `backup VERB` for an archive of these files.
 async fn said(verb: &str, files: &[(String, Vec<u8>)]) -> String {
     let file = NamedTempFile::new().unwrap();
     std::fs::write(&file, packed(files)).unwrap();
@@ -67,7 +67,7 @@ async fn of_real_releases() {
     }
 }
 
-/// As `tar -C /data .` makes it after a restore in place.
+/// The archive that `tar -C /data .` produces after an in-place restore.
 #[tokio::test(start_paused = true)]
 async fn what_a_restore_put_aside_is_not_read() {
     let (now, aside) = (

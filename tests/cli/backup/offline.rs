@@ -1,4 +1,4 @@
-//! `backup verify`, `show` and `diff`: of every kind of file, and against an ensemble.
+//! `backup verify`, `show` and `diff`, on every kind of file and against an ensemble.
 
 use std::fs;
 
@@ -172,7 +172,7 @@ async fn what_is_no_place_in_a_bucket_is_found_first() {
     assert_eq!(world.api.log(), "");
 }
 
-/// The manifest has the settings, and no checksum but that of the compression.
+/// The manifest holds the settings, and only the compression's checksum protects it.
 #[tokio::test(start_paused = true)]
 async fn no_changed_bit_and_no_missing_byte_passes() {
     let world = World::with_zk().await;
@@ -208,7 +208,8 @@ async fn no_changed_bit_and_no_missing_byte_passes() {
     }
 }
 
-/// Two clusters, whose ensembles have the same name and no ConfigMap that would tell them apart, share a folder.
+/// Two clusters share a directory. Their ensembles have the same name, and no ConfigMap that
+/// distinguishes them.
 #[tokio::test(start_paused = true)]
 async fn keep_leaves_the_backups_of_a_namesake() {
     let folder = tempfile::tempdir().unwrap();

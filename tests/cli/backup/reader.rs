@@ -1,4 +1,4 @@
-//! The inputs that the reader accepts, and what it says about all others.
+//! The inputs that the backup reader accepts, and its errors for all others.
 
 use std::fmt::Write as _;
 

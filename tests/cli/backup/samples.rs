@@ -154,7 +154,8 @@ pub(crate) fn tree(path: impl AsRef<Path>) -> Result<BTreeMap<String, (Node, Vec
     Ok(nodes)
 }
 
-/// Writes a snapshot of znodes with so many bytes each. Only `sasl:kafka` may change those named `locked`.
+/// Writes a snapshot of znodes with the given data sizes. Only `sasl:kafka` may change those named
+/// `locked`.
 pub(crate) fn snapshot(
     znodes: impl IntoIterator<Item = (impl Into<String>, usize)>,
 ) -> NamedTempFile {

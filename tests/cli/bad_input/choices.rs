@@ -1,4 +1,4 @@
-//! One of several values, and flags that exclude or need each other.
+//! Invalid enum values, and flags that exclude or require each other.
 
 use crate::bad_input::refused;
 

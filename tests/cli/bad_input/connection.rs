@@ -1,8 +1,8 @@
-//! `connection-string`: chroots that ZooKeeper would not take, and flags that do not fit together.
+//! `connection-string`: invalid chroots and conflicting flags.
 
 use crate::bad_input::refused;
 
-/// What is wrong with a chroot.
+/// The error message for an invalid chroot.
 fn chroot(text: &str, why: &str) -> String {
     format!("error: invalid argument {text:?} for \"--chroot\" flag: {why}")
 }

@@ -1,4 +1,4 @@
-//! Settings, labels, annotations and taints.
+//! Invalid settings, labels, annotations and taints.
 
 use crate::bad_input::refused;
 

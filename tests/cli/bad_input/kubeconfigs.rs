@@ -1,4 +1,4 @@
-//! Kubeconfigs that make no sense: refused by the binary before it dials anything.
+//! The binary rejects invalid kubeconfigs before it opens a connection.
 
 use std::io::ErrorKind;
 use std::net::TcpListener;
@@ -22,7 +22,7 @@ fn of_user(user: &str) -> String {
     kubeconfig("server: 'https://SERVER'", user, "cluster: c, user: u", "k")
 }
 
-/// Ends with 2 and says this; `SERVER` listens, and nobody comes.
+/// Asserts exit code 2 with this error, and that nothing connects to `SERVER`.
 #[track_caller]
 fn refused(kubeconfig: &str, flags: &[&str], error: &str) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
@@ -39,7 +39,7 @@ fn refused(kubeconfig: &str, flags: &[&str], error: &str) {
     assert_eq!(nobody, ErrorKind::WouldBlock, "{kubeconfig}");
 }
 
-/// What stands in the file is not shown: it may be a token.
+/// The error must not quote the file, which may contain a token.
 #[test]
 fn no_kubeconfigs() {
     for (text, why) in [

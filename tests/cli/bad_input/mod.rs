@@ -1,4 +1,4 @@
-//! What makes no sense is refused with a message that says why, before anything is asked of the cluster.
+//! Invalid input is rejected with a reason, before any request to the cluster.
 
 mod choices;
 mod connection;
@@ -13,7 +13,8 @@ use std::fmt::Write as _;
 
 use crate::fake::World;
 
-/// Each command line ends with 2 and says this, all of it on stderr; no API server and no server of an ensemble is asked.
+/// Asserts that each command line exits with 2, prints its error only to stderr, and sends no
+/// request.
 async fn refused(cases: &[(&str, &str)]) {
     let mut wrong = String::new();
     for (line, error) in cases {
@@ -29,7 +30,7 @@ async fn refused(cases: &[(&str, &str)]) {
     assert!(wrong.is_empty(), "\n{wrong}");
 }
 
-/// A command line's words: what is between single quotes is one, with `\n` as a newline.
+/// Splits a command line. Text in single quotes is one argument, with `\n` as a newline.
 fn split(line: &str) -> Vec<String> {
     let mut words = Vec::new();
     for (number, part) in line.split('\'').enumerate() {

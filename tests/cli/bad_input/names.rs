@@ -1,4 +1,4 @@
-//! Names of ensembles, namespaces and other objects.
+//! Invalid names of ensembles, namespaces and other objects.
 
 use crate::bad_input::refused;
 

@@ -1,4 +1,4 @@
-//! Sizes, quantities, durations and other numbers.
+//! Invalid sizes, quantities, durations and other numbers.
 
 use crate::bad_input::refused;
 

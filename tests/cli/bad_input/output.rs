@@ -1,4 +1,4 @@
-//! Formats, and what is listed.
+//! Invalid output formats and list options.
 
 use crate::bad_input::refused;
 

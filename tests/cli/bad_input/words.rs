@@ -1,4 +1,4 @@
-//! Four-letter words, verbs and flags.
+//! Unknown four-letter words, verbs and flags.
 
 use crate::bad_input::refused;
 

@@ -1,4 +1,4 @@
-//! Ensembles that somebody made by hand, by the convention's names and labels: what the reading verbs make of them.
+//! The read-only verbs on manually created ensembles that follow the naming and label convention.
 
 mod refused;
 mod silent;
@@ -16,7 +16,7 @@ fn world() -> World {
     world
 }
 
-/// What `status -o json` says.
+/// The parsed output of `status -o json`.
 async fn status(world: &World, name: &str) -> Value {
     let said = world.zk(&format!("status {name} -o json")).await;
     serde_json::from_str(&said.succeeded().stdout).unwrap()
@@ -66,7 +66,8 @@ async fn by_a_name_with_hyphens() {
     assert_eq!(status(&world, "kafka-zk").await["verdict"], "healthy");
 }
 
-/// Two ensembles whose pods have the same `name` and `server`: the Services tell which pod is whose.
+/// The pods of both ensembles have the same `name` and `server` labels; only the Services
+/// distinguish them.
 #[tokio::test(start_paused = true)]
 async fn two_in_one_namespace() {
     let world = World::default();
@@ -106,7 +107,7 @@ async fn two_whose_services_cannot_tell_them_apart() {
     assert!(!refused.failed().stderr.contains("pod/"), "{refused}");
 }
 
-/// Made by hand beside one of ours, whose pods have the label of their instance.
+/// A manually created ensemble beside a managed one, whose pods have the instance label.
 #[tokio::test(start_paused = true)]
 async fn beside_one_of_ours() {
     let world = World::with_zk().await;
@@ -120,7 +121,7 @@ async fn beside_one_of_ours() {
     assert_eq!(pods(&status(&world, "old").await)[0], Some("old-1"));
 }
 
-/// Services by hand without anything that leaves our pods out: what is meant for theirs reaches ours.
+/// The manually created Services also select the managed ensemble's pods.
 #[tokio::test(start_paused = true)]
 async fn with_services_that_find_ours_as_well() {
     let world = World::with_zk().await;
@@ -138,7 +139,7 @@ async fn with_services_that_find_ours_as_well() {
     );
 }
 
-/// An evicted pod of a Deployment stays, and so does one that goes: the one that lives is the server.
+/// A Deployment's evicted and terminating pods are still listed. The running pod is the server.
 #[tokio::test(start_paused = true)]
 async fn pods_that_ended_or_go() {
     let world = world();
@@ -204,7 +205,7 @@ async fn a_server_that_is_down() {
     }
 }
 
-/// The Services of 2014 to the letter.
+/// The Services exactly as they were specified in 2014.
 #[tokio::test(start_paused = true)]
 async fn a_peer_service_without_the_elections_port() {
     let world = world();
@@ -240,7 +241,8 @@ async fn a_peer_service_without_the_elections_port() {
     "#);
 }
 
-/// A Service without a selector has endpoints that somebody made: the convention's label says who is who.
+/// A Service without a selector has manual endpoints, so the convention's label identifies the
+/// pods.
 #[tokio::test(start_paused = true)]
 async fn services_without_a_selector() {
     let world = world();

@@ -1,4 +1,4 @@
-//! Ensembles that somebody made by hand: the verbs that change something leave them alone, and say what to type instead.
+//! The mutating verbs refuse manually created ensembles and suggest another command.
 
 use serde_json::json;
 

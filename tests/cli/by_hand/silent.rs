@@ -1,4 +1,4 @@
-//! Servers made by hand that answer few words, as by `ZooKeeper`'s own whitelist.
+//! Manually created servers with a short four-letter-word whitelist, as is ZooKeeper's default.
 
 use serde_json::Value;
 use serde_json::json;
@@ -16,7 +16,7 @@ fn unlisted(world: &World, words: &'static [&'static str], admin: bool) {
     }
 }
 
-/// ZooKeeper's own default answers nothing but `srvr`, and these servers' sessions tell nothing either.
+/// The default whitelist allows only `srvr`, and sessions with these servers reveal nothing either.
 #[tokio::test(start_paused = true)]
 async fn servers_that_answer_srvr_alone() {
     let world = world();

@@ -1,4 +1,4 @@
-//! `check`: groups that are folded, and figures against their limits.
+//! `check`: collapsed groups, and measured values beside their limits.
 
 use serde_json::Value;
 
@@ -26,7 +26,7 @@ async fn groups_that_passed_take_one_line_each() {
 
     70 ok, 7 unknown, 6 skipped; -o wide lists them all
     ");
-    // A group with anything else is listed in full.
+    // A group that did not pass entirely is listed in full.
     let wide = world.zk("check zk -o wide").await.stdout;
     let listed = said.stdout.lines().filter(|it| it.starts_with(' '));
     let rest = wide.lines().skip_while(|it| *it != "Capacity and settings");

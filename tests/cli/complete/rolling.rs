@@ -1,4 +1,4 @@
-//! What TAB offers behind the verbs that restart servers, and behind `diff`.
+//! Shell completion for `restart`, `update`, `replace` and `diff`.
 
 use crate::complete::tab;
 use crate::complete::values;

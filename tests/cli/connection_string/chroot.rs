@@ -1,4 +1,4 @@
-//! `--create-chroot`: made through a server that serves, and read back.
+//! `--create-chroot` creates the znodes through a serving server and reads them back.
 
 use crate::fake::World;
 use crate::fake::ensemble::Mood;
@@ -40,7 +40,7 @@ async fn every_node_is_made_once() {
     assert_eq!(world.zoo.tree(|tree| tree.nodes.len()), 2);
 }
 
-/// What exists needs no right to be made.
+/// An existing znode needs no create permission.
 #[tokio::test(start_paused = true)]
 async fn a_node_that_exists_where_none_may_be_made() {
     let world = World::with_zk().await;
@@ -95,7 +95,7 @@ async fn by_whoever_serves() {
 #[tokio::test(start_paused = true)]
 async fn among_zookeepers_own_nodes_with_a_warning() {
     let world = World::with_zk().await;
-    // In memory, a new child of /zookeeper is taken for the barrier's, and is gone at once.
+    // The fake treats a new child of /zookeeper as the barrier znode and deletes it at once.
     world
         .zoo
         .tree(|tree| tree.nodes.insert("/zookeeper/a".to_owned()));

@@ -1,4 +1,4 @@
-//! `--external`: from outside the cluster, honestly.
+//! `--external`: addresses for clients outside the cluster, and their caveats.
 
 use serde_json::Value;
 use serde_json::json;
@@ -11,7 +11,7 @@ use crate::fake::faults::When;
 
 const TRACKER: &str = "Warning: Curator follows the servers' own list, whose addresses answer only inside the cluster: outside, build its client with .ensembleTracker(false)\n";
 
-/// The client Service with this type.
+/// An ensemble whose client Service has this type.
 async fn exposed(kind: &str) -> World {
     let world = World::with_zk().await;
     service(&world, "zk-client", |service| {
@@ -21,7 +21,7 @@ async fn exposed(kind: &str) -> World {
     world
 }
 
-/// The address of the node of a server's pod.
+/// Sets the host IP of a server's pod.
 fn host(world: &World, id: u8, address: &str) {
     world.api.store(|store| {
         store.change("pods", &format!("zk-server-{id}-0"), |pod| {
@@ -64,7 +64,7 @@ async fn the_load_balancers_address() {
             "list services fieldSelector=metadata.name=zk-client\n"
         );
     }
-    // What has no follower of lists needs no warning.
+    // A client without an ensemble tracker needs no warning.
     let outcome = world
         .zk("connection-string zk --external --for kafka")
         .await;
@@ -76,7 +76,7 @@ async fn the_load_balancers_address() {
     );
 }
 
-/// A name from the cluster goes to a terminal, and into other programs' files.
+/// Host names from the cluster end up in a terminal and in other programs' configuration.
 #[tokio::test(start_paused = true)]
 async fn an_address_that_is_none() {
     let world = exposed("LoadBalancer").await;
@@ -116,7 +116,7 @@ async fn a_load_balancer_that_is_not_there_yet() {
 #[tokio::test(start_paused = true)]
 async fn waiting_until_it_is_there() {
     let world = exposed("LoadBalancer").await;
-    // The API server may be away for a moment.
+    // A brief API server outage is tolerated.
     world.api.fault(When::At(3), How::Drop);
     let give = async {
         world.api.until_asked(5).await;

@@ -1,4 +1,5 @@
-//! `--for`: the text alone on stdout, what it cannot say on stderr. The texts are in the unit tests.
+//! `--for` prints only the snippet to stdout, and its caveats to stderr. Unit tests cover the
+//! snippets.
 
 use crate::fake::World;
 
@@ -112,7 +113,7 @@ async fn objects_as_yaml_or_json() {
     "#);
 }
 
-/// What a form cannot say is refused before anything is made.
+/// Options that a format cannot express are refused before anything is created.
 #[tokio::test(start_paused = true)]
 async fn what_does_not_fit() {
     let world = World::with_zk().await;

@@ -1,4 +1,4 @@
-//! `connection-string`: what goes to stdout is the string alone; and what it asks for.
+//! `connection-string`: the requests that it sends, and that stdout has only the string.
 
 mod chroot;
 mod external;
@@ -20,7 +20,7 @@ fn service(world: &World, name: &str, change: impl FnOnce(&mut Value)) {
         .store(|store| store.change("services", name, change));
 }
 
-/// A server's pod of `zk` is not ready any more.
+/// Marks a server pod of `zk` as not ready.
 fn unready(world: &World, id: u8) {
     world.api.store(|store| {
         store.change("pods", &format!("zk-server-{id}-0"), |pod| {
@@ -29,7 +29,7 @@ fn unready(world: &World, id: u8) {
     });
 }
 
-/// An ensemble made by hand, `old`, whose Services carry ports as people name them.
+/// A manually created ensemble `old`, whose Services have typical port names.
 pub(crate) fn by_hand() -> World {
     let world = World::default();
     world.by_hand("old");
@@ -71,7 +71,7 @@ async fn the_service_of_all_servers() {
             (string, ""),
             "{line}"
         );
-        // One request, and no server is asked: it is as quick as `kubectl get service`.
+        // One request and no probe, so it is as fast as `kubectl get service`.
         assert_eq!(
             world.api.log(),
             "list services fieldSelector=metadata.name=zk-client\n",
@@ -107,7 +107,7 @@ async fn one_made_by_hand() {
         world.api.log(),
         "list services fieldSelector=metadata.name=old-client\n"
     );
-    // A Service that says nothing of itself is asked about.
+    // A Service that does not identify its ensemble needs further requests.
     service(&world, "old-client", |service| {
         service["spec"]["selector"] = json!({"app": "zk"});
     });

@@ -1,4 +1,4 @@
-//! `--servers`: the members of the committed configuration, and nobody else.
+//! `--servers` lists exactly the members of the committed configuration.
 
 use crate::connection_string::by_hand;
 use crate::connection_string::service;
@@ -101,7 +101,7 @@ async fn where_no_server_tells_it_nothing_is_printed() {
             "exit 1\n--- stdout\n--- stderr\nerror: cannot list the servers of ensemble zk: no server reports the committed configuration (servers 1, 2 and 3: {stage})\nhint: kubectl zk status zk -n default\n\n"
         );
         assert_eq!(outcome.to_string(), expected, "{mood:?}");
-        // The Service of all needs no server.
+        // The client Service's address needs no running server.
         world.zk("connection-string zk").await.succeeded();
     }
 }
@@ -148,7 +148,8 @@ async fn one_made_by_hand_whose_peer_services_carry_no_client_port() {
     ");
 }
 
-/// Its servers have no Services of their own, but names in their list; the one that led first calls itself `0.0.0.0`.
+/// The servers have no Services of their own, only host names in the member list. The first leader
+/// lists itself as `0.0.0.0`.
 #[tokio::test(start_paused = true)]
 async fn one_that_another_tool_made() {
     let world = World::default();
@@ -187,7 +188,7 @@ async fn one_that_another_tool_made() {
     depot-2.depot-hs.default.svc.k8s.example:2181 by port-forward to pod depot-2: a session was opened
     depot-3.depot-hs.default.svc.k8s.example:2181 by port-forward to pod depot-3: a session was opened
     ");
-    // That the others answer says nothing about a server without a pod.
+    // Responses from the other servers prove nothing about a server without a pod.
     world.api.store(|store| store.remove("pods", "depot-3"));
     let said = world.zk("connection-string depot --servers --verify").await;
     insta::assert_snapshot!(said.failed(), @r"

@@ -1,4 +1,4 @@
-//! `--verify`: a session through every address, or nothing on stdout.
+//! `--verify` prints the string only if a session opens through every address.
 
 use serde_json::json;
 
@@ -21,7 +21,7 @@ async fn through_every_pod_behind_the_service() {
     zk-client.default.svc:2181 by port-forward to pod zk-server-2-0: a session was opened
     zk-client.default.svc:2181 by port-forward to pod zk-server-3-0: a session was opened
     ");
-    // Clients are sent to ready pods alone.
+    // The client Service routes only to ready pods.
     world.zoo.mood(1, Mood::Refuses);
     unready(&world, 1);
     let outcome = world.zk("connection-string zk --verify").await;
@@ -29,7 +29,7 @@ async fn through_every_pod_behind_the_service() {
         !outcome.succeeded().stderr.contains("zk-server-1-0"),
         "{outcome}"
     );
-    // A server's own Service sends them to its pod, ready or not.
+    // A server's own Service routes to its pod even if that is not ready.
     insta::assert_snapshot!(world.zk("connection-string zk --verify --servers").await.failed(), @r"
     exit 1
     --- stdout
@@ -152,7 +152,8 @@ async fn at_the_port_that_the_service_leads_to() {
     );
 }
 
-/// A new ensemble has a quorum before its pods are ready, and a load balancer an address before it answers there.
+/// A new ensemble has a quorum before its pods are ready, and a load balancer has an address before
+/// it forwards traffic.
 #[tokio::test(start_paused = true)]
 async fn waiting_until_it_answers() {
     let world = World::with_zk().await;
@@ -171,7 +172,7 @@ async fn waiting_until_it_answers() {
     hint: kubectl zk status zk -n default
     ");
     world.api.forget();
-    // The API server may be away for a moment.
+    // A brief API server outage is tolerated.
     world.api.fault(When::At(3), How::Drop);
     let mend = async {
         world.api.until_asked(5).await;

@@ -1,4 +1,5 @@
-//! The addresses of the servers' Services: written down before any server is created, kept by Services that are made again.
+//! The cluster IPs of the servers' Services are recorded before any server is created, and reused
+//! when a Service is recreated.
 
 use serde_json::Value;
 use serde_json::json;
@@ -17,7 +18,7 @@ fn address(world: &World, id: u8) -> Value {
     service.unwrap()["spec"]["clusterIP"].clone()
 }
 
-/// Server 2's Service had this address, and is gone.
+/// An ensemble in which server 2 has a recorded address but no Service.
 async fn without_service() -> World {
     let world = World::with_zk().await;
     world.api.store(|store| {
@@ -57,7 +58,7 @@ async fn a_service_that_is_made_again_asks_for_its_own() {
     }
 }
 
-/// Another Service has it by now, or it is in no range any more.
+/// The address now belongs to another Service, or is outside every range.
 #[tokio::test(start_paused = true)]
 async fn and_takes_another_where_that_is_refused() {
     for line in ["create zk", "update zk"] {
@@ -72,7 +73,7 @@ async fn and_takes_another_where_that_is_refused() {
     }
 }
 
-/// `zk-addresses` is also what the ConfigMap of an ensemble `zk-addresses` is called.
+/// `zk-addresses` is also the name of the intent ConfigMap of an ensemble called `zk-addresses`.
 #[tokio::test(start_paused = true)]
 async fn are_not_written_over_what_is_anothers() {
     let world = World::default();
@@ -130,7 +131,7 @@ async fn are_found_again_without_their_labels() {
     assert!(world.zk("status zk").await.stdout.starts_with("healthy"));
 }
 
-/// Between reading the Services and writing them down, another command makes one again, and writes its address first.
+/// After this command reads the Services, another recreates one and records its address first.
 #[tokio::test(start_paused = true)]
 async fn of_two_writers_the_older_news_is_not_written() {
     let world = without_service().await;

@@ -1,4 +1,4 @@
-//! `create` that dies after its k-th request, for every k, and is run again.
+//! `create` is interrupted after its k-th request, for every k, and then rerun.
 
 use kubectl_zk::error::Exit;
 use serde_json::Value;
@@ -8,7 +8,8 @@ use crate::fake::faults::How;
 use crate::fake::faults::When;
 use crate::fake::without_change;
 
-/// All objects without what differs from one creation to the next: uids, versions, times, and the identity's random bytes.
+/// Returns all objects without their varying parts: UIDs, versions, times and the identity's random
+/// bytes.
 fn objects(world: &World) -> Vec<Value> {
     let uuid = uuid(world).unwrap_or_default();
     let mut objects = Vec::new();
@@ -31,7 +32,7 @@ fn objects(world: &World) -> Vec<Value> {
     objects
 }
 
-/// The identity's UUID as the Secret has it.
+/// The ensemble's UUID from the identity Secret.
 fn uuid(world: &World) -> Option<String> {
     use base64::Engine as _;
     let secret = world.api.object("secrets", "zk-identity")?;
@@ -44,7 +45,8 @@ fn secret(world: &World) -> Option<Value> {
     Some(world.api.object("secrets", "zk-identity")?["data"].clone())
 }
 
-/// The objects, how many requests they took, and how many of these before the wait.
+/// Runs `create` uninterrupted. Returns the objects, the number of requests, and the number before
+/// the wait.
 async fn whole() -> (Vec<Value>, usize, usize) {
     let world = World::default();
     world.zk("create zk").await.succeeded();
@@ -75,7 +77,7 @@ async fn run_again_it_makes_the_same_objects_and_keeps_the_identity() {
         let world = World::default();
         world.api.fault(When::After(k), How::Drop);
         let cut = world.zk("create zk --timeout 10s").await;
-        // While it only looks it waits for the API server, to the deadline.
+        // While it is only observing, it waits for the API server until the deadline.
         let patient = making <= k && cut.exit == Exit::Deadline;
         assert!(patient || cut.exit == Exit::Failure, "after {k}: {cut}");
         let before = secret(&world);
@@ -89,7 +91,7 @@ async fn run_again_it_makes_the_same_objects_and_keeps_the_identity() {
     }
 }
 
-/// The same where a request was carried out and its answer lost, and over a second cut.
+/// Also with a lost response to a request that took effect, and with a second interruption.
 #[tokio::test(start_paused = true)]
 async fn lost_answers_and_a_second_cut_change_nothing() {
     let (wanted, requests, making) = whole().await;

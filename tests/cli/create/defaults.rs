@@ -1,4 +1,5 @@
-//! The defaults that are not the same everywhere: the image, which changes with the plugin, and the user, which OpenShift assigns.
+//! Defaults that vary: the image, which changes between plugin versions, and the user, which
+//! OpenShift assigns.
 
 use serde_json::Value;
 
@@ -88,7 +89,7 @@ async fn an_existing_ensemble_keeps_the_short_name() {
     }
 }
 
-/// For CRI-O the two names are not the same, so whoever asks for the full one must get it.
+/// CRI-O treats the two names differently, so a request for the full name must take effect.
 #[tokio::test(start_paused = true)]
 async fn the_full_name_is_a_change_for_whoever_asks_for_it() {
     let (world, full) = (

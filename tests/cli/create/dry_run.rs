@@ -1,4 +1,4 @@
-//! `create` that only prints: what would be made, and what was.
+//! `create --dry-run`, and the output formats of `create`.
 
 use crate::fake::World;
 use crate::fake::faults::How;
@@ -36,7 +36,7 @@ async fn a_dry_run_of_the_client_needs_no_server() {
     assert_eq!(world.api.count(), 0);
 }
 
-/// What is taken although it does nothing, or does not work.
+/// Options that are accepted although they have no effect or do not work.
 #[tokio::test(start_paused = true)]
 async fn what_is_unwise_is_said() {
     let world = World::default();
@@ -68,7 +68,7 @@ async fn a_dry_run_of_the_server_keeps_nothing() {
     assert_eq!(world.api.names(), before);
 }
 
-/// Quotas and the namespace's security standard are held against pods, not against what makes them.
+/// Quotas and Pod Security Standards apply to pods, not to StatefulSets.
 #[tokio::test(start_paused = true)]
 async fn a_dry_run_of_the_server_has_it_judge_a_pod() {
     let world = world(3);
@@ -148,7 +148,7 @@ async fn what_would_be_made_in_templates_and_columns() {
     ");
 }
 
-/// As in kubectl, what follows a flag is its value, even if it begins with a hyphen.
+/// As in kubectl, the argument after a flag is its value, even if it begins with a hyphen.
 #[tokio::test(start_paused = true)]
 async fn a_value_that_begins_with_a_hyphen() {
     let world = World::default();
@@ -158,7 +158,7 @@ async fn a_value_that_begins_with_a_hyphen() {
     assert!(printed.succeeded().stdout.contains("-Xss512k"), "{printed}");
 }
 
-/// In the namespace that was given, as by kubectl, and without a state that only the API server writes.
+/// As with kubectl, the objects have a namespace only if one was given. They have no status.
 #[tokio::test(start_paused = true)]
 async fn what_is_printed_can_be_applied_anywhere() {
     let world = World::default();

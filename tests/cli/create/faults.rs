@@ -1,4 +1,4 @@
-//! `create`, and an API server that says no.
+//! `create` when the API server returns errors.
 
 use crate::fake::Outcome;
 use crate::fake::World;
@@ -29,7 +29,7 @@ async fn a_missing_right_is_named() {
     world.zk("create zk").await.succeeded();
 }
 
-/// Who may not look may not make either.
+/// If existing objects cannot be read, nothing is created.
 #[tokio::test(start_paused = true)]
 async fn without_having_looked_nothing_is_made() {
     let (world, outcome) = created(When::Always("get secrets"), How::Forbidden).await;
@@ -42,7 +42,7 @@ async fn without_having_looked_nothing_is_made() {
     assert_eq!(world.api.changes(), "");
 }
 
-/// Who may make the seal and not list ConfigMaps cannot see it: it is made all the same.
+/// The seal is created even if the user cannot list ConfigMaps to see it.
 #[tokio::test(start_paused = true)]
 async fn what_cannot_be_seen_is_sealed_too() {
     let (world, outcome) = created(When::Always("list configmaps"), How::Forbidden).await;
@@ -75,7 +75,7 @@ async fn a_field_of_another_manager_is_taken_over_by_force_alone() {
     );
 }
 
-/// A server that is busy is asked again where asking does no harm.
+/// Requests to a busy API server are retried where that is safe.
 #[tokio::test(start_paused = true)]
 async fn a_busy_server_is_asked_again() {
     for (code, reason) in [(429, "TooManyRequests"), (503, "ServiceUnavailable")] {
@@ -99,7 +99,7 @@ async fn a_busy_server_is_asked_again() {
         How::Status(503, "ServiceUnavailable"),
     )
     .await;
-    // While it only looks it waits, to the deadline.
+    // While it is only observing, it waits until the deadline.
     assert_eq!(outcome.exit, Exit::Deadline);
     insta::assert_snapshot!(outcome.stderr, @r"
     ensemble/zk: 15 objects created
@@ -109,7 +109,7 @@ async fn a_busy_server_is_asked_again() {
     ");
 }
 
-/// A list that grew too old while it was read is read again from its beginning.
+/// A paginated list restarts when its continue token expires.
 #[tokio::test(start_paused = true)]
 async fn an_expired_list_is_begun_again() {
     let world = World::with_zk().await;
@@ -128,7 +128,7 @@ async fn an_expired_list_is_begun_again() {
         .log()
         .matches("list services continue=2\n")
         .count();
-    // Twice, as it was begun again, and once more when the change was announced.
+    // Twice because of the restart, and once more after the change was announced.
     assert_eq!(pages, 3, "{}", world.api.log());
     let (_, outcome) = created(When::Always("list services"), How::Status(410, "Expired")).await;
     insta::assert_snapshot!(outcome.failed().stderr, @"Error from server (Expired): not now");
@@ -143,7 +143,7 @@ async fn a_broken_connection() {
     ");
 }
 
-/// Whoever begins may as well take it back; who has data does not remove the ensemble for a policy.
+/// Deleting is suggested for a new ensemble, but not for one with data.
 #[tokio::test(start_paused = true)]
 async fn a_policy_that_is_in_the_way() {
     let (when, how) = (
@@ -177,7 +177,7 @@ async fn a_namespace_that_is_not_there() {
     insta::assert_snapshot!(outcome.failed().stderr, @"Error from server (NotFound): not now");
 }
 
-/// A fault at any request: the command fails or has done all, and the next one has done all.
+/// After a fault at any request the command has either failed or finished, and a rerun finishes.
 #[tokio::test(start_paused = true)]
 async fn no_fault_anywhere_is_a_false_success() {
     let whole = World::default();
@@ -196,7 +196,7 @@ async fn no_fault_anywhere_is_a_false_success() {
         let made = world.api.names() == whole.api.names();
         let log = world.api.log();
         let asked = log.lines().nth(k - 1).unwrap_or_default();
-        // Who is not told who he is says what his machine is called.
+        // If the `SelfSubjectReview` fails, the command uses the host name instead.
         let harmless = asked.starts_with("create selfsubjectreviews");
         assert!(made || outcome.exit as u8 == 1, "{how:?} at {k}: {outcome}");
         assert!(making < k || !made || harmless, "{how:?} at {k}: {outcome}");

@@ -1,11 +1,11 @@
-//! `create` over what a deleted ensemble left.
+//! `create` over the retained disks of a deleted ensemble.
 
 use crate::delete::is_of_what_was_seen;
 use crate::fake::World;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
 
-/// What `delete zk` leaves, without the disks of some.
+/// The state after `delete zk`, without the disks of the `lost` servers.
 async fn remains(lost: &[u8]) -> World {
     let world = World::with_zk().await;
     world.zk("delete zk --yes").await.succeeded();
@@ -18,7 +18,7 @@ async fn remains(lost: &[u8]) -> World {
     world
 }
 
-/// The number of the first request that begins so.
+/// The number of the first request with this prefix.
 fn number(world: &World, words: &str) -> usize {
     let log = world.api.log();
     log.lines()
@@ -160,7 +160,7 @@ fn marked(world: &World, id: u8, uuid: &str) {
     });
 }
 
-/// Each has a way out on which nothing is lost, and it comes first.
+/// Each error suggests the remedy that loses no data first.
 #[tokio::test(start_paused = true)]
 async fn what_is_not_lost_yet_is_kept_first() {
     let mut said = String::new();

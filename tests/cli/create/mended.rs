@@ -1,4 +1,4 @@
-//! What kept `create` from finishing is mended: the same command again tries at once what failed before.
+//! Once the cause of a failed `create` is fixed, a rerun retries the failed pods immediately.
 
 use serde_json::Value;
 use serde_json::json;
@@ -19,7 +19,7 @@ fn decide(world: &World, fate: Fate) {
         .store(|store| store.controllers.decide("zk-server-2", fate));
 }
 
-/// `create` ended with the cause; then nothing is in the way any more.
+/// Lets `create` fail, then removes the cause.
 async fn failed_then_mended(fate: Fate) -> World {
     let world = World::default();
     decide(&world, fate);
@@ -44,7 +44,7 @@ async fn a_stateful_set_without_a_pod_is_touched() {
     assert!(set["metadata"]["annotations"]["kubectl-zk/retried"].is_string());
 }
 
-/// Once: what fails again is told.
+/// There is one retry; a second failure is reported.
 #[tokio::test(start_paused = true)]
 async fn what_is_not_mended_is_tried_once() {
     let world = failed_then_mended(REFUSED).await;
@@ -56,7 +56,7 @@ async fn what_is_not_mended_is_tried_once() {
     assert_eq!(deleted, 1, "{}", world.api.changes());
 }
 
-/// Who may not delete pods gets the cause all the same, and what to type.
+/// A user who may not delete pods still gets the cause and a command to run.
 #[tokio::test(start_paused = true)]
 async fn without_the_right_to_delete_pods() {
     let world = failed_then_mended(REFUSED).await;
@@ -82,7 +82,7 @@ fn scaling(reason: &str, at: &str) -> Value {
     })
 }
 
-/// What an autoscaler announces is shown. One that declines may still add a node later.
+/// The autoscaler's events are shown. An autoscaler that declines may still add a node later.
 #[tokio::test(start_paused = true)]
 async fn a_node_that_is_on_its_way_is_waited_for() {
     let world = World::default();

@@ -1,4 +1,4 @@
-//! `create`, where nothing is in its way.
+//! `create`: the successful cases.
 
 mod addresses;
 mod cut_off;
@@ -106,7 +106,7 @@ async fn says_how_far_every_server_is() {
     world.zoo.mood(2, Mood::Looks(3));
     world.zoo.mood(3, Mood::Looks(1));
     let (outcome, ()) = tokio::join!(world.zk("create zk"), async {
-        // Only who leads is asked that: by then the first was looked at, and refused.
+        // Only the leader gets `mntr`, so by now server 1 has refused a probe.
         world.zoo.until_asked("zk-server-2-0 mntr", 1).await;
         world.zoo.mood(1, Mood::Serves);
     });
@@ -148,7 +148,7 @@ async fn the_same_wish_changes_nothing() {
     assert_eq!(world.api.names(), names);
 }
 
-/// The seal is made as soon as a majority serves, not when the last server does.
+/// The seal is created as soon as a majority serves, without waiting for the last server.
 #[tokio::test(start_paused = true)]
 async fn seals_with_the_first_quorum() {
     let world = World::default();
@@ -221,7 +221,7 @@ async fn advice_is_given_and_the_wish_followed() {
     );
 }
 
-/// What makes no sense is refused before anything is asked.
+/// Invalid input is refused before any request.
 #[tokio::test(start_paused = true)]
 async fn nonsense_is_refused_first() {
     let world = World::default();

@@ -5,7 +5,7 @@ use crate::fake::World;
 use crate::fake::controllers::Fate;
 use crate::fake::members::Members;
 
-/// The arguments of the command that begins with this verb, wherever it is printed first.
+/// Returns the arguments of the first suggested command with this verb.
 fn printed(outcome: &Outcome, verb: &str) -> String {
     let (_, rest) = outcome
         .stderr

@@ -1,4 +1,4 @@
-//! What `create` refuses, and that it then touches nothing.
+//! Cases in which `create` refuses and changes nothing.
 
 use serde_json::json;
 
@@ -49,7 +49,8 @@ async fn things_of_others() {
     ");
 }
 
-/// A Service of peers made by hand, without `instance`, would select our server of that number as well.
+/// A manually created peer Service without `instance` would also select the new server with that
+/// ID.
 #[tokio::test(start_paused = true)]
 async fn rivals() {
     let world = World::default();
@@ -67,7 +68,7 @@ async fn rivals() {
     ");
 }
 
-/// A Helm release of the ensemble's name: its Service would send the old ensemble's clients to the new one.
+/// The Service of a Helm release with the same name would route its clients to the new ensemble.
 #[tokio::test(start_paused = true)]
 async fn a_release_of_the_same_name() {
     let world = crate::preflight::world(3);
@@ -76,7 +77,7 @@ async fn a_release_of_the_same_name() {
     world
         .api
         .store(|store| store.put("services", "default", service));
-    // So far it is one that somebody adds to this ensemble.
+    // Without a StatefulSet, it counts as a user's extra Service for this ensemble.
     world.zk("create zk --dry-run=server").await.succeeded();
     let container = json!({"name": "zookeeper", "image": "zookeeper"});
     let template = json!({"metadata": {"labels": pods}, "spec": {"containers": [container]}});
@@ -120,7 +121,7 @@ async fn data_to_discard_of_an_ensemble_that_lives() {
     ");
 }
 
-/// Only the API server can judge that, and it does so before anything is made.
+/// Only the API server can validate the pod, and it does so before anything is created.
 #[tokio::test(start_paused = true)]
 async fn additions_that_no_pod_can_have() {
     let world = World::default();

@@ -1,4 +1,4 @@
-//! Commands wait for what is only slow, and name what is missing at once.
+//! Commands wait for pods that are merely slow, and report missing dependencies at once.
 
 use std::time::Duration;
 
@@ -24,7 +24,7 @@ fn decide(world: &World, id: u8, fate: Fate) {
         .store(|store| store.controllers.decide(&set, fate));
 }
 
-/// An event about an object, so many seconds into a day.
+/// Adds an event about an object, at the given second of the day.
 fn event(world: &World, (kind, name): (&str, &str), second: u8, reason: &str, message: &str) {
     let level = if reason.contains("Failed") {
         "Warning"
@@ -91,7 +91,7 @@ async fn every_change_waits_for_a_node_and_for_a_registry() {
     }
 }
 
-/// What `create` waited for when its time was up.
+/// Returns the error that `create` prints when it times out.
 async fn waited_for(world: &World) -> String {
     let outcome = world.zk("create zk --timeout 60s").await;
     assert_eq!(outcome.exit as u8, 124, "{outcome}");
@@ -203,7 +203,7 @@ async fn a_missing_secret_is_named_also_before_the_pod_has_a_node() {
     assert_eq!(world.zk(&line).await.exit as u8, 124);
 }
 
-/// What may not be read is not absent, unless the kubelet says so.
+/// An unreadable ConfigMap counts as missing only if the kubelet reports it so.
 #[tokio::test(start_paused = true)]
 async fn a_config_map_that_may_not_be_read() {
     let world = World::default();

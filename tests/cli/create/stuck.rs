@@ -1,4 +1,4 @@
-//! `create`, and servers that cannot come up.
+//! `create` with servers that cannot start.
 
 use serde_json::json;
 
@@ -6,7 +6,7 @@ use crate::fake::World;
 use crate::fake::controllers::Fate;
 use crate::fake::ensemble::Mood;
 
-/// A cluster on which the pod of server 2 comes so far and no further.
+/// A cluster in which the pod of server 2 gets stuck in the given state.
 fn stuck(fate: Fate) -> World {
     let world = World::default();
     world
@@ -72,7 +72,7 @@ async fn a_quota_that_is_used_up() {
     "#);
 }
 
-/// The start script's own refusal is final at once.
+/// A refusal by the start script fails the command at once.
 #[tokio::test(start_paused = true)]
 async fn a_disk_of_another_ensemble() {
     let world = stuck(Fate::Ended(78, "this disk belongs to another ensemble"));
@@ -111,7 +111,7 @@ async fn a_server_that_crashes_shows_the_end_of_its_log() {
     assert!(world.api.log().contains("get pods/zk-server-2-0/log"));
 }
 
-/// A disk that nobody provides: the pod waits without a node, and the claim's own event says why.
+/// No volume is provisioned: the pod stays unscheduled, and the claim's event gives the reason.
 #[tokio::test(start_paused = true)]
 async fn a_disk_that_is_not_to_be_had() {
     let world = stuck(Fate::Unschedulable(
@@ -142,7 +142,7 @@ async fn a_disk_that_is_not_to_be_had() {
     "#);
 }
 
-/// One that has had a quorum has data: that it is down is no reason to remove it.
+/// An ensemble that once had a quorum has data, so deleting it must not be suggested.
 #[tokio::test(start_paused = true)]
 async fn an_ensemble_with_data_is_not_to_be_removed() {
     let world = World::with_zk().await;
@@ -178,7 +178,7 @@ async fn the_deadline() {
     assert_eq!(began.elapsed().as_secs(), 12);
 }
 
-/// A server that accepts and says nothing delays no look beyond the deadline of a probe.
+/// A server that accepts and never responds delays an observation by at most the probe timeout.
 #[tokio::test(start_paused = true)]
 async fn the_deadline_with_a_server_that_hangs() {
     let world = World::default();

@@ -1,4 +1,4 @@
-//! Two `create` at once.
+//! `create` running concurrently with another command.
 
 use std::time::Duration;
 
@@ -8,10 +8,10 @@ use crate::fake::World;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
 
-/// Longer than the other command takes, and shorter than a request may.
+/// Longer than the other command takes, and shorter than the request timeout.
 const LATE: Duration = Duration::from_secs(20);
 
-/// Both find the name free, one of them takes it, and both go on to the same ensemble.
+/// Both find the name free, one claims it, and both converge on the same ensemble.
 #[tokio::test(start_paused = true)]
 async fn the_same_wish_makes_one_ensemble() {
     let (world, alone) = (World::default(), World::with_zk().await);
@@ -27,7 +27,8 @@ async fn the_same_wish_makes_one_ensemble() {
     assert_eq!(intents, 2, "they did not meet");
 }
 
-/// The slower one finds its change ended, and the other has counted on what it made.
+/// The slower command finds its change already ended, and the faster one relies on the objects that
+/// it created.
 #[tokio::test(start_paused = true)]
 async fn what_the_slower_of_two_alike_has_made_stays() {
     for (line, slow) in [
@@ -55,7 +56,7 @@ async fn what_the_slower_of_two_alike_has_made_stays() {
     }
 }
 
-/// An ensemble of three, in which `create` has something to do.
+/// An ensemble of three. For `create`, the disruption budget is deleted so that it has work to do.
 async fn without_budget(line: &str) -> World {
     let world = crate::scale::ensemble(3, 0).await;
     if line.starts_with("create") {
@@ -66,7 +67,7 @@ async fn without_budget(line: &str) -> World {
     world
 }
 
-/// Its last request is slow, and an update has ended meanwhile: what it was asked for is no longer so.
+/// An update completes during the last request of `create`, so the requested state no longer holds.
 #[tokio::test(start_paused = true)]
 async fn one_that_an_update_has_followed_does_not_report_success() {
     let (world, line) = (crate::scale::ensemble(3, 0).await, "create zk --memory 1Gi");
@@ -86,7 +87,8 @@ async fn one_that_an_update_has_followed_does_not_report_success() {
     );
 }
 
-/// Another `create` has ended its change; it is about to begin again when the ensemble is deleted.
+/// Another `create` has ended this one's change. The ensemble is deleted just before this one
+/// starts over.
 #[tokio::test(start_paused = true)]
 async fn one_that_begins_again_does_not_bring_back_what_was_deleted() {
     let world = without_budget("create").await;
@@ -95,7 +97,7 @@ async fn one_that_begins_again_does_not_bring_back_what_was_deleted() {
     let others = async {
         tokio::time::sleep(LATE / 4).await;
         world.zk("create zk").await.succeeded();
-        // The last request of the look that finds the ensemble finished.
+        // The last request of the observation that finds the ensemble complete.
         slow("list poddisruptionbudgets");
         tokio::time::sleep(LATE).await;
         world.zk("delete zk --delete-data --yes").await.succeeded();
@@ -105,7 +107,7 @@ async fn one_that_begins_again_does_not_bring_back_what_was_deleted() {
     assert_eq!(world.api.names(), [""; 0]);
 }
 
-/// The one that comes second is refused before it has touched anything.
+/// The second command is refused before it changes anything.
 #[tokio::test(start_paused = true)]
 async fn of_two_wishes_the_first_is_fulfilled() {
     let world = World::default();
@@ -128,7 +130,7 @@ async fn of_two_wishes_the_first_is_fulfilled() {
     assert_eq!(world.api.changes().matches("patch statefulsets").count(), 3);
 }
 
-/// Who types the name alone means the ensemble as it is.
+/// `create NAME` without flags uses the stored desired state.
 #[tokio::test(start_paused = true)]
 async fn a_name_alone_finishes_what_was_begun() {
     let world = World::default();

@@ -1,4 +1,4 @@
-//! `exec`.
+//! `exec`: sending four-letter words and printing the responses.
 
 mod silence;
 
@@ -197,7 +197,7 @@ async fn an_ensemble_made_by_hand() {
     ");
 }
 
-/// As `-o name` prints an ensemble, and with ids as kubectl takes lists.
+/// Accepts names as `-o name` prints them, and ID lists in kubectl's syntax.
 #[tokio::test(start_paused = true)]
 async fn names_and_lists_as_kubectl_takes_them() {
     let world = World::with_zk().await;

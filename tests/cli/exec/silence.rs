@@ -1,4 +1,4 @@
-//! `exec`, and servers that do not answer.
+//! `exec` with servers that do not respond.
 
 use crate::fake::World;
 use crate::fake::ensemble::Mood;
@@ -31,7 +31,7 @@ async fn a_word_off_the_whitelist_is_asked_of_the_admin_server() {
     ");
 }
 
-/// Its connections may be used up; the AdminServer has no limit.
+/// The server may be at its connection limit; the AdminServer has none.
 #[tokio::test(start_paused = true)]
 async fn a_server_that_closes_is_asked_by_its_admin_server() {
     let world = World::with_zk().await;
@@ -40,7 +40,7 @@ async fn a_server_that_closes_is_asked_by_its_admin_server() {
     insta::assert_snapshot!(outcome.succeeded().stderr, @"server 3: the server closed the connection without an answer; this is the AdminServer's server_stats instead");
 }
 
-/// Each kind of silence has its own words, and none hides what the others say.
+/// Each kind of failure has its own message, and none hides the other servers' responses.
 #[tokio::test(start_paused = true)]
 async fn the_kinds_of_silence() {
     let world = World::with_zk().await;

@@ -1,4 +1,4 @@
-//! The API server: a closure over objects in memory that notes what it is asked and fails where it is told to.
+//! A fake API server over in-memory objects, with a request log and fault injection.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -25,7 +25,7 @@ use crate::fake::objects::Key;
 use crate::fake::objects::Store;
 use crate::fake::pace::REVISIONS;
 
-/// The server. Clones share it.
+/// The fake API server. Clones share its state.
 #[derive(Clone, Default)]
 pub(crate) struct Api(Arc<Mutex<State>>);
 
@@ -35,14 +35,14 @@ struct State {
     log: Vec<Asked>,
     faults: Vec<(When, How)>,
     bell: Bell,
-    /// The right that the caller lacks.
+    /// The permission that the caller lacks.
     lacking: Option<String>,
-    /// All rights that were needed.
+    /// All permissions that requests have needed.
     needed: BTreeSet<String>,
 }
 
 impl Api {
-    /// A client of it, with the manners of the real one.
+    /// Returns a client with the real client's middleware.
     pub(crate) fn client(&self, namespace: &str, warnings: Warnings) -> Client {
         let api = self.clone();
         let service = tower::service_fn(move |request| api.clone().serve(request));
@@ -59,57 +59,57 @@ impl Api {
         )
     }
 
-    /// From now on this happens.
+    /// Injects a fault.
     pub(crate) fn fault(&self, when: When, how: How) {
         self.state().faults.push((when, how));
     }
 
-    /// From now on the caller lacks this right: `patch statefulsets.apps`.
+    /// Denies the caller a permission, such as `patch statefulsets.apps`.
     pub(crate) fn lacks(&self, right: &str) {
         self.state().lacking = Some(right.to_owned());
     }
 
-    /// Every right that was needed since this was asked last.
+    /// Returns the permissions needed since the last call.
     pub(crate) fn needed(&self) -> BTreeSet<String> {
         std::mem::take(&mut self.state().needed)
     }
 
-    /// All is well again, and nothing was asked.
+    /// Clears the faults and the request log.
     pub(crate) fn forget(&self) {
         let mut state = self.state();
         state.faults.clear();
         state.log.clear();
     }
 
-    /// Every request, a line each.
+    /// All requests, one per line.
     pub(crate) fn log(&self) -> String {
         lines(self.state().log.iter())
     }
 
-    /// The requests that change something, a line each.
+    /// The mutating requests, one per line.
     pub(crate) fn changes(&self) -> String {
         lines(self.state().log.iter().filter(|asked| asked.changes()))
     }
 
-    /// Those of them that were not only to be checked.
+    /// The mutating requests that were not dry runs.
     pub(crate) fn done(&self) -> String {
         let state = self.state();
         let done = state.log.iter().filter(|it| it.changes() && !it.is_dry());
         lines(done)
     }
 
-    /// How many requests there were.
+    /// The number of requests so far.
     pub(crate) fn count(&self) -> usize {
         self.state().log.len()
     }
 
-    /// Waits until there were so many requests.
+    /// Waits until `count` requests have arrived.
     pub(crate) async fn until_asked(&self, count: usize) {
         let bell = self.state().bell.clone();
         bell.until(|| count <= self.count()).await;
     }
 
-    /// Whether every request that changes something was only to be checked.
+    /// Whether every mutating request was a dry run.
     pub(crate) fn was_dry(&self) -> bool {
         self.state()
             .log
@@ -118,25 +118,26 @@ impl Api {
             .all(Asked::is_dry)
     }
 
-    /// Everything that is kept, to be looked at and changed.
+    /// Gives access to the stored objects.
     pub(crate) fn store(&self, change: impl FnOnce(&mut Store)) {
         change(&mut self.state().store);
     }
 
-    /// One object.
+    /// Returns an object of the default namespace.
     pub(crate) fn object(&self, resource: &str, name: &str) -> Option<Value> {
         let key: Key = (resource.to_owned(), "default".to_owned(), name.to_owned());
         self.state().store.objects.get(&key).cloned()
     }
 
-    /// How many requests `create` had sent before it began to wait: before it first looked at the pods.
+    /// The number of requests that `create` sent before it began to wait, which is when it first
+    /// lists pods.
     pub(crate) fn before_the_wait(&self) -> usize {
         let log = self.log();
         let waits = |line: &str| line.starts_with("list pods");
         log.lines().take_while(|line| !waits(line)).count()
     }
 
-    /// `configmaps/zk`, …: all that is there.
+    /// The names of all objects, such as `configmaps/zk`.
     pub(crate) fn names(&self) -> Vec<String> {
         let state = self.state();
         let keys = state.store.objects.keys();
@@ -145,13 +146,12 @@ impl Api {
             .collect()
     }
 
-    /// The answer to one request.
     pub(crate) async fn serve(self, request: Request<Body>) -> Result<Response<Body>, BoxError> {
         let asked = Asked::read(request).await;
         if let Some(denied) = asked.denied_watch() {
             return Ok(denied);
         }
-        // Whoever else runs has a turn: two commands at once meet between any two requests.
+        // Yield, so that concurrent commands can interleave between any two requests.
         tokio::task::yield_now().await;
         let (how, answer) = self.answer(&asked);
         match how {
@@ -167,7 +167,7 @@ impl Api {
         }
     }
 
-    /// The fault that happens, if one does, and the answer.
+    /// Returns the injected fault, if any, and the response.
     fn answer(&self, asked: &Asked) -> (Option<How>, Option<(u16, Value)>) {
         let mut state = self.state();
         state.log.push(asked.clone());
@@ -210,7 +210,7 @@ impl Api {
 }
 
 impl State {
-    /// Whether the caller may do what it asks about.
+    /// Responds to a `SelfSubjectAccessReview`.
     fn reviewed(&self, review: &Value) -> Value {
         let about = &review["spec"]["resourceAttributes"];
         let text = |key: &str| about[key].as_str().filter(|text| !text.is_empty());
@@ -222,7 +222,7 @@ impl State {
         json!({"apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectAccessReview", "spec": {}, "status": {"allowed": allowed}})
     }
 
-    /// What RBAC says to it, if a right that it needs is lacking.
+    /// Returns RBAC's error response if the request needs the denied permission.
     fn denied(&mut self, asked: &Asked) -> Option<(u16, Value)> {
         let needed = self.store.needed(asked);
         let lacking = needed.iter().find(|one| Some(one.right()) == self.lacking);

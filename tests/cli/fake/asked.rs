@@ -1,4 +1,4 @@
-//! One request to the API server, read.
+//! Parses requests to the fake API server.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -11,7 +11,7 @@ use serde_json::json;
 
 use crate::fake::without_hash;
 
-/// What was asked for.
+/// A parsed API request.
 #[derive(Clone, Debug)]
 pub(crate) struct Asked {
     pub(crate) verb: &'static str,
@@ -33,7 +33,7 @@ impl Asked {
         let (group, rest) = match parts[..] {
             ["api", _, ref rest @ ..] => ("", rest),
             ["apis", group, _, ref rest @ ..] => (group, rest),
-            // What the server says of itself.
+            // Version and discovery endpoints.
             ["version"] => ("", &["version", "server"][..]),
             ["apis"] => ("", &["discovery", "groups"][..]),
             ref other => panic!("no path of an API server: {other:?}"),
@@ -55,22 +55,20 @@ impl Asked {
         }
     }
 
-    /// Whether something is to be changed.
     pub(crate) fn changes(&self) -> bool {
         !matches!(self.verb, "get" | "list") && !self.is_about_oneself()
     }
 
-    /// Who asks who he is, or what he may do, changes nothing.
+    /// Whether this is a `SelfSubject*` review, which changes nothing.
     pub(crate) fn is_about_oneself(&self) -> bool {
         self.resource.starts_with("selfsubject")
     }
 
-    /// Whether it is to be checked alone.
     pub(crate) fn is_dry(&self) -> bool {
         self.query.contains_key("dryRun") || self.body["dryRun"].is_array()
     }
 
-    /// The answer to one who wants to be told of changes: that is forbidden, so the caller looks again and again.
+    /// Returns 403 for a watch request, so that the caller falls back to polling.
     pub(crate) fn denied_watch(&self) -> Option<Response<Body>> {
         self.parameter("watch")?;
         let status =
@@ -79,13 +77,13 @@ impl Asked {
         Response::builder().status(403).body(body).ok()
     }
 
-    /// A parameter of the query.
+    /// A query parameter.
     pub(crate) fn parameter(&self, name: &str) -> Option<&str> {
         self.query.get(name).map(String::as_str)
     }
 }
 
-/// RBAC's word, by which requests are told apart.
+/// Maps an HTTP method to its RBAC verb.
 fn verb(method: &str, named: bool) -> &'static str {
     match (method, named) {
         ("GET", true) => "get",
@@ -125,7 +123,8 @@ fn decoded(text: &str) -> String {
     String::from_utf8(bytes).unwrap()
 }
 
-/// `patch statefulsets/zk-server-1 fieldManager=kubectl-zk force=false`: what a snapshot shows and a fault matches.
+/// The form that snapshots show and faults match:
+/// `patch statefulsets/zk-server-1 fieldManager=kubectl-zk force=false`.
 impl fmt::Display for Asked {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.verb, self.resource)?;

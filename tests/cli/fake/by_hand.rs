@@ -1,4 +1,5 @@
-//! An ensemble by the convention, made without the plugin: no `instance`, no StatefulSet of ours.
+//! A manually created ensemble that follows the convention: no `instance` label, no managed
+//! StatefulSet.
 
 use serde_json::Value;
 use serde_json::json;
@@ -8,12 +9,12 @@ use crate::fake::controllers::Fate;
 use crate::fake::controllers::status;
 
 impl World {
-    /// Three servers of Services `NAME-peer-N`, in pods `NAME-N`; the second leads.
+    /// Adds three servers with Services `NAME-peer-N` and pods `NAME-N`. Server 2 is the leader.
     pub(crate) fn by_hand(&self, name: &str) {
         self.by_hand_with(name, &json!({}));
     }
 
-    /// The same, with further labels on the pods by which the Services select, too.
+    /// The same, with extra labels on the pods and in the Services' selectors.
     pub(crate) fn by_hand_with(&self, name: &str, labels: &Value) {
         self.api.store(|store| {
             for id in 1..=3 {

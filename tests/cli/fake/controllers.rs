@@ -1,4 +1,4 @@
-//! What the controllers, the scheduler and the kubelets make of a StatefulSet, at once.
+//! Simulates the StatefulSet controller, the scheduler and the kubelet, synchronously.
 
 use std::collections::BTreeMap;
 
@@ -10,52 +10,52 @@ use crate::fake::objects::Key;
 use crate::fake::objects::Store;
 use crate::fake::pace::Pace;
 
-/// How far a pod comes.
+/// The state that a new pod ends up in.
 #[derive(Clone, Debug, Default)]
 pub(crate) enum Fate {
     /// It runs and is ready.
     #[default]
     Runs,
-    /// Its container waits, for this reason and with these words.
+    /// Its container waits, with this reason and message.
     Waits(&'static str, &'static str),
-    /// No node takes it.
+    /// It cannot be scheduled.
     Unschedulable(&'static str),
     /// It cannot be created.
     Denied(&'static str),
-    /// Its container ended with this code and this message.
+    /// Its container exited with this code and message.
     Ended(i32, &'static str),
 }
 
-/// What becomes of pods.
+/// The configuration and state of the simulated controllers.
 #[derive(Clone, Default)]
 pub(crate) struct Controllers {
     /// By StatefulSet.
     fates: BTreeMap<String, Fate>,
     /// By image.
     images: BTreeMap<String, Fate>,
-    /// By StatefulSet: every template that it had, the first of revision r1.
+    /// The template history of each StatefulSet, starting with revision r1.
     revisions: BTreeMap<String, Vec<Value>>,
-    /// The names of all pods and disks that were ever made.
+    /// The names of all pods and claims ever created.
     pub(crate) made: Vec<String>,
-    /// Pods of deleted StatefulSets stay, on a node that does not answer.
+    /// Pods of deleted StatefulSets remain, as on an unreachable node.
     pub(crate) pods_stay: bool,
     /// The servers in the pods.
     pub(crate) zoo: Zoo,
-    /// How long things take.
     pub(crate) pace: Pace,
-    /// Pods that end, pods that begin, and StatefulSets whose change is not seen yet: for so many looks.
+    /// The observations left until a pod has terminated, a pod has started, or a StatefulSet's
+    /// change is noticed.
     pub(crate) ending: BTreeMap<Key, usize>,
     pub(crate) starting: BTreeMap<Key, usize>,
     pub(crate) seeing: BTreeMap<Key, usize>,
 }
 
 impl Controllers {
-    /// The pod of this StatefulSet comes so far and no further.
+    /// Sets the outcome for this StatefulSet's pod.
     pub(crate) fn decide(&mut self, set: &str, fate: Fate) {
         self.fates.insert(set.to_owned(), fate);
     }
 
-    /// Pods of this image come so far and no further.
+    /// Sets the outcome for pods with this image.
     pub(crate) fn decide_image(&mut self, image: &str, fate: Fate) {
         self.images.insert(image.to_owned(), fate);
     }
@@ -67,7 +67,7 @@ impl Controllers {
         fate.cloned().unwrap_or_default()
     }
 
-    /// The same template has the same revision again.
+    /// Returns a template's revision. Equal templates get the same one.
     pub(crate) fn revision(&mut self, set: &str, template: Value) -> String {
         let known = self.revisions.entry(set.to_owned()).or_default();
         let found = known.iter().position(|it| *it == template);
@@ -78,7 +78,7 @@ impl Controllers {
         format!("{set}-r{}", index + 1)
     }
 
-    /// Looks at one object that was made, changed or removed.
+    /// Reconciles an object that was created, changed or deleted.
     pub(crate) fn run(store: &mut Store, key: &Key) {
         if key.0 == "pods" && !store.objects.contains_key(key) {
             return again(store, key);
@@ -119,7 +119,7 @@ impl Controllers {
     }
 }
 
-/// A pod that was deleted is made again.
+/// Recreates a deleted pod.
 fn again(store: &mut Store, key: &Key) {
     let (_, namespace, pod) = key;
     let set = pod.strip_suffix("-0").unwrap_or(pod).to_owned();
@@ -131,7 +131,7 @@ fn again(store: &mut Store, key: &Key) {
     begins(store, key);
 }
 
-/// The server in a pod that was made again is another process.
+/// Starts a new server process in a recreated pod.
 fn begins(store: &mut Store, key: &Key) {
     let looks = store.controllers.pace.starting;
     let runs = |pod: &Value| pod["status"]["phase"] == "Running";
@@ -198,7 +198,6 @@ fn pod(set: &str, object: &Value, fate: &Fate) -> Value {
     })
 }
 
-/// A pod's status.
 pub(crate) fn status(container: &Value, fate: &Fate) -> Value {
     let state = match fate {
         Fate::Runs => json!({"running": {}}),

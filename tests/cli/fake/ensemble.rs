@@ -1,4 +1,4 @@
-//! The servers: what each answers at its ports, over streams in memory. Longer than 300 lines: they share one state.
+//! Fake ZooKeeper servers that share one state and serve their ports over in-memory streams.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -32,26 +32,27 @@ use crate::fake::texts;
 use crate::fake::tree;
 use crate::fake::tree::Tree;
 
-/// How a server is.
+/// How a server reacts to connections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Mood {
-    /// It answers.
+    /// It responds normally.
     Serves,
-    /// It looks for a quorum: so many questions long, then it serves.
+    /// It is in leader election for this many probes, then serves.
     Looks(usize),
     /// Nothing listens.
     Refuses,
-    /// It accepts and says nothing.
+    /// It accepts and never responds.
     Hangs,
-    /// It closes without a word.
+    /// It closes the connection without a response.
     Closes,
-    /// A right to reach it is missing.
+    /// The caller lacks permission to reach it.
     Forbidden,
-    /// It follows, and its node's kubelet is away: nobody can ask it.
+    /// It follows the leader, but cannot be probed because its kubelet is down.
     Away,
 }
 
-/// Servers by pod. Pods that nobody described are of an ensemble of three that serves, led by server 2. Clones share it.
+/// The fake servers, by pod. By default a pod belongs to a healthy ensemble of three led by server
+/// 2. Clones share their state.
 #[derive(Clone, Default)]
 pub(crate) struct Zoo(Arc<Mutex<Inner>>);
 
@@ -61,12 +62,12 @@ struct Inner {
     /// Addresses outside the cluster at which a server answers.
     outside: BTreeSet<String>,
     tree: Tree,
-    /// The list, where reconfigurations may change it.
+    /// The member list, if reconfiguration is simulated.
     members: Option<Members>,
-    /// The servers that may be asked then.
+    /// The running servers, if `members` is set.
     running: BTreeSet<u8>,
     filler: Filler,
-    /// How long every answer is on its way.
+    /// The latency of every response.
     delay: Option<Duration>,
     asked: Vec<String>,
     bell: Bell,
@@ -90,12 +91,12 @@ impl Inner {
 }
 
 impl Zoo {
-    /// Changes or reads the pod that fills a disk.
+    /// Gives access to the helper pod's state.
     pub(crate) fn filler<T>(&self, change: impl FnOnce(&mut Filler) -> T) -> T {
         change(&mut self.0.lock().unwrap().filler)
     }
 
-    /// Every answer comes so much later.
+    /// Delays every response.
     pub(crate) fn delay(&self, time: Duration) {
         self.0.lock().unwrap().delay = Some(time);
     }
@@ -108,7 +109,7 @@ impl Zoo {
         inner.servers.insert(pod.to_owned(), server);
     }
 
-    /// The pod was made again: its server is another process, if it runs.
+    /// Resets the server of a recreated pod.
     pub(crate) fn born(&self, pod: &str, runs: bool) {
         let mut inner = self.0.lock().unwrap();
         let listed = inner.members.is_some();
@@ -123,12 +124,12 @@ impl Zoo {
         }
     }
 
-    /// Sets how server `id` of `zk` is.
+    /// Sets the behaviour of server `id` of `zk`.
     pub(crate) fn mood(&self, id: u8, mood: Mood) {
         self.change(&format!("zk-server-{id}-0"), |server| server.mood = mood);
     }
 
-    /// `zk` has so many servers, all serving, led by the first.
+    /// Gives `zk` this many voters, all serving, led by server 1.
     pub(crate) fn size(&self, voters: u8) {
         for id in 1..=voters {
             self.change(&format!("zk-server-{id}-0"), |server| {
@@ -137,38 +138,38 @@ impl Zoo {
         }
     }
 
-    /// The servers go by this list from now on, and change it as they are told.
+    /// Sets the member list and enables reconfiguration.
     pub(crate) fn goes_by(&self, members: Members) {
         self.0.lock().unwrap().members = Some(members);
     }
 
-    /// The list, to be looked at and changed.
+    /// Gives access to the member list.
     pub(crate) fn members<T>(&self, change: impl FnOnce(&mut Members) -> T) -> T {
         change(self.0.lock().unwrap().members.as_mut().unwrap())
     }
 
-    /// From outside the cluster a server answers at this address.
+    /// Makes a server reachable at this external address.
     pub(crate) fn answers_at(&self, address: &str) {
         self.0.lock().unwrap().outside.insert(address.to_owned());
     }
 
-    /// The nodes of all servers, to be looked at and changed.
+    /// Gives access to the shared znode tree.
     pub(crate) fn tree<T>(&self, change: impl FnOnce(&mut Tree) -> T) -> T {
         change(&mut self.0.lock().unwrap().tree)
     }
 
-    /// What was asked so far: `POD WORD`.
+    /// The queries so far, each as `POD WORD`.
     pub(crate) fn asked(&self) -> Vec<String> {
         self.0.lock().unwrap().asked.clone()
     }
 
-    /// Waits until a server was asked so often: `POD WORD`, since the beginning.
+    /// Waits until the query `POD WORD` has arrived this many times in total.
     pub(crate) async fn until_asked(&self, question: &str, times: usize) {
         let bell = self.0.lock().unwrap().bell.clone();
         bell.until(|| times <= self.times_asked(question)).await;
     }
 
-    /// How often a server was asked: `POD WORD`.
+    /// Counts the queries `POD WORD`.
     pub(crate) fn times_asked(&self, question: &str) -> usize {
         let asked = self.asked();
         asked.iter().filter(|asked| *asked == question).count()
@@ -191,7 +192,8 @@ impl Zoo {
         }
     }
 
-    /// The server as it is for this question; one that looks comes a step nearer to serving.
+    /// Records a query and returns the server's state for it. Advances a server that is in
+    /// election.
     fn question(&self, pod: &str, word: &str) -> Server {
         self.0.lock().unwrap().note(format!("{pod} {word}"));
         let server = self.server(pod);
@@ -226,7 +228,7 @@ impl Zoo {
         if length == 0 {
             return;
         }
-        // A session begins with a length, which begins with 0.
+        // A session starts with a length prefix, whose first byte is 0.
         if let Ok(first) = <[u8; 4]>::try_from(&question[..length])
             && first[0] == 0
         {
@@ -239,7 +241,7 @@ impl Zoo {
             _ => texts::answer(&self.question(&pod, &question), &question),
         };
         for part in answer.chunks(drips.map_or(usize::MAX, |_| 1)) {
-            // Whoever asked may have heard enough.
+            // The client may have closed the connection already.
             if let (Ok(()), Some(pause)) = (stream.write_all(part).await, drips) {
                 tokio::time::sleep(pause).await;
             }

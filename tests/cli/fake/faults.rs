@@ -1,4 +1,4 @@
-//! What may go wrong with a request, and when.
+//! Faults to inject into API requests, and their triggers.
 
 use std::time::Duration;
 
@@ -8,14 +8,14 @@ use serde_json::json;
 use crate::fake::asked::Asked;
 use crate::fake::objects::Store;
 
-/// What happens to a request instead of an answer.
+/// A fault to inject into a request.
 #[derive(Clone, Debug)]
 pub(crate) enum How {
     /// An error of this code and reason.
     Status(u16, &'static str),
-    /// An error of this code with these words.
+    /// An error with this code and message.
     Says(u16, &'static str),
-    /// The authorizer says no.
+    /// RBAC denies the request.
     Forbidden,
     /// Server-side apply without `force`: this manager owns this field.
     Owned(&'static str, &'static str),
@@ -23,31 +23,31 @@ pub(crate) enum How {
     Drop,
     /// The connection breaks after the request was carried out.
     DropAnswer,
-    /// It is never answered, and was not carried out.
+    /// The request is neither carried out nor answered.
     Hangs,
-    /// It is answered so much later.
+    /// The request is carried out at once, and its response is delayed by this long.
     Slow(Duration),
-    /// Someone else was quicker to delete it.
+    /// Another client deletes the object first.
     Gone,
-    /// Someone else was quicker to change something; then it is answered.
+    /// Another client changes the store first; then the request is served.
     Meanwhile(fn(&mut Store)),
 }
 
-/// When it happens.
+/// Selects the requests that a fault applies to.
 #[derive(Clone, Debug)]
 pub(crate) enum When {
-    /// To every request that begins so.
+    /// Every request with this prefix.
     Always(&'static str),
-    /// To the first request that begins so.
+    /// The first request with this prefix.
     Once(&'static str),
-    /// To the request of this number, from 1 on.
+    /// The request with this number, counted from 1.
     At(usize),
-    /// To every request after so many.
+    /// Every request after this many.
     After(usize),
 }
 
 impl When {
-    /// Whether it is about this request, the `number`th.
+    /// Whether the trigger matches this request, which is the `number`th.
     pub(crate) fn is_now(&self, asked: &Asked, number: usize) -> bool {
         match self {
             Self::Always(words) | Self::Once(words) => asked.to_string().starts_with(words),
@@ -58,7 +58,7 @@ impl When {
 }
 
 impl How {
-    /// Whether it would happen to such a request at all.
+    /// Whether the fault can apply to this kind of request.
     pub(crate) fn fits(&self, asked: &Asked) -> bool {
         match self {
             Self::Owned(..) => asked.apply && asked.parameter("force") != Some("true"),
@@ -66,7 +66,7 @@ impl How {
         }
     }
 
-    /// The answer; none where the connection breaks.
+    /// Returns the response, or `None` if the connection breaks.
     pub(crate) fn answer(&self, asked: &Asked) -> Option<(u16, Value)> {
         match self {
             Self::Status(code, reason) => Some(status(*code, reason, "not now")),
@@ -82,7 +82,7 @@ impl How {
     }
 }
 
-/// An error as the API server writes it.
+/// Builds a `Status` error response.
 pub(crate) fn status(code: u16, reason: &str, message: &str) -> (u16, Value) {
     let status = json!({"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure", "message": message, "reason": reason, "code": code});
     (code, status)

@@ -1,4 +1,4 @@
-//! A pod that writes what it is sent to a disk: it runs until it has it, and is done then. And one that sends what a disk has.
+//! A fake helper pod, which either writes an upload to a disk and exits, or sends a disk's content.
 
 use std::collections::BTreeMap;
 
@@ -11,32 +11,32 @@ use tokio::io::DuplexStream;
 use crate::fake::ensemble::Mood;
 use crate::fake::ensemble::Zoo;
 
-/// How the end of its work becomes known.
+/// How the plugin learns that the helper pod has finished.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum Ending {
-    /// Kubernetes reports it; the connection is lost before.
+    /// The connection is lost, and then Kubernetes reports the exit.
     #[default]
     Reported,
-    /// It says its UUID, and Kubernetes reports nothing.
+    /// The pod sends its UUID, and Kubernetes reports nothing.
     Said,
     /// The same, but the connection leads to the pod of another run.
     OfAnother,
 }
 
-/// The last of these pods.
+/// The state of the most recent helper pod.
 #[derive(Clone, Default)]
 pub(crate) struct Filler {
     pub(crate) ending: Ending,
-    /// What each server's disk has, as a gzipped tar archive.
+    /// The content of each server's disk, as a gzipped tar archive.
     pub(crate) disks: BTreeMap<u8, Vec<u8>>,
-    /// What it was sent.
+    /// The uploaded bytes.
     pub(crate) sent: Vec<u8>,
-    /// Whose disk it reads, if it does.
+    /// The server whose disk the pod reads, if any.
     reads: Option<u8>,
     uuid: String,
 }
 
-/// Takes what comes at once: the tests' backups are small.
+/// Serves one connection. The upload is read in one go, as the tests' backups are small.
 pub(crate) async fn serve(stream: &mut DuplexStream, zoo: &Zoo) {
     let _ = stream.write_all(b"ready").await;
     if let Some(disk) = zoo.filler(|it| it.disks.get(&it.reads?).cloned()) {
@@ -58,7 +58,7 @@ pub(crate) async fn serve(stream: &mut DuplexStream, zoo: &Zoo) {
         disks,
         ..
     } = zoo.filler(|it| it.clone());
-    // Those that had no quorum have one with this data.
+    // The restored data gives the servers a quorum again.
     for id in disks.into_keys() {
         zoo.mood(id, Mood::Serves);
     }

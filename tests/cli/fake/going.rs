@@ -1,5 +1,5 @@
-//! How objects go: deleted, evicted, or left to others. What uses a disk keeps it until it is gone, and a node that does not
-//! answer keeps its pods, as the real ones do.
+//! Deletion, eviction and orphaning. As in Kubernetes, a claim remains until its pod is gone, and
+//! pods on an unreachable node never finish terminating.
 
 use std::time::SystemTime;
 
@@ -14,7 +14,7 @@ use crate::fake::objects::Key;
 use crate::fake::objects::Store;
 
 impl Store {
-    /// Deletes an object, if it is the one that is meant.
+    /// Deletes an object if the preconditions hold.
     pub(crate) fn delete(&mut self, asked: &Asked, key: &Key) -> (u16, Value) {
         let Some(object) = self.objects.get(key) else {
             return missing(asked, &key.2);
@@ -40,7 +40,7 @@ impl Store {
         (200, gone)
     }
 
-    /// Deletes a pod, if it is the one that is meant and the disruption budgets let it go.
+    /// Evicts a pod if the preconditions hold and the disruption budgets allow it.
     pub(crate) fn evict(&mut self, asked: &Asked, key: &Key) -> (u16, Value) {
         let Some(pod) = self.objects.get(key) else {
             return missing(asked, &key.2);
@@ -57,7 +57,7 @@ impl Store {
         (201, done)
     }
 
-    /// A pod is gone, and with it the disk that only waited for that; its controller makes the next one.
+    /// Removes a pod, and its claim if that is terminating. The controller then recreates the pod.
     pub(crate) fn gone(&mut self, key: &Key) {
         let pod = self.objects.remove(key).unwrap_or_default();
         let claim = claim_of(key, &pod);
@@ -68,14 +68,14 @@ impl Store {
         Controllers::run(self, key);
     }
 
-    /// This node does not answer any more.
+    /// Makes a node unreachable.
     pub(crate) fn lose(&mut self, node: &str) {
         let ready = json!({"type": "Ready", "status": "Unknown", "message": "Kubelet stopped posting node status."});
         let object = json!({"metadata": {"name": node}, "status": {"conditions": [ready]}});
         self.put("nodes", "", object);
     }
 
-    /// A pod ends: at once where nobody waits for its node, never where that does not answer.
+    /// Terminates a pod: at once if forced, otherwise never if its node is unreachable.
     fn end(&mut self, key: &Key, forced: bool) {
         let node = &self.objects[key]["spec"]["nodeName"];
         let node = node.as_str().unwrap_or_default().to_owned();
@@ -93,7 +93,7 @@ impl Store {
         }
     }
 
-    /// It is to go, and is still there.
+    /// Marks an object as terminating.
     fn mark(&mut self, key: &Key) {
         let version = self.version();
         let object = self.objects.get_mut(key).unwrap();
@@ -107,7 +107,7 @@ impl Store {
         pods.any(|(key, pod)| claim_of(key, pod) == *claim)
     }
 
-    /// What a budget says that does not let this pod go.
+    /// Returns the message of a disruption budget that blocks this pod's eviction.
     fn forbidding(&self, pod: &Value) -> Option<String> {
         let budgets = self.of("poddisruptionbudgets");
         let mut covering = budgets.filter(|budget| covers(budget, pod));
@@ -155,7 +155,7 @@ fn is_healthy(pod: &Value) -> bool {
     is_ready && pod["metadata"]["deletionTimestamp"].is_null()
 }
 
-/// What of an object is not as it is meant to be, in the API server's word.
+/// Returns the API server's name for the precondition that fails, if any.
 fn differs(preconditions: &Value, object: &Value) -> Option<&'static str> {
     let fields = [("uid", "UID"), ("resourceVersion", "ResourceVersion")];
     let other = |(field, _): &(&str, &str)| {

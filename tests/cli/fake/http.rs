@@ -1,4 +1,5 @@
-//! The API server on a port of this machine, for processes: an answer for each connection. No server behind it can be reached.
+//! Serves the fake API server on a loopback port for subprocesses, one request per connection. The
+//! ZooKeeper servers are not reachable through it.
 
 use std::io::BufRead as _;
 use std::io::BufReader;
@@ -14,7 +15,7 @@ use tokio::runtime::Builder;
 
 use crate::fake::api::Api;
 
-/// Listens as long as the tests run; gives the address.
+/// Listens until the test process exits, and returns the address.
 pub(crate) fn listen(api: &Api) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();
@@ -41,12 +42,12 @@ fn answer(api: &Api, mut stream: TcpStream) -> Option<()> {
         "{head}content-length: {}\r\nconnection: close\r\n\r\n",
         body.len()
     );
-    // Whoever asked may have gone.
+    // The client may have disconnected.
     stream.write_all(head.as_bytes()).ok()?;
     stream.write_all(&body).ok()
 }
 
-/// A request; none if the connection was not used.
+/// Reads a request, or returns `None` if the connection was not used.
 fn read(stream: &mut BufReader<&TcpStream>) -> Option<Request<Body>> {
     let mut lines = stream.lines().map_while(Result::ok);
     let first = lines.next()?;

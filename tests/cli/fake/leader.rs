@@ -1,4 +1,5 @@
-//! A leader's side of the conversation with an observer: it sends a small tree, and that a session began since.
+//! The leader's side of the learner protocol: sends a small tree, then a `createSession`
+//! transaction.
 
 use kubectl_zk::zookeeper::copy::file::Writer;
 use kubectl_zk::zookeeper::copy::node::Node;
@@ -12,26 +13,26 @@ use tokio::io::DuplexStream;
 /// The last transaction in the tree.
 const ZXID: i64 = 0x1_0000_0004;
 
-/// What stands before the tree in a file, and behind it.
+/// The number of bytes before and after the tree in a snapshot file.
 const BEFORE: usize = 16;
 const BEHIND: usize = 13;
 
-/// How a leader gives its data.
+/// How a leader provides its data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Sends {
     /// To an observer.
     Stream,
-    /// Only by its AdminServer.
+    /// Only through its AdminServer.
     Snapshot,
-    /// So, and clients wrote meanwhile.
+    /// Through its AdminServer, while clients are writing.
     FuzzySnapshot,
-    /// So, and the connection breaks.
+    /// Through its AdminServer, and the connection breaks.
     HalfSnapshot,
     /// Not at all, as ZooKeeper 3.8.
     Nothing,
 }
 
-/// The AdminServer's answer to `snapshot`, if it knows that.
+/// The AdminServer's response to `snapshot`, if it supports the command.
 pub(crate) fn snapshot(sends: Sends) -> Option<Vec<u8>> {
     let (mut file, _) = written().end_at(ZXID).unwrap();
     let head = format!(
@@ -52,7 +53,7 @@ pub(crate) fn snapshot(sends: Sends) -> Option<Vec<u8>> {
     Some([head.as_bytes(), &file].concat())
 }
 
-/// Answers whoever sends an observer's first words, of which the first were read already.
+/// Serves an observer whose first bytes have already been read.
 pub(crate) async fn serve(stream: &mut DuplexStream) {
     let mut words = [0; 256];
     let _ = stream.read(&mut words).await;
@@ -80,7 +81,7 @@ pub(crate) async fn serve(stream: &mut DuplexStream) {
         packet(8, ZXID + 1, begins.bytes()),
     ];
     let _ = stream.write_all(&all.concat()).await;
-    // It answers until the other one goes.
+    // Keep the connection open until the observer closes it.
     while stream.read(&mut words).await.is_ok_and(|count| 0 < count) {}
 }
 
@@ -90,7 +91,7 @@ fn packet(kind: i32, zxid: i64, data: &[u8]) -> Vec<u8> {
     packet.bytes().to_vec()
 }
 
-/// Its bytes, and its digest.
+/// The serialized tree and its digest.
 fn tree() -> (Vec<u8>, u64) {
     let (file, digest) = written().end().unwrap();
     (file[BEFORE..file.len() - BEHIND].to_vec(), digest)

@@ -1,4 +1,4 @@
-//! Who asks, and which object is meant: what an apply says beside what it wishes. Must not know what becomes of it.
+//! The caller's identity, object UIDs, and the UID and version preconditions of an apply.
 
 use serde_json::Value;
 use serde_json::json;
@@ -11,7 +11,7 @@ pub(crate) fn whoever_asks() -> Value {
     json!({"apiVersion": "authentication.k8s.io/v1", "kind": "SelfSubjectReview", "status": {"userInfo": {"username": "dev"}}})
 }
 
-/// `pods/zk-server-2-0#1`: whose it is, and another one for each object that is made again.
+/// Returns a UID such as `pods/zk-server-2-0#1`. The number increases when the object is recreated.
 pub(crate) fn uid((resource, namespace, name): &Key, made: u64) -> String {
     match namespace.as_str() {
         "default" => format!("{resource}/{name}#{made}"),
@@ -19,7 +19,7 @@ pub(crate) fn uid((resource, namespace, name): &Key, made: u64) -> String {
     }
 }
 
-/// What is applied but for what tells which object is meant.
+/// Returns an apply's body without its preconditions.
 pub(crate) fn wished(body: &Value) -> Value {
     let mut wished = body.clone();
     if let Some(metadata) = wished["metadata"].as_object_mut() {
@@ -28,7 +28,7 @@ pub(crate) fn wished(body: &Value) -> Value {
     wished
 }
 
-/// Why an apply is not about the object that is there, if it says which one it means.
+/// Returns the error response if an apply's preconditions do not match the stored object.
 pub(crate) fn stale(meant: &Value, object: Option<&Value>) -> Option<(u16, Value)> {
     let there = object.map(|object| &object["metadata"]);
     let other = |field: &str| {

@@ -1,4 +1,5 @@
-//! A member list that reconfigurations change, and what it makes of each server. Joiners follow at once.
+//! A reconfigurable member list, and the server states that follow from it. New members sync at
+//! once.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -7,21 +8,20 @@ use crate::fake::server::Server;
 
 const BAD_VERSION: i32 = -103;
 
-/// The list all servers go by.
+/// The member list that all servers share.
 #[derive(Clone, Debug)]
 pub(crate) struct Members {
     /// Every member by its id, and whether it votes.
     pub(crate) votes: BTreeMap<u8, bool>,
     pub(crate) version: u64,
     pub(crate) leader: u8,
-    /// What the next reconfigurations are answered with instead.
+    /// Error codes to return for the next reconfigurations.
     pub(crate) refusals: Vec<i32>,
-    /// The next reconfiguration is done, and its answer is lost.
+    /// The next reconfiguration succeeds, but its response is lost.
     pub(crate) drops_answer: bool,
 }
 
 impl Members {
-    /// So many voters and observers.
     pub(crate) fn new(voters: u8, observers: u8, leader: u8) -> Self {
         Self {
             votes: (1..=voters + observers)
@@ -34,7 +34,7 @@ impl Members {
         }
     }
 
-    /// `JOINING|LEAVING|VERSION`: carries it out; the new list, or the error's number.
+    /// Applies `JOINING|LEAVING|VERSION`. Returns the new list or ZooKeeper's error code.
     pub(crate) fn reconfigure(&mut self, change: &str) -> Result<String, i32> {
         let mut parts = change.split('|');
         let [joining, leaving, version] = [(); 3].map(|()| parts.next().unwrap());
@@ -63,7 +63,7 @@ impl Members {
         Ok(self.lines())
     }
 
-    /// The list as servers write it.
+    /// The list in ZooKeeper's format.
     pub(crate) fn lines(&self) -> String {
         let mut text = String::new();
         for (id, votes) in &self.votes {
@@ -73,7 +73,7 @@ impl Members {
         text + &format!("version={:x}", self.version)
     }
 
-    /// What a server of this id is, where so many run.
+    /// The state of server `id`, given the number of running servers.
     pub(crate) fn server(&self, id: u8, running: usize) -> Server {
         let voters = self.votes.values().filter(|votes| **votes).count();
         let outside = running.saturating_sub(self.votes.len());

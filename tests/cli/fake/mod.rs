@@ -1,4 +1,4 @@
-//! A cluster in memory, and a command line that runs on it.
+//! An in-memory cluster, and helpers that run commands against it.
 
 pub(crate) mod api;
 pub(crate) mod asked;
@@ -58,7 +58,7 @@ impl Default for World {
     }
 }
 
-/// What a command left behind.
+/// A command's exit code and output.
 pub(crate) struct Outcome {
     pub(crate) exit: Exit,
     pub(crate) stdout: String,
@@ -80,7 +80,7 @@ impl World {
         self.run(arguments, |_| ()).await
     }
 
-    /// The same on a terminal where a person answers.
+    /// Runs a command on a simulated terminal, and answers its prompt.
     pub(crate) async fn zk_answering(&self, answer: &str, arguments: &str) -> Outcome {
         let person = |capture: &Capture| {
             capture.pretend_terminal(120);
@@ -90,7 +90,7 @@ impl World {
             .await
     }
 
-    /// What it prints on a terminal of so many columns, in which every line must fit.
+    /// Returns the output on a terminal of this width, and asserts that every line fits.
     pub(crate) async fn on_terminal(&self, width: usize, arguments: &str) -> String {
         let arguments = format!("{arguments} --color never");
         let ran = self.run(&arguments, |it| it.pretend_terminal(width)).await;
@@ -104,7 +104,7 @@ impl World {
             .await
     }
 
-    /// The same with words that may have spaces in them.
+    /// Runs a command whose arguments may contain spaces.
     pub(crate) async fn run_words(
         &self,
         words: &[impl AsRef<str>],
@@ -173,7 +173,7 @@ impl Outcome {
     }
 }
 
-/// What a command says of any trouble, said again on a terminal.
+/// Asserts that a command's diagnostics fit an 80-column terminal.
 fn fits_80_columns(said: &str) {
     let (ui, terminal) = Ui::capture();
     terminal.pretend_terminal(80);
@@ -198,7 +198,7 @@ impl fmt::Display for Outcome {
     }
 }
 
-/// An object without the id of the change that relied on it last. No change is announced any more.
+/// Strips the ID of the last change from an object. No change may still be announced.
 pub(crate) fn without_change(mut object: Value) -> Value {
     let Some(annotations) = object["metadata"]["annotations"].as_object_mut() else {
         object["metadata"]["annotations"] = Value::Null;
@@ -213,7 +213,7 @@ pub(crate) fn without_change(mut object: Value) -> Value {
     object
 }
 
-/// A text in which no configuration's hash is: it changes with every word of the start script.
+/// Masks configuration hashes, which change with every edit of the start script.
 pub(crate) fn without_hash(text: &str) -> String {
     let mut parts = text.split("-config-");
     let first = parts.next().unwrap_or_default().to_owned();

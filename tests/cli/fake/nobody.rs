@@ -1,4 +1,4 @@
-//! A port where nothing listens, as a port-forward tells of it: at the first byte.
+//! A closed port as seen through a port-forward: the error arrives with the first byte.
 
 use std::io;
 use std::pin::Pin;

@@ -1,4 +1,4 @@
-//! The objects, and what the verbs of an API server do to them.
+//! The fake API server's object store, and the API verbs on it.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -22,27 +22,27 @@ use crate::fake::patched::take_away;
 /// Resource, namespace, name.
 pub(crate) type Key = (String, String, String);
 
-/// How long ago every object was made: 3d1h, and far from the next hour.
+/// The age of every object: 3d1h, and far from the next full hour.
 const AGE: Duration = Duration::from_secs(3 * 86_400 + 5_400);
 
-/// What the server keeps.
+/// The state of the fake API server.
 #[derive(Clone, Default)]
 pub(crate) struct Store {
     pub(crate) objects: BTreeMap<Key, Value>,
     pub(crate) controllers: Controllers,
-    /// What every container has logged,
+    /// The default container log.
     pub(crate) log: &'static str,
-    /// and what those of these pods have.
+    /// The logs of specific pods.
     pub(crate) logs: BTreeMap<&'static str, &'static str>,
-    /// Answers have at most so many items.
+    /// The maximum page size of list responses.
     pub(crate) page: Option<usize>,
-    /// The class of the disks does not let them grow.
+    /// The StorageClass does not allow volume expansion.
     pub(crate) fixed_disks: bool,
     /// The API groups that discovery lists.
     pub(crate) groups: Vec<&'static str>,
-    /// What was applied last of each object: what is left out of the next is taken away.
+    /// The last applied body of each object. Fields that the next apply omits are removed.
     applied: BTreeMap<Key, Value>,
-    /// How many objects there were with each name.
+    /// How often each object has been created.
     made: BTreeMap<Key, u64>,
     last: u64,
 }
@@ -77,7 +77,7 @@ impl Store {
         }
     }
 
-    /// Puts an object there as if someone had made it.
+    /// Stores an object as if another client had created it.
     pub(crate) fn put(&mut self, resource: &str, namespace: &str, object: Value) {
         let name = object["metadata"]["name"].as_str().unwrap().to_owned();
         let key = (resource.to_owned(), namespace.to_owned(), name);
@@ -133,7 +133,7 @@ impl Store {
         (201, self.keep(asked, &key, &asked.body))
     }
 
-    /// Server-side apply, as far as one manager goes.
+    /// Server-side apply for a single field manager.
     fn apply(&mut self, asked: &Asked) -> (u16, Value) {
         let key = key(asked);
         if let Some(stale) = stale(&asked.body["metadata"], self.objects.get(&key)) {
@@ -178,13 +178,12 @@ impl Store {
         (200, self.keep(asked, &key, &after))
     }
 
-    /// The next version of an object.
+    /// Returns the next `resourceVersion`.
     pub(crate) fn version(&mut self) -> Value {
         self.last += 1;
         self.last.to_string().into()
     }
 
-    /// What a pod's container has logged.
     fn log(&self, name: &str) -> &'static str {
         let own = self.logs.get(name.trim_end_matches("/log"));
         own.unwrap_or(&self.log)
@@ -203,7 +202,7 @@ impl Store {
         object
     }
 
-    /// With what the server adds.
+    /// Adds the fields that the API server sets.
     fn stamped(&mut self, key: &Key, mut object: Value) -> Value {
         let version = self.version();
         let metadata = &mut object["metadata"];
@@ -229,7 +228,7 @@ impl Store {
     }
 }
 
-/// Server N's peer Service has 10.96.0.N, as the servers' own lists say.
+/// Server N's peer Service gets 10.96.0.N, to match the fake member lists.
 fn address(name: &str, number: u64) -> String {
     match name.split_once("-peer-") {
         Some((_, id)) => format!("10.96.0.{id}"),
@@ -237,7 +236,7 @@ fn address(name: &str, number: u64) -> String {
     }
 }
 
-/// Which object it is about.
+/// The key of the object that a request targets.
 pub(crate) fn key(asked: &Asked) -> Key {
     let name = asked.name.clone();
     let name = name.unwrap_or_else(|| asked.body["metadata"]["name"].as_str().unwrap().to_owned());
@@ -251,7 +250,7 @@ fn missing(asked: &Asked) -> (u16, Value) {
     status(404, "NotFound", &message)
 }
 
-/// Whether a list that is asked for has this object.
+/// Whether an object matches a list request's selectors.
 pub(crate) fn is_selected(asked: &Asked, object: &Value) -> bool {
     let all = |selector: Option<&str>, value: &dyn Fn(&str) -> Value| {
         let mut terms = selector.into_iter().flat_map(|text| text.split(','));
@@ -269,7 +268,7 @@ pub(crate) fn is_selected(asked: &Asked, object: &Value) -> bool {
     all(asked.parameter("labelSelector"), &label) && all(asked.parameter("fieldSelector"), &field)
 }
 
-/// The API server's words where the StorageClass has no `allowVolumeExpansion`.
+/// The API server's error when the StorageClass has no `allowVolumeExpansion`.
 fn not_resized(asked: &Asked, name: &str) -> (u16, Value) {
     let message = format!(
         "{} \"{name}\" is forbidden: only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize",

@@ -1,4 +1,4 @@
-//! How long pods take to end and to begin, in looks at them. Without a pace all is done at once.
+//! Simulated delays in the pod lifecycle, counted in pod list requests. By default there are none.
 
 use serde_json::json;
 
@@ -7,22 +7,22 @@ use crate::fake::controllers::status;
 use crate::fake::objects::Key;
 use crate::fake::objects::Store;
 
-/// Where the templates are kept that there were.
+/// The resource that stores earlier pod templates.
 pub(crate) const REVISIONS: &str = "controllerrevisions";
 
-/// How many lists of pods things take.
+/// Delays, counted in pod list requests.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Pace {
-    /// Until a pod that was made to go is gone.
+    /// Until a deleted pod is gone.
     pub(crate) ending: usize,
-    /// Until the one made after it runs.
+    /// Until its replacement runs.
     pub(crate) starting: usize,
     /// Until a controller has seen a changed template.
     pub(crate) seeing: usize,
 }
 
 impl Store {
-    /// Someone looks at the pods: time passes.
+    /// Advances time by one pod list request.
     pub(crate) fn pass(&mut self) {
         for key in due(&mut self.controllers.ending) {
             self.gone(&key);
@@ -35,7 +35,7 @@ impl Store {
         }
     }
 
-    /// A pod's container runs.
+    /// Starts a pod's container.
     pub(crate) fn starts(&mut self, key: &Key) {
         let Some(pod) = self.objects.get_mut(key) else {
             return;
@@ -45,7 +45,7 @@ impl Store {
         self.controllers.zoo.born(&key.2, true);
     }
 
-    /// A StatefulSet's controller sees its newest template.
+    /// Lets the controller notice a StatefulSet's newest template.
     pub(crate) fn sees(&mut self, key: &Key) {
         let Some(set) = self.objects.get(key) else {
             return;
@@ -62,7 +62,7 @@ impl Store {
     }
 }
 
-/// Those whose last look this is.
+/// Counts all delays down, and returns those that have expired.
 fn due(waiting: &mut std::collections::BTreeMap<Key, usize>) -> Vec<Key> {
     for looks in waiting.values_mut() {
         *looks = looks.saturating_sub(1);

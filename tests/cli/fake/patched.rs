@@ -1,9 +1,9 @@
-//! How a patch changes an object. Knows no kind of object.
+//! Applies patches to JSON objects.
 
 use serde_json::Map;
 use serde_json::Value;
 
-/// Takes away what was applied before and is not any more.
+/// Removes the fields that the last apply had and this one omits.
 pub(super) fn take_away(object: &mut Value, last: &Value, now: &Value) {
     let (Value::Object(fields), Value::Object(last), Value::Object(now)) = (object, last, now)
     else {

@@ -1,11 +1,11 @@
-//! Which rights a request needs, as RBAC is asked about them.
+//! Maps requests to the RBAC permissions that they need.
 
 use crate::fake::asked::Asked;
 use crate::fake::objects::Store;
 use crate::fake::objects::key;
 
 impl Asked {
-    /// The right that it needs, as RBAC names it: `patch statefulsets.apps`, `create pods/eviction`.
+    /// The request's permission, such as `patch statefulsets.apps` or `create pods/eviction`.
     pub(crate) fn right(&self) -> String {
         let part = self.name.as_deref().and_then(|name| name.split_once('/'));
         let part = part.map(|(_, part)| format!("/{part}")).unwrap_or_default();
@@ -18,8 +18,8 @@ impl Asked {
 }
 
 impl Store {
-    /// The requests that RBAC is asked about for this one: what is applied and not there yet is created, too. What anybody may
-    /// ask is not among them.
+    /// Returns the authorization checks for a request. Applying a new object also needs `create`.
+    /// Requests that are open to everyone need none.
     pub(crate) fn needed(&self, asked: &Asked) -> Vec<Asked> {
         if ["version", "discovery"].contains(&asked.resource.as_str()) || asked.is_about_oneself() {
             return Vec::new();

@@ -1,4 +1,4 @@
-//! The committed JSON schemas (`docs/schemas`), to which whatever is printed is held.
+//! Validates command output against the committed JSON schemas in `docs/schemas`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -10,7 +10,7 @@ use jsonschema::Validator;
 use kubectl_zk::view::API_VERSION;
 use serde_json::Value;
 
-/// By what they say a view's `kind` is; that of `version` has none.
+/// The validators by `kind`. The schema of `version` has no kind.
 static COMMITTED: LazyLock<BTreeMap<String, Validator>> = LazyLock::new(committed);
 
 fn committed() -> BTreeMap<String, Validator> {
@@ -27,7 +27,7 @@ fn committed() -> BTreeMap<String, Validator> {
     schemas.map(read).collect()
 }
 
-/// What is wrong with a view by the schema of this kind.
+/// Returns a view's violations of the schema for this kind.
 pub(crate) fn faults(kind: &str, view: &Value) -> Vec<String> {
     let fault = |fault: ValidationError<'_>| format!("{}: {fault}", fault.instance_path());
     match COMMITTED.get(kind) {
@@ -36,7 +36,7 @@ pub(crate) fn faults(kind: &str, view: &Value) -> Vec<String> {
     }
 }
 
-/// Holds what a command printed to its schema, if it is a view.
+/// Asserts that a command's output matches its schema, if it is a JSON view.
 #[track_caller]
 pub(crate) fn hold(stdout: &str) {
     let Ok(view) = serde_json::from_str::<Value>(stdout) else {

@@ -1,25 +1,24 @@
-//! One server: how it is, and what it would say. Must not know the others.
+//! The state and settings of one fake ZooKeeper server.
 
 use std::time::Duration;
 
 use crate::fake::ensemble::Mood;
 use crate::fake::leader::Sends;
 
-/// What becomes of the writes that a server takes.
+/// How a server handles writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Writes {
     /// They are committed at once.
     Done,
-    /// They are committed, and one always waits.
+    /// They are committed, but one is always outstanding.
     Busy,
     /// The same, but no new session reaches it.
     Unheard,
-    /// None is committed: so many wait.
+    /// None is committed, and this many are outstanding.
     Stuck(usize),
 }
 
 impl Writes {
-    /// How many wait.
     pub(crate) fn outstanding(self) -> usize {
         match self {
             Self::Done => 0,
@@ -29,13 +28,12 @@ impl Writes {
     }
 }
 
-/// One server.
 #[derive(Clone, Debug)]
 pub(crate) struct Server {
     pub(crate) mood: Mood,
     pub(crate) leads: bool,
     pub(crate) writes: Writes,
-    /// The voters of the list it goes by.
+    /// The number of voters in its member list.
     pub(crate) voters: u8,
     /// How many of them do not follow, if it leads.
     pub(crate) late: usize,
@@ -44,28 +42,28 @@ pub(crate) struct Server {
     pub(crate) unlisted: &'static [&'static str],
     /// Whether the AdminServer answers.
     pub(crate) admin: bool,
-    /// Its ports for clients and for the AdminServer, if it listens only at these and at 2888.
+    /// Its client and AdminServer ports, if it listens only on these and on 2888.
     pub(crate) ports: Option<[u16; 2]>,
     /// Whether it has no member list, if it leads.
     pub(crate) is_standalone: bool,
-    /// How it gives its data, if it leads.
+    /// How it provides its data, if it leads.
     pub(crate) sends: Sends,
-    /// What stands at the end of every line of its answers.
+    /// A suffix for every line of its responses.
     pub(crate) tail: &'static str,
-    /// The list it goes by, where it is not simply so many voters.
+    /// An explicit member list, overriding `voters`.
     pub(crate) lines: Option<String>,
     /// Whether it only observes.
     pub(crate) observes: bool,
     /// How many servers follow it without being on the list.
     pub(crate) outside: usize,
-    /// What it answers to every word instead.
+    /// Garbage that it returns for every four-letter word.
     pub(crate) raves: Option<&'static [u8]>,
     /// How long it pauses after each byte.
     pub(crate) drips: Option<Duration>,
 }
 
 impl Server {
-    /// One of `voters` that serves.
+    /// A serving member of an ensemble with this many voters.
     pub(crate) fn new(leads: bool, voters: u8) -> Self {
         Self {
             mood: Mood::Serves,
@@ -88,13 +86,13 @@ impl Server {
         }
     }
 
-    /// That of a pod that nobody described.
+    /// The default server for a pod.
     pub(crate) fn of(pod: &str) -> Self {
         Self::new(id(pod) == "2", 3)
     }
 }
 
-/// `2` of `zk-server-2-0`.
+/// Extracts `2` from `zk-server-2-0`.
 pub(crate) fn id(pod: &str) -> &str {
     let name = pod.strip_suffix("-0").unwrap_or(pod);
     name.rsplit('-').next().unwrap()

@@ -1,4 +1,5 @@
-//! A server's side of a session: how the few requests that the plugin sends travel. What they do is for `tree`.
+//! The server side of the session wire protocol, for the requests that the plugin sends. `tree`
+//! executes them.
 
 use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;
@@ -18,15 +19,15 @@ const AUTH: i32 = 100;
 const DESCENDANTS: i32 = 104;
 const CLOSE: i32 = -11;
 
-/// A request: its number, what it asks for, and the path.
+/// A decoded session request.
 struct Request {
     xid: i32,
     kind: i32,
     path: String,
 }
 
-/// Reads what follows the length that was read already, opens the session, and answers until it is closed. `heard` is told
-/// each request, and answers it.
+/// Opens a session whose length prefix `first` was already read, and serves it until it closes.
+/// `heard` handles each request.
 pub(crate) async fn serve(
     first: [u8; 4],
     stream: &mut DuplexStream,
@@ -42,7 +43,7 @@ pub(crate) async fn serve(
             return;
         };
         let request = Request::read(&body);
-        // An answer that is lost, and the connection with it.
+        // Simulate a lost response by dropping the connection.
         let Some(answer) = heard(&request.to_string()) else {
             return;
         };
@@ -53,13 +54,13 @@ pub(crate) async fn serve(
     }
 }
 
-/// What follows a length, in bytes: what is asked for, and how an answer to it begins.
+/// Decodes a frame's body. Returns the request as text, and the start of its response.
 pub(crate) fn read(body: &[u8]) -> (String, Vec<u8>) {
     let request = Request::read(body);
     (request.to_string(), request.answered(&[]))
 }
 
-/// A body with its length before it.
+/// Prefixes a body with its length.
 pub(crate) fn framed(body: &[u8]) -> Vec<u8> {
     let length = i32::try_from(body.len()).unwrap().to_be_bytes();
     [&length[..], body].concat()
@@ -89,18 +90,18 @@ impl Request {
     }
 }
 
-/// A text and what follows it; null is empty.
+/// Decodes a string and returns it with the next offset. Null becomes the empty string.
 fn string(body: &[u8], at: usize) -> (String, usize) {
     let length = i32::from_be_bytes(body[at..at + 4].try_into().unwrap());
     let end = at + 4 + usize::try_from(length).unwrap_or(0);
     (String::from_utf8(body[at + 4..end].to_vec()).unwrap(), end)
 }
 
-/// `create /a=DATA`, `set /a=DATA`, `delete /a`, a line each.
+/// Decodes a `multi` to one line per operation: `create /a=DATA`, `set /a=DATA`, `delete /a`.
 fn together(body: &[u8]) -> String {
     let int = |at: usize| i32::from_be_bytes(body[at..at + 4].try_into().unwrap());
     let (mut lines, mut at) = (Vec::new(), 8);
-    // Behind the last one, the boolean is true.
+    // The `done` flag is set after the last operation.
     while body[at + 4] == 0 {
         let kind = int(at);
         let (path, end) = string(body, at + 9);
@@ -125,7 +126,7 @@ fn together(body: &[u8]) -> String {
     lines.join("\n")
 }
 
-/// `JOINING|LEAVING|VERSION`
+/// Decodes a `reconfig` to `JOINING|LEAVING|VERSION`.
 fn change(body: &[u8]) -> String {
     let (joining, at) = string(body, 8);
     let (leaving, at) = string(body, at);
@@ -162,7 +163,7 @@ async fn body(length: [u8; 4], stream: &mut DuplexStream) -> Option<Vec<u8>> {
 }
 
 async fn send(stream: &mut DuplexStream, body: &[u8]) {
-    // Whoever asked may have gone.
+    // The client may have disconnected.
     let _ = stream.write_all(&framed(body)).await;
 }
 

@@ -1,4 +1,5 @@
-//! What servers say: the bytes of real ones (`tests/wire`), with the numbers of the model put in.
+//! Four-letter-word and AdminServer responses: recordings from `tests/wire`, with the fake's values
+//! substituted.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -13,10 +14,10 @@ use crate::fake::server::Server;
 
 const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving requests\n";
 
-/// What was read of the files: a search asks thousands of times.
+/// A cache of the recordings, as a search needs them thousands of times.
 static READ: LazyLock<Mutex<BTreeMap<String, Vec<u8>>>> = LazyLock::new(Mutex::default);
 
-/// The version of every list: that of a first quorum.
+/// The version of every member list: that of an ensemble's first quorum.
 const VERSION: &str = "100000000";
 
 /// The answer to a four-letter word.
@@ -35,7 +36,7 @@ pub(crate) fn answer(server: &Server, word: &str) -> Vec<u8> {
         return NOT_SERVING.into();
     }
     let recorded = String::from_utf8(recorded(server, word)).unwrap();
-    // One when it was recorded, beside a client's; a probe holds two open.
+    // The recording counted its own connection and a client's. A probe holds two open.
     let recorded = recorded.replace("Connections: 2\n", "Connections: 3\n");
     let waiting = format!("Outstanding: {}", server.writes.outstanding());
     let recorded = recorded.replace("Outstanding: 0", &waiting);
@@ -90,7 +91,7 @@ fn read(name: &str) -> Vec<u8> {
         return bytes;
     }
     let wire = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/wire/3.9.5");
-    // Not under the lock: there is no answer to some words.
+    // Read outside the lock: this panics for words without a recording.
     let bytes = fs::read(wire.join(name).with_extension("bin")).unwrap();
     READ.lock().unwrap().insert(name.to_owned(), bytes.clone());
     bytes
@@ -100,7 +101,7 @@ fn conf(server: &Server, recorded: &str) -> String {
     let (head, _) = recorded.split_once("membership: ").unwrap();
     let mut text = format!("{head}membership: \n");
     if let Some(lines) = &server.lines {
-        // Whose the recorded id is not.
+        // A leading `serverId=` overrides the recorded ID.
         let (id, lines) = lines.split_at(
             lines
                 .find("server.")

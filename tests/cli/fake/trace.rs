@@ -1,5 +1,6 @@
-//! What would be traced at `-v9`, kept per thread: each test has one. It is on in every test, from the first command on: a
-//! place that another thread passes without a subscriber would be taken for one that nobody listens to.
+//! Captures the `-v9` trace per thread, and so per test. It is enabled in every test from the first
+//! command on, because `tracing` would disable a callsite that another thread reaches without a
+//! subscriber.
 
 use std::cell::RefCell;
 use std::io;
@@ -33,12 +34,12 @@ impl Write for Trace {
     }
 }
 
-/// From now on everything is kept.
+/// Starts capturing.
 pub(crate) fn on() {
     LazyLock::force(&ON);
 }
 
-/// What was traced in this test so far.
+/// Returns this test's trace so far.
 pub(crate) fn told() -> String {
     TOLD.with_borrow(|told| String::from_utf8_lossy(told).into_owned())
 }

@@ -1,4 +1,4 @@
-//! The one tree of all servers, and what a session's requests do to it. Must not know how they travel.
+//! The znode tree that all fake servers share, and the session operations on it.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -14,23 +14,23 @@ const NO_NODE: i32 = -101;
 const NO_AUTH: i32 = -102;
 const NODE_EXISTS: i32 = -110;
 
-/// The nodes that there are, and what may not be done to them.
+/// The znodes, and the restrictions on them.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Tree {
     pub(crate) nodes: BTreeSet<String>,
-    /// The data of those that were created together with others.
+    /// The data of znodes that a `multi` created.
     pub(crate) data: BTreeMap<String, String>,
-    /// Nobody may look at it.
+    /// A znode that may not be read.
     pub(crate) hidden: Option<&'static str>,
-    /// It ends with a session.
+    /// An ephemeral znode.
     pub(crate) ephemeral: Option<&'static str>,
-    /// Nobody may make nodes.
+    /// Creating znodes is forbidden.
     pub(crate) closed: bool,
-    /// What is made is gone at once.
+    /// Created znodes vanish at once.
     pub(crate) leaks: bool,
 }
 
-/// Carries a request out; the answer behind its number.
+/// Executes a request, and returns the part of the response after the xid.
 pub(crate) fn answer(tree: &mut Tree, request: &str) -> Vec<u8> {
     let (kind, path) = request.split_once(' ').unwrap_or((request, ""));
     let there = tree.nodes.contains(path);
@@ -39,7 +39,7 @@ pub(crate) fn answer(tree: &mut Tree, request: &str) -> Vec<u8> {
         _ if tree.hidden == Some(path) => reply(NO_AUTH, &[]),
         "create" if there => reply(NODE_EXISTS, &[]),
         "create" if tree.closed => reply(NO_AUTH, &[]),
-        // The barrier's node is gone at once.
+        // The barrier znode is not stored.
         "create" if parent == "/zookeeper" => reply(0, &text(&format!("{path}0000000001"))),
         "create" if !parent.is_empty() && !tree.nodes.contains(parent) => reply(NO_NODE, &[]),
         "create" => {
@@ -85,14 +85,13 @@ pub(crate) fn answer(tree: &mut Tree, request: &str) -> Vec<u8> {
     }
 }
 
-/// The names of those right below a node.
 fn children<'a>(tree: &'a Tree, path: &str) -> Vec<&'a str> {
     let below = format!("{}/", path.trim_end_matches('/'));
     let names = tree.nodes.iter().filter_map(|it| it.strip_prefix(&below));
     names.filter(|it| !it.contains('/')).collect()
 }
 
-/// Carries out all, a line each, or none.
+/// Executes the operations, one per line, atomically.
 fn multi(tree: &mut Tree, all: &str) -> Vec<u8> {
     let header = |kind: i32, error: i32| {
         let end = [u8::from(kind == 0)];
@@ -134,7 +133,7 @@ fn multi(tree: &mut Tree, all: &str) -> Vec<u8> {
     reply(0, &[answers, header(0, -1)].concat())
 }
 
-/// Carries a reconfiguration out; nothing where its answer is lost.
+/// Executes a reconfiguration. Returns `None` if the response is to be lost.
 pub(crate) fn reconfigured(members: &mut Members, change: &str) -> Option<Vec<u8>> {
     let done = members.reconfigure(change);
     if std::mem::take(&mut members.drops_answer) {

@@ -1,4 +1,4 @@
-//! The help texts of the verbs that make, change and remove ensembles.
+//! The help texts of the verbs that create, change and delete ensembles.
 
 use crate::help::own;
 

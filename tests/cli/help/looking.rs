@@ -1,4 +1,4 @@
-//! The help texts of the verbs that look at ensembles and use them.
+//! The help texts of the verbs that inspect and use ensembles.
 
 use crate::help::own;
 

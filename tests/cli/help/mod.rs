@@ -5,7 +5,7 @@ mod looking;
 
 use crate::process::run;
 
-/// `-h`, `--help` and `help VERB` say the same.
+/// Returns a verb's help, and asserts that `-h`, `--help` and `help VERB` agree.
 fn own(verb: &str) -> String {
     let text = run(&[verb, "-h"]);
     assert_eq!(run(&[verb, "--help"]), text);
@@ -66,7 +66,7 @@ fn of_the_plugin() {
     "#);
 }
 
-/// Without a word the plugin explains itself, as kubectl does.
+/// Without arguments the plugin prints its help, as kubectl does.
 #[test]
 fn of_nothing() {
     let help = run(&["--help"]);

@@ -1,5 +1,5 @@
-//! Layouts that say little about themselves: no declared ports, only a headless Service, another AdminServer port, members in
-//! another namespace, standalone servers behind one Service.
+//! Third-party layouts that are hard to detect: no declared ports, only a headless Service, another
+//! AdminServer port, members in another namespace, standalone servers behind one Service.
 
 use kubectl_zk::error::Exit;
 use serde_json::Value;
@@ -124,7 +124,7 @@ async fn a_headless_service_does_not_hide_a_broken_one() {
     printed(&world, "connection-string a --servers").await;
 }
 
-/// The leader takes no observer, and its AdminServer is at port 9990.
+/// The leader accepts no observer, and its AdminServer is on port 9990.
 fn with_admin_port(fields: &Value) -> World {
     with_container(fields, |it| {
         (it.ports, it.sends) = (Some([2181, 9990]), Sends::Snapshot);
@@ -237,7 +237,8 @@ async fn standalone_replicas_of_a_deployment_are_one_ensemble() {
     assert!(said.failed().stderr.contains("standalone"), "{said}");
 }
 
-/// The pods `a-0`, `a-1` and `a-2`, and more members at these hosts. The leader misses `late` of them.
+/// The pods `a-0`, `a-1` and `a-2`, and more members at these hosts. `late` members are not in sync
+/// with the leader.
 fn stretched(hosts: &[&str], leads_here: bool, late: usize) -> World {
     let more = (4..).zip(hosts);
     let more = more.map(|(id, host)| format!("server.{id}={host}:2888:3888:participant\n"));

@@ -1,5 +1,4 @@
-//! What each verb is tried on: worlds, and the commands that together need every right that the verb has in its table. Knows
-//! no table.
+//! For each verb, scenarios that together use every permission that it declares.
 
 use std::collections::BTreeSet;
 
@@ -15,10 +14,10 @@ use crate::fake::members::Members;
 use crate::fake::objects::Store;
 use crate::fake::server::Server;
 
-/// Both rights to it are needed, as it is opened over WebSocket.
+/// Needs both `get` and `create`, because it is opened over WebSocket.
 pub(super) const FORWARD: &str = "pods/portforward";
 
-/// A command, and what is there before it. `made` are the flags of the `create` before it; none where nothing is there.
+/// A command and its initial state. `made` has the flags of a preceding `create`, if there is one.
 pub(super) struct Case {
     made: Option<&'static str>,
     then: fn(&World),
@@ -129,7 +128,6 @@ const CONNECTION_STRING: [Case; 3] = [
     on("", "connection-string zk --chroot /app --create-chroot"),
 ];
 
-/// Those of a verb.
 pub(super) fn cases(verb: &str) -> &'static [Case] {
     match verb {
         "create" => &CREATE,
@@ -153,7 +151,7 @@ pub(super) fn cases(verb: &str) -> &'static [Case] {
     }
 }
 
-/// No new pod is made.
+/// Makes pod creation fail.
 fn denied(world: &World) {
     decide(world, &Fate::Denied("pods is forbidden: exceeded quota"));
 }
@@ -174,7 +172,7 @@ fn decide(world: &World, fate: &Fate) {
     });
 }
 
-/// A server has no pod, and cannot have one.
+/// Removes a server's pod and prevents its recreation.
 fn stuck(world: &World) {
     denied(world);
     let pod = ["pods", "default", "zk-server-2-0"].map(str::to_owned);
@@ -214,14 +212,14 @@ fn without_budget(world: &World) {
         .store(|store| store.remove("poddisruptionbudgets", "zk"));
 }
 
-/// A StatefulSet was deleted, and its pod stays.
+/// Deletes a StatefulSet and leaves its pod.
 fn without_set(world: &World) {
     world
         .api
         .store(|store| store.remove("statefulsets", "zk-server-3"));
 }
 
-/// An earlier run made the disk, and was cut off.
+/// An earlier run created the claim and was interrupted.
 fn half_restored(world: &World) {
     let claim = json!({
         "apiVersion": "v1", "kind": "PersistentVolumeClaim",
@@ -253,7 +251,7 @@ impl Case {
         world
     }
 
-    /// What comes of it with all rights, and those that it needed.
+    /// Runs the case with all permissions. Returns the outcome and the permissions used.
     pub(super) async fn needed(&self) -> (Outcome, BTreeSet<String>) {
         let world = self.world().await;
         let asked = world.zoo.asked().len();

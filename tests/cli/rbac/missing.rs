@@ -1,4 +1,4 @@
-//! What the verbs say where a right is missing. That it is said for each right is for `table`.
+//! The messages for missing permissions. That every permission has one is tested separately.
 
 use serde_json::Value;
 
@@ -7,7 +7,7 @@ use crate::fake::ensemble::Mood;
 use crate::fake::faults::How;
 use crate::fake::faults::When;
 
-/// Whoever may not ask the servers would wait for a quorum in vain: what is made stays.
+/// Without permission to probe, waiting for a quorum is pointless. The created objects remain.
 #[tokio::test(start_paused = true)]
 async fn create_ends_at_once_where_no_server_may_be_asked() {
     let world = World::default();
@@ -36,7 +36,7 @@ async fn delete_says_that_it_does_not_know_the_clients() {
     "#);
 }
 
-/// What is not found may only not be seen.
+/// An ensemble that is not found may merely be invisible to the user.
 #[tokio::test(start_paused = true)]
 async fn what_may_not_be_seen_is_not_said_to_be_absent() {
     let world = World::default();
@@ -73,7 +73,7 @@ async fn a_list_says_what_is_missing() {
     assert_eq!(json.succeeded().stderr, "", "the findings have it");
 }
 
-/// Who may only look may not ask for a dry run either, and is told the same.
+/// A read-only user may not send dry-run requests, but gets the same output.
 #[tokio::test(start_paused = true)]
 async fn diff_says_the_same_to_those_who_may_only_look() {
     let world = World::with_zk().await;

@@ -1,4 +1,4 @@
-//! `rbac`: what is printed for whom, and that nothing is asked.
+//! `rbac`: the printed roles and bindings, and that it sends no request.
 
 mod cases;
 mod missing;
@@ -16,7 +16,7 @@ use crate::process::run;
 /// Without any kubeconfig.
 #[test]
 fn for_all_verbs() {
-    // A list on one line.
+    // Collapse each list to one line.
     let said = run(&["rbac"]).replace("\n  - ", " - ");
     insta::assert_snapshot!(said, @r#"
     exit 0
@@ -180,7 +180,7 @@ async fn nothing_is_asked_of_the_cluster() {
     assert_eq!(world.api.count(), 0);
 }
 
-/// A new verb must find its line.
+/// A new verb must be added to the permission table.
 #[test]
 fn every_verb_is_in_the_table() {
     for verb in Cli::command().get_subcommands() {

@@ -1,4 +1,4 @@
-//! `docs/rbac.md`, written from the table of rights: this test fails when it is stale.
+//! Generates `docs/rbac.md` from the permission table, and fails if the page is stale.
 
 use std::fmt::Write as _;
 

@@ -1,6 +1,7 @@
-//! The table of rights, held to what each verb asks of the API server, both ways: without any line of the table its verb fails
-//! or says less, and says so; and what is asked beyond the table changes no word of what is said. On the real API server
-//! `tests/live/rbac.rs` shows that what is in the table is enough.
+//! Compares each verb's declared permissions with its requests, in both directions. Without a
+//! declared permission, the verb fails or reports less, and says so. Denying an undeclared request
+//! does not change the output. `tests/live/rbac.rs` shows that the declared permissions suffice on
+//! a real API server.
 
 use std::collections::BTreeSet;
 
@@ -14,11 +15,12 @@ use crate::fake::Outcome;
 use crate::rbac::cases::FORWARD;
 use crate::rbac::cases::cases;
 
-/// Two things are done only where they may be, as the page of the rights says: it is told why a node is not ready, and a pod
-/// that failed is made again at once.
+/// Optional permissions, as `docs/rbac.md` describes: to explain why a node is not ready, and to
+/// recreate a failed pod at once.
 const FOR_MORE: [&str; 2] = ["get nodes", "delete pods"];
 
-/// Three more only `check` speaks of: the identity, the last scheduled backup, the policies. A Role to look need not give them.
+/// Three more matter only to `check`: the identity, the last scheduled backup and the policies. A
+/// read-only Role need not grant them.
 fn is_for_more(verb: &str, right: &str) -> bool {
     let of_check = [
         "get secrets",
@@ -28,7 +30,8 @@ fn is_for_more(verb: &str, right: &str) -> bool {
     FOR_MORE.contains(&right) || verb == "check" && of_check.contains(&right)
 }
 
-/// What the verb needs is what the table says; and where a right is missing it says so, and how to have it.
+/// Asserts that a verb needs exactly its declared permissions, and that it reports a missing one
+/// and how to get it.
 async fn hold(name: &str) {
     let verb = ALL.iter().find(|verb| verb.name == name).unwrap();
     let mut needed = Vec::new();
@@ -64,7 +67,7 @@ async fn hold(name: &str) {
     }
 }
 
-/// A test for each verb, so that they run side by side.
+/// Generates one test per verb, so that they run in parallel.
 macro_rules! hold {
     ($($test:ident: $verb:literal,)*) => {
         $(#[tokio::test(start_paused = true)]
@@ -107,7 +110,7 @@ fn is_told(verb: &Verb, need: &Need, with: &Outcome, outcome: &Outcome) -> bool 
         Without::Less => {
             let rule = in_few_words(need);
             let mut lines = said.lines().filter(|line| line.contains("missing: "));
-            // Where it does not see that it waits in vain, it waits.
+            // A verb that cannot see the cause of a failure waits until the deadline.
             let goes_on = [with.exit, Exit::Deadline].contains(&outcome.exit);
             goes_on && lines.any(|line| line.contains(&rule))
         }
@@ -124,13 +127,13 @@ fn is_told(verb: &Verb, need: &Need, with: &Outcome, outcome: &Outcome) -> bool 
     }
 }
 
-/// What is said, but for what hides what is not there.
+/// The output without the hint about invisible ensembles.
 fn words(outcome: &Outcome) -> String {
     let hides = "hint: an ensemble without pods cannot be seen with your rights\n";
     outcome.to_string().replace(hides, "")
 }
 
-/// Over WebSocket both rights are needed, so both are named.
+/// Over WebSocket both permissions are needed, so both are named.
 fn in_few_words(need: &Need) -> String {
     match need.resource {
         FORWARD => format!("get and create {FORWARD}"),

@@ -1,10 +1,10 @@
-//! What `rbac` takes for holders and names, and what it does not.
+//! The subjects and names that `rbac` accepts and rejects.
 
 use kubectl_zk::error::Exit;
 
 use crate::fake::World;
 
-/// Whose they are, in the names of what is printed.
+/// The subject appears in the names of the printed objects.
 #[tokio::test]
 async fn names_and_holders() {
     let mut said = String::new();

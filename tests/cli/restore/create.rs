@@ -1,4 +1,4 @@
-//! `create --from`: `restore` and `create` in one command, which continues, and never replaces data.
+//! `create --from`: `restore` and `create` in one command, which resumes and never replaces data.
 
 use kubectl_zk::error::Exit;
 
@@ -54,7 +54,7 @@ async fn cut_off_anywhere_it_continues_and_fills_the_disk_once() {
     }
 }
 
-/// Success would say that the ensemble has the data of the backup again.
+/// Success would imply that the ensemble has the backup's data again.
 #[tokio::test(start_paused = true)]
 async fn an_ensemble_that_was_finished_is_refused_and_so_are_its_kept_disks() {
     let world = empty();
@@ -110,7 +110,7 @@ async fn a_filled_disk_of_another_size_or_that_goes_starts_no_server() {
     world.api.forget();
     let said = world.zk(&format!("{LINE} --storage 99Gi")).await;
     assert!(said.failed().stderr.contains("has data already"), "{said}");
-    // The last request of the first half.
+    // The last request of the restore phase.
     let gone =
         How::Meanwhile(|store| store.remove("persistentvolumeclaims", "data-new-server-1-0"));
     world.api.fault(When::Once("list configmaps"), gone);
@@ -150,7 +150,7 @@ async fn after_restore_a_flag_does_not_drop_the_settings_in_the_backup() {
     assert_eq!(world.zoo.times_asked("new-restore filled"), 1);
 }
 
-/// Its settings have `extendedTypesEnabled` among the flags of Java.
+/// The backup's JVM flags include `extendedTypesEnabled`.
 #[tokio::test(start_paused = true)]
 async fn nodes_with_a_time_to_live_get_servers_that_keep_them() {
     let from = "--from tests/cli/restore/ttl.tgz";

@@ -1,4 +1,4 @@
-//! The data is compared with the servers before anything is created or stopped.
+//! The data is checked against the servers' limits before anything is created or stopped.
 
 use tempfile::NamedTempFile;
 

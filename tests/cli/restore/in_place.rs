@@ -1,4 +1,4 @@
-//! `restore` of an ensemble that exists: what it asks, and every request as the last before it is cut off.
+//! `restore` into an existing ensemble: its prompts, and an interruption after every request.
 
 use std::time::Duration;
 
@@ -84,7 +84,7 @@ async fn nothing_is_touched_without_the_name_and_every_right() {
     assert!(!world.api.done().contains("zk"), "{}", world.api.done());
 }
 
-/// Which of its requests changed something.
+/// The positions of the mutating requests in the log.
 pub(super) fn changes(world: &World) -> Vec<usize> {
     let (log, changes) = (world.api.log(), world.api.done());
     let is_change = |it: &str| !it.contains("review") && changes.lines().any(|change| change == it);
@@ -170,7 +170,8 @@ async fn once_servers_may_have_started_it_does_not_restore_again() {
     assert_eq!(world.zoo.times_asked("zk-restore filled"), 1);
 }
 
-/// It is cut off after the point of no return, and another tool creates the StatefulSets again: the old disks serve, maybe for days.
+/// After an interruption past the point of no return, another tool recreates the StatefulSets. The
+/// old disks then serve, maybe for days.
 #[tokio::test(start_paused = true)]
 async fn after_servers_ran_with_their_old_data_it_asks_and_backs_up_again() {
     let (world, (first, _folder)) = (World::with_zk().await, line("--confirm zk --timeout 20s"));
@@ -207,7 +208,8 @@ async fn after_servers_ran_with_their_old_data_it_asks_and_backs_up_again() {
     assert_eq!(saved.path().read_dir().unwrap().count(), 1);
 }
 
-/// It has given the restore up, and stalls before it starts the servers. Another restore ends meanwhile.
+/// The undo has abandoned the restore, and stalls before it starts the servers. Another restore
+/// completes meanwhile.
 #[tokio::test(start_paused = true)]
 async fn an_undo_that_a_restore_has_followed_does_not_report_success() {
     let ((line, _folder), undo) = (line("--confirm zk"), "restore zk --undo");

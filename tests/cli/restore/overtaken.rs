@@ -71,7 +71,7 @@ async fn leaves_the_other_pod_alone(
     let log = alone.api.log();
     let until_last = &log[..log.rfind("pods/zk-restore").unwrap()];
     for (number, request) in (1..).zip(until_last.lines()) {
-        // The API server in memory injects no faults into access reviews.
+        // The fake API server injects no faults into access reviews.
         if request.contains("accessreviews") {
             continue;
         }

@@ -1,4 +1,4 @@
-//! `repair --quorum`: whose data the ensemble continues with, and every change as the last before it is cut off.
+//! `repair --quorum`: the choice of the surviving disk, and an interruption after every change.
 
 use crate::backup::disks::files;
 use crate::backup::disks::packed;
@@ -8,7 +8,8 @@ use crate::fake::faults::How;
 use crate::fake::faults::When;
 use crate::restore::in_place::changes;
 
-/// No server serves. Each has an epoch, and so many transactions after the snapshot.
+/// An ensemble in which no server serves. Each disk has an epoch and a number of transactions after
+/// its snapshot.
 async fn without_quorum(disks: [(u32, i64); 3]) -> World {
     let world = World::with_zk().await;
     for (id, (epoch, later)) in (1..).zip(disks) {
@@ -24,7 +25,7 @@ fn line(folder: &tempfile::TempDir) -> String {
     format!("repair zk --quorum --confirm zk --timeout 20s --save-to {folder}")
 }
 
-/// How many of these transactions are in what was last written to the first disk.
+/// Counts these transactions in the last upload to the first disk.
 fn restored(world: &World) -> usize {
     let sent = world.zoo.filler(|it| it.sent.clone());
     sent.windows(5).filter(|it| it == b"/late").count()
@@ -71,7 +72,7 @@ async fn cut_off_at_each_change_it_continues_with_the_newest() {
     }
 }
 
-/// Its log seems to end before that of another server, and goes on behind a block of zeros.
+/// The disk's log seems to end before another server's, but continues after a block of zeros.
 #[tokio::test(start_paused = true)]
 async fn a_damaged_disk_is_passed_over_only_if_its_epoch_is_older() {
     for (epoch, goes_on) in [(2, false), (1, true)] {

@@ -1,4 +1,4 @@
-//! `restore --path`: which nodes are created, and what stops it.
+//! `restore --path`: the znodes that it creates, and its refusals.
 
 use kubectl_zk::error::Exit;
 
@@ -6,7 +6,7 @@ use crate::fake::World;
 use crate::fake::tree::Tree;
 use crate::restore::backup;
 
-/// What the servers were asked to write.
+/// The `multi` requests that the servers received.
 fn written(world: &World) -> Vec<String> {
     let asked = world.zoo.asked().into_iter();
     asked
@@ -63,7 +63,7 @@ async fn newer_data_is_overwritten_only_if_told_and_after_asking() {
     assert_eq!(written(&world), [beside, over]);
 }
 
-/// Clients tell the two apart: the backup has null in `/b`.
+/// Clients distinguish null from empty data. The backup has null in `/b`.
 #[tokio::test(start_paused = true)]
 async fn empty_data_is_overwritten_with_null() {
     let from = backup("subtree-null.tgz").await;

@@ -1,4 +1,5 @@
-//! Cut off anywhere and run again: the same command goes on, restarts nobody twice, and deletes no disk twice.
+//! After an interruption at any point, a rerun resumes without restarting a server or deleting a
+//! disk twice.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +13,7 @@ use crate::fake::pace::REVISIONS;
 use crate::fake::without_change;
 use crate::rolling::ensemble;
 
-/// A command line, and how the world is before it.
+/// A command line and its initial state.
 struct Case {
     line: &'static str,
     prepare: fn(&World),
@@ -23,13 +24,13 @@ const RESTART: Case = Case {
     prepare: |_| (),
 };
 
-/// All that can change at once.
+/// Every kind of change at once.
 const UPDATE: Case = Case {
     line: "update zk --image zookeeper:3.9.4 --config tickTime=3000 --storage 9Gi --network-policy -q",
     prepare: |_| (),
 };
 
-/// What restarts nobody.
+/// Changes that need no restart.
 const STILL: Case = Case {
     line: "update zk --storage 9Gi --service-type NodePort -q",
     prepare: |_| (),
@@ -46,7 +47,7 @@ async fn begun(case: &Case) -> World {
     world
 }
 
-/// All objects without what differs from one run to the next.
+/// Returns all objects without the parts that vary between runs.
 fn objects(world: &World) -> BTreeMap<String, Value> {
     let mut objects = BTreeMap::new();
     world.api.store(|store| {
@@ -62,7 +63,7 @@ fn objects(world: &World) -> BTreeMap<String, Value> {
     objects
 }
 
-/// Random bytes, addresses, moments and their revisions.
+/// Masks random bytes, addresses, timestamps and the revisions that depend on them.
 fn same(mut object: Value, resource: &str) -> Value {
     let mark = "kubectl.kubernetes.io/restartedAt";
     match resource {
@@ -84,7 +85,7 @@ fn same(mut object: Value, resource: &str) -> Value {
     object
 }
 
-/// Every pod and disk that was ever made: one that is there twice was made again.
+/// All pods and claims ever created. A duplicate means that one was recreated.
 fn made(world: &World) -> Vec<String> {
     let mut made = Vec::new();
     world
@@ -94,8 +95,8 @@ fn made(world: &World) -> Vec<String> {
     made
 }
 
-/// How many requests came before each that changed something; of Services that follow each other the first stands for all.
-/// First those up to the last pod or StatefulSet, then those by which it ends.
+/// Returns the positions of the mutating requests, counting consecutive Services once. The first
+/// list runs up to the last pod or StatefulSet; the second has the final cleanup.
 fn turning_points(world: &World) -> [Vec<usize>; 2] {
     let log = world.api.log();
     let looks = ["get ", "list "];
@@ -127,8 +128,8 @@ fn is_same(world: &World, whole: &World, when: &str) {
     assert_eq!(objects(world).len(), wanted.len(), "{when}");
 }
 
-/// The API server is gone for good before each change; the next run ends at the same objects, and nothing is made again that
-/// was made again already.
+/// Fails the API server permanently before each change. A rerun must reach the same objects and
+/// recreate nothing twice.
 async fn cut_off_at_each_change(case: Case) {
     let whole = begun(&case).await;
     whole.zk(case.line).await.succeeded();
@@ -143,7 +144,7 @@ async fn cut_off_at_each_change(case: Case) {
     }
 }
 
-/// Each change in turn is carried out and its answer lost: the same run looks, and goes on.
+/// Loses the response to each change in turn. The same run must observe again and continue.
 async fn answers_are_lost(case: Case) {
     let whole = begun(&case).await;
     whole.zk(case.line).await.succeeded();
@@ -158,7 +159,8 @@ async fn answers_are_lost(case: Case) {
     }
 }
 
-/// When all servers serve only marks and old configurations are left: a lost answer is told, and the next run goes on.
+/// Once all servers serve, only annotations and old configurations remain. A lost response there is
+/// reported, and a rerun finishes.
 #[tokio::test(start_paused = true)]
 async fn answers_at_the_end_of_an_update_are_lost() {
     let whole = begun(&UPDATE).await;
@@ -174,7 +176,8 @@ async fn answers_at_the_end_of_an_update_are_lost() {
     }
 }
 
-/// With its mark a new disk is as any other: run again for want of an answer, the same command would delete it, too.
+/// Once marked, the new disk looks like any other, so a rerun after a lost response would delete it
+/// too.
 #[tokio::test(start_paused = true)]
 async fn the_last_answer_to_a_replacement_is_lost() {
     let whole = begun(&REPLACE).await;

@@ -1,4 +1,5 @@
-//! What others did to servers before: an image, a container beside them, a lost volume, a quota, a slow way to the cluster.
+//! Rolling changes under adverse conditions: an edited image, a sidecar, a lost volume, a quota, a
+//! slow connection.
 
 use std::time::Duration;
 
@@ -57,7 +58,8 @@ async fn the_image_of_a_mirror_is_adopted_as_the_finding_says() {
     world.zk("restart zk --id 1").await.succeeded();
 }
 
-/// `update`, which takes an image back, refuses until the replacement is finished: the two must not name each other.
+/// `update`, which reverts an image, refuses until the replacement is finished, so the two must not
+/// suggest each other.
 #[tokio::test(start_paused = true)]
 async fn a_replacement_that_has_begun_is_not_held_up_by_an_image() {
     let (world, line) = (
@@ -104,7 +106,7 @@ async fn a_sidecar_that_cannot_be_pulled() {
     assert_eq!(pods(&world), before);
 }
 
-/// The old reason does not refuse what removes it.
+/// The earlier failure must not block the update that fixes it.
 #[tokio::test(start_paused = true)]
 async fn a_quota_that_an_update_satisfies() {
     let world = World::default();
@@ -125,7 +127,7 @@ async fn a_quota_that_an_update_satisfies() {
     world.zk("status zk --exit-code").await.succeeded();
 }
 
-/// Servers are asked through the API server, so they get more time where that is slow.
+/// Probes go through the API server, so they get more time when it is slow.
 #[tokio::test(start_paused = true)]
 async fn a_slow_way_to_the_cluster() {
     let world = ensemble(3, 0).await;
@@ -194,7 +196,7 @@ async fn fix(world: &World, id: &str) -> Option<String> {
     Some(fix.strip_prefix("kubectl zk ")?.to_owned())
 }
 
-/// It does not block its own cure.
+/// An unready server must not block the command that fixes it.
 #[tokio::test(start_paused = true)]
 async fn a_server_that_serves_and_is_not_ready() {
     let world = ensemble(3, 0).await;
@@ -211,7 +213,7 @@ async fn a_server_that_serves_and_is_not_ready() {
     world.zk("status zk --fail-on warning").await.succeeded();
 }
 
-/// As after a server lost its disk, and the others filled a new one.
+/// As after a server lost its disk and resynced to a new one.
 #[tokio::test(start_paused = true)]
 async fn a_disk_that_does_not_say_whose_it_is() {
     let world = ensemble(3, 0).await;

@@ -1,4 +1,4 @@
-//! `diff`: what others have changed, and what an update would.
+//! `diff`: external edits, and the changes that an update would make.
 
 use serde_json::json;
 
@@ -30,7 +30,7 @@ async fn nothing() {
     assert!(world.api.was_dry());
 }
 
-/// Someone has edited fields, deleted an object, and made one that shall not be.
+/// An ensemble with edited fields, a deleted object and an unwanted one.
 async fn changed() -> World {
     let world = ensemble(3, 0).await;
     world.api.store(|store| {
@@ -132,7 +132,7 @@ async fn what_others_have_changed() {
     assert!(world.api.was_dry());
 }
 
-/// The name alone makes all of it as it shall be.
+/// `update NAME` without flags restores the desired state.
 #[tokio::test(start_paused = true)]
 async fn and_update_mends_it() {
     let world = changed().await;
@@ -143,7 +143,7 @@ async fn and_update_mends_it() {
     assert_eq!(world.zk("diff zk").await.succeeded().stdout, "");
 }
 
-/// A policy of somebody else, which has the name, is none of ours.
+/// An unmanaged policy with the same name is not treated as the ensemble's.
 #[tokio::test(start_paused = true)]
 async fn a_policy_of_somebody_else() {
     let world = ensemble(3, 0).await;
@@ -194,7 +194,7 @@ async fn what_an_update_would_change() {
     assert_eq!(unset.succeeded().stdout, "");
 }
 
-/// Whoever owns a field, it is only compared.
+/// Fields are compared regardless of their manager.
 #[tokio::test(start_paused = true)]
 async fn fields_of_others() {
     let world = ensemble(3, 0).await;

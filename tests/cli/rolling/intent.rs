@@ -1,11 +1,10 @@
-//! An intent that is gone or cannot be read: nothing is changed by it.
+//! A missing or unreadable intent causes no changes.
 
 use crate::fake::faults::How;
 use crate::fake::faults::When;
 use crate::rolling::ensemble;
 use crate::rolling::refused::refused;
 
-/// An intent that cannot be read is nothing to change.
 #[tokio::test(start_paused = true)]
 async fn an_intent_that_cannot_be_read() {
     let world = ensemble(3, 0).await;
@@ -25,7 +24,7 @@ async fn an_intent_that_cannot_be_read() {
     }
 }
 
-/// Without its intent an ensemble is not one that somebody made by hand.
+/// An ensemble that has lost its intent is not mistaken for a manually created one.
 #[tokio::test(start_paused = true)]
 async fn an_intent_that_is_gone() {
     let world = ensemble(3, 0).await;

@@ -1,16 +1,17 @@
-//! `jute.maxbuffer` below what is on the disks: whichever verb meets it, the way out is the limit, and never a new disk.
+//! `jute.maxbuffer` is too small for the stored data. Every verb suggests raising it, never
+//! replacing the disk.
 
 use crate::fake::World;
 use crate::fake::controllers::Fate;
 use crate::rolling::ensemble;
 
-/// As ZooKeeper 3.9.5 ends where a log has a transaction of 3 MB.
+/// The exit message of ZooKeeper 3.9.5 for a log with a 3 MB transaction.
 const SAID: &str = "java.lang.RuntimeException: Unable to run quorum server \n\tat org.apache.zookeeper.server.quorum.QuorumPeer.loadDataBase(QuorumPeer.java:1204)\nCaused by: java.io.IOException: Unreasonable length = 3000090\n\tat org.apache.jute.BinaryInputArchive.checkLength(BinaryInputArchive.java:168)\n\t... 4 common frames omitted\n";
 
-/// The way out.
+/// The suggested command.
 const RAISE: &str = "kubectl zk update zk --jvm-flags=-Djute.maxbuffer=8388608 -n default\n";
 
-/// Types it.
+/// Runs the suggested command.
 async fn raise(world: &World) {
     let line = RAISE.trim_start_matches("kubectl zk ").trim_end();
     world.zk(line).await.succeeded();
@@ -54,7 +55,7 @@ async fn the_limit_is_raised_and_no_disk_is_given_up() {
     raise(&world).await;
 }
 
-/// Nobody is left who could serve: the limit is raised all the same.
+/// The limit can be raised even when no server serves.
 #[tokio::test(start_paused = true)]
 async fn without_a_quorum() {
     let world = ensemble(1, 0).await;
@@ -65,7 +66,7 @@ async fn without_a_quorum() {
     raise(&world).await;
 }
 
-/// `--jvm-flags` takes the place of all flags that are set.
+/// `--jvm-flags` replaces all current flags.
 #[tokio::test(start_paused = true)]
 async fn other_flags_stay() {
     let world = ensemble(3, 0).await;

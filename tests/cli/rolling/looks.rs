@@ -1,4 +1,5 @@
-//! What waiting costs: the pods are listed when they may have changed; all else, and servers that serve, only now and then.
+//! The request cost of waiting: pods are listed when they may have changed; other objects and
+//! serving servers are polled rarely.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -43,7 +44,7 @@ async fn who_waits_asks_for_little() {
     assert!(serving * 2 < silent, "{serving} of {looks}");
 }
 
-/// How many lists of pods, lists of StatefulSets and questions to server 3 a step costs, whether it waits or not.
+/// Counts a step's pod lists, StatefulSet lists and probes of server 3.
 struct Costs<'a> {
     world: &'a World,
     again: Again<'a>,
@@ -55,7 +56,7 @@ impl Costs<'_> {
         self.of_what(waits, false).await
     }
 
-    /// If something is done, whether that shows in the pods.
+    /// `shows` is whether the step's effect is visible in the pods.
     async fn of_what(&self, waits: bool, shows: bool) -> [usize; 3] {
         let before = self.so_far();
         let (again, is_quiet) = (&self.again, self.is_quiet.get());

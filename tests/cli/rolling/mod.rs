@@ -1,4 +1,4 @@
-//! `restart`, `update`, `replace` and `diff`: what they show, in which order they do what, and how they go on.
+//! `restart`, `update`, `replace` and `diff`: output, order of steps, and resuming.
 
 mod again;
 mod altered;
@@ -33,19 +33,19 @@ fn pods(world: &World) -> BTreeMap<u8, String> {
     (1..=9).filter_map(uid).collect()
 }
 
-/// Those whose pods are others than before.
+/// The servers whose pod UID has changed.
 fn restarted(world: &World, before: &BTreeMap<u8, String>) -> Vec<u8> {
     let now = pods(world).into_iter();
     let others = now.filter(|(id, uid)| before.get(id) != Some(uid));
     others.map(|(id, _)| id).collect()
 }
 
-/// The requests that changed something, a line each.
+/// The mutating requests, one per line.
 fn done(world: &World) -> String {
     world.api.done()
 }
 
-/// The steps that a dry run tells are those that are done then.
+/// Asserts that a real run performs the steps that its dry run printed.
 async fn does_as_told(world: &World, line: &str) {
     let told = world.zk(&format!("{line} -o json --dry-run")).await;
     let told = &told.succeeded().stdout;

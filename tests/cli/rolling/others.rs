@@ -1,4 +1,5 @@
-//! What others do meanwhile: they hold servers back, take names, own fields, and change the intent.
+//! Interference during a rolling change: disruption budgets, reused names, other field managers,
+//! and edits of the intent.
 
 use serde_json::json;
 
@@ -20,7 +21,8 @@ fn tight(store: &mut Store, kept: u8) {
     });
 }
 
-/// A budget that lets nobody go is waited for; what was marked is gone on with.
+/// The command waits for a budget that blocks all evictions, and a rerun continues with the marked
+/// servers.
 #[tokio::test(start_paused = true)]
 async fn a_budget_that_lets_nobody_go() {
     let world = ensemble(3, 0).await;
@@ -50,7 +52,7 @@ async fn a_budget_that_lets_nobody_go() {
     assert_eq!(restarted(&world, &before), [1, 2, 3]);
 }
 
-/// Somebody was quicker: the pod that has the name is another, has its newest template already, and stays.
+/// The pod was already replaced by one with the newest template, which must stay.
 #[tokio::test(start_paused = true)]
 async fn another_pod_has_taken_the_name() {
     let world = ensemble(3, 0).await;
@@ -82,7 +84,7 @@ async fn another_pod_has_taken_the_name() {
     ");
 }
 
-/// Between the first look and the deletion others took both names: they stay.
+/// Pod and claim were both recreated between the first observation and the deletion, and must stay.
 #[tokio::test(start_paused = true)]
 async fn others_have_taken_the_names() {
     let world = broken().await;
@@ -116,7 +118,7 @@ async fn others_have_taken_the_names() {
     assert_eq!(pods(&world)[&2], "another");
 }
 
-/// Someone else's field is told of before anything is touched, and taken over where that is said.
+/// A field conflict is reported before any change, and overridden only on request.
 #[tokio::test(start_paused = true)]
 async fn fields_of_others() {
     let world = ensemble(3, 0).await;
@@ -150,7 +152,7 @@ async fn fields_of_others() {
     assert_eq!(forced.count(), 4);
 }
 
-/// Somebody changes the intent, as `kubectl zk update --cpu 1` would.
+/// Changes the intent as `kubectl zk update --cpu 1` would.
 fn more_cpu(store: &mut Store) {
     store.change("configmaps", "zk", |map| {
         let text = map["data"]["ensemble.json"].as_str().unwrap();
@@ -168,11 +170,11 @@ pub(super) async fn when_it_writes(flags: &str) -> usize {
     let log = world.api.log();
     let numbered = log.lines().enumerate();
     let mut found = numbered.filter(|(_, line)| line.starts_with("patch configmaps/zk field"));
-    // The first announces the change.
+    // The first write announces the change.
     found.nth(1).unwrap().0 + 1
 }
 
-/// What someone else has changed between the first look and the writing of the intent is not changed back.
+/// An edit between the first observation and the write of the intent is not reverted.
 #[tokio::test(start_paused = true)]
 async fn the_intent_was_changed_before_it_is_written() {
     let flags = "--memory 2Gi -q";
@@ -196,7 +198,7 @@ async fn the_intent_was_changed_before_it_is_written() {
     }
 }
 
-/// Whoever changes it later has his way: no further server is restarted by the older wish.
+/// A later edit wins: no further server is restarted for the older desired state.
 #[tokio::test(start_paused = true)]
 async fn the_intent_was_changed_while_it_rolls() {
     let world = ensemble(3, 0).await;
@@ -225,7 +227,7 @@ async fn the_intent_was_changed_while_it_rolls() {
     );
 }
 
-/// Two at once: one has its way, and the other is told of it before it has touched anything.
+/// One update wins, and the other fails before it changes anything.
 #[tokio::test(start_paused = true)]
 async fn two_updates_at_once() {
     let world = ensemble(3, 0).await;
@@ -238,7 +240,7 @@ async fn two_updates_at_once() {
     assert_eq!(updated(&world, "").await.stderr, "ensemble/zk unchanged\n");
 }
 
-/// Its disruption budget would hold back the eviction for good, while the restart may be just what it needs.
+/// The disruption budget would block the eviction forever, although a restart may be the fix.
 #[tokio::test(start_paused = true)]
 async fn one_that_is_not_ready_is_deleted_and_not_evicted() {
     let world = ensemble(3, 0).await;

@@ -1,5 +1,4 @@
-//! What the verbs that restart servers refuse, and that they then change nothing.
-//! Longer than 300 lines, as it is one list of refusals, each with all that is printed.
+//! Cases in which the rolling verbs refuse and change nothing.
 
 use crate::fake::World;
 use crate::fake::ensemble::Mood;
@@ -60,7 +59,7 @@ async fn an_ensemble_that_there_is_not_or_not_ours() {
     "#);
 }
 
-/// Who serves does not go away beside another that is down.
+/// A serving server is not stopped while another is down.
 #[tokio::test(start_paused = true)]
 async fn another_server_is_down() {
     let world = ensemble(3, 0).await;
@@ -142,7 +141,7 @@ async fn no_quorum() {
     ");
 }
 
-/// The leader counts it: it is not the server that is away, but who would tell of it.
+/// The leader still counts the server; only its kubelet is down.
 #[tokio::test(start_paused = true)]
 async fn a_silent_server_that_follows() {
     let world = ensemble(3, 0).await;
@@ -275,7 +274,7 @@ async fn missing_rights() {
     "#);
 }
 
-/// Too short a time for a look gives no reason, and no empty one.
+/// A timeout before the first observation prints no reason rather than an empty one.
 #[tokio::test(start_paused = true)]
 async fn no_time_at_all() {
     let world = ensemble(3, 0).await;
@@ -290,7 +289,7 @@ async fn no_time_at_all() {
     ");
 }
 
-/// Whoever restarts could not reach that server; what is printed mends it.
+/// A restarted server could not reach that peer. The suggested command fixes the Service.
 #[tokio::test(start_paused = true)]
 async fn a_service_that_leads_elsewhere() {
     let world = ensemble(3, 0).await;

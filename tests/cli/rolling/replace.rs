@@ -1,4 +1,4 @@
-//! `replace`: what it shows, what it asks, what it deletes.
+//! `replace`: output, prompts and deleted objects.
 
 use crate::fake::World;
 use crate::fake::controllers::Fate;
@@ -24,7 +24,7 @@ pub(super) fn disk(world: &World, id: u8) -> String {
     disk["metadata"]["uid"].as_str().unwrap().to_owned()
 }
 
-/// The ZooKeeper that refuses its data, as its termination message says it.
+/// Gives server 2 the termination message of a ZooKeeper that cannot load its data.
 pub(super) fn damaged(store: &mut Store) {
     let said = "java.lang.RuntimeException: Unable to run quorum server \n\tat org.apache.zookeeper.server.quorum.QuorumPeer.loadDataBase(QuorumPeer.java:1204)\nCaused by: java.io.IOException: The current epoch, 1, is older than the last zxid, 17179869184\n";
     store.change("pods", "zk-server-2-0", |pod| {
@@ -90,7 +90,7 @@ async fn no_is_no() {
     assert_eq!(world.api.changes(), "");
 }
 
-/// One that serves may be replaced too: that nothing is wrong with it is said.
+/// A serving server may be replaced too, with a note that it is healthy.
 #[tokio::test(start_paused = true)]
 async fn one_that_serves() {
     let world = ensemble(3, 0).await;
@@ -141,7 +141,7 @@ async fn dry_run() {
     "#);
 }
 
-/// Its node does not answer: nobody there would end the pod.
+/// The node is unreachable, so no kubelet would terminate the pod.
 #[tokio::test(start_paused = true)]
 async fn a_node_that_is_gone() {
     let world = ensemble(3, 0).await;
@@ -165,7 +165,7 @@ async fn a_node_that_is_gone() {
     ");
 }
 
-/// A pod that was to be gone long ago is ended without its node's word; one that still may end is waited for.
+/// A long overdue pod is force-deleted. One that may still terminate is waited for.
 #[tokio::test(start_paused = true)]
 async fn a_pod_that_does_not_end() {
     let world = broken().await;
@@ -200,7 +200,7 @@ async fn a_pod_that_does_not_end() {
     assert!(!done(&world).contains("gracePeriodSeconds"));
 }
 
-/// The new disk is filled, and is not deleted by whoever comes later; nobody is asked about it.
+/// A rerun neither deletes the new disk, which is syncing, nor prompts.
 #[tokio::test(start_paused = true)]
 async fn run_again_it_goes_on() {
     let world = broken().await;

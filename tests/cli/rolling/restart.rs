@@ -1,4 +1,4 @@
-//! `restart`: whom, in which order, by which requests.
+//! `restart`: the affected servers, their order, and the requests.
 
 use serde_json::json;
 
@@ -129,7 +129,7 @@ async fn as_json() {
     assert_eq!(named.succeeded().stdout, "ensemble/zk\n");
 }
 
-/// Frozen, it is first, and nobody asks the budget about it: with it down an eviction would be refused for ever.
+/// A frozen server goes first and bypasses the budget, which would refuse its eviction forever.
 #[tokio::test(start_paused = true)]
 async fn one_that_does_not_serve() {
     let world = ensemble(3, 0).await;
@@ -165,7 +165,7 @@ async fn one_that_does_not_serve() {
     ");
 }
 
-/// Each wait has its reason.
+/// Each wait is shown with its reason.
 #[tokio::test(start_paused = true)]
 async fn everything_takes_its_time() {
     let world = ensemble(3, 0).await;
@@ -197,7 +197,7 @@ async fn everything_takes_its_time() {
     ");
 }
 
-/// The first that does not come back ends it.
+/// The restart stops at the first server that does not come back.
 #[tokio::test(start_paused = true)]
 async fn the_first_does_not_come_back() {
     let world = ensemble(3, 0).await;

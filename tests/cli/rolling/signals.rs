@@ -1,4 +1,5 @@
-//! Ctrl-C and TERM: in the middle of a restart, that nothing is lost, and how to go on; they end a watch, too.
+//! SIGINT and SIGTERM: an interrupted restart reports that nothing is lost and how to resume. They
+//! also end a watch.
 
 use std::io::BufRead as _;
 use std::io::BufReader;
@@ -9,7 +10,7 @@ use crate::fake::http::listen;
 use crate::process::zk;
 use crate::rolling::ensemble;
 
-/// What a restart that is ended in this way said from its first wait on, and its exit code.
+/// Signals a restart. Returns its exit code, and its output from the first wait on.
 fn ended_by(signal: &str, server: &str) -> (Option<i32>, String) {
     let mut command = zk(&["restart", "zk", "-s", server]);
     let mut child = command.stderr(Stdio::piped()).spawn().unwrap();

@@ -1,4 +1,4 @@
-//! `update`, where nobody is restarted: Services, the network policy, larger disks.
+//! Updates that need no restart: Services, the network policy, larger disks.
 
 use crate::rolling::done;
 use crate::rolling::ensemble;
@@ -7,7 +7,7 @@ use crate::rolling::restarted;
 use crate::rolling::update::said;
 use crate::rolling::update::updated;
 
-/// Services and the network policy restart nobody; taken away again, they are gone.
+/// Adding or removing Services and the network policy restarts no server.
 #[tokio::test(start_paused = true)]
 async fn what_restarts_nobody() {
     let world = ensemble(3, 0).await;
@@ -58,7 +58,7 @@ async fn what_restarts_nobody() {
     assert_eq!(service["spec"]["type"], "ClusterIP");
 }
 
-/// Disks grow; their StatefulSets are made again around the pods, which stay.
+/// The claims grow, and the StatefulSets are recreated while their pods keep running.
 #[tokio::test(start_paused = true)]
 async fn larger_disks() {
     let world = ensemble(3, 0).await;

@@ -1,4 +1,4 @@
-//! Two commands at once: the same one twice, which drive one change, and one beside `delete`.
+//! Concurrent commands: two identical ones that share a change, and one that races with `delete`.
 
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use crate::fake::faults::How;
 use crate::fake::faults::When;
 use crate::rolling::ensemble;
 
-/// Longer than the other command takes, and shorter than a request may.
+/// Longer than the other command takes, and shorter than the request timeout.
 const LATE: Duration = Duration::from_secs(20);
 
 #[tokio::test(start_paused = true)]

@@ -1,4 +1,4 @@
-//! `update`, and the way back: what does not come up, what was before, and releases that deserve a word.
+//! `update`: failed rollouts, `--undo`, and warnings about releases.
 
 use crate::fake::World;
 use crate::fake::controllers::Fate;
@@ -17,7 +17,7 @@ pub(super) fn cannot_be_pulled(world: &World, image: &str) {
         .store(|store| store.controllers.decide_image(image, fate));
 }
 
-/// The first server that cannot come up ends it, and the way back is told, and works.
+/// The update stops at the first server that cannot start, and the suggested undo works.
 #[tokio::test(start_paused = true)]
 async fn an_image_that_cannot_be_pulled() {
     let world = ensemble(3, 0).await;
@@ -58,7 +58,7 @@ async fn an_image_that_cannot_be_pulled() {
     assert_eq!(again.succeeded().stderr, "ensemble/zk unchanged\n");
 }
 
-/// What was before is kept beside what is; its size is the one of now.
+/// The previous desired state is stored beside the current one. An undo keeps the current size.
 #[tokio::test(start_paused = true)]
 async fn undo() {
     let world = ensemble(3, 0).await;
@@ -78,7 +78,7 @@ async fn undo() {
     assert!(kept(&world, "ensemble.json").contains("tickTime"));
 }
 
-/// Cut off, the way back is gone on with by the name alone: typed again, `--undo` would undo it.
+/// An interrupted undo resumes with `update NAME`; a second `--undo` would revert it.
 #[tokio::test(start_paused = true)]
 async fn an_undo_that_is_cut_off() {
     let world = ensemble(3, 0).await;
@@ -96,7 +96,7 @@ async fn an_undo_that_is_cut_off() {
     assert_eq!(restarted(&world, &before), [1, 2, 3]);
 }
 
-/// Releases backwards, and those that lose data, have a word; their servers are restarted all the same.
+/// Downgrades and releases that lose data get a warning, but are rolled out.
 #[tokio::test(start_paused = true)]
 async fn releases_that_deserve_a_word() {
     for (image, words) in [
@@ -139,7 +139,8 @@ async fn releases_that_deserve_a_word() {
     ");
 }
 
-/// Two that fail, one after the other: the way back leads to what last ran on all servers. An only one is old under neither.
+/// After two failed updates, undo returns to the state that last ran on all servers. That includes
+/// a single server, which keeps no old pod.
 #[tokio::test(start_paused = true)]
 async fn after_two_failures() {
     for voters in [3, 1] {
@@ -156,7 +157,7 @@ async fn after_two_failures() {
     }
 }
 
-/// What opens it to the world has a word, as `create` has it; once it is so, no more.
+/// Exposing the ensemble gets the same warning as in `create`, but only once.
 #[tokio::test(start_paused = true)]
 async fn what_deserves_a_word() {
     let world = ensemble(3, 0).await;

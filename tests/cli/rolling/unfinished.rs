@@ -1,4 +1,4 @@
-//! Updates that did not come to their end: `status` says so, and the way back leads past them.
+//! Unfinished updates: `status` reports them, and `--undo` skips them.
 
 use crate::fake::World;
 use crate::fake::faults::How;
@@ -13,13 +13,13 @@ use crate::rolling::undo::cannot_be_pulled;
 use crate::rolling::update::kept;
 use crate::rolling::update::updated;
 
-/// What `status` finds.
+/// The finding IDs from `status`.
 async fn found(world: &World) -> String {
     let status = world.zk("status zk -o jsonpath={.findings[*].id}").await;
     status.succeeded().stdout.clone()
 }
 
-/// An ensemble whose update was cut off between the intent and the first object.
+/// An ensemble whose update was interrupted between the intent and the first object.
 async fn cut_off(flags: &str) -> World {
     let writes = when_it_writes(flags).await;
     let world = ensemble(3, 0).await;
@@ -43,7 +43,7 @@ async fn cut_off_before_its_objects() {
     assert!(kept(&world, "ensemble.json").contains("\"cpu\": \"1\""));
 }
 
-/// A size that no disk has come to have is taken back; one that some have stays.
+/// A new size is reverted only if no disk has it yet.
 #[tokio::test(start_paused = true)]
 async fn larger_disks_cut_off() {
     let world = cut_off("--storage 16Gi -q").await;
@@ -57,7 +57,7 @@ async fn larger_disks_cut_off() {
     assert_eq!(size(&world), "16Gi");
 }
 
-/// What a disk asks for.
+/// The storage request of the first claim.
 fn size(world: &World) -> String {
     let claim = world
         .api
@@ -66,7 +66,8 @@ fn size(world: &World) -> String {
     size.as_str().unwrap().to_owned()
 }
 
-/// It came to its end between the look and the writing: then what it wished is the way back, and not what was before it.
+/// The earlier update completes between the observation and the write, so its state becomes the
+/// undo target.
 #[tokio::test(start_paused = true)]
 async fn one_that_ends_meanwhile() {
     let ended = |store: &mut Store| {
@@ -84,7 +85,7 @@ async fn one_that_ends_meanwhile() {
     assert!(kept(&world, "before.json").contains("\"memory\": \"2Gi\""));
 }
 
-/// Of the way back, too, the dry run tells the very steps: the others' pods are of that template already.
+/// The dry run of an undo is exact too: the other pods already have that template.
 #[tokio::test(start_paused = true)]
 async fn the_way_back_is_told() {
     let world = ensemble(3, 0).await;
@@ -97,7 +98,7 @@ async fn the_way_back_is_told() {
     assert_eq!(restarted(&world, &before), [2]);
 }
 
-/// An undo that is stuck itself does not say to undo.
+/// A stuck undo does not suggest another undo.
 #[tokio::test(start_paused = true)]
 async fn a_way_back_that_is_stuck() {
     let world = ensemble(3, 0).await;
@@ -110,7 +111,7 @@ async fn a_way_back_that_is_stuck() {
     assert!(stuck.failed().stderr.ends_with(go_on), "{stuck}");
 }
 
-/// Who changes a StatefulSet while others roll is found out before it is said that all is done.
+/// An edit of an already rolled StatefulSet is detected before success is reported.
 #[tokio::test(start_paused = true)]
 async fn someone_changed_what_was_rolled() {
     let other = |store: &mut Store| {

@@ -1,4 +1,4 @@
-//! `update`: what changes, and who is restarted for it.
+//! `update`: the changed objects and the restarted servers.
 
 use crate::fake::Outcome;
 use crate::fake::World;
@@ -14,7 +14,7 @@ pub(super) async fn updated(world: &World, flags: &str) -> Outcome {
     world.zk(&format!("update zk {flags}")).await
 }
 
-/// The intent, or another key of its ConfigMap, as it is kept.
+/// Returns a key of the intent ConfigMap.
 pub(super) fn kept(world: &World, key: &str) -> String {
     let map = world.api.object("configmaps", "zk").unwrap();
     map["data"][key].as_str().unwrap_or_default().to_owned()
@@ -163,7 +163,7 @@ async fn as_json() {
     "#);
 }
 
-/// A setting, a setting less, all settings less: a configuration that nobody runs any more goes last.
+/// Sets settings, removes one, then removes all. The unused configuration is deleted last.
 #[tokio::test(start_paused = true)]
 async fn settings() {
     let world = ensemble(3, 0).await;
@@ -207,7 +207,7 @@ async fn settings() {
     assert_eq!(maps.count(), 1);
 }
 
-/// What is as it shall be is not touched at all.
+/// Objects that are up to date are not written.
 #[tokio::test(start_paused = true)]
 async fn the_same_again() {
     let world = ensemble(3, 0).await;

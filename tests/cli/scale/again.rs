@@ -1,4 +1,4 @@
-//! Cut off anywhere, or lied to by the network: the same command goes on, and never changes the list twice.
+//! After an interruption or a lost response, `scale` resumes and never repeats a reconfiguration.
 
 use crate::fake::World;
 use crate::fake::faults::How;
@@ -16,7 +16,7 @@ fn reconfigurations(world: &World) -> usize {
         .count()
 }
 
-/// How many requests came before each that changes something.
+/// The positions of the mutating requests in the log.
 fn turning_points(world: &World) -> Vec<usize> {
     let log = world.api.log();
     let looks = |line: &str| line.starts_with("get ") || line.starts_with("list ");
@@ -24,7 +24,7 @@ fn turning_points(world: &World) -> Vec<usize> {
     changes.map(|(before, _)| before).collect()
 }
 
-/// The API server is gone for good before each change; the next run ends at the same objects.
+/// The API server fails permanently before each change. A rerun reaches the same objects.
 #[tokio::test(start_paused = true)]
 async fn cut_off_at_each_change() {
     for (from, goal) in [(3, 5), (5, 3)] {
@@ -67,7 +67,8 @@ async fn the_answer_to_a_reconfiguration_is_lost() {
     assert_eq!(reconfigurations(&world), 1);
 }
 
-/// In progress, no quorum of the new list, another version: each passes. No right does not.
+/// Reconfig in progress, no quorum in the new list and a version mismatch are transient. An
+/// authorization error is not.
 #[tokio::test(start_paused = true)]
 async fn what_the_servers_refuse() {
     let world = ensemble(3, 0).await;
@@ -103,7 +104,7 @@ async fn what_the_servers_refuse() {
     ");
 }
 
-/// The number of the last request that begins so before the first server is deleted.
+/// The number of the last request with this prefix before the first server is deleted.
 fn before_the_stop(world: &World, words: &str) -> usize {
     let log = world.api.log();
     let (before, _) = log.split_once("delete statefulsets/").unwrap();
@@ -113,7 +114,7 @@ fn before_the_stop(world: &World, words: &str) -> usize {
     found.map(|(number, _)| number).last().unwrap()
 }
 
-/// Somebody wants five, as `kubectl zk scale` would write it down.
+/// Sets five replicas in the intent, as `kubectl zk scale` would.
 fn five_again(store: &mut Store) {
     store.change("configmaps", "zk", |map| {
         let text = map["data"]["ensemble.json"].as_str().unwrap();
@@ -123,8 +124,8 @@ fn five_again(store: &mut Store) {
     });
 }
 
-/// Whoever is about to stop servers does not, once someone else has set another goal: neither before the intent is read
-/// again, nor before it is written.
+/// No server is stopped once another command has set a new target, whether before the intent is
+/// reread or before it is written.
 #[tokio::test(start_paused = true)]
 async fn another_goal_at_the_last_moment() {
     let flags = "--replicas 3 -q";
@@ -141,7 +142,7 @@ async fn another_goal_at_the_last_moment() {
     }
 }
 
-/// Whoever scales later has his way; the other was done before, or is told.
+/// The later command wins. The other has either finished or reports the conflict.
 #[tokio::test(start_paused = true)]
 async fn two_at_once() {
     let world = ensemble(3, 0).await;
@@ -166,7 +167,8 @@ async fn two_at_once() {
     assert_eq!(sets, voters);
 }
 
-/// A scale that was cut off is told of with the command that ends it; the old number goes back.
+/// An interrupted scale is reported with the command that finishes it. Scaling to the old size
+/// reverts it.
 #[tokio::test(start_paused = true)]
 async fn half_done() {
     let world = World::default();

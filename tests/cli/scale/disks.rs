@@ -1,4 +1,4 @@
-//! Disks of servers that go: they stay, or are deleted where that was said.
+//! The disks of removed servers are retained unless deletion is requested.
 
 use crate::scale::ensemble;
 use crate::scale::scaled;
@@ -35,7 +35,8 @@ async fn down_with_the_disks() {
     assert_eq!(disks, ["persistentvolumeclaims/data-zk-server-1-0"]);
 }
 
-/// Typed later, when the servers are back, it takes them out of the list before their disks go, and asks.
+/// If the hint is run after the servers are back, it prompts, and removes them from the member list
+/// before deleting their disks.
 #[tokio::test(start_paused = true)]
 async fn disks_that_stayed_are_deleted_as_the_hint_says() {
     let world = ensemble(5, 1).await;

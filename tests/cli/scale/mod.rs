@@ -1,4 +1,4 @@
-//! `scale`: what it shows, in which order it does what, and how it goes on.
+//! `scale`: output, order of steps, and resuming.
 
 mod again;
 mod disks;
@@ -8,7 +8,7 @@ use crate::fake::Outcome;
 use crate::fake::World;
 use crate::fake::members::Members;
 
-/// An ensemble of so many, sealed, whose servers change their list as they are told.
+/// A sealed ensemble of this size whose servers support reconfiguration.
 pub(crate) async fn ensemble(voters: u8, observers: u8) -> World {
     let world = World::default();
     world.zoo.goes_by(Members::new(voters, observers, 1));
@@ -18,7 +18,7 @@ pub(crate) async fn ensemble(voters: u8, observers: u8) -> World {
     world
 }
 
-/// Scales with every question answered.
+/// Runs `scale` with `--yes`.
 pub(crate) async fn scaled(world: &World, flags: &str) -> Outcome {
     world.zk(&format!("scale zk {flags} --yes")).await
 }
@@ -148,7 +148,7 @@ async fn down() {
     assert_eq!(world.zoo.members(|members| members.votes.len()), 3);
 }
 
-/// Voters that become observers, and observers that come to vote.
+/// Voters become observers, and observers become voters.
 #[tokio::test(start_paused = true)]
 async fn roles() {
     let world = ensemble(3, 2).await;
@@ -169,7 +169,7 @@ async fn roles() {
     ");
 }
 
-/// What is said to be done is what is done then.
+/// The real run performs the steps that the dry run printed.
 #[tokio::test(start_paused = true)]
 async fn dry_run() {
     let world = ensemble(3, 0).await;

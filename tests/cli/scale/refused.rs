@@ -1,4 +1,4 @@
-//! What `scale` refuses, and that it then changes nothing.
+//! Cases in which `scale` refuses and changes nothing.
 
 use serde_json::json;
 
@@ -50,7 +50,7 @@ async fn no_quorum() {
     ");
 }
 
-/// Where no server tells the list, what comes after the wait for a quorum cannot be told.
+/// Without a member list from any server, the steps after the wait for a quorum are unknown.
 #[tokio::test(start_paused = true)]
 async fn nobody_serves_and_the_goal_is_set() {
     let world = ensemble(3, 0).await;
@@ -137,7 +137,7 @@ async fn a_missing_right() {
     "#);
 }
 
-/// The API server's moment of weakness is no refusal.
+/// A transient API error is not a refusal.
 #[tokio::test(start_paused = true)]
 async fn what_passes() {
     let world = ensemble(3, 0).await;
@@ -146,7 +146,7 @@ async fn what_passes() {
     scaled(&world, "--replicas 5").await.succeeded();
 }
 
-/// A budget that somebody edited is not taken over unless that is said.
+/// An externally edited budget is taken over only on request.
 #[tokio::test(start_paused = true)]
 async fn what_others_manage() {
     let world = ensemble(3, 0).await;

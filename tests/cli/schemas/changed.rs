@@ -1,4 +1,4 @@
-//! The schemas are strict: they are true of nothing that has a field missing, renamed, new or of another type.
+//! The schemas are strict: they reject a missing, renamed, unknown or mistyped field.
 
 use serde_json::Map;
 use serde_json::Value;
@@ -36,7 +36,7 @@ async fn no_field_may_be_missing_renamed_new_or_of_another_type() {
     ] {
         let real = view(world, kind, line).await;
         let changes = changes(&real);
-        // By the schema of the kind that it was, also where `kind` is what was changed.
+        // Validate against the original kind, even if `kind` itself was mutated.
         let passed = changes
             .iter()
             .filter(|(_, view)| faults(kind, view).is_empty());
@@ -46,7 +46,7 @@ async fn no_field_may_be_missing_renamed_new_or_of_another_type() {
     }
 }
 
-/// Every view with one thing changed, and what that is.
+/// Returns every single mutation of a view, with a description.
 fn changes(view: &Value) -> Vec<(String, Value)> {
     let mut places = Vec::new();
     objects(view, String::new(), &mut places);
@@ -60,7 +60,7 @@ fn changes(view: &Value) -> Vec<(String, Value)> {
             all.push((format!("{place}: {what}"), changed));
         };
         let fields = view.pointer(&place).unwrap().as_object().unwrap();
-        // Ids are keys there: one may be missing, and the commit too.
+        // The keys of `join` are server IDs and so optional, as is the commit.
         let free = |key: &str| place.ends_with("/join") || key == "gitCommit";
         for key in fields.keys() {
             if !free(key) {
@@ -81,7 +81,7 @@ fn changes(view: &Value) -> Vec<(String, Value)> {
     all
 }
 
-/// Where the objects are.
+/// Collects the JSON pointers of all objects.
 fn objects(value: &Value, place: String, places: &mut Vec<String>) {
     let mut inside = |key: &str, value| objects(value, format!("{place}/{key}"), places);
     match value {

@@ -1,4 +1,4 @@
-//! `docs/schemas`: written from the views, and true of whatever is printed as JSON in these tests.
+//! Generates `docs/schemas` from the view types, and validates JSON output against them.
 
 mod changed;
 
@@ -23,7 +23,7 @@ use crate::scale;
 
 const FOLDER: &str = "docs/schemas";
 
-/// The text of a file, empty where there is none.
+/// The text of a file, or an empty string if it is missing.
 fn text(file: &str) -> String {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(FOLDER);
     fs::read_to_string(folder.join(file)).unwrap_or_default()
@@ -45,7 +45,7 @@ fn a_page_for_each_view() {
     hold_all(FOLDER, &files);
 }
 
-/// What a command prints, which must be a view of this kind, and hold.
+/// Returns a command's output, which must be a valid view of this kind.
 async fn view(world: &World, kind: &str, line: &str) -> Value {
     let outcome = world.zk(&format!("{line} -o json")).await;
     let view: Value = serde_json::from_str(&outcome.stdout).unwrap_or_else(|_| panic!("{outcome}"));

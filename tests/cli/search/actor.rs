@@ -1,5 +1,4 @@
-//! One of the two: a verb of the plugin on a clock of its own, which stands still while the other one has its turn. Knows how
-//! it reaches the world; not what it does there.
+//! Runs one of the two commands on its own clock, which is paused while the other runs.
 
 use std::cell::LazyCell;
 use std::future::poll_fn;
@@ -34,19 +33,19 @@ use crate::search::gate::Waiting;
 use crate::search::wire::Ways;
 use crate::search::world::Shared;
 
-/// Whoever has asked so often never ends.
+/// A command that sends this many requests counts as non-terminating.
 const ENDLESS: usize = 6000;
 
 /// How a command ended.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Ended {
-    /// Its exit code; none where it panicked or never ended.
+    /// The exit code, or `None` if it panicked or never ended.
     pub(crate) code: Option<u8>,
-    /// What it said.
+    /// The output.
     pub(crate) said: String,
 }
 
-/// An actor.
+/// A command that can be paused before any request.
 pub(crate) struct Actor {
     world: Shared,
     number: usize,
@@ -70,7 +69,7 @@ impl Actor {
         }
     }
 
-    /// Goes on until before its request of this number, from 0 on, or to its end.
+    /// Runs until just before request `until`, counted from 0, or to the end.
     pub(crate) fn go(&mut self, until: usize) {
         let Some(verb) = &mut self.verb else {
             return;
@@ -98,7 +97,6 @@ impl Actor {
         self.kill();
     }
 
-    /// It is no more.
     pub(crate) fn kill(&mut self) {
         let _guard = self.runtime.enter();
         self.verb = None;
@@ -172,7 +170,7 @@ async fn serve(
     if let Some(denied) = asked.denied_watch() {
         return Ok(denied);
     }
-    // Rights never change, so an access review needs no turn.
+    // Permissions never change, so an access review is not a scheduling point.
     if asked.resource == "selfsubjectaccessreviews" {
         let allowed = br#"{"spec": {}, "status": {"allowed": true}}"#;
         return Ok(Response::new(Body::from(allowed.to_vec())));

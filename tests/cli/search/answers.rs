@@ -1,5 +1,5 @@
-//! Answers that need not be written anew: a list is as long as it was while nothing of its kind has changed, and is told without
-//! what the plugin drops as soon as it has read it. Knows which that is; not what anything means.
+//! Caches responses to speed up the search. A list stays valid until an object of its resource
+//! changes, and omits the fields that the plugin discards.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -20,28 +20,28 @@ use crate::fake::server::Server;
 use crate::fake::texts;
 use crate::search::knobs::CHANGE;
 
-/// What was answered, by the question, and how often its kind had changed by then.
+/// Cached responses by request, each with its resource's change count at the time.
 #[derive(Clone, Default)]
 pub(crate) struct Answers {
     changes: BTreeMap<String, u64>,
     known: HashMap<String, (u64, u16, Bytes)>,
-    /// Objects as lists tell of them, as long as they look so.
+    /// Serialized list items, each with the object's fingerprint.
     items: HashMap<Key, (u64, Bytes)>,
 }
 
 impl Answers {
-    /// Something of this kind has changed.
+    /// Invalidates the responses for a resource.
     pub(crate) fn changed(&mut self, resource: &str) {
         *self.changes.entry(resource.to_owned()).or_default() += 1;
     }
 
-    /// What was answered to the same question, if it still holds.
+    /// Returns the cached response, if it is still valid.
     pub(crate) fn known(&self, asked: &Asked, text: &str) -> Option<(u16, Bytes)> {
         let (changes, code, bytes) = self.known.get(text).filter(|_| is_kept(asked))?;
         (*changes == self.count(asked)).then(|| (*code, bytes.clone()))
     }
 
-    /// The answer to a question for a list.
+    /// Returns the response to a list request.
     pub(crate) fn list(&mut self, store: &Store, asked: &Asked) -> Bytes {
         let all = store.objects.iter();
         let wanted = all.filter(|(key, object)| {
@@ -71,7 +71,7 @@ impl Answers {
         bytes
     }
 
-    /// An answer as bytes, kept for the next time.
+    /// Serializes and caches a response.
     pub(crate) fn keep(&mut self, asked: &Asked, text: &str, code: u16, mut body: Value) -> Bytes {
         if let Some(items) = body.get_mut("items").and_then(Value::as_array_mut) {
             let all = std::mem::take(items).into_iter();
@@ -100,12 +100,12 @@ impl Answers {
     }
 }
 
-/// Whether the same question has the same answer, for as long as nothing changes.
+/// Whether the response can be cached.
 fn is_kept(asked: &Asked) -> bool {
     !asked.changes() || asked.apply && asked.is_dry()
 }
 
-/// What an object looks like: another one where it was changed.
+/// A hash that changes when the object does.
 pub(crate) fn shape(object: &Value) -> u64 {
     let mut hasher = DefaultHasher::new();
     let (metadata, status) = (&object["metadata"], &object["status"]);
@@ -122,7 +122,7 @@ pub(crate) fn shape(object: &Value) -> u64 {
     hasher.finish()
 }
 
-/// What `cluster::slim` leaves.
+/// Drops the fields that the plugin discards after reading.
 fn slim(resource: &str, mut item: Value) -> Value {
     match resource {
         "pods" => {
@@ -149,7 +149,7 @@ thread_local! {
     static SAID: RefCell<HashMap<String, Vec<u8>>> = RefCell::new(HashMap::new());
 }
 
-/// What the plugin reads of `mntr`.
+/// The `mntr` keys that the plugin reads.
 const READ: [&str; 15] = [
     "version",
     "server_state",
@@ -168,7 +168,7 @@ const READ: [&str; 15] = [
     "digest_mismatches_count",
 ];
 
-/// A server's answer to a word; of `mntr` what is read.
+/// A server's response to a four-letter word. `mntr` has only the keys that the plugin reads.
 pub(crate) fn said(server: &Server, word: &str) -> Vec<u8> {
     let question = format!("{word} {server:?}");
     let known = SAID.with_borrow(|said| said.get(&question).cloned());

@@ -1,5 +1,5 @@
-//! Disks, and the servers on them: who has which writes, who may vote, who leads. Knows ZooKeeper's rules and the start
-//! script's; not who asks, and nothing of the planners.
+//! A model of disks and servers: replication, voting and leader election. It follows the rules of
+//! ZooKeeper and the start script, and must stay independent of the planners.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -10,22 +10,22 @@ use crate::search::data::origin;
 use crate::search::lists::FIRST;
 use crate::search::lists::List;
 
-/// At how many looks at the pods a server must have run before it takes part.
+/// The number of pod lists for which a server must have run before it participates.
 const LOOKS: usize = 2;
 
 /// No majority of the new voters is in sync with the leader.
 const NO_QUORUM: i32 = -13;
 
-/// What is on a claim.
+/// The content of a claim.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Disk {
-    /// The claim is to go with the pod that uses it.
+    /// The claim is terminating, and is deleted with its pod.
     pub(crate) going: bool,
     /// The last write on it.
     pub(crate) last: u64,
     /// Whether nothing was ever written to it.
     pub(crate) empty: bool,
-    /// The newest list that was active there.
+    /// The newest member list that was active on it.
     pub(crate) list: Option<List>,
     /// The ensemble that it belongs to.
     pub(crate) owner: Option<String>,
@@ -41,11 +41,11 @@ pub(crate) struct Process {
     pub(crate) id: u8,
     pub(crate) pod: String,
     pub(crate) claim: String,
-    /// The list that it founds with.
+    /// The member list that it bootstraps with.
     pub(crate) founds: Option<List>,
-    /// It has read its disk; none of this before its identity is there.
+    /// It has read its disk, which requires the identity Secret.
     pub(crate) began: bool,
-    /// It ended, as its disk is another's.
+    /// It exited because its disk belongs to another ensemble.
     pub(crate) refused: bool,
     pub(crate) looks: usize,
     pub(crate) synced: bool,
@@ -59,7 +59,7 @@ pub(crate) struct Disks {
     leader: Option<String>,
     /// The list that was committed last.
     pub(crate) list: List,
-    /// The last write that a client was told of.
+    /// The last write acknowledged to a client.
     pub(crate) acknowledged: u64,
     /// How often the data on a disk was swapped.
     pub(crate) swaps: u32,
@@ -69,12 +69,12 @@ pub(crate) struct Disks {
     owners: BTreeSet<String>,
     /// The generation and the origin of all data that has been served.
     pub(crate) served: BTreeSet<(u32, u64)>,
-    /// What must never be.
+    /// Invariant violations.
     pub(crate) troubles: BTreeSet<String>,
 }
 
 impl Disks {
-    /// Someone looks at the pods: time passes.
+    /// Advances time by one pod list request.
     pub(crate) fn pass(&mut self) {
         for server in self.servers.values_mut().filter(|server| server.began) {
             server.looks += 1;
@@ -101,7 +101,7 @@ impl Disks {
         }
     }
 
-    /// Whoever can, leads; whoever can, follows.
+    /// Elects a leader and syncs the followers, where possible.
     pub(crate) fn settle(&mut self) {
         let serves = |id: u8| self.running(|it| it.synced && it.id == id);
         let leads = |uid: &String| self.servers.get(uid).is_some_and(|it| it.synced);
@@ -118,7 +118,7 @@ impl Disks {
         self.servers.values().any(is_so)
     }
 
-    /// The list by which a server may vote, and what it has.
+    /// Returns a server's last write and member list, if it may vote.
     fn vote(&self, server: &Process) -> Option<(u64, List)> {
         let disk = self.claims.get(&server.claim)?;
         let list = match &disk.list {
@@ -190,7 +190,7 @@ impl Disks {
         }
     }
 
-    /// Whoever runs is filled by the leader.
+    /// Syncs the running servers from the leader.
     fn sync(&mut self) {
         let leader = self.leader.as_ref().and_then(|uid| self.servers.get(uid));
         let Some(from) = leader.and_then(|leader| self.claims.get(&leader.claim)) else {
@@ -243,7 +243,8 @@ impl Disks {
         })
     }
 
-    /// Changes the list; the new one, or the error's number. Nothing where the server does not serve.
+    /// Applies a reconfiguration. Returns the new list or the error code, or `None` if the server
+    /// is not serving.
     pub(crate) fn reconfigure(&mut self, pod: &str, change: &str) -> Option<Result<String, i32>> {
         self.process(pod).filter(|server| server.synced)?;
         self.leader.as_ref()?;
@@ -266,7 +267,7 @@ impl Disks {
         Some(Ok(self.list.text()))
     }
 
-    /// What those who ask would see.
+    /// A fingerprint of the state that probes can see.
     pub(crate) fn shape(&self) -> String {
         let servers = self.servers.iter();
         let seen: Vec<String> = servers

@@ -1,4 +1,4 @@
-//! Requests that were carried out, and what each had to do with. Must not know what came of them.
+//! Executed requests, with their read and write sets.
 
 use std::collections::BTreeSet;
 
@@ -12,20 +12,20 @@ pub(crate) type Thing = (String, String);
 pub(crate) struct Event {
     pub(crate) actor: usize,
     pub(crate) text: String,
-    /// Whether it is one that changes something.
+    /// Whether the request is mutating.
     pub(crate) changes: bool,
-    /// Whether it goes on with a look, or with like changes, that began before.
+    /// Whether it continues an observation, or a series of similar changes.
     pub(crate) goes_on: bool,
     pub(crate) reads: BTreeSet<Thing>,
     pub(crate) writes: BTreeSet<Thing>,
 }
 
-/// All of a kind.
+/// All objects of a kind.
 pub(crate) fn thing(kind: &str) -> Thing {
     (kind.to_owned(), String::new())
 }
 
-/// What an answer depends on, but for the objects.
+/// The cache key of a request.
 pub(crate) fn question(asked: &Asked, text: &str) -> String {
     if asked.is_dry() {
         format!("{text} {}", asked.body)
@@ -34,7 +34,7 @@ pub(crate) fn question(asked: &Asked, text: &str) -> String {
     }
 }
 
-/// What an answer tells of. Whoever lists pods asks the servers in them, too.
+/// A request's read set. Listing pods implies probing their servers.
 pub(crate) fn reads(asked: &Asked) -> BTreeSet<Thing> {
     let name = asked
         .name
@@ -51,7 +51,7 @@ pub(crate) fn reads(asked: &Asked) -> BTreeSet<Thing> {
     reads
 }
 
-/// What a container that begins, and the controller that makes it, look at.
+/// The objects that a starting container and its controller read.
 pub(crate) fn read_by_containers() -> [Thing; 4] {
     let things = [
         ("configmaps", "zk-founded"),

@@ -1,5 +1,5 @@
-//! Goes through the schedules of two commands: where one may give way to the other, and where a late request may arrive. Of
-//! schedules that differ by nothing that anybody could see, one is run. Must not know what the commands do.
+//! Enumerates the schedules of two commands: context switches and late deliveries. Of equivalent
+//! schedules, only one is run.
 
 use std::hash::DefaultHasher;
 use std::hash::Hash as _;
@@ -12,17 +12,18 @@ use crate::search::schedule::Run;
 use crate::search::schedule::Schedule;
 use crate::search::space::Starts;
 
-/// Of how many late requests one is followed where the first goes on, or where it is one of several that are alike.
+/// The extra sampling stride for a late request if the first command continues, or if the request
+/// is one of a similar series.
 const SELDOM: u64 = 4;
 
-/// Of how many schedules one is run.
+/// Sampling strides: one schedule in N is run.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Strides {
-    /// With none, one, two and three switches, each before a change or a look.
+    /// With zero to three switches, each before a change or an observation.
     pub(crate) switches: [u64; 4],
-    /// With a switch within a look.
+    /// With a switch inside an observation.
     pub(crate) torn: [u64; 4],
-    /// With a late request; within a look.
+    /// With a late request: outside and inside an observation.
     pub(crate) late: [u64; 2],
 }
 
@@ -33,41 +34,41 @@ const EACH: Strides = Strides {
     late: [1; 2],
 };
 
-/// How many there were.
+/// Search statistics.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Counts {
     pub(crate) pairs: usize,
     /// Schedules by their switches, and how many of them were run.
     pub(crate) switches: [(usize, usize); 4],
-    /// Those of them that tear a look.
+    /// The same for schedules with a switch inside an observation.
     pub(crate) torn: [(usize, usize); 4],
-    /// Late deliveries, and how many of them were run; within a look.
+    /// Late deliveries, and how many were run: outside and inside an observation.
     pub(crate) late: [(usize, usize); 2],
-    /// Those that differ by nothing from one that was counted.
+    /// Schedules skipped as equivalent to a counted one.
     pub(crate) same: usize,
-    /// Commands that ended otherwise than well.
+    /// Commands that did not succeed.
     pub(crate) refusals: usize,
 }
 
-/// A schedule that ends badly.
+/// A schedule that violates an invariant.
 pub(crate) struct Found {
     pub(crate) schedule: Schedule,
     pub(crate) faults: Vec<String>,
 }
 
-/// A schedule that was run, and may be gone on with.
+/// A schedule that was run and can be extended.
 struct Node<'a> {
     schedule: &'a Schedule,
     run: &'a Run,
-    /// It has a switch within a look.
+    /// It has a switch inside an observation.
     torn: bool,
-    /// What the other one does if the turn is his at once.
+    /// The other command's footprint if it runs next.
     other: Footprint,
-    /// What the other one could have done before he gave way.
+    /// The requests that the other command could have sent before it yielded.
     passed: Option<Vec<Event>>,
 }
 
-/// A search.
+/// The state of a search.
 pub(crate) struct Explorer<'a> {
     starts: &'a Starts,
     strides: Strides,
@@ -87,7 +88,7 @@ impl<'a> Explorer<'a> {
         }
     }
 
-    /// Every schedule of a pair, of so many one.
+    /// Explores a sample of a pair's schedules.
     pub(crate) fn pair(&mut self, schedule: &Schedule, strides: Strides) {
         self.strides = strides;
         self.counts.pairs += 1;
@@ -121,7 +122,7 @@ impl<'a> Explorer<'a> {
         }
     }
 
-    /// Every point at which the last one of this schedule who runs to its end may give way to the other.
+    /// Tries a further switch at every point of the command that runs after the last switch.
     fn switch(&mut self, node: Node<'_>) {
         let depth = node.schedule.switches.len();
         if depth == 3 {
@@ -139,7 +140,7 @@ impl<'a> Explorer<'a> {
                 continue;
             }
             is_known = false;
-            // Whoever gave way before could as well have done so later.
+            // Equivalent to a schedule in which the previous switch comes later.
             let passed = node.passed.as_ref();
             if passed.is_some_and(|passed| !passed.iter().any(|event| so_far.conflicts(event))) {
                 self.counts.same += 1;
@@ -175,7 +176,7 @@ impl<'a> Explorer<'a> {
         }
     }
 
-    /// Runs a schedule, if its turn comes.
+    /// Runs a schedule if it is sampled.
     fn choose(&mut self, schedule: &Schedule, torn: bool) -> Option<Run> {
         let depth = schedule.switches.len();
         let stride = if torn {
@@ -202,7 +203,7 @@ impl<'a> Explorer<'a> {
         stride < 2 || hasher.finish().is_multiple_of(stride)
     }
 
-    /// A request of the first arrives late, at every point of the second.
+    /// Delivers a request of the first command late, at every point of the second.
     fn late(
         &mut self,
         schedule: &Schedule,
@@ -272,7 +273,6 @@ impl Counts {
         self.refusals += other.refusals;
     }
 
-    /// In words.
     pub(crate) fn told(&self) -> String {
         let of = |(all, run): &(usize, usize)| format!("{run} of {all}");
         let list = |counts: &[(usize, usize)]| counts.iter().map(of).collect::<Vec<_>>().join(", ");

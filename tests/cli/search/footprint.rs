@@ -1,12 +1,11 @@
-//! What requests have to do with each other: two that touch nothing in common can change places and nobody notices. Must not
-//! know who sent them.
+//! Conflict detection: two requests that touch nothing in common commute.
 
 use std::collections::BTreeSet;
 
 use crate::search::events::Event;
 use crate::search::events::Thing;
 
-/// What some requests read and wrote.
+/// The read and write sets of some requests.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Footprint {
     reads: BTreeSet<Thing>,
@@ -25,7 +24,7 @@ impl Footprint {
         self.writes.extend(event.writes.iter().cloned());
     }
 
-    /// Whether it makes a difference which of both comes first.
+    /// Whether the order of these requests and the event matters.
     pub(crate) fn conflicts(&self, event: &Event) -> bool {
         let same = |one: &BTreeSet<Thing>, other: &BTreeSet<Thing>| {
             one.intersection(other).next().is_some()

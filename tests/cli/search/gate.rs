@@ -1,4 +1,4 @@
-//! Where an actor's requests wait for their turn. Knows how many may pass; not what they ask for, nor whose turn comes next.
+//! Blocks an actor's requests until the scheduler admits them.
 
 use std::task::Context;
 use std::task::Poll;
@@ -11,7 +11,7 @@ use crate::fake::asked::Asked;
 pub(crate) enum Waiting {
     /// To the API server.
     Api(Box<Asked>),
-    /// To a server, in a session: the pod, and what is asked for.
+    /// To a server, in a session: the pod and the request.
     Session(String, String),
     /// To the helper pod: its uid, and the bytes.
     Upload(String, Vec<u8>),
@@ -22,29 +22,29 @@ pub(crate) enum Waiting {
 pub(crate) enum Pass {
     /// Now.
     Go,
-    /// Later, if at all: whoever asked hears nothing of it.
+    /// Later, if at all. The sender gets no response.
     Lost,
 }
 
 /// One actor's gate.
 #[derive(Debug, Default)]
 pub(crate) struct Gate {
-    /// How many have passed.
+    /// The number of requests admitted so far.
     pub(crate) passed: usize,
-    /// How many may.
+    /// The number of requests to admit.
     until: usize,
-    /// The one that is lost on its way.
+    /// The number of the request to lose in transit.
     pub(crate) loses: Option<usize>,
-    /// What was lost.
+    /// The lost request.
     pub(crate) lost: Option<Waiting>,
-    /// The first of those that wait.
+    /// The first blocked request.
     pub(crate) waiting: Option<Waiting>,
     waits: Vec<Waker>,
     scheduler: Option<Waker>,
 }
 
 impl Gate {
-    /// So many may pass.
+    /// Admits requests up to this count.
     pub(crate) fn open(&mut self, until: usize, scheduler: &Waker) {
         self.until = until;
         self.scheduler = Some(scheduler.clone());
@@ -54,12 +54,12 @@ impl Gate {
         }
     }
 
-    /// Whether a request waits for its turn.
+    /// Whether a request is blocked.
     pub(crate) fn is_shut(&self) -> bool {
         self.waiting.is_some()
     }
 
-    /// The next one, or not yet.
+    /// Admits the next request, or blocks it.
     pub(crate) fn enter(
         &mut self,
         context: &Context<'_>,

@@ -1,5 +1,5 @@
-//! What can be taken out of the API server, to prove that it is needed: the slot of the announced change, and the fences of
-//! disks. Knows the names of both; not who relies on them.
+//! Disables the change lease or the disk fences in the fake API server, to show that each is
+//! needed.
 
 use std::collections::BTreeMap;
 
@@ -8,15 +8,15 @@ use serde_json::json;
 
 use crate::fake::asked::Asked;
 
-/// The annotation of the announced change, on the intent, and of the marks on what is relied on.
+/// The annotation for the announcement on the intent, and for the fences on other objects.
 pub(crate) const CHANGE: &str = "kubectl-zk/change";
 
-/// What there is.
+/// The enabled safeguards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Knobs {
     /// An actor sees the change that the other one announced.
     pub(crate) slot: bool,
-    /// Marks on objects are written, and deletions heed the versions that they mean.
+    /// Fence annotations are written, and deletions honour their version preconditions.
     pub(crate) fence: bool,
 }
 
@@ -29,7 +29,7 @@ impl Default for Knobs {
     }
 }
 
-/// Which versions of the intent differ by an announced change alone, and who wrote the last one.
+/// Tracks the intent versions that differ only in the announcement, and the last writer.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Slot {
     writer: Option<usize>,
@@ -37,7 +37,7 @@ pub(crate) struct Slot {
 }
 
 impl Slot {
-    /// The change that the other one announced is taken out of what an actor reads.
+    /// Removes the other actor's announcement from a response.
     pub(crate) fn hide(&self, actor: usize, body: &mut Value) {
         if self.writer.is_none_or(|writer| writer == actor) {
             return;
@@ -48,7 +48,8 @@ impl Slot {
         }
     }
 
-    /// A version that differs by announcements of the other one alone is as good as the one now.
+    /// Accepts a stale version that differs from the current one only by the other actor's
+    /// announcements.
     pub(crate) fn forgive(&self, actor: usize, now: &str, asked: &mut Asked) {
         let meant = asked.body["metadata"]["resourceVersion"].as_str();
         let Some(meant) = meant.map(str::to_owned) else {
@@ -65,7 +66,7 @@ impl Slot {
         }
     }
 
-    /// Takes note of what a request made of the intent.
+    /// Records a request's effect on the intent.
     pub(crate) fn note(&mut self, actor: usize, before: &Value, after: &Value) {
         let text = |object: &Value| {
             object["metadata"]["resourceVersion"]
@@ -85,7 +86,7 @@ impl Slot {
     }
 }
 
-/// Whether a request only marks an object that is not the intent.
+/// Whether a request only annotates an object other than the intent.
 pub(crate) fn only_marks(asked: &Asked) -> bool {
     let is_intent = asked.resource == "configmaps" && asked.name.as_deref() == Some("zk");
     let meant = |key: &String| ["uid", "resourceVersion", "annotations"].contains(&key.as_str());
@@ -99,7 +100,7 @@ pub(crate) fn only_marks(asked: &Asked) -> bool {
         && marks.is_some_and(|marks| !marks.is_empty() && marks.keys().all(|key| key == CHANGE))
 }
 
-/// A deletion that heeds no version.
+/// Removes a deletion's version precondition.
 pub(crate) fn without_version(asked: &mut Asked) {
     for options in ["", "/deleteOptions"] {
         let preconditions = format!("{options}/preconditions");
@@ -111,7 +112,7 @@ pub(crate) fn without_version(asked: &mut Asked) {
     }
 }
 
-/// An hour has passed since the announced change was seen to go on.
+/// Ages the announcement's last renewal by an hour.
 pub(crate) fn aged(intent: &mut Value) -> bool {
     let text = intent["metadata"]["annotations"][CHANGE].as_str();
     let change = text.and_then(|text| serde_json::from_str::<Value>(text).ok());
@@ -131,7 +132,7 @@ fn without_change(object: &mut Value) {
     }
 }
 
-/// An object but for its announced change and its version.
+/// An object without its announcement and version.
 fn bare(object: &Value) -> Value {
     let mut bare = object.clone();
     bare["metadata"]["resourceVersion"] = Value::Null;
@@ -142,7 +143,7 @@ fn bare(object: &Value) -> Value {
             bare["metadata"]["annotations"] = Value::Null;
         }
     }
-    // What is missing is as good as what is empty.
+    // Treat missing and empty as equal.
     if let Some(metadata) = bare["metadata"].as_object_mut() {
         metadata.retain(|_, value| !value.is_null());
     }

@@ -1,14 +1,13 @@
-//! A list of members as servers keep it: who votes, at which address, and its version. Knows ZooKeeper's rules of changing it;
-//! not who runs.
+//! The model's member list (voters, addresses, version), with ZooKeeper's rules for changing it.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-/// The version of the list of a first quorum.
+/// The member list version of an ensemble's first quorum.
 pub(crate) const FIRST: u64 = 0x1_0000_0000;
 
-/// Why a list was not changed: ZooKeeper's number.
+/// ZooKeeper's error code for a version mismatch.
 pub(crate) const BAD_VERSION: i32 = -103;
 
 /// One server's line.
@@ -18,7 +17,6 @@ pub(crate) struct Line {
     pub(crate) votes: bool,
 }
 
-/// A list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct List {
     pub(crate) version: u64,
@@ -26,7 +24,7 @@ pub(crate) struct List {
 }
 
 impl List {
-    /// That of servers that found an ensemble.
+    /// The bootstrap member list of these servers.
     pub(crate) fn of(ids: impl Iterator<Item = u8>) -> Self {
         let line = |id: u8| {
             let host = format!("10.96.0.{id}");
@@ -38,25 +36,23 @@ impl List {
         }
     }
 
-    /// Whether a server votes.
     pub(crate) fn votes(&self, id: u8) -> bool {
         self.lines.get(&id).is_some_and(|line| line.votes)
     }
 
-    /// Those who vote.
     pub(crate) fn voters(&self) -> BTreeSet<u8> {
         let voters = self.lines.iter().filter(|(_, line)| line.votes);
         voters.map(|(id, _)| *id).collect()
     }
 
-    /// Whether a majority of the voters is so.
+    /// Whether a majority of the voters satisfies the predicate.
     pub(crate) fn most(&self, is_so: impl Fn(u8) -> bool) -> bool {
         let voters = self.voters();
         let so = voters.iter().filter(|id| is_so(**id)).count();
         voters.len() < 2 * so
     }
 
-    /// What `JOINING|LEAVING|VERSION` makes of it.
+    /// Returns the list after the reconfiguration `JOINING|LEAVING|VERSION`.
     pub(crate) fn changed(&self, change: &str) -> Result<Self, i32> {
         let mut parts = change.split('|');
         let [joining, leaving, version] = [(); 3].map(|()| parts.next().unwrap_or_default());
@@ -79,7 +75,7 @@ impl List {
         Ok(list)
     }
 
-    /// As servers write it.
+    /// The list in ZooKeeper's format.
     pub(crate) fn text(&self) -> String {
         let mut text = String::new();
         for (id, Line { host, votes }) in &self.lines {

@@ -1,5 +1,6 @@
-//! Two commands at once, searched: the real verbs against one API server in memory, every request a point at which the other
-//! one may go on, or after which it arrives late. What must hold is said by `witness`, which knows no planner.
+//! Searches the interleavings of two real verbs against one fake API server. At every request the
+//! other command may run, or the request may be delivered late. The checks are in `invariants`, and
+//! are independent of the planners.
 
 mod actor;
 mod answers;
@@ -34,28 +35,28 @@ use crate::search::schedule::Run;
 use crate::search::schedule::Schedule;
 use crate::search::space::Starts;
 
-/// What a few seconds allow.
+/// A sample that takes a few seconds.
 const FEW: Strides = Strides {
     switches: [1, 4, 60, 600],
     torn: [1, 100, 1000, 10_000],
     late: [100, 1000],
 };
 
-/// What some minutes allow.
+/// A sample that takes some minutes.
 const MANY: Strides = Strides {
     switches: [1, 3, 80, 800],
     torn: [1, 60, 2000, 20_000],
     late: [120, 1200],
 };
 
-/// What they allow where both have to do with disks.
+/// A denser sample for pairs in which both verbs affect disks.
 const KEEN: Strides = Strides {
     switches: [1, 1, 1, 100],
     torn: [1, 10, 200, 2000],
     late: [4, 40],
 };
 
-/// Verbs by which disks come to be unused, or go.
+/// The verbs that release or delete disks.
 const DISKS: [&str; 6] = [
     "down",
     "down-data",
@@ -65,7 +66,7 @@ const DISKS: [&str; 6] = [
     "delete",
 ];
 
-/// What an hour allows.
+/// A sample that takes an hour.
 const MORE: Strides = Strides {
     switches: [1, 1, 4, 40],
     torn: [1, 4, 100, 1000],
@@ -78,13 +79,13 @@ fn seed() -> u64 {
     seed.and_then(|seed| seed.parse().ok()).unwrap_or(1)
 }
 
-/// One pair of so many.
+/// Samples one pair in `of`.
 fn some(of: usize, seed: u64) -> Vec<Schedule> {
     let first = usize::try_from(seed).unwrap_or_default() % of;
     pairs().into_iter().skip(first).step_by(of).collect()
 }
 
-/// Of three servers all with up to two switches, where both have to do with disks; of the rest a part.
+/// Exhaustive up to two switches for two disk verbs on three servers; a sample otherwise.
 fn many(pair: &Schedule) -> Strides {
     let keen = pair.size == 3 && pair.names().iter().all(|verb| DISKS.contains(verb));
     if keen { KEEN } else { MANY }
@@ -96,7 +97,7 @@ fn sample() {
     search("sample", &some(83, seed), seed, |_| FEW);
 }
 
-/// All pairs, where `SEARCH=all`, or, for an hour, `SEARCH=more`; if not, some other ones.
+/// All pairs with `SEARCH=all` or, for an hour, `SEARCH=more`. Otherwise another small sample.
 #[test]
 fn all() {
     let seed = seed();
@@ -175,7 +176,7 @@ fn a_stalled_command_does_not_mark_a_restored_disk_with_the_old_voters() {
     stall_and_wake(&pairs, mark, "delete persistentvolumeclaims");
 }
 
-/// `SCHEDULE='3; replace-1; one; late 18 killed 99'`: that one, with all that was asked.
+/// Replays one schedule and prints its requests: `SCHEDULE='3; replace-1; one; late 18 killed 99'`.
 #[test]
 fn replayed() {
     let Ok(text) = env::var("SCHEDULE") else {
@@ -187,7 +188,7 @@ fn replayed() {
     assert!(run.faults.is_empty(), "{:?}", run.faults);
 }
 
-/// `PAIR='3; replace-1; one;'`: all of a pair, with at most `DEPTH` switches, 2 if not given.
+/// Runs all schedules of `PAIR='3; replace-1; one;'` with at most `DEPTH` switches (default 2).
 #[test]
 fn of_a_pair() {
     let Ok(text) = env::var("PAIR") else {
@@ -202,7 +203,7 @@ fn of_a_pair() {
     search(&text, &[text.parse().unwrap()], seed(), |_| strides);
 }
 
-/// How many schedules of a pair end badly where something is taken out.
+/// Counts the failing schedules of a pair with a safeguard disabled.
 fn bad_ends(text: &str, strides: Strides) -> usize {
     let starts = Starts::new();
     let mut explorer = Explorer::new(&starts, seed());
@@ -215,8 +216,8 @@ fn bad_ends(text: &str, strides: Strides) -> usize {
     explorer.found.len()
 }
 
-/// Each has written to all disks, and looked, before the other deletes one: that takes three switches, of which the first is
-/// before anything is announced, and the others are sought.
+/// Each command must fence all disks and observe before the other deletes one. That takes three
+/// switches: the first before any announcement, and two that are searched for.
 #[test]
 fn without_the_slot_two_replacements_destroy_it() {
     let starts = Starts::new();

@@ -1,4 +1,4 @@
-//! The whole search over several threads, and what is told of it. Must not know what is searched for.
+//! Runs the search on several threads and reports the result.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -22,10 +22,10 @@ use crate::search::space::SIZES;
 use crate::search::space::Starts;
 use crate::search::space::VERBS;
 
-/// How many of those that end badly are told whole.
+/// The number of failing schedules to print in full.
 const TOLD: usize = 3;
 
-/// Every pair of verbs that makes sense, of every size; the long ones first.
+/// Every valid pair of verbs at every size, slowest first.
 pub(crate) fn pairs() -> Vec<Schedule> {
     let sizes = SIZES.into_iter().rev();
     let all = sizes.flat_map(|size| {
@@ -63,7 +63,7 @@ pub(crate) fn recovery_pairs() -> Vec<Schedule> {
     pairs
 }
 
-/// Goes through these pairs, and fails with what it found.
+/// Searches these pairs, and panics with any violations.
 #[track_caller]
 pub(crate) fn search(
     name: &str,
@@ -71,7 +71,7 @@ pub(crate) fn search(
     seed: u64,
     strides: impl Fn(&Schedule) -> Strides + Sync,
 ) {
-    // Whoever traces first decides for all.
+    // `tracing` caches the first thread's callsite interest for all threads.
     trace::on();
     let began = Instant::now();
     let starts = Starts::new();
@@ -107,13 +107,13 @@ pub(crate) fn search(
     assert!(found.is_empty(), "{}", told(&starts, &found));
 }
 
-/// What is told where it passes, too: `--nocapture` shows it.
+/// Prints a message that `--nocapture` shows even if the test passes.
 #[expect(clippy::print_stderr, reason = "what a search went through is wanted")]
 pub(crate) fn tell(text: &str) {
     eprintln!("{text}");
 }
 
-/// Each kind of bad end once, and the first ones whole.
+/// Lists each kind of failure once, and the first few in full.
 fn told(starts: &Starts, found: &[Found]) -> String {
     let mut kinds = BTreeMap::<(String, String), (usize, &Found)>::new();
     for it in found {
@@ -138,7 +138,7 @@ fn told(starts: &Starts, found: &[Found]) -> String {
     text
 }
 
-/// A run, a line for every request but the looks.
+/// Formats a run with one line per request, except observations.
 pub(crate) fn whole(schedule: &Schedule, run: &Run) -> String {
     let mut text =
         format!("\nSCHEDULE='{schedule}' cargo test --test cli search::replayed -- --nocapture\n");

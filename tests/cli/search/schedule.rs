@@ -1,4 +1,5 @@
-//! In which order two commands go on, and one run of it. A schedule is a line of text, by which it is run again.
+//! A schedule is one interleaving of two commands. This module runs it, and converts it to and from
+//! a replayable line of text.
 
 use std::fmt;
 use std::str::FromStr;
@@ -16,24 +17,25 @@ use crate::search::ties::all;
 use crate::search::witness;
 use crate::search::world::Shared;
 
-/// A request of the first that arrives late.
+/// A request of the first command that is delivered late.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Late {
     /// Its number.
     pub(crate) at: usize,
-    /// Whether the first goes on without an answer; if not, it is killed.
+    /// Whether the first command continues without a response. Otherwise it is killed.
     pub(crate) goes_on: bool,
-    /// Before which request of the second it arrives; after its end if there are no so many.
+    /// The request of the second command before which it arrives. If there are fewer, it arrives
+    /// after the end.
     pub(crate) until: usize,
 }
 
-/// Who runs until when.
+/// An interleaving of two commands.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Schedule {
     pub(crate) size: u8,
     pub(crate) verbs: [String; 2],
-    /// The first runs until before its request of this number, then the second, and so on; then whoever has the turn runs
-    /// to its end, and then the other one.
+    /// The request numbers before which the commands alternately yield. After the last switch the
+    /// current command runs to its end, then the other.
     pub(crate) switches: Vec<usize>,
     pub(crate) late: Option<Late>,
     /// At the first switch an hour passes.
@@ -41,10 +43,10 @@ pub(crate) struct Schedule {
     pub(crate) knobs: Knobs,
 }
 
-/// What became of it.
+/// The result of running a schedule.
 pub(crate) struct Run {
     pub(crate) log: Vec<Event>,
-    /// Where in the log each turn began.
+    /// The log position at which each time slice began.
     pub(crate) turns: Vec<usize>,
     pub(crate) ended: [Option<Ended>; 2],
     /// A change was announced, so that an hour makes a difference.
@@ -167,23 +169,23 @@ impl Schedule {
         let mut faults = self.left_alone(world, ended);
         let mends = |fault: &String| fault.starts_with("no quorum") || fault.starts_with("torso");
         let failed = |ended: &Option<Ended>| ended.as_ref().is_none_or(|it| it.code != Some(0));
-        // Who is told that it is done need not look again.
+        // A user who was told of success would not run anything else.
         let told = self.late.is_none() && !ended.iter().all(failed);
         let open = |faults: &[String]| !told && !faults.is_empty() && faults.iter().all(mends);
         if failed(&ended[0]) && open(&faults) {
-            // What was cut off, or not heard of, is gone on with by the same command.
+            // An interrupted command, or one with a lost response, is rerun.
             ended[0] = again(world, first);
             faults = self.left_alone(world, ended);
         }
         if open(&faults) {
-            // What `status` says to type.
+            // Run the command that `status` suggests.
             again(world, typed(world));
             faults = self.left_alone(world, ended);
         }
         faults
     }
 
-    /// What is not well once the world was left alone.
+    /// Lets the cluster settle, and returns the violations.
     fn left_alone(&self, world: &Shared, ended: &[Option<Ended>; 2]) -> Vec<String> {
         let mut world = world.lock();
         for _ in 0..4 {
@@ -232,7 +234,7 @@ impl Schedule {
     }
 }
 
-/// What mends a torso: a disk that saw a quorum is taken back.
+/// The command that fixes a partial ensemble. A disk that was in a quorum is reused.
 fn typed(world: &Shared) -> &'static str {
     let world = world.lock();
     let mut disks = all(&world.store, "persistentvolumeclaims");
@@ -244,7 +246,7 @@ fn typed(world: &Shared) -> &'static str {
     }
 }
 
-/// The first runs its command again, an hour later.
+/// Runs a command as the first actor, an hour later.
 fn again(world: &Shared, line: &str) -> Option<Ended> {
     {
         let mut world = world.lock();
@@ -257,7 +259,7 @@ fn again(world: &Shared, line: &str) -> Option<Ended> {
 }
 
 impl Run {
-    /// What one of both asked for.
+    /// The requests of one actor.
     pub(crate) fn of(&self, actor: usize) -> impl Iterator<Item = &Event> {
         self.log.iter().filter(move |event| event.actor == actor)
     }

@@ -1,5 +1,5 @@
-//! What is searched: every pair of verbs that change something, on ensembles of four sizes, each from a state in which both
-//! have something to do. Must not know how they are run.
+//! The search space: every pair of mutating verbs on four ensemble sizes, each from a state in
+//! which both have work to do.
 
 use std::collections::BTreeMap;
 
@@ -47,18 +47,18 @@ pub(crate) const RECOVERIES: [&str; 5] = [
     "quorum-lost",
 ];
 
-/// How the world is before both begin.
+/// The state before both commands start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Start {
-    /// Nothing is there.
+    /// No ensemble exists.
     Nothing,
-    /// It was deleted, and its disks were kept.
+    /// The ensemble was deleted, and its disks were retained.
     Kept,
     /// It serves.
     Serves,
     /// It serves after an update.
     Updated,
-    /// It serves, and the list has another address of its last server.
+    /// It serves, but the member list has a stale address for the last server.
     Drifted,
     /// A restore was killed an hour ago. All servers have stopped, and its helper pod waits for the data.
     Restoring,
@@ -70,7 +70,7 @@ pub(crate) enum Start {
 
 const REPAIR: &str = "repair zk --quorum --confirm zk --save-to FOLDER";
 
-/// The command line of a verb, if it makes sense on so many servers.
+/// The command line of a verb, if it is valid at this size.
 pub(crate) fn line(verb: &str, size: u8) -> Option<String> {
     let down = match size {
         5 => 3,
@@ -110,7 +110,7 @@ pub(crate) fn line(verb: &str, size: u8) -> Option<String> {
     Some(line + " --yes -q")
 }
 
-/// The state from which two verbs begin; none where they cannot begin together.
+/// The initial state for two verbs, or `None` if no state suits both.
 pub(crate) fn start(verbs: [&str; 2]) -> Option<Start> {
     let has = |verb| verbs.contains(&verb);
     match () {
@@ -127,7 +127,7 @@ pub(crate) fn start(verbs: [&str; 2]) -> Option<Start> {
     }
 }
 
-/// The worlds from which runs begin.
+/// The prepared initial states.
 pub(crate) struct Starts(BTreeMap<(u8, Start), World>);
 
 impl Starts {
@@ -226,7 +226,7 @@ fn fall_behind(world: &mut World, id: u8) {
     world.disks.claims.get_mut(&claim).unwrap().last -= 1;
 }
 
-/// Every server has another address of the last one than its Service.
+/// Makes a server's address in the member list differ from that of its Service.
 fn drift(world: &mut World, id: u8) {
     let line = world.disks.list.lines.get_mut(&id).unwrap();
     "10.96.9.9".clone_into(&mut line.host);

@@ -1,5 +1,5 @@
-//! What the API server's objects mean for disks and servers: a claim is a disk, a pod that runs is a server on its claim's
-//! disk, and it begins as the start script has it. Must not know who changed the objects.
+//! Derives the model's disks and servers from the API objects: a claim is a disk, and a running pod
+//! is a server on that disk, started by the rules of the start script.
 
 use std::collections::BTreeMap;
 
@@ -26,13 +26,12 @@ pub(crate) fn all<'a>(
     of_it.map(|(key, object)| (key.2.as_str(), object))
 }
 
-/// One of them.
+/// One object of the default namespace.
 pub(crate) fn one<'a>(store: &'a Store, resource: &str, name: &str) -> Option<&'a Value> {
     let key = (resource.to_owned(), "default".to_owned(), name.to_owned());
     store.objects.get(&key)
 }
 
-/// An object's uid.
 pub(crate) fn uid(object: &Value) -> String {
     let uid = object["metadata"]["uid"].as_str();
     uid.unwrap_or_default().to_owned()
@@ -127,7 +126,7 @@ pub(crate) fn variable<'a>(pod: &'a Value, name: &str) -> Option<&'a str> {
     variables.find(|variable| variable["name"] == name)?["value"].as_str()
 }
 
-/// `ZK_SERVERS`
+/// The bootstrap members from `ZK_SERVERS`.
 fn founders(pod: &Value) -> Vec<u8> {
     let ids = variable(pod, "ZK_SERVERS").unwrap_or_default().split(' ');
     ids.filter_map(|id| id.parse().ok()).collect()

@@ -1,4 +1,4 @@
-//! A port-forward to the helper pod. An upload waits for its turn like any request, and can arrive late.
+//! A port-forward to the helper pod. An upload is scheduled like any request, and can arrive late.
 
 use std::io;
 use std::pin::Pin;

@@ -1,5 +1,5 @@
-//! The way to the servers of the model: a stream that answers as soon as it is asked, and a session whose requests wait for
-//! their turn. Knows the wire; not what is asked for.
+//! Connections to the model's servers. Four-letter words are answered at once; session requests
+//! wait for the scheduler.
 
 use std::io;
 use std::pin::Pin;
@@ -23,7 +23,7 @@ use crate::search::ties::HELPER;
 use crate::search::transfer::Transfer;
 use crate::search::world::Shared;
 
-/// One actor's way to the servers.
+/// Opens one actor's connections to the servers.
 pub(crate) struct Ways {
     pub(crate) world: Shared,
     pub(crate) actor: usize,
@@ -79,7 +79,7 @@ impl Ways {
 }
 
 impl Wire {
-    /// Answers what was asked, if all of it is there.
+    /// Responds once the request is complete.
     fn answer(&mut self, context: &Context<'_>) -> Poll<()> {
         let Some(first) = self.asked.first_chunk::<4>().copied() else {
             return Poll::Pending;
@@ -119,7 +119,8 @@ impl Wire {
         self.closed = true;
     }
 
-    /// A request of a session; none where it waits. What changes nothing needs no turn.
+    /// Handles a session request, unless it must wait. Requests without effect are not scheduling
+    /// points.
     fn request(&mut self, context: &Context<'_>, body: &[u8]) -> Poll<()> {
         let (request, head) = session::read(body);
         let mut world = self.world.lock();

@@ -1,4 +1,5 @@
-//! Whether all is well in the end: by disks, lists and objects alone. Must not know what anybody planned, nor call any of it.
+//! The invariants that must hold after a run, judged only by disks, member lists and objects. They
+//! must stay independent of the planners.
 
 use crate::search::actor::Ended;
 use crate::search::data::BACKUPS;
@@ -8,7 +9,7 @@ use crate::search::ties::one;
 use crate::search::ties::uid;
 use crate::search::world::World;
 
-/// What is not well, now that both have ended and the world was left alone.
+/// Returns the violations after both commands have ended and the cluster has settled.
 pub(crate) fn faults(world: &World, verbs: [&str; 2], ended: &[Option<Ended>; 2]) -> Vec<String> {
     let mut faults = Vec::new();
     for (verb, ended) in verbs.iter().zip(ended) {
@@ -45,20 +46,22 @@ pub(crate) fn false_success(world: &World, verb: &str, ended: Option<&Ended>) ->
     (!is_true).then(|| format!("false success: {verb}"))
 }
 
-/// Whether an ensemble without a quorum was deleted before it was recovered, and a kept disk has every acknowledged write.
+/// Whether an ensemble without a quorum was deleted before it was recovered, and a retained disk
+/// has every acknowledged write.
 pub(crate) fn is_kept_unrecovered(world: &World) -> bool {
     let mut disks = world.disks.claims.values();
     let is_kept = disks.any(|it| !it.going && it.last == world.disks.acknowledged);
     is_kept && !is_there(world) && world.disks.swaps == 0 && world.disks.served.is_empty()
 }
 
-/// Whether anything is left of it that runs. A helper pod that was created late is not a server.
+/// Whether any StatefulSet or server pod exists. A helper pod that was created late is not a
+/// server.
 fn is_there(world: &World) -> bool {
     let of = |resource| all(&world.store, resource).any(|(name, _)| name != HELPER);
     of("statefulsets") || of("pods")
 }
 
-/// The disk of a server, if it lasts: its last write, and whether it is empty.
+/// A server's disk, unless it is being deleted: its last write, and whether it is empty.
 fn disk(world: &World, id: u8) -> Option<(u64, bool)> {
     let claim = one(
         &world.store,
@@ -69,7 +72,7 @@ fn disk(world: &World, id: u8) -> Option<(u64, bool)> {
     (!disk.going).then_some((disk.last, disk.empty))
 }
 
-/// Every acknowledged write is on a majority of the disks of the list that is in force.
+/// Checks that every acknowledged write is on the disks of a majority of the current voters.
 fn lost(world: &World) -> Option<String> {
     let all = world.disks.acknowledged;
     let has_all = |id: u8| disk(world, id).is_some_and(|(last, _)| all <= last);
@@ -77,7 +80,7 @@ fn lost(world: &World) -> Option<String> {
     (!kept).then(|| format!("lost: of the writes up to {all}, {}", told(world)))
 }
 
-/// Enough voters of the list in force run, or will, over disks that are not empty.
+/// Checks that a majority of the current voters has a StatefulSet and a non-empty disk.
 fn without_quorum(world: &World) -> Option<String> {
     let may_vote = |id: u8| {
         let set = one(&world.store, "statefulsets", &format!("zk-server-{id}"));
@@ -88,7 +91,7 @@ fn without_quorum(world: &World) -> Option<String> {
     has_none.then(|| format!("no quorum: {}", told(world)))
 }
 
-/// Servers of which nobody says any more what they shall be.
+/// Checks that no servers exist without an intent.
 fn torso(world: &World) -> Option<String> {
     let has_intent = one(&world.store, "configmaps", "zk").is_some();
     let is_torso = is_there(world) && !has_intent;
@@ -110,7 +113,7 @@ fn stranded(world: &World) -> Option<String> {
     world.disks.list.voters().into_iter().find_map(lacking)
 }
 
-/// The disks of the voters.
+/// Describes the voters' disks.
 fn told(world: &World) -> String {
     let voters = world.disks.list.voters();
     let told = voters.iter().map(|id| {

@@ -1,5 +1,5 @@
-//! The one world of both actors: the API server's objects, the disks and servers behind them, and what was asked. Carries
-//! requests out; must not know in which order they come.
+//! The state that both actors share: API objects, disks, servers and the request log. Executes
+//! requests in the order given.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -38,7 +38,6 @@ use crate::search::knobs::Slot;
 use crate::search::ties::HELPER;
 use crate::search::ties::one;
 
-/// The world.
 #[derive(Default)]
 pub(crate) struct World {
     pub(crate) store: Store,
@@ -46,7 +45,7 @@ pub(crate) struct World {
     pub(crate) knobs: Knobs,
     pub(crate) gates: [Gate; 2],
     pub(crate) log: Vec<Event>,
-    /// The mark of the announced change was there at some time.
+    /// A change was announced at some point.
     pub(crate) announced: bool,
     /// An actor deleted the helper pod of the other one, whose change was announced at that time.
     pub(crate) deleted_foreign_helper: bool,
@@ -60,14 +59,14 @@ pub(crate) struct World {
     idle: [Idle; 2],
 }
 
-/// How often an actor has asked, and looked at the pods, since anything changed.
+/// An actor's reads and pod lists since the last change.
 #[derive(Clone, Copy, Debug, Default)]
 struct Idle {
     reads: u32,
     looked: u32,
 }
 
-/// Clones are the same world.
+/// A shared handle to the world.
 #[derive(Clone, Default)]
 pub(crate) struct Shared(Arc<Mutex<World>>);
 
@@ -87,7 +86,7 @@ fn change_in(intent: &Value) -> Value {
 }
 
 impl World {
-    /// Another world that is the same so far, with nothing asked.
+    /// Returns an independent copy with an empty request log.
     pub(crate) fn copy(&self, knobs: Knobs) -> Self {
         Self {
             store: self.store.clone(),
@@ -99,7 +98,8 @@ impl World {
         }
     }
 
-    /// How long the API server takes: the longer, the longer nothing has changed. Whoever waits looks the less often.
+    /// The API latency, which grows while nothing changes, so that a waiting command polls less
+    /// often.
     pub(crate) fn latency(&mut self, actor: usize, asked: &Asked) -> Duration {
         let looks = asked.verb == "list" && asked.resource == "pods";
         let Idle { reads, looked } = &mut self.idle[actor];
@@ -114,7 +114,7 @@ impl World {
         })
     }
 
-    /// Carries out what waited.
+    /// Executes a delayed request.
     pub(crate) fn deliver(&mut self, actor: usize, waiting: Waiting) {
         match waiting {
             Waiting::Api(asked) => drop(self.api(actor, *asked)),
@@ -123,7 +123,7 @@ impl World {
         }
     }
 
-    /// The API server's answer.
+    /// Executes an API request and returns the response.
     pub(crate) fn api(&mut self, actor: usize, mut asked: Asked) -> (u16, Bytes) {
         let text = asked.to_string();
         let question = question(&asked, &text);
@@ -198,7 +198,7 @@ impl World {
         one(&self.store, "configmaps", "zk").map_or(Value::Null, change_in)
     }
 
-    /// Something was read. Whoever looks at the pods lets time pass.
+    /// Records a read. Listing pods advances time.
     fn looked(&mut self, actor: usize, asked: &Asked, text: &str, code: u16) {
         self.disks.write();
         self.note(actor, text, code, false, reads(asked));
@@ -212,7 +212,7 @@ impl World {
         self.disks.write();
     }
 
-    /// Something may have changed: takes note of what, and brings all in line with it.
+    /// Records which objects changed, and updates the model to match.
     fn changed(&mut self, before: &BTreeMap<Key, u64>) {
         self.disks.look(&self.store);
         Helper::start(&mut self.store, &mut self.disks);
@@ -253,7 +253,7 @@ impl World {
         self.store.answer(asked)
     }
 
-    /// A server's answer within a session; none where the connection breaks.
+    /// Executes a session request. Returns `None` if the connection breaks.
     pub(crate) fn session(&mut self, actor: usize, pod: &str, request: &str) -> Option<Vec<u8>> {
         self.disks.write();
         let serves = self.disks.process(pod).is_some_and(|server| server.synced);
@@ -287,12 +287,12 @@ impl World {
         answer.map(|(_, bytes)| bytes)
     }
 
-    /// Takes note of a request that is on its way.
+    /// Logs a request that is delayed in transit.
     pub(crate) fn lost(&mut self, actor: usize, text: &str) {
         self.note(actor, &format!("(late) {text}"), 0, true, BTreeSet::new());
     }
 
-    /// An hour passes over the announced change. Says whether there was one.
+    /// Ages the announcement by an hour. Returns whether there was one.
     pub(crate) fn age(&mut self) -> bool {
         self.answers.changed("configmaps");
         let key = (
@@ -313,7 +313,7 @@ impl World {
         if changes {
             self.idle = <[Idle; 2]>::default();
         }
-        // Of several like changes in a row, the first begins.
+        // Consecutive similar changes count as one series.
         let kind = |text: &str| text.split(['/', ' ']).take(2).collect::<String>();
         let mut mine = self.log.iter().rev().filter(|event| event.actor == actor);
         let like = mine
@@ -339,7 +339,7 @@ impl World {
         }
     }
 
-    /// What each object looks like, and the servers.
+    /// The fingerprints of all objects and of the servers.
     fn shapes(&mut self) -> BTreeMap<Key, u64> {
         let object = |(key, object): (&Key, &Value)| (key.clone(), shape(object));
         let mut shapes: BTreeMap<Key, u64> = self.store.objects.iter().map(object).collect();

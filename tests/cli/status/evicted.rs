@@ -1,4 +1,4 @@
-//! `status` and `check` of a server whose node ends one pod after another.
+//! `status` and `check` of a server whose pods are evicted repeatedly.
 
 use crate::fake::World;
 

@@ -1,4 +1,4 @@
-//! `status` of ensembles that are not well, and for users who may not see all.
+//! `status` of unhealthy ensembles, and for users with limited permissions.
 
 use crate::fake::World;
 use crate::fake::controllers::Fate;
@@ -11,7 +11,7 @@ pub(super) async fn shown(world: &World) -> String {
     world.zk("status zk").await.succeeded().stdout.clone()
 }
 
-/// Puts another state into a server's pod.
+/// Sets the status of a server's pod.
 fn pod(world: &World, id: u8, fate: &Fate) {
     world.api.store(|store| {
         store.change("pods", &format!("zk-server-{id}-0"), |pod| {
@@ -21,7 +21,7 @@ fn pod(world: &World, id: u8, fate: &Fate) {
     });
 }
 
-/// Below the finding, unless nobody wants to see it.
+/// The server's last warning is shown below the finding, unless logs are turned off.
 #[tokio::test(start_paused = true)]
 async fn what_a_server_warned_of_last() {
     let world = World::with_zk().await;
@@ -113,7 +113,7 @@ async fn no_quorum() {
     ");
 }
 
-/// A server that accepts and says nothing costs its deadline, and not more.
+/// A server that accepts and never responds costs only the probe timeout.
 #[tokio::test(start_paused = true)]
 async fn a_server_hangs() {
     let world = World::with_zk().await;
@@ -184,7 +184,7 @@ async fn a_user_who_may_only_view() {
     "#);
 }
 
-/// A hand-off shows two leaders for a moment: they are asked again before anybody is alarmed.
+/// A handover briefly shows two leaders, so they are probed again before that is reported.
 #[tokio::test(start_paused = true)]
 async fn two_leaders() {
     let world = World::with_zk().await;
@@ -207,7 +207,7 @@ async fn two_leaders() {
     assert_eq!(world.zoo.times_asked(follows), before + 2);
     let before = world.zoo.times_asked(leads);
     let (text, ()) = tokio::join!(shown(&world), async {
-        // At the first look it says that it leads.
+        // It claims to lead in the first observation.
         world.zoo.until_asked(leads, before + 1).await;
         world
             .zoo

@@ -5,7 +5,7 @@ use serde_json::json;
 use crate::fake::World;
 use crate::fake::ensemble::Mood;
 
-/// Two in one namespace, one in another, one by hand.
+/// Two ensembles in one namespace, one in another, and a manually created one.
 async fn several() -> World {
     let world = World::default();
     world.zk("create zk -q").await.succeeded();
@@ -134,7 +134,7 @@ async fn formats_from_files() {
     ");
 }
 
-/// However few objects come with one answer, all of them are seen.
+/// All objects are seen, whatever the page size.
 #[tokio::test(start_paused = true)]
 async fn in_pages() {
     let world = several().await;

@@ -1,4 +1,4 @@
-//! `status` of ensembles that are well, in every format.
+//! `status` of healthy ensembles, in every format.
 
 mod evicted;
 mod hurt;
@@ -57,7 +57,7 @@ async fn wide() {
     ");
 }
 
-/// The age in seconds is the only number that a clock changes.
+/// Masks the age in seconds, the only value that depends on the clock.
 fn without_age(text: &str) -> String {
     let line = |line: &str| match line.split_once("geSeconds") {
         Some((head, _)) => format!("{head}geSeconds…\n"),
@@ -240,7 +240,7 @@ async fn an_ensemble_made_by_hand() {
     ");
 }
 
-/// On a pipe a watch adds one look after another; Ctrl-C is a process's own.
+/// On a pipe, a watch appends each observation. Ctrl-C is tested with a real process.
 #[tokio::test(start_paused = true)]
 async fn a_watch_looks_again() {
     let world = World::with_zk().await;

@@ -1,4 +1,4 @@
-//! `status` on a terminal of 80 columns, with names as long as clouds make them.
+//! `status` on an 80-column terminal, with names as long as cloud providers generate.
 
 use crate::fake::World;
 use crate::fake::ensemble::Mood;

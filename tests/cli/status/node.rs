@@ -1,4 +1,4 @@
-//! `status` and a server that is silent: what is known of its node.
+//! `status` reports the node condition of an unresponsive server.
 
 use serde_json::json;
 
@@ -19,7 +19,7 @@ async fn a_node_that_is_not_ready_is_told() {
     : server 3: it does not answer: no answer within 3s; node node-3 is not ready: Kubelet stopped posting node status
       kubectl describe node node-3 -n default
     ");
-    // Most may not see nodes: that is no loss worth a word.
+    // Most users may not read nodes, so that is not reported.
     world.api.fault(When::Always("get nodes"), How::Forbidden);
     let told = world.zk("status zk").await.succeeded().stdout.clone();
     insta::assert_snapshot!(told.split_once("\n\nwarning").unwrap().1, @"

@@ -1,9 +1,9 @@
-//! An ensemble whose objects another tool gave its own label: what is said of it, and that nothing changes it.
+//! An ensemble that another tool has relabelled: its status, and that no verb changes it.
 
 use crate::fake::World;
 use crate::status::hurt::shown;
 
-/// All objects but pods and disks.
+/// Relabels all objects except pods, claims and the Secret.
 async fn relabelled() -> World {
     let world = World::with_zk().await;
     world.api.store(|store| {
@@ -16,7 +16,7 @@ async fn relabelled() -> World {
     world
 }
 
-/// They are the ensemble's all the same, and there is no other.
+/// The objects still belong to the ensemble, and no second one is listed.
 #[tokio::test(start_paused = true)]
 async fn objects_that_somebody_relabelled() {
     let world = relabelled().await;
@@ -45,7 +45,7 @@ async fn objects_that_somebody_relabelled() {
     ");
 }
 
-/// What is found by labels would be changed without them.
+/// A change finds objects by label, and would miss these.
 #[tokio::test(start_paused = true)]
 async fn nothing_changes_them() {
     let world = relabelled().await;

@@ -1,4 +1,4 @@
-//! `status` of a leader at which requests wait.
+//! `status` of a leader with outstanding requests.
 
 use crate::fake::World;
 use crate::fake::ensemble::Mood;
@@ -10,7 +10,7 @@ async fn with(writes: Writes) -> World {
     world
 }
 
-/// The server that it has handed over to looks for a quorum, and is not the one to restart.
+/// The server that it handed over to is in election, and is not the one to restart.
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_commits_nothing() {
     let world = with(Writes::Stuck(4)).await;

@@ -1,4 +1,5 @@
-//! Two servers of an application and a load on them, run by `testbed/apps/app` in the cluster's network. Knows no ensemble.
+//! Runs two servers of an application and a load generator in the cluster's network, using
+//! `testbed/apps/app`.
 
 use std::fs::File;
 use std::path::Path;
@@ -16,7 +17,7 @@ use crate::run::run;
 
 const APP: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/testbed/apps/app");
 
-/// After so many seconds a process is killed, should its test have been killed before it.
+/// Seconds until a process is killed, in case its test was killed first.
 const LIFETIME: &str = "2400";
 
 /// How many of each log's last lines are shown when a test fails.
@@ -25,7 +26,7 @@ const TAIL: usize = 30;
 /// An application, by its name for `--for` and for `testbed/apps/app`.
 pub(crate) struct Kind {
     pub(crate) name: &'static str,
-    /// Where its four ports begin among the twelve of this run.
+    /// The offset of its four ports among this run's twelve.
     ports: u32,
 }
 
@@ -52,7 +53,8 @@ impl Kind {
     }
 }
 
-/// Its processes are killed when it is dropped; after a failure the ends of their logs are shown.
+/// A running application. Dropping it kills its processes, and prints their log tails if the test
+/// failed.
 pub(crate) struct Application {
     kind: &'static Kind,
     folder: TempDir,
@@ -118,7 +120,7 @@ impl Application {
         });
     }
 
-    /// A line for each record and object that it has; none if it does not answer.
+    /// Returns a line per stored record and object, or `None` if the application does not respond.
     #[track_caller]
     pub(crate) fn read(&mut self) -> Option<String> {
         self.assert_running();

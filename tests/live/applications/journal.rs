@@ -1,4 +1,4 @@
-//! What an application acknowledged, and how that compares with what it has later. Knows no application.
+//! The writes that an application acknowledged, and their comparison with its later content.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -24,7 +24,8 @@ impl Journal {
         lines.filter(|line| line.starts_with(words)).count()
     }
 
-    /// What was acknowledged and is not among the lines of `app read`, and what is among them more than once.
+    /// Returns the acknowledged items that `app read` lacks, and those that it lists more than
+    /// once.
     pub(crate) fn faults(&self, found: &str) -> Vec<String> {
         let mut counts = BTreeMap::<&str, usize>::new();
         for line in found.lines() {

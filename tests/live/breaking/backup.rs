@@ -1,4 +1,5 @@
-//! A backup of 200 MB whose leader, or whose API server, is killed in the middle; and an older release that starts from it.
+//! A 200 MB backup during which the leader or the API server is killed, and its restore on an older
+//! release.
 
 use std::path::Path;
 
@@ -12,7 +13,7 @@ use crate::namespace::Namespace;
 use crate::run::Running;
 use crate::run::await_until;
 
-/// 400 nodes of so many bytes.
+/// The size of each of the 400 znodes.
 const NODE: u64 = 500_000;
 
 #[test]
@@ -52,7 +53,8 @@ fn the_leader_and_the_api_server_killed_in_the_middle() {
     assert_eq!(namespace.zk(&["backup", "diff", from, "old"]).ok(), "");
 }
 
-/// The command is held while `fault` happens, so that this is in the middle for certain. It begins again, and ends well.
+/// Pauses the backup while `fault` runs, so that it hits mid-transfer. The backup must start over
+/// and succeed.
 #[track_caller]
 fn survives(namespace: &Namespace, file: &Path, written: &Written, fault: impl FnOnce()) {
     let backup = [

@@ -1,4 +1,4 @@
-//! The control plane away: its API server frozen, then killed, in the middle of each verb, and its DNS frozen.
+//! Control plane outages: the API server is frozen or killed during each verb, and DNS is frozen.
 
 use tempfile::NamedTempFile;
 
@@ -12,20 +12,20 @@ use crate::run::Running;
 use crate::run::await_until;
 use crate::run::run;
 
-/// The API server.
 const API: &str = "kube-apiserver";
 
-/// How the API server goes away and comes back.
+/// A kind of API server outage.
 #[derive(Clone, Copy, Debug)]
 enum Away {
-    /// It accepts, and says nothing, until somebody gave up.
+    /// It accepts connections and does not respond until a client gives up.
     Frozen,
-    /// It is gone, connections and all, and started again.
+    /// It is killed, which drops its connections, and restarted.
     Killed,
 }
 
 impl Away {
-    /// The command that makes the ensemble: what a frozen API server does to it does not depend on its size.
+    /// The `create` command. The effect of a frozen API server does not depend on the ensemble's
+    /// size.
     fn create(self) -> Vec<&'static str> {
         match self {
             Self::Frozen => create("zk", &["--replicas", "1"]),
@@ -51,7 +51,7 @@ fn started(namespace: &Namespace, args: &[&str]) -> Running {
     Running::start(namespace.zk_command(bed::kubeconfig(), args))
 }
 
-/// `status --watch`, a line each time, into a file.
+/// Starts `status --watch`, writing one line per refresh to a file.
 fn watching(namespace: &Namespace, shown: &NamedTempFile) -> Running {
     let watch = ["status", "zk", "--watch", "-o", "name"];
     let mut command = namespace.zk_command(bed::kubeconfig(), &watch);
@@ -59,7 +59,7 @@ fn watching(namespace: &Namespace, shown: &NamedTempFile) -> Running {
     Running::start(command)
 }
 
-/// It went on by itself, or says in one line that the API server was away.
+/// Asserts that the command either recovered or reported the outage in one line.
 #[track_caller]
 fn went_on_or_told(run: &Run, what: &str) {
     println!("{what}: {:?} {}", run.code, run.error());
@@ -78,7 +78,7 @@ fn went_on_or_told(run: &Run, what: &str) {
     );
 }
 
-/// Waits until the API server answers, and until pods can be made and placed.
+/// Waits until the API server responds, and pods can be created and scheduled.
 #[track_caller]
 pub(super) fn is_back(namespace: &Namespace) {
     await_until("the API server answers", || {
@@ -92,8 +92,8 @@ pub(super) fn is_back(namespace: &Namespace) {
     namespace.await_nodes();
 }
 
-/// Waits until DNS has heard that the Services of the ensemble before are gone: a server would believe their addresses
-/// (docs/design.md, "The start script").
+/// Waits until DNS has dropped the previous ensemble's Services, as the start script would trust
+/// their addresses.
 fn is_forgotten(namespace: &Namespace) {
     await_until("DNS has forgotten the old Services", || {
         let mut ask = bed::inside("getent");
@@ -122,7 +122,7 @@ fn the_api_server_away_in_the_middle_of_each_verb() {
     }
 }
 
-/// Away when this object is there; the same command again finishes it, with the identity it had.
+/// Starts the outage once this object exists. A rerun must finish with the same identity.
 #[track_caller]
 fn created(namespace: &Namespace, away: Away, object: &str) {
     is_forgotten(namespace);
@@ -144,7 +144,7 @@ fn created(namespace: &Namespace, away: Away, object: &str) {
     }
 }
 
-/// What only looks says that it cannot, or goes on; a watch goes on by itself.
+/// Read-only verbs report the outage or recover. A watch always recovers.
 #[track_caller]
 fn looked(namespace: &Namespace, zk: &Ensemble<'_>, away: Away) {
     let shown = NamedTempFile::new().unwrap();
@@ -174,7 +174,8 @@ fn looked(namespace: &Namespace, zk: &Ensemble<'_>, away: Away) {
     watch.stop();
 }
 
-/// Away when this object is gone or going; the same command again finishes it, and the data stays.
+/// Starts the outage once this object is deleted or terminating. A rerun must finish and retain the
+/// data.
 #[track_caller]
 fn deleted(namespace: &Namespace, away: Away, object: &str) {
     let verb = started(namespace, &["delete", "zk", "--yes"]);
@@ -190,7 +191,7 @@ fn deleted(namespace: &Namespace, away: Away, object: &str) {
 }
 
 impl Namespace {
-    /// Whether there is an object, `kind/name`, that is not going.
+    /// Whether the object `kind/name` exists and is not terminating.
     fn is_there(&self, object: &str) -> bool {
         let (kind, name) = object.split_once('/').unwrap();
         let found = self.get(kind, name);
@@ -198,7 +199,7 @@ impl Namespace {
     }
 }
 
-/// Nothing in an election asks for a name.
+/// Leader election needs no DNS lookup.
 #[track_caller]
 pub(super) fn all_servers_restarted_while_dns_is_down(zk: &Ensemble<'_>, written: &Written) {
     let frozen = bed::control_frozen("coredns");

@@ -1,4 +1,5 @@
-//! What breaks nodes, their daemons or the control plane. `hack/live` runs these one at a time, on a cluster of their own.
+//! Tests that break nodes, their daemons or the control plane. `hack/live` runs them one at a time,
+//! on a separate cluster.
 
 mod backup;
 mod control;

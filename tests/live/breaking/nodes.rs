@@ -1,5 +1,5 @@
-//! Nodes that freeze, crash or are cut off, and the daemons on them that freeze:
-//! `status` answers, and says who does not, and that the ensemble serves.
+//! Nodes freeze, crash or are partitioned, and their daemons freeze. `status` still responds, names
+//! the unreachable server, and reports that the ensemble serves.
 
 use std::time::Instant;
 
@@ -14,7 +14,7 @@ use crate::ensemble::write_to;
 use crate::namespace::Namespace;
 use crate::run::await_until;
 
-/// What Kubernetes says of a node that it does not hear of.
+/// Kubernetes' message for an unreachable node.
 const SILENT: &str = "Kubelet stopped posting node status";
 
 #[test]
@@ -46,7 +46,7 @@ fn a_node_frozen_cut_off_or_crashed(zk: &Ensemble<'_>, written: &Written) {
     assert_eq!(zk.status()["voters"], 3);
 }
 
-/// The others elect another leader, and what is written meanwhile reaches the one that was cut off.
+/// The others elect a new leader, and their writes later reach the partitioned server.
 #[track_caller]
 fn the_leaders_node_cut_off(zk: &Ensemble<'_>) -> Written {
     let namespace = zk.namespace;
@@ -72,8 +72,8 @@ fn the_leaders_node_cut_off(zk: &Ensemble<'_>) -> Written {
     meanwhile
 }
 
-/// Who cannot be reached is told, with what is known; the others are as quick as ever; and who waits for a new server there
-/// says for what.
+/// The unreachable server is reported with the known cause, the others respond without delay, and a
+/// wait for a new server on that node shows its reason.
 #[track_caller]
 fn a_kubelet_and_a_container_runtime_frozen(zk: &Ensemble<'_>, written: &Written) {
     let (namespace, leader) = (zk.namespace, zk.leader());
@@ -104,7 +104,8 @@ fn a_kubelet_and_a_container_runtime_frozen(zk: &Ensemble<'_>, written: &Written
     zk.verify(written);
 }
 
-/// Another ensemble on that node does not come up: `create` says why, `status` too, and `delete` says what is still there.
+/// A new ensemble on that node cannot start. `create` and `status` give the reason, and `delete`
+/// lists what remains.
 #[track_caller]
 fn waits(namespace: &Namespace, node: &str, daemon: &str) {
     let selector = format!("kubernetes.io/hostname={node}");
@@ -163,7 +164,7 @@ fn told(namespace: &Namespace, zk: &Ensemble<'_>, id: u8, fault: &str) {
     println!("{fault}: {}", server["reason"]);
 }
 
-/// Once Kubernetes misses the node, `status` says so.
+/// Waits until `status` reports that the node is not ready.
 #[track_caller]
 fn not_ready(zk: &Ensemble<'_>, id: u8) {
     await_until("status knows that the node is not ready", || {
@@ -175,7 +176,8 @@ fn not_ready(zk: &Ensemble<'_>, id: u8) {
 }
 
 impl Ensemble<'_> {
-    /// After a fault of a server's node. Kubernetes may have begun to replace its pod meanwhile.
+    /// Waits for a server to recover from a node fault. Kubernetes may have begun to replace its
+    /// pod.
     #[track_caller]
     fn await_back(&self, id: u8) {
         self.namespace.await_nodes();
@@ -187,7 +189,8 @@ impl Ensemble<'_> {
         self.await_healthy();
     }
 
-    /// What the leader counts becomes right: it misses a follower within `syncLimit`.
+    /// Waits for the leader's follower count. The leader notices a missing follower within
+    /// `syncLimit`.
     #[track_caller]
     fn await_in_sync(&self, words: &str) {
         await_until(&format!("status says {words}"), || {

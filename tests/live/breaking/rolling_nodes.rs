@@ -1,4 +1,4 @@
-//! Nodes that crash while servers are restarted, and one that is lost for good with the disk that is bound to it.
+//! A node crashes during a rolling restart, and a node is lost permanently with its local disk.
 
 use crate::bed;
 use crate::ensemble::Ensemble;
@@ -6,7 +6,7 @@ use crate::namespace::Namespace;
 use crate::run::Running;
 use crate::run::await_until;
 
-/// Of an ensemble with a server on each node.
+/// Needs an ensemble with one server per node.
 #[track_caller]
 pub(super) fn a_node_crashes_in_the_middle_of_a_restart(zk: &Ensemble<'_>) {
     let namespace = zk.namespace;
@@ -37,7 +37,7 @@ pub(super) fn a_node_crashes_in_the_middle_of_a_restart(zk: &Ensemble<'_>) {
 fn a_node_lost_with_the_disk_that_is_bound_to_it() {
     let namespace = Namespace::alone("replace-node");
     let zk = namespace.create("zk", &["--storage-class", "local"]);
-    // On a busy machine two may have come to one node: with it the quorum would be lost.
+    // On a busy machine two servers may share a node, and losing it would lose the quorum.
     let is_alone = |id: &u8| (1..=3).all(|other| other == *id || zk.node(other) != zk.node(*id));
     let mut candidates = [zk.follower(), 1, 2, 3].into_iter();
     let id = candidates.find(is_alone).unwrap();
@@ -60,7 +60,7 @@ fn a_node_lost_with_the_disk_that_is_bound_to_it() {
     writers.stop("a node lost");
 }
 
-/// The one that came anew votes, with all data.
+/// Asserts that the replaced server votes and has all data.
 #[track_caller]
 fn lives_beside(zk: &Ensemble<'_>, id: u8) {
     let server = zk.server(id);

@@ -1,11 +1,12 @@
-//! Nodes cut off while `scale` works: it waits, and says for whom; healed, it goes on, or back.
+//! Nodes are partitioned during `scale`. It reports which server it waits for, and can then
+//! continue or scale back.
 
 use crate::bed;
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::await_until;
 
-/// Nodes that take no new pods, until this is dropped.
+/// Cordons nodes until dropped.
 struct Cordoned<'a>(&'a Namespace, Vec<&'static str>);
 
 impl<'a> Cordoned<'a> {
@@ -48,8 +49,9 @@ fn the_joiners_node_cut_off() {
     writers.stop("the joiners' node cut off");
 }
 
-/// Nothing is left to do but to wait until the pods are gone, which nobody knows of a node that is cut off. On a busy machine
-/// it takes half a minute to come so far: each look waits for servers that do not answer.
+/// Scales back until only the wait for pod termination is left, which a partitioned node cannot
+/// confirm. That takes half a minute on a busy machine, as each observation waits for unresponsive
+/// servers.
 #[track_caller]
 fn goes_back(zk: &Ensemble<'_>) {
     let back = zk.scale_to("--replicas 3 --timeout 60s");

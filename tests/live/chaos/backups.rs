@@ -1,4 +1,4 @@
-//! Backups in the middle of the rounds, and a second ensemble from the last one. Knows nothing of what happens meanwhile.
+//! Takes backups during chaos rounds, and restores the last one to a second ensemble.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -13,16 +13,17 @@ use crate::chance::Chance;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Written;
 
-/// One that was taken while clients wrote.
+/// A backup taken under write load.
 pub(crate) struct Backup {
     folder: TempDir,
-    /// The nodes that were acknowledged before it began.
+    /// The znodes that were acknowledged before it began.
     before: BTreeSet<String>,
     /// The path of the writer that sends multis.
     multis: String,
 }
 
-/// Takes one after a moment: it is exact, or it fails and leaves no file. The first writer sends multis.
+/// Takes a backup after a random delay. It must be exact, or fail and leave no file. The first
+/// writer sends multis.
 pub(crate) fn at_some_moment(
     zk: &Ensemble<'_>,
     written: &[Written],
@@ -55,13 +56,13 @@ impl Backup {
         self.folder.path().join("zk.tgz")
     }
 
-    /// Gives how many multis it has.
+    /// Verifies the backup, and returns its number of multis.
     #[track_caller]
     fn is_whole(&self) -> i32 {
         has_no_torn_multi(&is_exact(&self.file(), &self.before), &self.multis)
     }
 
-    /// Restores it beside the ensemble, and judges what the new one has as it was judged itself.
+    /// Restores the backup to a second ensemble, and applies the same checks to that.
     #[track_caller]
     pub(crate) fn is_restored(&self, zk: &Ensemble<'_>) {
         comes_back(

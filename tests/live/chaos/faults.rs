@@ -1,4 +1,4 @@
-//! What is done to servers, nodes and Services. Knows how each is made whole again; nothing of what runs meanwhile.
+//! Injects and reverts faults on servers, nodes and Services.
 
 use crate::bed;
 use crate::chance::Chance;
@@ -10,7 +10,7 @@ use crate::run::await_until;
 const DELETIONS: usize = 3;
 
 impl Fault {
-    /// Does it to some server or node, and after a while makes that whole again.
+    /// Injects the fault on a random server or node, and reverts it after a while.
     #[track_caller]
     pub(crate) fn strikes(self, zk: &Ensemble<'_>, chance: &mut Chance) {
         match self {
@@ -40,19 +40,19 @@ fn leader(zk: &Ensemble<'_>) {
     }
 }
 
-/// It may be gone by now.
+/// Deletes a pod, which may be gone already.
 fn delete(zk: &Ensemble<'_>, pod: &str) {
     zk.namespace.kubectl(&["delete", pod, "--wait=false"]);
 }
 
-/// One of the pods that there are: `pod/zk-server-1-0`.
+/// A random pod, such as `pod/zk-server-1-0`.
 fn some_pod(zk: &Ensemble<'_>, chance: &mut Chance) -> Option<String> {
     let pods = zk.namespace.kubectl(&["get", "pods", "-o", "name"]);
     let pods: Vec<&str> = pods.stdout.lines().collect();
     chance.pick(&pods).map(|pod| (*pod).to_owned())
 }
 
-/// A pod whose java is stopped, until this is dropped. The pod may go before.
+/// A pod whose JVM is stopped until this is dropped. The pod may be deleted first.
 struct Frozen<'a> {
     zk: &'a Ensemble<'a>,
     pod: String,
@@ -87,7 +87,7 @@ fn node(fault: &str, mend: &str, chance: &mut Chance) {
     drop(broken);
 }
 
-/// A server's Service is made again at another address, and its pod, which learns that.
+/// Recreates a server's Service with another address, and its pod so that it learns the address.
 #[track_caller]
 pub(crate) fn drift(zk: &Ensemble<'_>, id: u8) {
     zk.move_service(id);

@@ -1,5 +1,4 @@
-//! The hands that type: command lines of the plugin, of which some reach the API server late. Knows no fault, and not what
-//! should come of it.
+//! Runs the plugin's commands for chaos rounds, some through a proxy that delays requests.
 
 use std::process::Command;
 use std::thread;
@@ -15,28 +14,28 @@ use crate::run::Running;
 use crate::run::killed_after;
 use crate::run::run;
 
-/// When a command is killed, in seconds: beyond what any is given, and the last of its requests late.
+/// Seconds until a command is killed: more than the longest timeout plus one delayed request.
 const DEADLINE: &str = "400";
 
-/// Those who type, and the way by which some go.
+/// Runs commands against an ensemble, directly or through the delaying proxy.
 pub(crate) struct Hands<'a> {
     pub(crate) zk: &'a Ensemble<'a>,
     slow: Passage,
 }
 
 impl<'a> Hands<'a> {
-    /// Hands at an ensemble. Which of their requests are late, chance says.
+    /// `chance` decides which requests are delayed.
     pub(crate) fn new(zk: &'a Ensemble<'a>, chance: Chance) -> Self {
         let slow = slow(chance);
         Self { zk, slow }
     }
 
-    /// Starts a command line, one time in three by the slow way.
+    /// Starts a command, one time in three through the delaying proxy.
     pub(crate) fn starts(&self, line: &str, chance: &mut Chance) -> Running {
         Running::start(self.some_way(line, chance))
     }
 
-    /// Starts it after a moment, and gives its end.
+    /// Runs a command on another thread after a random delay.
     pub(crate) fn starts_later(&self, line: &str, chance: &mut Chance) -> JoinHandle<Run> {
         let (command, mut chance) = (self.some_way(line, chance), chance.fork());
         thread::spawn(move || {
@@ -45,12 +44,12 @@ impl<'a> Hands<'a> {
         })
     }
 
-    /// Runs it once more, by the straight way.
+    /// Runs a command without the proxy.
     pub(crate) fn runs(&self, line: &str) -> Run {
         run(self.typed(bed::kubeconfig(), &in_full(line)), None)
     }
 
-    /// Runs it by the straight way, word for word.
+    /// Runs a command without the proxy, and without adding flags.
     pub(crate) fn runs_as_told(&self, line: &str) -> Run {
         run(self.typed(bed::kubeconfig(), line), None)
     }
@@ -69,7 +68,7 @@ impl<'a> Hands<'a> {
     }
 }
 
-/// Nobody is there to be asked, or to wait for ever.
+/// Adds the flags that prevent prompts and unbounded waits.
 fn in_full(line: &str) -> String {
     match line.split(' ').next() {
         Some("create") => format!("{line} --timeout 3m"),

@@ -1,11 +1,14 @@
-//! Rounds at random, for as long as one likes: `make chaos MINUTES=20 SEED=7`; `hack/live` leaves them out. Servers are scaled,
-//! restarted, updated and replaced under two writers while servers, nodes and the plugin are killed, frozen and cut off, and
-//! a second hand does something else to the same ensemble; some requests arrive late. In the end of each round all is in
-//! order, and what was acknowledged is read back: after the round, and once more after the last. A backup is taken in each
-//! round, and the last of them is restored.
+//! Randomized fault injection: `make chaos MINUTES=20 SEED=7`. `hack/live` skips it.
 //!
-//! Other rounds restore a backup in place, or lose a majority of the servers and repair the quorum, under the same faults. They
-//! count the lost acknowledged writes that the backup or the surviving disks had.
+//! Each round scales, restarts, updates or replaces servers under two writers. Meanwhile servers,
+//! nodes and the plugin are killed, frozen or partitioned, a second command runs on the same
+//! ensemble, and some requests are delayed. Each round must end healthy. Acknowledged writes are
+//! read back after their round and again after the last. Each round takes a backup, and the last
+//! backup is restored.
+//!
+//! Other rounds restore a backup in place, or lose a majority of the servers and repair the quorum,
+//! under the same faults. They count the lost acknowledged writes that the backup or the surviving
+//! disks had.
 
 mod backups;
 mod faults;
@@ -39,10 +42,10 @@ use crate::ensemble::start_writing;
 use crate::namespace::Namespace;
 use crate::run::Running;
 
-/// How long the rounds go on, if `MINUTES` does not say it.
+/// The default for `MINUTES`.
 const MINUTES: u64 = 5;
 
-/// The seed; a failure says it last.
+/// The seed, which is printed last after a failure.
 struct Seed(u64);
 
 impl Seed {
@@ -59,7 +62,7 @@ impl Drop for Seed {
     }
 }
 
-/// A number that the environment may give.
+/// Parses an optional numeric environment variable.
 fn given(name: &str) -> Option<u64> {
     let text = std::env::var(name).unwrap_or_default();
     (!text.is_empty()).then(|| text.parse().unwrap())
@@ -92,7 +95,7 @@ fn rounds() {
     tally.tell(seed.0);
 }
 
-/// A round, from the writers' first acknowledgement until all that they wrote was read back.
+/// Runs one round, from the writers' first acknowledgement until their writes are read back.
 #[track_caller]
 fn one(round: u32, kind: Kind, hands: &Hands<'_>, chance: &mut Chance, tally: &mut Tally) {
     let (began, zk) = (Instant::now(), hands.zk);
@@ -170,7 +173,8 @@ fn repair(round: u32, kind: Kind, hands: &Hands<'_>, chance: &mut Chance, tally:
     }
 }
 
-/// One has the address of the server that always stays, and sends multis, too; the other has the clients' Service; both write.
+/// Starts two writers: one on the server that is never removed, which also sends multis, and one on
+/// the client Service.
 #[track_caller]
 fn writers(zk: &Ensemble<'_>, round: u32) -> [(&'static str, Writing); 2] {
     let service = zk
@@ -190,7 +194,7 @@ fn writers(zk: &Ensemble<'_>, round: u32) -> [(&'static str, Writing); 2] {
     both
 }
 
-/// Does what is planned, with what happens meanwhile; in the end all is in order.
+/// Runs the planned command with its fault, and waits until the ensemble has converged.
 #[track_caller]
 fn act(hands: &Hands<'_>, plan: &Plan, chance: &mut Chance) {
     if let Some(id) = plan.drift {
@@ -211,7 +215,7 @@ fn act(hands: &Hands<'_>, plan: &Plan, chance: &mut Chance) {
     }
 }
 
-/// What happens while the first verb runs; gives the one that runs then.
+/// Injects the fault while the first command runs. Returns the command that is running afterwards.
 #[track_caller]
 fn meanwhile(hands: &Hands<'_>, first: Running, plan: &Plan, chance: &mut Chance) -> Running {
     match plan.fault {
@@ -229,7 +233,7 @@ fn meanwhile(hands: &Hands<'_>, first: Running, plan: &Plan, chance: &mut Chance
     first
 }
 
-/// Kills it at random moments while it runs, and runs it again.
+/// Kills the command at random moments and reruns it.
 #[track_caller]
 fn killed(hands: &Hands<'_>, first: Running, plan: &Plan, chance: &mut Chance) -> Running {
     let mut running = first;

@@ -1,5 +1,5 @@
-//! What must be so in the end of a round: the plugin says that all is in order, if need be after what it says to type was
-//! typed. Knows nothing of what happened before.
+//! The check at the end of a round: the ensemble is healthy, if necessary after running the
+//! commands that `status` suggests.
 
 use std::time::Duration;
 
@@ -16,21 +16,21 @@ const SETTLING: Duration = Duration::from_secs(180);
 /// How often a command that failed is run again.
 const AGAIN: u32 = 4;
 
-/// How often what `status` says to type is typed.
+/// The maximum number of suggested commands to run.
 const TYPED: u32 = 8;
 
-/// What `status` finds while something is begun and not ended.
+/// The findings for an unfinished change.
 const LEFT: [&str; 3] = ["change-left", "unfinished-scale", "unfinished-update"];
 
 impl Hands<'_> {
-    /// It ended well, or ends well when it is run again; the ensemble is healthy then.
+    /// Asserts that the command or a rerun succeeds, and that the ensemble is then healthy.
     #[track_caller]
     pub(crate) fn ends_well(&self, mut ended: Run, line: &str) {
         for _ in 0..AGAIN {
             if ended.code == Some(0) {
                 break;
             }
-            // Pods that end may be in the way of the others; `scale` is run again at once.
+            // Terminating pods may block the other verbs. `scale` is rerun at once.
             if !line.starts_with("scale ") {
                 is_within(SETTLING, || self.zk.is_settled());
             }
@@ -40,7 +40,8 @@ impl Hands<'_> {
         self.zk.await_healthy();
     }
 
-    /// However the commands ended, all is in order once what `status` says to type was typed.
+    /// Asserts that following the hints of `status` makes the ensemble healthy, however the
+    /// commands ended.
     #[track_caller]
     pub(crate) fn end_in_order(&self, runs: &[Run]) {
         let so = (0..TYPED).any(|_| self.comes_in_order());
@@ -58,7 +59,8 @@ impl Hands<'_> {
 }
 
 impl Ensemble<'_> {
-    /// Healthy, and no pod ends: one that was told to before its start script heard of it takes a minute.
+    /// Healthy, with no terminating pod. A pod that was signalled before its start script could
+    /// handle it takes a minute.
     fn is_settled(&self) -> bool {
         let path = "jsonpath={.items[*].metadata.deletionTimestamp}";
         let ending = self.namespace.kubectl(&["get", "pods", "-o", path]);
@@ -74,7 +76,7 @@ fn is_left(status: &Value) -> bool {
     found(status).any(|finding| LEFT.iter().any(|id| finding["id"] == *id))
 }
 
-/// The first command line that `status` says to type, as it is typed where nobody is asked: `scale zk --replicas 5 --yes`.
+/// The first command that `status` suggests, made non-interactive: `scale zk --replicas 5 --yes`.
 fn told(status: &Value) -> Option<String> {
     let fixes = found(status).filter_map(|finding| finding["fix"].as_str());
     let mut lines = fixes.flat_map(|fix| fix.split("kubectl zk ").skip(1));
@@ -91,7 +93,7 @@ fn typed(words: &[&str]) -> Option<String> {
     };
     let asks = !["create", "exec"].contains(verb);
     let yes = if asks { " --yes" } else { "" };
-    // What comes after another command is not this one's.
+    // Do not take flags from a following command.
     (!flags.contains(&"kubectl")).then(|| words.join(" ") + yes)
 }
 

@@ -1,5 +1,4 @@
-//! What a round does, and what happens meanwhile: decided before it begins, by the seed and the number of voters alone. Knows
-//! no cluster.
+//! Plans a round's commands and fault in advance, from the seed and the number of voters alone.
 
 use std::fmt;
 use std::path::Path;
@@ -19,15 +18,15 @@ pub(crate) enum Verb {
     Repair,
 }
 
-/// What happens meanwhile.
+/// The fault during a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Fault {
     Nothing,
     /// The plugin is killed, and run again.
     Killed,
-    /// `scale` with another goal.
+    /// A concurrent `scale` with another target.
     Together,
-    /// Before it, a server's Service is made again, at another address.
+    /// A server's Service is first recreated with another address.
     Drift,
     /// Pods are deleted.
     Pods,
@@ -35,16 +34,16 @@ pub(crate) enum Fault {
     Leader,
     /// A server is frozen.
     Frozen,
-    /// A node is cut off.
+    /// A node is partitioned.
     Partition,
     /// A node crashes.
     Crash,
 }
 
-/// What a round does, and what happens meanwhile, if chance does not say it.
+/// A round's verb, and its fault unless that is random.
 pub(crate) type Kind = (Verb, Option<Fault>);
 
-/// While servers are scaled, one after the other.
+/// The faults of `scale` rounds, in rotation.
 const SCALED: [Fault; 9] = [
     Fault::Nothing,
     Fault::Killed,
@@ -57,10 +56,10 @@ const SCALED: [Fault; 9] = [
     Fault::Crash,
 ];
 
-/// Between the rounds that scale, one after the other.
+/// The verbs between `scale` rounds, in rotation.
 const ROLLED: [Verb; 3] = [Verb::Restart, Verb::Update, Verb::Replace];
 
-/// While servers are rolled, by chance.
+/// The faults to choose from at random.
 const ANY: [Fault; 7] = [
     Fault::Nothing,
     Fault::Killed,
@@ -91,24 +90,24 @@ pub(crate) fn kinds() -> impl Iterator<Item = Kind> {
     })
 }
 
-/// A round.
+/// The plan of one round.
 pub(crate) struct Plan {
     pub(crate) verb: Verb,
     pub(crate) fault: Fault,
     /// How many voters there are before it.
     now: u64,
-    /// The server whose Service is made again before it.
+    /// The server whose Service is recreated first.
     pub(crate) drift: Option<u8>,
     /// The servers that are lost before a repair, in the order in which they stop.
     pub(crate) lost: Vec<u8>,
-    /// What is typed: `scale zk --replicas 5 --observers 0`.
+    /// The command: `scale zk --replicas 5 --observers 0`.
     pub(crate) line: String,
-    /// What a second hand types.
+    /// A concurrent second command.
     pub(crate) beside: Option<String>,
 }
 
 impl Plan {
-    /// The plan of a round that begins with so many voters.
+    /// Plans a round that starts with `now` voters.
     pub(crate) fn new((verb, fault): Kind, now: u64, chance: &mut Chance) -> Self {
         let fault = fault.unwrap_or_else(|| *chance.pick(&ANY).unwrap());
         let drifts = fault == Fault::Drift && 1 < now;
@@ -147,7 +146,7 @@ impl Plan {
         }
     }
 
-    /// Of what sort it is: rounds of one sort are counted together.
+    /// The category under which the round is counted.
     pub(crate) fn sort(&self) -> String {
         match self.verb {
             Verb::Scale => format!("scale, {}", word(&self.fault)),
@@ -193,7 +192,7 @@ fn majority(voters: u64, chance: &mut Chance) -> Vec<u8> {
     ids
 }
 
-/// What the first hand types; `goal` is how many voters there are to be.
+/// The round's main command. `goal` is the target number of voters.
 fn first(verb: Verb, now: u64, goal: u64, chance: &mut Chance) -> String {
     match verb {
         Verb::Scale => {
@@ -215,7 +214,7 @@ fn update(chance: &mut Chance) -> String {
     format!("update zk --memory {}Mi", chance.between(384, 400))
 }
 
-/// What a second hand types.
+/// A random concurrent command.
 fn another(now: u64, chance: &mut Chance) -> String {
     let id = chance.between(1, now);
     match chance.below(6) {
@@ -268,7 +267,7 @@ fn the_first_eight_rounds_have_each_recovery_twice() {
     }
 }
 
-/// There is nobody from whom it could have its data again.
+/// A single server has no peer to resync from.
 #[test]
 fn a_single_server_is_not_replaced_by_the_first_hand() {
     let alone = plans(7, 1);

@@ -1,5 +1,5 @@
-//! A slow way to the API server: some requests that change something are held for up to 30 s. Whoever asked may be gone when
-//! one arrives: it arrives all the same. Knows lines of HTTP; nothing of what is asked.
+//! A proxy that delays some mutating API requests by up to 30 s. They are delivered even if the
+//! client has exited.
 
 use std::sync::Arc;
 use std::sync::Mutex;
@@ -8,16 +8,16 @@ use crate::chance::Chance;
 use crate::passage::Keeper;
 use crate::passage::Passage;
 
-/// How many of a hundred requests are held.
+/// The percentage of requests to delay.
 const HELD: u64 = 15;
 
-/// What changes something.
+/// The mutating HTTP methods.
 const CHANGES: [&[u8]; 3] = [b"DELETE ", b"PATCH ", b"POST "];
 
-/// Holds requests, as chance says.
+/// Delays requests at random.
 struct Slow(Mutex<Chance>);
 
-/// Opens such a way.
+/// Starts a delaying proxy.
 pub(crate) fn slow(chance: Chance) -> Passage {
     Passage::open(Arc::new(Slow(Mutex::new(chance))))
 }
@@ -34,7 +34,8 @@ impl Keeper for Slow {
 }
 
 impl Slow {
-    /// What says how long it is held, if it is: nobody waits for it meanwhile.
+    /// If the request is to be delayed, returns a generator for the delay, so that no lock is held
+    /// while sleeping.
     fn held(&self, bytes: &[u8]) -> Option<Chance> {
         if !may_be_late(bytes) {
             return None;
@@ -44,7 +45,7 @@ impl Slow {
     }
 }
 
-/// It changes something. A port-forward, an access review and a dry run do not.
+/// Whether the request is mutating. Port-forwards, access reviews and dry runs are not.
 fn may_be_late(bytes: &[u8]) -> bool {
     let line = bytes.split(|byte| *byte == b'\n').next();
     let line = line.unwrap_or_default();

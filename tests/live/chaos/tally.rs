@@ -1,4 +1,4 @@
-//! What came of the rounds: what was written in each, and the longest stall of each sort. Knows no fault.
+//! Statistics of the chaos rounds: their writes, and the longest stall per category.
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -15,9 +15,9 @@ use crate::writers::stall;
 #[derive(Default)]
 pub(crate) struct Tally {
     rounds: u32,
-    /// Those with a second hand.
+    /// Rounds with a concurrent second command.
     second: u32,
-    /// Those whose backup was made.
+    /// Rounds whose backup succeeded.
     backups: u32,
     last_backup: Option<Backup>,
     sorts: BTreeMap<String, Sort>,
@@ -36,7 +36,7 @@ struct Recoveries {
     lost: usize,
 }
 
-/// The rounds of one sort.
+/// The rounds of one category.
 #[derive(Default)]
 struct Sort {
     rounds: u32,
@@ -45,7 +45,7 @@ struct Sort {
 }
 
 impl Tally {
-    /// What one of its writers wrote in a round.
+    /// Records one writer's writes in a round.
     pub(crate) fn add(&mut self, plan: &Plan, written: Written) {
         let sort = self.sorts.entry(plan.sort()).or_default();
         sort.stall = sort.stall.max(stall(&written.journal(), 0));
@@ -77,7 +77,7 @@ impl Tally {
         assert!(lost.is_empty(), "DATA LOSS: {lost:?}");
     }
 
-    /// A round has ended.
+    /// Records the end of a round.
     pub(crate) fn end(&mut self, plan: &Plan, backup: Option<Backup>) {
         self.backups += u32::from(backup.is_some());
         self.last_backup = backup.or(self.last_backup.take());
@@ -86,7 +86,7 @@ impl Tally {
         self.sorts.entry(plan.sort()).or_default().rounds += 1;
     }
 
-    /// Reads all back, once more, through the server that always stayed.
+    /// Reads all writes back again through the server that was never removed.
     #[track_caller]
     pub(crate) fn verify(&self, zk: &Ensemble<'_>) {
         for written in &self.written {
@@ -101,7 +101,7 @@ impl Tally {
         self.last_backup.as_ref().expect("all backups failed")
     }
 
-    /// Says it.
+    /// Prints the summary.
     pub(crate) fn tell(&self, seed: u64) {
         for (name, Sort { rounds, stall }) in &self.sorts {
             match self.recoveries.get(name) {

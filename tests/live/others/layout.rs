@@ -1,10 +1,10 @@
-//! What a tool makes, as data.
+//! Describes the ensemble that a third-party tool deploys.
 
-/// What a tool makes: three servers.
+/// A tool's deployment of three servers.
 #[derive(Clone, Copy)]
 pub(crate) struct Layout {
     pub(crate) manifest: &'static str,
-    /// What its pods' names begin with.
+    /// The prefix of the pod names.
     pub(crate) name: &'static str,
     /// The id of the first server.
     pub(crate) first: u8,
@@ -12,19 +12,19 @@ pub(crate) struct Layout {
     /// The Service of its clients, and the port.
     pub(crate) service: (&'static str, u16),
     pub(crate) container: &'static str,
-    /// Where a server takes plain text inside its pod.
+    /// The server's plaintext port inside its pod.
     pub(crate) port: u16,
     /// Whether that port is known to the test alone, and the plugin needs a certificate.
     pub(crate) only_tls: bool,
     /// How many servers serve if only the first is up.
     pub(crate) alone: usize,
-    /// Whether its leader takes followers from everywhere, without TLS.
+    /// Whether the leader accepts learners from any address, without TLS.
     pub(crate) backs_up: bool,
-    /// What `check` finds in how it was made; with `?`, what it cannot know.
+    /// The expected `check` findings about the deployment. `?` marks an unknown result.
     pub(crate) found: &'static [&'static str],
 }
 
-/// What most have in common.
+/// Defaults that most layouts share.
 pub(crate) const USUAL: Layout = Layout {
     manifest: "",
     name: "zookeeper",

@@ -1,5 +1,5 @@
-//! What a tool makes, on the test bed: started, stopped in part, asked by hand, and looked at by the plugin. Longer than 300
-//! lines, as it is one type, with a method for each state.
+//! Deploys a third-party layout, stops some of its servers, and compares the plugin's view with
+//! direct probes.
 
 use serde_json::Value;
 use serde_json::json;
@@ -16,7 +16,8 @@ use crate::run::await_some;
 use crate::run::await_until;
 use crate::run::run;
 
-/// Makes it, and has its servers stop. With `STATES=all`, as `make soak` has it, also one alone, a follower and the leader.
+/// Deploys the layout and stops its servers. With `STATES=all`, as in `make soak`, it also stops a
+/// single follower, and the leader.
 #[track_caller]
 pub(crate) fn goes_through_its_states(layout: Layout) {
     Other::new(layout.name, layout).goes_through_its_states();
@@ -33,8 +34,8 @@ pub(crate) fn wants_sasl(layout: Layout) {
     other.is_judged("SASL", 3, "healthy");
 }
 
-/// It goes through its states; and its leader's data from before, which is in this folder of the container, is the beginning of a
-/// new ensemble.
+/// Runs through the states, and seeds a new ensemble from the leader's earlier data in this
+/// directory of the container.
 #[track_caller]
 pub(crate) fn moves(layout: Layout, folder: &str) {
     let other = Other::new(layout.name, layout);
@@ -59,13 +60,13 @@ pub(crate) fn moves(layout: Layout, folder: &str) {
     namespace.ensemble("zk2").verify_at(1, &written);
 }
 
-/// One on the test bed.
+/// A deployed third-party ensemble.
 struct Other {
     layout: Layout,
     namespace: Namespace,
 }
 
-/// A server that serves: its id, and what it does.
+/// The ID and role of a serving server.
 type Served = (u64, String);
 
 impl Other {
@@ -111,7 +112,7 @@ impl Other {
         self.is_judged("two of three stopped", self.layout.alone, verdict);
     }
 
-    /// All servers, also those that were stopped.
+    /// Starts all servers, including stopped ones.
     fn start(&self) {
         let part = |part: &str| {
             if part.contains("ORDINAL") {
@@ -132,10 +133,10 @@ impl Other {
         self.serves(3);
     }
 
-    /// Only the first servers; the others' pods are gone.
+    /// Keeps the first `count` servers, and deletes the other pods.
     fn keep(&self, count: usize) {
         let set = format!("statefulset/{}", self.layout.name);
-        // Strimzi's pods have none.
+        // Strimzi's pods have no StatefulSet.
         self.namespace
             .kubectl(&["scale", &set, "--replicas", &count.to_string()]);
         (count..3).for_each(|number| self.delete(number));
@@ -157,7 +158,8 @@ impl Other {
         format!("{}-{number}", self.layout.name)
     }
 
-    /// Has the last server lead, or not: of equal ones, that with the highest id is elected.
+    /// Makes the last server the leader or a follower. Among equals, the highest ID wins an
+    /// election.
     fn last_leads(&self, leads: bool) {
         if (self.leader() == 2) != leads {
             self.delete(self.leader());
@@ -174,7 +176,7 @@ impl Other {
         usize::try_from(id).unwrap() - usize::from(self.layout.first)
     }
 
-    /// What the servers say of themselves, without the plugin.
+    /// Probes the servers directly, without the plugin.
     fn served(&self) -> Vec<Served> {
         let ask = format!(
             "exec 3<>/dev/tcp/127.0.0.1/{}; printf srvr >&3; cat <&3",
@@ -193,7 +195,7 @@ impl Other {
         (0..3).filter(is_there).filter_map(role).collect()
     }
 
-    /// Waits until Kubernetes calls so many pods ready and their servers serve, one of them as leader.
+    /// Waits until `count` pods are ready and their servers serve, one of them as leader.
     #[track_caller]
     fn serves(&self, count: usize) -> Vec<Served> {
         await_until(&format!("{count} pods are ready"), || count <= self.ready());
@@ -224,7 +226,7 @@ impl Other {
         serde_json::from_str(&status).unwrap()
     }
 
-    /// The first `status` says what the servers say.
+    /// Asserts that the first `status` agrees with the direct probes.
     #[track_caller]
     fn is_judged(&self, state: &str, serve: usize, verdict: &str) {
         let (served, seen) = (self.serves(serve), self.status());
@@ -237,7 +239,7 @@ impl Other {
             .iter()
             .map(|(id, role)| format!("{id} {role}"))
             .collect();
-        // For the table, the servers are asked less.
+        // Table output uses fewer probes.
         let table = self.zk(&["status", self.layout.name]).ok();
         let table = table.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(
@@ -251,7 +253,7 @@ impl Other {
     #[track_caller]
     fn loses_one_server(&self) {
         let states = [(false, "a follower stopped"), (true, "the leader stopped")];
-        // A server that decides alone leads again, and nobody serves without it.
+        // A server that is a quorum by itself is re-elected, and no other serves without it.
         for (leads, state) in states.into_iter().take(2 - self.layout.alone) {
             self.start();
             self.last_leads(leads);
@@ -268,7 +270,7 @@ impl Other {
         assert_eq!(seen["madeBy"], self.layout.made_by);
         let mut findings = seen["findings"].as_array().unwrap().iter();
         assert!(findings.all(|it| it["severity"] == "info"), "{seen}");
-        // Nothing is offered where a busy cluster takes longer than TAB may.
+        // Completion times out and offers nothing on a busy cluster.
         await_until("TAB offers it", || {
             let mut tab = bed::admin(env!("CARGO_BIN_EXE_kubectl-zk"));
             tab.args(["__completeNoDesc", "status", "-n", &namespace.name, ""]);
@@ -333,7 +335,7 @@ impl Other {
         );
     }
 
-    /// `check` finds what its tool leaves to chance, and misses the budget once that is gone.
+    /// `check` reports the layout's known weaknesses, and a missing budget once that is deleted.
     fn is_checked(&self) {
         await_until("check finds what is known of the layout", || {
             self.found() == self.layout.found
@@ -344,7 +346,7 @@ impl Other {
         });
     }
 
-    /// The ids of what `check` finds in how it was made.
+    /// The IDs of the `check` findings about the deployment.
     fn found(&self) -> Vec<String> {
         let said = self
             .namespace
@@ -360,7 +362,8 @@ impl Other {
         all.filter_map(told).collect()
     }
 
-    /// Those with TLS are judged by who may not read their keys, too, if they take plain text anywhere.
+    /// A user who may not read the TLS keys still gets a verdict, if the servers have a plaintext
+    /// port.
     #[track_caller]
     fn needs_no_secret(&self) {
         let user = self.namespace.user_for("viewer", &["status"]);
@@ -375,7 +378,7 @@ impl Other {
         assert!(is_right, "{status}");
     }
 
-    /// Its Service selects nobody: no other Service is taken for it.
+    /// If the client Service selects no pod, no other Service is used in its place.
     #[track_caller]
     fn has_no_way_in(&self) {
         let service = self.layout.service.0;

@@ -1,4 +1,5 @@
-//! A layout that says little about itself: alone, as standalone replicas, and spread over two namespaces.
+//! A layout that is hard to detect: as one server, as standalone replicas, and spread over two
+//! namespaces.
 
 use serde_json::Value;
 use tempfile::NamedTempFile;
@@ -26,7 +27,7 @@ fn apply(namespace: &Namespace, manifest: &str) {
         .ok();
 }
 
-/// The status, once its summary begins so.
+/// Waits for a status whose summary has this prefix.
 #[track_caller]
 fn status(namespace: &Namespace, begins: &str) -> Value {
     await_some(begins, || {

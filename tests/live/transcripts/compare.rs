@@ -1,12 +1,12 @@
-//! Whether two outputs are the same but for what changes from run to run: times, nodes, addresses, who leads.
+//! Compares outputs, ignoring what varies between runs: times, nodes, addresses and the leader.
 
 mod tests;
 
-/// What ends the line that tells of the leader's restart.
+/// The suffix of the line for the leader's restart.
 const LEADER: &str = ", the leader";
 
-/// Lines as they are compared: what comes and goes while something is waited for is left out, and so is where the scheduler
-/// put servers together. What is left out leaves no gap.
+/// Normalizes lines for comparison. Drops progress lines and co-location findings without leaving
+/// gaps.
 fn steady<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
     let lines = lines.map(str::trim_end);
     let lines = lines.filter(|line| !is_progress(line) && !is_together(line));
@@ -32,8 +32,8 @@ fn is_progress(line: &str) -> bool {
     is_server || line.starts_with("waiting: ") || line.starts_with("  looking again: ")
 }
 
-/// Restarts that follow one another, by their ids: whose turn it is depends on who leads. That of several the leader's is the
-/// last is kept. Between two of them a page may have `…`.
+/// Sorts consecutive restarts by ID, as their order depends on the leader. That the leader is last
+/// is still checked. A page may have `…` between two of them.
 fn in_any_turn<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
     let (mut steady, mut turns) = (Vec::new(), Vec::new());
     let mut lines = lines.peekable();
@@ -52,13 +52,13 @@ fn in_any_turn<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
     steady
 }
 
-/// `(2 of 5) ` and what stands behind it.
+/// Splits off a prefix such as `(2 of 5) `.
 fn placed(line: &str) -> (&str, &str) {
     let end = line.find(") ").filter(|_| line.starts_with('('));
     line.split_at(end.map_or(0, |end| end + 2))
 }
 
-/// `restart server 3` of one that serves.
+/// Whether the line restarts a serving server: `restart server 3`.
 fn is_turn(line: &str) -> bool {
     let server = placed(line).1.strip_prefix("restart server ");
     let id = server.map(|rest| rest.strip_suffix(LEADER).unwrap_or(rest));
@@ -86,7 +86,7 @@ fn by_id(turns: &mut Vec<&str>) -> Vec<String> {
     lines
 }
 
-/// A line without what changes.
+/// Masks the values in a line that vary between runs.
 fn masked(line: &str) -> String {
     let words: Vec<&str> = line.split_whitespace().collect();
     let mask = |(at, word): (usize, &&str)| {
@@ -111,7 +111,7 @@ fn masked_word(word: &str, before: &str, after: &str) -> String {
     ];
     let hash = word.split("-config-").nth(1).is_some();
     match word {
-        // Of servers that the scheduler put together.
+        // The asterisk comes from co-located servers.
         "healthy*" => "healthy".to_owned(),
         "leader" | "follower" => "ROLE".to_owned(),
         _ if is_number && (is_leader(before) || after.starts_with("client")) => "N".to_owned(),
@@ -120,11 +120,11 @@ fn masked_word(word: &str, before: &str, after: &str) -> String {
         // A probe is a client for a moment.
         _ if is_number && is_time(after) => "CLIENTS".to_owned(),
         _ if is_number && counted.contains(&before) => "N".to_owned(),
-        // The bytes of all data: the list of members is among it, with addresses of any length.
+        // The data size includes the member list, whose addresses vary in length.
         _ if is_number && after.split('.').count() == 3 => "BYTES".to_owned(),
         _ if is_number && (before.starts_with("0x") || before == "epoch") => "EPOCH".to_owned(),
         _ if is_size(bare) => "SIZE".to_owned(),
-        // What its disk holds, after how long it has served.
+        // The disk usage, which follows the uptime.
         _ if is_number && is_time(before) && after.ends_with("Gi") => "SIZE".to_owned(),
         _ if is_time(bare) || is_moment(word) => "TIME".to_owned(),
         _ if bare.starts_with("0x") || hash => "HEX".to_owned(),
@@ -134,7 +134,7 @@ fn masked_word(word: &str, before: &str, after: &str) -> String {
     }
 }
 
-/// What stands before the leader's id: `leader 3`, and `healthy 3` of a jsonpath.
+/// Whether this word precedes the leader's ID: `leader 3`, or `healthy 3` from a jsonpath.
 fn is_leader(before: &str) -> bool {
     matches!(before, "leader" | "healthy")
 }
@@ -175,7 +175,7 @@ fn is_address(word: &str) -> bool {
     host.parse::<std::net::Ipv4Addr>().is_ok()
 }
 
-/// Whether what was said is what a page shows, where `…` stands for any lines, and behind a word for the rest of a line.
+/// Whether the output matches the page. `…` matches any lines or, after a word, the rest of a line.
 pub(crate) fn is_same(shown: &[String], said: &str) -> bool {
     let shown = steady(shown.iter().map(String::as_str));
     fits(&shown, &steady(said.lines()))

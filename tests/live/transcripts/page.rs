@@ -1,24 +1,23 @@
-//! A page of documentation, cut into what is typed and what is said to it.
+//! Parses a documentation page into commands and their expected output.
 //!
-//! A block of `console` has lines `$ COMMAND`, each with the output behind it. A line `…` there stands for any lines, and one that
-//! ends with it begins so. What is done before a block, and not shown, is in a comment right above it:
-//! `<!-- before: COMMAND -->`.
+//! A `console` block has `$ COMMAND` lines, each followed by its output. A line `…` matches any
+//! lines, and a trailing `…` the rest of a line. Hidden setup goes in a comment directly above the
+//! block: `<!-- before: COMMAND -->`.
 
-/// The files of the repository stand under this folder.
+/// The repository root.
 pub(crate) const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
 /// A piece of a page.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Piece {
-    /// Text between blocks, and all that is no transcript.
+    /// Text outside of transcripts.
     Text(String),
     /// A command that is run and not shown.
     Before(String),
-    /// A command, and the lines that were said to it.
+    /// A command and its output.
     Command(String, Vec<String>),
 }
 
-/// Cuts a page.
 pub(crate) fn cut(page: &str) -> Vec<Piece> {
     let mut pieces = Vec::new();
     let mut inside = false;

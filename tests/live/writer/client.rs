@@ -1,5 +1,6 @@
-//! A session that moves on among servers: on refusal at once, on silence after the session timeout divided by the number
-//! of servers (`ClientCnxn.onConnected`). It never repeats a request: whether one may be sent twice is the caller's matter.
+//! A session that fails over between servers: at once on refusal, and otherwise after the session
+//! timeout divided by the number of servers (`ClientCnxn.onConnected`). It never retries a request,
+//! as only the caller knows whether that is safe.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -11,13 +12,13 @@ use tokio::net::TcpStream;
 use tokio::time::sleep;
 use tokio::time::timeout;
 
-/// The session timeout that is asked for: what most clients ask for.
+/// The requested session timeout, as in most clients.
 const SESSION_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The pause after every server of the list has failed.
 const ROUND: Duration = Duration::from_millis(50);
 
-/// The list, and the session while there is one.
+/// The server list, and the current session.
 pub(crate) struct Client {
     servers: Vec<SocketAddr>,
     tried: usize,
@@ -26,7 +27,7 @@ pub(crate) struct Client {
 }
 
 impl Client {
-    /// A client of these servers, beginning anywhere.
+    /// A client that starts at an arbitrary server.
     pub(crate) fn new(servers: Vec<SocketAddr>) -> Self {
         let options = ConnectOptions {
             session_timeout: SESSION_TIMEOUT,
@@ -51,7 +52,7 @@ impl Client {
         self.session.insert(session)
     }
 
-    /// Leaves a session that failed; the next one resumes it elsewhere.
+    /// Drops a failed connection. The next one resumes the session on another server.
     pub(crate) fn leave(&mut self, why: &SessionError) {
         if let Some(session) = self.session.take() {
             self.options.last_zxid_seen = session.last_zxid_seen();

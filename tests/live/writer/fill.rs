@@ -1,4 +1,4 @@
-//! Much data, or many nodes, as fast as a server takes them. Notes nothing: it is not meant to meet a fault.
+//! Bulk-loads znodes as fast as possible. It keeps no journal, as it does not run under faults.
 
 use kubectl_zk::zookeeper::message::CreateMode;
 use kubectl_zk::zookeeper::message::Request;
@@ -7,10 +7,10 @@ use kubectl_zk::zookeeper::message::record::Acl;
 
 use crate::client::Client;
 
-/// How much is sent at once; servers take 1 MiB.
+/// The maximum request size. Servers accept 1 MiB.
 const LARGEST: usize = 900 << 10;
 
-/// Makes the node `path`, and so many children of so many random bytes.
+/// Creates the znode `path` with `count` children of random data.
 pub(crate) async fn fill(
     mut client: Client,
     path: &str,
@@ -43,7 +43,7 @@ pub(crate) async fn fill(
     Ok(format!("made {count} nodes"))
 }
 
-/// Adds a node that is open to all.
+/// Adds a znode with an open ACL to the batch.
 pub(crate) fn create(batch: &mut Batch, path: &str, data: &[u8], mode: CreateMode) {
     batch.add(&Request::Create {
         path,

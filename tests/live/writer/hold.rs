@@ -1,4 +1,4 @@
-//! One session with many ephemeral nodes, which it keeps through restarts of the servers until it is told to close.
+//! Holds a session with many ephemeral znodes across server restarts, until SIGTERM.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use tokio::time::sleep;
 use crate::client::Client;
 use crate::fill::create;
 
-/// How many nodes are created in one request.
+/// The number of znodes per request.
 const AT_ONCE: u32 = 500;
 
 /// A client whose test has failed ends by itself after this time.

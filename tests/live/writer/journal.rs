@@ -1,4 +1,5 @@
-//! What was acknowledged, one JSON object a line, written before the next request is sent.
+//! The journal of acknowledged writes: one JSON object per line, written before the next request is
+//! sent.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -15,11 +16,11 @@ use serde::Serialize;
 #[derive(Debug, Deserialize, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum Event {
-    /// A node of this name was made.
+    /// A znode with this name was created.
     Node(String),
     /// The counter was set to this.
     Counter(u64),
-    /// Whether this write was done is not known.
+    /// The outcome of this write is unknown.
     Unknown(String),
     /// The writer was told to stop.
     End,
@@ -47,7 +48,7 @@ impl Journal {
         })
     }
 
-    /// Notes it now.
+    /// Appends an event with the current time.
     pub(crate) fn note(&mut self, event: Event) -> Result<(), String> {
         let ms = u64::try_from(self.began.elapsed().as_millis()).unwrap_or(u64::MAX);
         let line = serde_json::to_string(&Line { ms, event }).map_err(|error| error.to_string())?;
@@ -69,7 +70,7 @@ pub(crate) struct Record {
 }
 
 impl Record {
-    /// Reads a journal. A last line that was cut off was not acknowledged to anybody.
+    /// Parses a journal, ignoring a truncated last line.
     pub(crate) fn read(text: &str) -> Self {
         let mut record = Self::default();
         let mut last = None;

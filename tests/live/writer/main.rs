@@ -1,8 +1,7 @@
-//! A client with a list of servers that writes while things break, and afterwards reads everything back.
-//!
-//! `run` makes nodes of unique names and counts a counter up by compare-and-set, and notes every acknowledgement in a
-//! journal; `verify` compares the journal with what the servers have. It moves on among the servers as `ZooKeeper`'s
-//! own Java client does. It knows nothing of Kubernetes: it is given addresses.
+//! A test client that writes during faults, and afterwards reads everything back.
+//! \n`run` creates uniquely named znodes, increments a counter by compare-and-set, and journals
+//! every acknowledgement. `verify` compares the journal with the servers' data. It takes plain
+//! addresses, and fails over between them like ZooKeeper's Java client.
 
 mod client;
 mod fill;

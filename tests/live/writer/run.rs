@@ -1,4 +1,4 @@
-//! Writes: a node of a new name, then the counter, and again.
+//! The write loop: creates a new znode, then increments the counter.
 
 use std::time::Duration;
 
@@ -17,26 +17,27 @@ use crate::fill::create;
 use crate::journal::Event;
 use crate::journal::Journal;
 
-/// The counter's name; the nodes' names begin with `n-`.
+/// The counter's name. The other znodes' names begin with `n-`.
 pub(crate) const COUNTER: &str = "counter";
 
-/// How many nodes a multi changes, each in a folder of its own: a snapshot passes them at different moments.
+/// The number of znodes that a multi changes. Each has its own parent, so that a snapshot reaches
+/// them at different moments.
 const FOLDERS: u8 = 8;
 
-/// What is being written, and where.
+/// The state of the write loop.
 pub(crate) struct Work {
     client: Client,
     journal: Journal,
     path: String,
     pause: Duration,
-    /// Whether a multi goes with each node.
+    /// Whether to send a multi with each znode.
     pub(crate) multis: bool,
     nodes: u32,
     /// Value and version as they were last read or set; none when they must be read.
     counter: Option<(u64, i32)>,
 }
 
-/// Writes until `count` nodes are there, the time is over, or TERM.
+/// Writes until there are `count` znodes, the time is up, or SIGTERM arrives.
 pub(crate) async fn run(
     mut work: Work,
     count: Option<u32>,
@@ -98,7 +99,7 @@ impl Work {
         Ok(())
     }
 
-    /// Changes the value in each folder, and adds a sequential node to the queue: all of it, or nothing.
+    /// Atomically changes the value under each parent, and adds a sequential znode to the queue.
     async fn multi(&mut self) -> Result<(), String> {
         let (mut batch, root) = (Batch::default(), format!("{}-multis", self.path));
         for folder in 0..FOLDERS {
@@ -121,7 +122,7 @@ impl Work {
         }
     }
 
-    /// Makes a node that may be there already.
+    /// Creates a znode that may already exist.
     async fn make(&mut self, path: &str, data: &[u8]) -> Result<(), String> {
         loop {
             let acl = [Acl::world(Acl::ALL)];
@@ -134,7 +135,7 @@ impl Work {
         }
     }
 
-    /// One node, tried once: of an unknown outcome nothing is claimed.
+    /// Creates the next znode without retrying. An unknown outcome is not counted as acknowledged.
     async fn next_node(&mut self) -> Result<(), String> {
         self.nodes += 1;
         let name = format!("n-{:08}", self.nodes);
@@ -164,13 +165,14 @@ impl Work {
         let session = self.client.session().await;
         match session.set_data(&path, next.as_bytes(), version).await {
             Ok(stat) => self.counted(value + 1, stat.version),
-            // A write of unknown outcome was done after it was looked for.
+            // An earlier write with unknown outcome took effect after the counter was read.
             Err(SessionError::Server(Code::BadVersion)) => Ok(()),
             Err(why) => self.fails(&why),
         }
     }
 
-    /// What the counter is now. A value beyond the last acknowledged one was ours, of unknown outcome till now.
+    /// Reads the counter. A value beyond the last acknowledged one is our own write with unknown
+    /// outcome.
     async fn read_counter(&mut self, path: &str) -> Result<(u64, i32), String> {
         loop {
             let session = self.client.session().await;
@@ -194,7 +196,7 @@ impl Work {
         self.journal.note(Event::Counter(value))
     }
 
-    /// Goes on elsewhere; an answer that no fault explains ends the run.
+    /// Fails over to another server. An error that no fault explains ends the run.
     fn fails(&mut self, why: &SessionError) -> Result<(), String> {
         match why {
             SessionError::Server(code) if !why.leaves_outcome_unknown() => {

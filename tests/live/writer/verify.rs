@@ -1,4 +1,4 @@
-//! Reads back: every acknowledged node is there, and nobody has taken the counter back.
+//! Verifies that every acknowledged znode exists, and that the counter has not gone back.
 
 use std::collections::BTreeSet;
 
@@ -38,7 +38,8 @@ async fn read(client: &mut Client, path: &str) -> Result<(Vec<String>, Vec<u8>),
     Ok((names, counter))
 }
 
-/// The one line that says it all; an error if anything acknowledged is missing, or anything is there that nobody wrote.
+/// Returns a summary line, as an error if an acknowledged write is missing or an unwritten znode
+/// exists.
 fn judge(record: &Record, nodes: &BTreeSet<String>, counter: u64) -> Result<String, String> {
     let lost = record.nodes.difference(nodes).count();
     let strange = nodes

@@ -1,4 +1,4 @@
-//! What counts as a difference, and what does not.
+//! Tests which differences the transcript comparison ignores.
 
 use super::is_same;
 
