@@ -51,8 +51,8 @@ pub(crate) enum Mood {
     Away,
 }
 
-/// The fake servers, by pod. By default a pod belongs to a healthy ensemble of three led by server
-/// 2. Clones share their state.
+/// The fake servers, by pod. Clones share their state. By default a pod belongs to a healthy
+/// ensemble of three led by server 2.
 #[derive(Clone, Default)]
 pub(crate) struct Zoo(Arc<Mutex<Inner>>);
 
