@@ -15,15 +15,15 @@ use clap::CommandFactory as _;
 
 pub use crate::cli::arguments::Cli;
 pub(crate) use crate::cli::arguments::Stop;
-use crate::cli::complete::Question;
+use crate::cli::complete::CompletionRequest;
 use crate::cli::help::options;
 use crate::cli::help::with_help;
-use crate::cli::trace::trace;
+use crate::cli::trace::init_logging;
 pub use crate::cli::trace::traced;
 use crate::cluster::Cluster;
 use crate::cluster::Connection;
 use crate::cluster::Env;
-use crate::cluster::Patience;
+use crate::cluster::ProbeTimeout;
 use crate::cluster::connect;
 use crate::cluster::namespace;
 use crate::engine::Context;
@@ -43,15 +43,15 @@ use crate::verbs::version;
 /// Runs a command line and returns the exit status.
 pub fn main(arguments: impl IntoIterator<Item = OsString>) -> Exit {
     let arguments: Vec<OsString> = arguments.into_iter().collect();
-    if let Some(question) = Question::of(&arguments) {
-        return question.answer(reach_alone);
+    if let Some(question) = CompletionRequest::parse(&arguments) {
+        return question.respond(connect_without_prompts);
     }
-    let cli = match Cli::read(globals::switches(arguments)) {
+    let cli = match Cli::read(globals::normalize_bool_flags(arguments)) {
         Ok(cli) => cli,
         Err(stop) => return stop.show(&Ui::new(UiOptions::default())),
     };
     let ui = Ui::new(cli.ui_options());
-    trace(cli.globals.verbosity, ui.stderr_color());
+    init_logging(cli.globals.verbosity, ui.stderr_color());
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build();
@@ -59,14 +59,14 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> Exit {
     let prints = matches!(&cli.command, Command::Create(it) if it.dry_run == DryRun::Client);
     let reach = async |connection| {
         if prints {
-            reach_alone(connection).await
+            connect_without_prompts(connection).await
         } else {
-            reach(connection).await
+            connect_cluster(connection).await
         }
     };
     match runtime {
         Ok(runtime) => runtime.block_on(cli.run(&ui, reach)),
-        Err(error) => failed(
+        Err(error) => report_error(
             &ui,
             &Error::new(Kind::Internal, "cannot start").caused_by(error),
         ),
@@ -78,7 +78,7 @@ pub async fn offered(
     arguments: &[OsString],
     reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
 ) -> Option<String> {
-    Some(Question::of(arguments)?.text(reach).await)
+    Some(CompletionRequest::parse(arguments)?.render(reach).await)
 }
 
 /// Returns the complete command definition, for documentation and completion.
@@ -90,10 +90,10 @@ impl Stop {
     /// Prints the text or the error, and returns the exit status.
     pub fn show(self, ui: &Ui) -> Exit {
         match self {
-            Self::Mistake(error) => failed(ui, &error),
+            Self::Mistake(error) => report_error(ui, &error),
             Self::Told(text) => match ui.data(&text) {
                 Ok(()) => Exit::Success,
-                Err(error) => failed(ui, &error.into()),
+                Err(error) => report_error(ui, &error.into()),
             },
         }
     }
@@ -120,7 +120,7 @@ impl Cli {
         let verb = self.command.verb();
         match Box::pin(self.dispatch(ui, reach)).await {
             Ok(exit) => exit,
-            Err(error) => failed(ui, &error.with_role_for(verb)),
+            Err(error) => report_error(ui, &error.with_role_for(verb)),
         }
     }
 
@@ -130,7 +130,7 @@ impl Cli {
         reach: impl AsyncFn(Connection) -> Result<Cluster, Error>,
     ) -> Result<Exit, Error> {
         let Self { globals, command } = self;
-        let patience = Patience::told(globals.probe_timeout);
+        let patience = ProbeTimeout::told(globals.probe_timeout);
         let command = match command {
             Command::Create(args) if args.dry_run == DryRun::Client => {
                 let connection = globals.connection();
@@ -161,36 +161,36 @@ impl Cli {
         let connection = globals.connection();
         let cluster = &reach(connection.clone())
             .await?
-            .with_patience(patience.clone())
+            .with_probe_timeout(patience.clone())
             .with_admin_port(admin_port);
         let other = match &command {
             Command::Clone(args) => &reach(args.destination(connection))
                 .await?
-                .with_patience(patience),
+                .with_probe_timeout(patience),
             _ => cluster,
         };
         let (context, elsewhere) = (&Context { ui, cluster }, &Context { ui, cluster: other });
         let result = command.run(context, elsewhere).await;
         // Warnings are printed on failure too, since they may explain it.
-        context.pass_on_warnings();
-        elsewhere.pass_on_warnings();
+        context.print_api_warnings();
+        elsewhere.print_api_warnings();
         result
     }
 }
 
 /// Connects to the cluster selected by the flags, the kubeconfig and the environment.
-async fn reach(connection: Connection) -> Result<Cluster, Error> {
+async fn connect_cluster(connection: Connection) -> Result<Cluster, Error> {
     let env = Env::from_process();
     Ok(Cluster::new(connect(&connection, &env).await?))
 }
 
 /// Connects without prompting: credential plugins get no terminal.
-async fn reach_alone(connection: Connection) -> Result<Cluster, Error> {
+async fn connect_without_prompts(connection: Connection) -> Result<Cluster, Error> {
     let env = Env::from_process().without_a_terminal();
     Ok(Cluster::new(connect(&connection, &env).await?))
 }
 
-fn failed(ui: &Ui, error: &Error) -> Exit {
+fn report_error(ui: &Ui, error: &Error) -> Exit {
     if error.kind != Kind::BrokenPipe {
         ui.error(error, &error.hints);
     }

@@ -18,7 +18,7 @@ use std::process::ExitCode;
 use crate::cluster::Fault;
 use crate::cluster::fault::denied::Denied;
 use crate::poll::Ended;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 use crate::ui::FormatError;
 use crate::ui::PromptError;
 use crate::ui::RenderError;
@@ -122,7 +122,7 @@ impl Error {
 
     /// If a permission was missing, adds a hint on granting all permissions that the verb needs.
     #[must_use]
-    pub(crate) fn with_role_for(self, verb: &Verb) -> Self {
+    pub(crate) fn with_role_for(self, verb: &VerbSpec) -> Self {
         let Some(role) = self
             .lacks
             .as_ref()

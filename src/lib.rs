@@ -32,6 +32,7 @@
 pub mod backup;
 pub mod cli;
 pub mod cluster;
+mod compat;
 pub mod engine;
 pub mod ensemble;
 pub mod error;

@@ -20,70 +20,71 @@ pub use crate::poll::ended::Ended;
 pub use crate::poll::ended::signal;
 
 /// The initial polling interval, a trade-off between API server load and responsiveness.
-const FIRST: Duration = Duration::from_millis(150);
+const INITIAL_INTERVAL: Duration = Duration::from_millis(150);
 
 /// The maximum interval, reached while nothing changes.
-const LONGEST: Duration = Duration::from_secs(1);
+const MAX_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The interval after a step that takes effect immediately.
-const AT_ONCE: Duration = Duration::from_millis(5);
+const IMMEDIATE_INTERVAL: Duration = Duration::from_millis(5);
 
 /// The maximum interval while expecting a change that no watch reports, and how long that limit
 /// applies.
-const NEAR: (Duration, Duration) = (Duration::from_millis(250), Duration::from_secs(10));
+const EXPECTED_CHANGE_LIMITS: (Duration, Duration) =
+    (Duration::from_millis(250), Duration::from_secs(10));
 
 /// The minimum interval, regardless of notifications, while completion is seconds away.
-const FAR: Duration = Duration::from_millis(600);
+const RELAXED_INTERVAL: Duration = Duration::from_millis(600);
 
 /// Notifications that something may have changed. The stream ends if watching is not possible.
-pub(crate) type News = BoxStream<'static, ()>;
+pub(crate) type Notifications = BoxStream<'static, ()>;
 
 /// The polling interval. It grows with each round and resets after a change. A change notification
 /// ends the wait early.
 pub struct Pace {
     next: Cell<Duration>,
-    seen: RefCell<String>,
+    fingerprint: RefCell<String>,
     changed: Cell<Instant>,
-    news: RefCell<Option<News>>,
+    notifications: RefCell<Option<Notifications>>,
     quiet: Cell<bool>,
-    far: Cell<bool>,
+    relaxed: Cell<bool>,
 }
 
 impl Default for Pace {
     fn default() -> Self {
         Self {
-            next: Cell::new(FIRST),
-            seen: RefCell::default(),
+            next: Cell::new(INITIAL_INTERVAL),
+            fingerprint: RefCell::default(),
             changed: Cell::new(Instant::now()),
-            news: RefCell::default(),
+            notifications: RefCell::default(),
             quiet: Cell::new(false),
-            far: Cell::new(false),
+            relaxed: Cell::new(false),
         }
     }
 }
 
 impl Pace {
     /// Wakes on notifications, and polls less often between them.
-    pub(crate) fn told_by(news: News) -> Self {
+    pub(crate) fn with_notifications(news: Notifications) -> Self {
         Self {
-            news: RefCell::new(Some(news)),
+            notifications: RefCell::new(Some(news)),
             ..Self::default()
         }
     }
 
     /// Keeps the next wait short, because completion is near.
     pub(crate) fn hurry(&self) {
-        self.next.set(FIRST);
+        self.next.set(INITIAL_INTERVAL);
     }
 
     /// Polls again almost at once, after an action that the next observation will show.
-    pub(crate) fn go_on(&self) {
-        self.next.set(AT_ONCE);
+    pub(crate) fn skip_wait(&self) {
+        self.next.set(IMMEDIATE_INTERVAL);
     }
 
     /// Caps the next wait, unless nothing has changed for a while.
-    pub(crate) fn expect(&self) {
-        let (longest, patience) = NEAR;
+    pub(crate) fn expect_change(&self) {
+        let (longest, patience) = EXPECTED_CHANGE_LIMITS;
         if self.changed.get().elapsed() < patience {
             self.next.set(self.next.get().min(longest));
         }
@@ -91,13 +92,13 @@ impl Pace {
 
     /// Batches notifications during the next wait, because completion is seconds away.
     pub(crate) fn relax(&self) {
-        self.far.set(true);
+        self.relaxed.set(true);
     }
 
     /// Records a fingerprint of the observed state, and resets the interval if it changed.
-    pub(crate) fn saw(&self, now: String) {
-        if self.seen.replace(now) != *self.seen.borrow() {
-            self.next.set(FIRST);
+    pub(crate) fn record_state(&self, now: String) {
+        if self.fingerprint.replace(now) != *self.fingerprint.borrow() {
+            self.next.set(INITIAL_INTERVAL);
             self.changed.set(Instant::now());
         }
     }
@@ -109,23 +110,27 @@ impl Pace {
 
     async fn wait(&self) {
         let now = self.next.get();
-        let least = if self.far.take() { FAR } else { now.min(FIRST) };
+        let least = if self.relaxed.take() {
+            RELAXED_INTERVAL
+        } else {
+            now.min(INITIAL_INTERVAL)
+        };
         self.quiet.set(true);
         let told = self.listen(now);
         let (news, ()) = join(told, tokio::time::sleep(least)).await;
-        let news = news.and_then(|news| self.heard(news));
+        let news = news.and_then(|news| self.drain(news));
         if news.is_none() {
             self.quiet.set(false);
             tokio::time::sleep(now.saturating_sub(least)).await;
         }
         let longer = if news.is_some() { now * 2 } else { now * 5 / 4 };
-        self.next.set(longer.clamp(FIRST, LONGEST));
-        self.news.replace(news);
+        self.next.set(longer.clamp(INITIAL_INTERVAL, MAX_INTERVAL));
+        self.notifications.replace(news);
     }
 
     /// Waits up to `longest` for a notification. Returns the stream unless it has ended.
-    async fn listen(&self, longest: Duration) -> Option<News> {
-        let mut news = self.news.take()?;
+    async fn listen(&self, longest: Duration) -> Option<Notifications> {
+        let mut news = self.notifications.take()?;
         if let Ok(told) = tokio::time::timeout(longest, news.next()).await {
             self.quiet.set(false);
             told?;
@@ -134,7 +139,7 @@ impl Pace {
     }
 
     /// Drains pending notifications, since one observation covers them all.
-    fn heard(&self, mut news: News) -> Option<News> {
+    fn drain(&self, mut news: Notifications) -> Option<Notifications> {
         while let Some(told) = news.next().now_or_never() {
             self.quiet.set(false);
             told?;
@@ -152,11 +157,11 @@ where
     F: Future<Output = Result<Option<T>, E>>,
     E: From<Ended>,
 {
-    until_at(&Pace::default(), timeout, step).await
+    until_with_pace(&Pace::default(), timeout, step).await
 }
 
 /// Like `until`, with an interval that the step can adjust through `pace`.
-pub(crate) async fn until_at<T, E, F>(
+pub(crate) async fn until_with_pace<T, E, F>(
     pace: &Pace,
     timeout: Duration,
     step: impl FnMut() -> F,

@@ -23,9 +23,9 @@ use ring::digest::digest;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::Size;
-use crate::ensemble::intent::roles::MOST_OBSERVERS;
+use crate::ensemble::intent::roles::MAX_OBSERVERS;
 use crate::ensemble::intent::roles::roles;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 
 /// RBAC's API group.
 const GROUP: &str = "rbac.authorization.k8s.io";
@@ -53,7 +53,7 @@ pub enum Holder {
 #[derive(Clone, Debug)]
 pub(crate) struct Grant {
     /// The plugin verbs to allow.
-    pub verbs: Vec<&'static Verb>,
+    pub verbs: Vec<&'static VerbSpec>,
     /// Whether `verbs` includes every verb that needs a permission.
     pub all: bool,
     /// The namespace, or `None` for all namespaces.
@@ -69,7 +69,7 @@ pub(crate) struct Grant {
 
 /// The objects of a grant.
 #[derive(Clone, Debug)]
-pub enum Rights {
+pub enum RbacObjects {
     /// In one namespace.
     Here(Role, Option<RoleBinding>),
     /// In all namespaces.
@@ -91,12 +91,12 @@ impl fmt::Display for Holder {
 
 impl Grant {
     /// Builds the Role and, if there is a subject, its binding.
-    pub(crate) fn rights(&self) -> Rights {
+    pub(crate) fn rbac_objects(&self) -> RbacObjects {
         let rules = Some(rules(&self.verbs, self.ensemble.as_ref()));
         let name = self.role_name();
         let holder = self.holder.as_ref();
         match &self.namespace {
-            Some(namespace) => Rights::Here(
+            Some(namespace) => RbacObjects::Here(
                 Role {
                     metadata: metadata(name.clone(), Some(namespace)),
                     rules,
@@ -107,7 +107,7 @@ impl Grant {
                     subjects: Some(vec![subject(holder)]),
                 }),
             ),
-            None => Rights::Everywhere(
+            None => RbacObjects::Everywhere(
                 ClusterRole {
                     metadata: metadata(name.clone(), None),
                     rules,
@@ -142,7 +142,7 @@ impl Grant {
 /// Returns the combined rules of `verbs` in a fixed order. Resources in one API group that need the
 /// same permissions share a rule. With `ensemble`, rules are restricted to its servers, disks and
 /// identity where possible.
-pub fn rules(verbs: &[&Verb], ensemble: Option<&EnsembleName>) -> Vec<PolicyRule> {
+pub fn rules(verbs: &[&VerbSpec], ensemble: Option<&EnsembleName>) -> Vec<PolicyRule> {
     let mut needed: BTreeMap<(&str, &str), BTreeSet<usize>> = BTreeMap::new();
     for need in verbs.iter().flat_map(|verb| verb.needs) {
         let rights = needed.entry(need.group_and_resource()).or_default();
@@ -150,13 +150,14 @@ pub fn rules(verbs: &[&Verb], ensemble: Option<&EnsembleName>) -> Vec<PolicyRule
     }
     let mut rules: Vec<PolicyRule> = Vec::new();
     for ((group, resource), rights) in needed {
-        let names = ensemble.and_then(|it| names(it, resource));
-        let is_limited = |&&n: &&usize| names.is_some() && has_name(ORDER[n], resource);
+        let names = ensemble.and_then(|it| resource_names(it, resource));
+        let is_limited =
+            |&&n: &&usize| names.is_some() && supports_resource_names(ORDER[n], resource);
         let (limited, free): (Vec<usize>, Vec<usize>) = rights.iter().partition(is_limited);
         for (rights, names) in [(free, None), (limited, names.clone())] {
             if !rights.is_empty() {
                 let rights = rights.iter().map(|&n| ORDER[n].to_owned()).collect();
-                add(&mut rules, (group, resource), rights, names);
+                add_rule(&mut rules, (group, resource), rights, names);
             }
         }
     }
@@ -164,7 +165,7 @@ pub fn rules(verbs: &[&Verb], ensemble: Option<&EnsembleName>) -> Vec<PolicyRule
 }
 
 /// Adds the resource to an otherwise identical rule, or appends a new rule.
-fn add(
+fn add_rule(
     rules: &mut Vec<PolicyRule>,
     (group, resource): (&str, &str),
     rights: Vec<String>,
@@ -189,32 +190,33 @@ fn add(
 
 /// Returns the first resource name for this permission in a Role restricted to `ensemble`, or
 /// `None` if the permission cannot be restricted.
-pub(crate) fn first_object(
+pub(crate) fn first_resource_name(
     ensemble: &EnsembleName,
     right: &str,
     (_, resource): (&str, &str),
 ) -> Option<String> {
-    let names = names(ensemble, resource).filter(|_| has_name(right, resource));
+    let names =
+        resource_names(ensemble, resource).filter(|_| supports_resource_names(right, resource));
     names?.into_iter().next()
 }
 
 /// Whether `resourceNames` can restrict the request. RBAC does not read the name from the body of a
 /// new object.
-fn has_name(right: &str, resource: &str) -> bool {
+fn supports_resource_names(right: &str, resource: &str) -> bool {
     right != "list" && (right != "create" || resource.contains('/'))
 }
 
 /// Returns the object names that an ensemble of any size can have, for the resources that are
 /// restricted by name.
-fn names(ensemble: &EnsembleName, resource: &str) -> Option<Vec<String>> {
+fn resource_names(ensemble: &EnsembleName, resource: &str) -> Option<Vec<String>> {
     let of_servers = |name: fn(&EnsembleName, ServerId) -> String| {
-        let ids = roles(Size::MOST, MOST_OBSERVERS).into_keys();
+        let ids = roles(Size::MOST, MAX_OBSERVERS).into_keys();
         ids.map(|id| name(ensemble, id)).collect()
     };
     match resource {
         "pods" | "pods/eviction" | "pods/log" | "pods/portforward" => {
             let mut pods: Vec<String> = of_servers(EnsembleName::pod);
-            pods.push(ensemble.restoring_pod());
+            pods.push(ensemble.restore_pod());
             Some(pods)
         }
         "persistentvolumeclaims" => Some(of_servers(EnsembleName::claim)),
@@ -231,13 +233,13 @@ fn names(ensemble: &EnsembleName, resource: &str) -> Option<Vec<String>> {
 /// Returns the first unknown name.
 pub fn verbs<'a>(
     names: &'a [String],
-    all: &[&'static Verb],
-) -> Result<Vec<&'static Verb>, &'a str> {
+    all: &[&'static VerbSpec],
+) -> Result<Vec<&'static VerbSpec>, &'a str> {
     let known = |name: &str| all.iter().any(|verb| verb.name == name);
     if let Some(unknown) = names.iter().find(|name| !known(name)) {
         return Err(unknown);
     }
-    let wanted = |verb: &Verb| names.is_empty() || names.iter().any(|name| name == verb.name);
+    let wanted = |verb: &VerbSpec| names.is_empty() || names.iter().any(|name| name == verb.name);
     let needing = all.iter().copied().filter(|verb| !verb.needs.is_empty());
     Ok(needing.filter(|it| wanted(it)).collect())
 }
@@ -289,6 +291,10 @@ fn subject(holder: &Holder) -> Subject {
         namespace,
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::RbacObjects as Rights;
 
 #[cfg(test)]
 mod tests;

@@ -20,7 +20,7 @@ use kubectl_zk::cluster::Warnings;
 use kubectl_zk::cluster::access::send::Sender;
 use tower::BoxError;
 
-use crate::fake::ensemble::Zoo;
+use crate::fake::ensemble::FakeServers;
 
 /// A client that forwards requests and saves the responses in a directory.
 pub(crate) fn recorder(api: Client, answers: PathBuf) -> Client {
@@ -54,7 +54,7 @@ pub(crate) fn player(answers: PathBuf) -> Client {
 }
 
 /// The cluster behind a client, with these servers.
-pub(crate) fn cluster(client: Client, zoo: Zoo) -> Cluster {
+pub(crate) fn cluster(client: Client, zoo: FakeServers) -> Cluster {
     let connected = Connected {
         client,
         namespace: "default".to_owned(),

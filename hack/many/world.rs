@@ -4,7 +4,7 @@
 use std::path::Path;
 
 use crate::fake::World;
-use crate::fake::ensemble::Zoo;
+use crate::fake::ensemble::FakeServers;
 use crate::fake::server::Server;
 use crate::measure;
 use crate::recorded;
@@ -19,7 +19,7 @@ const TOGETHER: usize = 10;
 #[tokio::main(flavor = "current_thread")]
 pub(crate) async fn record(ensembles: usize, answers: &Path) {
     let world = World {
-        zoo: servers(ensembles),
+        servers: servers(ensembles),
         ..World::default()
     };
     for number in 0..ensembles {
@@ -31,12 +31,12 @@ pub(crate) async fn record(ensembles: usize, answers: &Path) {
         .api
         .client("default", kubectl_zk::cluster::Warnings::default());
     let api = recorded::recorder(api, answers.to_owned());
-    measure::run(recorded::cluster(api, world.zoo.clone()), "table").await;
+    measure::run(recorded::cluster(api, world.servers.clone()), "table").await;
 }
 
 /// The fake servers of the ensembles. Server 2 of each is the leader.
-pub(crate) fn servers(ensembles: usize) -> Zoo {
-    let zoo = Zoo::default();
+pub(crate) fn servers(ensembles: usize) -> FakeServers {
+    let zoo = FakeServers::default();
     for name in (0..ensembles).map(name) {
         for id in 1..=SERVERS {
             zoo.change(&format!("{name}-server-{id}-0"), |server| {

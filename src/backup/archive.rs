@@ -23,10 +23,10 @@ use crate::zookeeper::copy::exact::History;
 
 /// The number of leading bytes that is certain to contain the manifest, which is the first entry.
 /// Larger than one zstd block.
-pub(crate) const BEGINNING: u64 = 256 << 10;
+pub(crate) const MANIFEST_PREFIX_SIZE: u64 = 256 << 10;
 
 /// The number of bytes written between cancellation points.
-const PIECE: usize = 1 << 20;
+const CHUNK_SIZE: usize = 1 << 20;
 
 /// The tar block size.
 const BLOCK: u64 = 512;
@@ -47,13 +47,13 @@ pub(crate) async fn write<W: Write>(
     compression: Compression,
 ) -> io::Result<W> {
     let Backup { manifest, snapshot } = backup;
-    let mut builder = Builder::new(compression.to(output)?);
+    let mut builder = Builder::new(compression.compressor(output)?);
     let text = manifest::render(manifest)?;
     let header = header(MANIFEST, text.len() as u64, time)?;
     builder.append(&header, text.as_bytes())?;
     let file = &manifest.snapshot;
     builder.append(&self::header(&file.name, file.size, time)?, io::empty())?;
-    let mut piece = vec![0; PIECE];
+    let mut piece = vec![0; CHUNK_SIZE];
     loop {
         let count = snapshot.read(&mut piece)?;
         if count == 0 {
@@ -87,7 +87,8 @@ pub(crate) fn replay(
     folder: &Path,
 ) -> Result<Backup, ReadError> {
     let file = TempFile::new_in(folder)?;
-    let (exact, output) = checksum::written(file, |output| exact::replay(tree, history, output))?;
+    let (exact, output) =
+        checksum::write_hashed(file, |output| exact::replay(tree, history, output))?;
     let (file, snapshot) = output.into_file(format!("snapshot.{:x}", exact.zxid));
     Ok(Backup {
         manifest: BackupView::new(source, &exact, digest, snapshot),
@@ -96,7 +97,7 @@ pub(crate) fn replay(
 }
 
 /// Returns the manifest of a file written by [`write()`], without checking the data.
-pub(crate) fn manifest(file: impl Read) -> Option<BackupView> {
+pub(crate) fn read_manifest(file: impl Read) -> Option<BackupView> {
     let mut archive = tar::Archive::new(decompress(file).ok()?.1);
     let first = archive.entries().ok()?.raw(true).next()?.ok()?;
     manifest::parse(first).ok()

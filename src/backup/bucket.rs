@@ -8,23 +8,23 @@ use crate::cluster::bucket::BucketError;
 use crate::cluster::bucket::address::Address;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::backup::Endpoint;
+use crate::flags::backup::S3EndpointFlags;
 
 /// Parses `path` as an `s3://` address. Returns `None` for an ordinary path.
-pub(crate) fn address(path: &Path) -> Result<Option<Address>, Error> {
+pub(crate) fn parse_address(path: &Path) -> Result<Option<Address>, Error> {
     let text = path.to_string_lossy();
     let wrong = |why| Error::new(Kind::Usage, format!("invalid address {text:?}: {why}"));
-    Address::of(&text).map_err(wrong)
+    Address::parse(&text).map_err(wrong)
 }
 
 /// Opens the bucket of `address` with the AWS settings and credentials of this process.
-pub(crate) async fn open(address: &Address, endpoint: &Endpoint) -> Result<Bucket, Error> {
+pub(crate) async fn open(address: &Address, endpoint: &S3EndpointFlags) -> Result<Bucket, Error> {
     let opened = Bucket::open(address, endpoint.url.as_ref(), Env::from_process()).await;
-    opened.map_err(|why| failed("use", address, why))
+    opened.map_err(|why| to_error("use", address, why))
 }
 
 /// Builds an error such as `cannot read s3://…`, with its cause and a hint.
-pub(crate) fn failed(what: &str, address: &Address, why: BucketError) -> Error {
+pub(crate) fn to_error(what: &str, address: &Address, why: BucketError) -> Error {
     let error = |kind| Error::new(kind, format!("cannot {what} {address}"));
     match why {
         BucketError::NoCredentials(_) => error(Kind::Usage)

@@ -14,24 +14,24 @@ use crate::ensemble::text::hex;
 use crate::view::backup::FileView;
 
 /// The capacity of a pipe.
-const PIECE: usize = 64 << 10;
+const BUFFER_SIZE: usize = 64 << 10;
 
 /// A reader or writer that counts and hashes the bytes passing through it.
 pub(crate) struct Sha256Stream<T> {
-    through: T,
+    inner: T,
     size: u64,
     sum: digest::Context,
 }
 
 /// Lets `make` write to `file`. Hashing and writing run on another thread, because they take as
 /// long as generating a snapshot.
-pub(crate) fn written<W: Write + Send, T, E: From<io::Error>>(
+pub(crate) fn write_hashed<W: Write + Send, T, E: From<io::Error>>(
     file: W,
     make: impl FnOnce(&mut dyn Write) -> Result<T, E>,
 ) -> Result<(T, Sha256Stream<W>), E> {
     let (from, mut to) = io::pipe()?;
     thread::scope(|scope| {
-        let writing = thread::Builder::new().spawn_scoped(scope, || copied(from, file))?;
+        let writing = thread::Builder::new().spawn_scoped(scope, || copy_hashed(from, file))?;
         let result = make(&mut to);
         drop(to);
         // Report the writer's error first: when the disk is full, `make` sees only a closed pipe.
@@ -40,8 +40,8 @@ pub(crate) fn written<W: Write + Send, T, E: From<io::Error>>(
     })
 }
 
-fn copied<W: Write>(mut from: impl Read, to: W) -> io::Result<Sha256Stream<W>> {
-    let mut to = BufWriter::with_capacity(PIECE, Sha256Stream::new(to));
+fn copy_hashed<W: Write>(mut from: impl Read, to: W) -> io::Result<Sha256Stream<W>> {
+    let mut to = BufWriter::with_capacity(BUFFER_SIZE, Sha256Stream::new(to));
     io::copy(&mut from, &mut to)?;
     Ok(to.into_inner()?)
 }
@@ -49,7 +49,7 @@ fn copied<W: Write>(mut from: impl Read, to: W) -> io::Result<Sha256Stream<W>> {
 impl<T> Sha256Stream<T> {
     pub(super) fn new(through: T) -> Self {
         Self {
-            through,
+            inner: through,
             size: 0,
             sum: digest::Context::new(&SHA256),
         }
@@ -62,10 +62,10 @@ impl<T> Sha256Stream<T> {
             size: self.size,
             sha256: hex(self.sum.finish().as_ref()),
         };
-        (self.through, file)
+        (self.inner, file)
     }
 
-    fn passed(&mut self, bytes: &[u8]) {
+    fn update(&mut self, bytes: &[u8]) {
         self.size += bytes.len() as u64;
         self.sum.update(bytes);
     }
@@ -73,21 +73,21 @@ impl<T> Sha256Stream<T> {
 
 impl<R: Read> Read for Sha256Stream<R> {
     fn read(&mut self, bytes: &mut [u8]) -> io::Result<usize> {
-        let count = self.through.read(bytes)?;
-        self.passed(&bytes[..count]);
+        let count = self.inner.read(bytes)?;
+        self.update(&bytes[..count]);
         Ok(count)
     }
 }
 
 impl<W: Write> Write for Sha256Stream<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let count = self.through.write(bytes)?;
-        self.passed(&bytes[..count]);
+        let count = self.inner.write(bytes)?;
+        self.update(&bytes[..count]);
         Ok(count)
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        self.through.flush()
+        self.inner.flush()
     }
 }
 
@@ -102,7 +102,7 @@ mod tests {
 
     #[test]
     fn all_is_written_and_summed_up() {
-        let (count, output) = written(Vec::new(), million).unwrap();
+        let (count, output) = write_hashed(Vec::new(), million).unwrap();
         let (bytes, file) = output.into_file(String::new());
         assert_eq!([count, bytes.len() as u64, file.size], [1_000_000; 3]);
         assert_eq!(
@@ -114,7 +114,7 @@ mod tests {
     #[test]
     fn a_full_disk_is_told_and_not_the_pipe() {
         for room in [0, 500_000, 999_999] {
-            let failed = written(&mut vec![0; room][..], million).err();
+            let failed = write_hashed(&mut vec![0; room][..], million).err();
             assert_eq!(failed.map(|it| it.kind()), Some(io::ErrorKind::WriteZero));
         }
     }
@@ -123,7 +123,7 @@ mod tests {
     fn what_cannot_be_made_is_told() {
         let make =
             |output: &mut dyn Write| million(output).and(Err::<(), _>(io::Error::other("cut")));
-        let failed = written(Vec::new(), make).err();
+        let failed = write_hashed(Vec::new(), make).err();
         assert_eq!(failed.unwrap().to_string(), "cut");
     }
 }

@@ -41,7 +41,7 @@ pub(super) enum Compressor<W: Write> {
 
 impl Compression {
     /// Returns the method that the file extension implies.
-    pub(crate) fn of(path: &Path) -> Self {
+    pub(crate) fn from_path(path: &Path) -> Self {
         match path.extension().and_then(|it| it.to_str()) {
             Some("zst" | "tzst") => Self::Zstd,
             _ => Self::Gzip,
@@ -58,7 +58,7 @@ impl Compression {
 
     /// Wraps `output` in an encoder. Both methods use a fast level, because backups are written
     /// more often than read.
-    pub(super) fn to<W: Write>(self, output: W) -> io::Result<Compressor<W>> {
+    pub(super) fn compressor<W: Write>(self, output: W) -> io::Result<Compressor<W>> {
         Ok(match self {
             Self::Gzip => Compressor::Gzip(GzEncoder::new(output, flate2::Compression::fast())),
             Self::Zstd => {

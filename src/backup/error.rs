@@ -140,12 +140,12 @@ impl ReadError {
             Self::LogRecord { intact, name, .. } => {
                 let cut = format!(
                     "as a last resort, give up all writes from there on: in an unpacked copy, delete the later logs, run truncate -s {intact} {}, and restore it with --allow-inexact",
-                    shell::word(name)
+                    shell::quote(name)
                 );
                 return vec![COPY_AGAIN.to_owned(), cut];
             }
             Self::Archives(names) => {
-                let quoted = |name: &String| shell::word(&path.join(name).to_string_lossy());
+                let quoted = |name: &String| shell::quote(&path.join(name).to_string_lossy());
                 return names.iter().map(quoted).collect();
             }
             Self::TempFolder(folder, _) if *folder == std::env::temp_dir() => {

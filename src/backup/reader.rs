@@ -28,7 +28,7 @@ use crate::ui::Ui;
 use crate::view::backup::BackupView;
 use crate::view::backup::Source;
 use crate::zookeeper::copy::contents::Contents;
-use crate::zookeeper::copy::exact::Since;
+use crate::zookeeper::copy::exact::TransactionTail;
 use crate::zookeeper::copy::file::Digest;
 use crate::zookeeper::copy::file::Reader;
 use crate::zookeeper::copy::tree::Part;
@@ -108,7 +108,7 @@ impl<'a> Dataset<'a> {
             ))),
             Layout::Wrapper(entry) => {
                 let file = container.read(entry, |_, content| Ok(spool(content)?))?;
-                let inner = BackupSource::of(&entry.path, file);
+                let inner = BackupSource::from_file(&entry.path, file);
                 Self::open_wrapped(ui, &inner, name, wrappers + 1)
                     .map_err(|why| why.in_file(&entry.path))
             }
@@ -231,9 +231,9 @@ impl<'a> Dataset<'a> {
         let (mut tree, ..) = self
             .container
             .read(&self.snapshot, data_dir::copy_snapshot)?;
-        let since = Since {
+        let since = TransactionTail {
             zxid: summary.zxid,
-            ..Since::default()
+            ..TransactionTail::default()
         };
         let mut backup = archive::replay(source, &mut tree, &since, None, folder)?;
         backup.manifest.exact = !summary.is_fuzzy && summary.digest.is_some();
@@ -323,5 +323,5 @@ pub(crate) fn scan(
 
 /// Reads a file or folder as `backup verify` does. It is the entry point of the property test and the fuzzers.
 pub fn read_tree(ui: &Ui, path: &Path, visit: &mut dyn FnMut(Part)) -> Result<(), Error> {
-    scan(ui, &BackupSource::at(path), visit)?.require_complete(ui)
+    scan(ui, &BackupSource::from_path(path), visit)?.require_complete(ui)
 }

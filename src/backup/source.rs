@@ -21,7 +21,7 @@ use crate::cluster::bucket::BucketError;
 use crate::cluster::bucket::address::Address;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::backup::Endpoint;
+use crate::flags::backup::S3EndpointFlags;
 use crate::flags::file;
 use crate::ui::Progress;
 use crate::ui::Ui;
@@ -31,17 +31,21 @@ use crate::ui::format::age::size;
 pub(crate) struct BackupSource {
     /// The path as the user wrote it.
     pub(crate) path: PathBuf,
-    kept: Option<File>,
+    open_file: Option<File>,
 }
 
 impl BackupSource {
     /// Opens a path, `-` for standard input, or `s3://BUCKET/KEY`.
-    pub(crate) async fn new(ui: &Ui, path: &Path, endpoint: &Endpoint) -> Result<Self, Error> {
-        let source = Self::at(path);
+    pub(crate) async fn new(
+        ui: &Ui,
+        path: &Path,
+        endpoint: &S3EndpointFlags,
+    ) -> Result<Self, Error> {
+        let source = Self::from_path(path);
         let is_stream = path
             .metadata()
             .is_ok_and(|it| !it.is_file() && !it.is_dir());
-        let copy = match bucket::address(path)? {
+        let copy = match bucket::parse_address(path)? {
             Some(address) => Box::pin(download(ui, &address, endpoint)).await?,
             None if file::is_standard_input(path) && io::stdin().is_terminal() => {
                 let error = Error::new(Kind::Usage, "standard input is a terminal");
@@ -51,31 +55,31 @@ impl BackupSource {
             None if is_stream => File::open(path).and_then(|it| spool(Metered::new(ui, it))),
             None => return Ok(source),
         };
-        Ok(Self::of(
+        Ok(Self::from_file(
             path,
             copy.map_err(|why| source.unreadable(why.into()))?,
         ))
     }
 
     /// Wraps a local file or folder.
-    pub(crate) fn at(path: &Path) -> Self {
+    pub(crate) fn from_path(path: &Path) -> Self {
         Self {
             path: path.to_owned(),
-            kept: None,
+            open_file: None,
         }
     }
 
     /// Wraps an open file. `name` is used in messages.
-    pub(crate) fn of(name: impl Into<PathBuf>, file: File) -> Self {
+    pub(crate) fn from_file(name: impl Into<PathBuf>, file: File) -> Self {
         Self {
             path: name.into(),
-            kept: Some(file),
+            open_file: Some(file),
         }
     }
 
     /// Returns the file, positioned at its start.
     pub(crate) fn open(&self) -> io::Result<File> {
-        let Some(kept) = &self.kept else {
+        let Some(kept) = &self.open_file else {
             return File::open(&self.path);
         };
         let mut file = kept.try_clone()?;
@@ -97,12 +101,12 @@ impl BackupSource {
     }
 
     pub(crate) fn is_folder(&self) -> bool {
-        self.kept.is_none() && self.path.is_dir()
+        self.open_file.is_none() && self.path.is_dir()
     }
 
     /// Returns the name to use in messages.
     pub(crate) fn name(&self) -> String {
-        file::name(&self.path)
+        file::display_name(&self.path)
     }
 }
 
@@ -147,13 +151,13 @@ impl<R: Read> Read for Metered<'_, R> {
 async fn download(
     ui: &Ui,
     address: &Address,
-    endpoint: &Endpoint,
+    endpoint: &S3EndpointFlags,
 ) -> Result<io::Result<File>, Error> {
     let bucket = bucket::open(address, endpoint).await?;
-    let failed = |why| bucket::failed("read", address, why);
+    let failed = |why| bucket::to_error("read", address, why);
     if address.is_folder {
-        let names = bucket.names(&address.key).await.map_err(failed)?;
-        return Err(is_a_folder(address, names));
+        let names = bucket.list(&address.key).await.map_err(failed)?;
+        return Err(folder_error(address, names));
     }
     match fetch(ui, &bucket, address).await {
         Err(BucketError::Io(why)) => Ok(Err(why)),
@@ -178,7 +182,7 @@ pub(crate) async fn fetch(
 
 /// Builds an error that lists the folder: a user who has lost the cluster may have no other tool to
 /// list a bucket. The file names that `backup` generates sort by time.
-fn is_a_folder(address: &Address, mut names: Vec<String>) -> Error {
+fn folder_error(address: &Address, mut names: Vec<String>) -> Error {
     names.sort_unstable();
     let text = match names.len() {
         0 => format!(
@@ -200,9 +204,9 @@ mod tests {
 
     #[test]
     fn a_folder_is_answered_with_its_last_files() {
-        let folder = Address::of("s3://b/zk/").unwrap().unwrap();
+        let folder = Address::parse("s3://b/zk/").unwrap().unwrap();
         let of = |count| {
-            is_a_folder(
+            folder_error(
                 &folder,
                 (10..10 + count).map(|it| format!("{it}.tgz")).collect(),
             )

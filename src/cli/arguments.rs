@@ -9,7 +9,7 @@ use clap::error::ErrorKind;
 
 use crate::cli::globals::Globals;
 use crate::cli::help::with_help;
-use crate::cli::mistake::mistake;
+use crate::cli::mistake::usage_error;
 use crate::error::Error;
 use crate::verbs::Command;
 
@@ -64,7 +64,7 @@ impl Cli {
             ErrorKind::DisplayHelp
             | ErrorKind::DisplayVersion
             | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => Stop::Told(error.to_string()),
-            _ => Stop::Mistake(mistake(&error, verb.as_deref())),
+            _ => Stop::Mistake(usage_error(&error, verb.as_deref())),
         })
     }
 }

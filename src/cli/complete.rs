@@ -22,12 +22,12 @@ use clap::FromArgMatches as _;
 
 use crate::cli::arguments::Cli;
 use crate::cli::complete::candidates::Candidate;
-use crate::cli::complete::candidates::Wanted;
-use crate::cli::complete::cursor::At;
-use crate::cli::complete::cursor::Typed;
-use crate::cli::complete::values::Offer;
+use crate::cli::complete::candidates::CandidateKind;
+use crate::cli::complete::cursor::PartialLine;
+use crate::cli::complete::cursor::Position;
+use crate::cli::complete::values::ValueSource;
 use crate::cli::globals::Globals;
-use crate::cli::globals::switches;
+use crate::cli::globals::normalize_bool_flags;
 use crate::cli::help::brief;
 use crate::cli::help::with_help_flags;
 use crate::cluster::Cluster;
@@ -50,15 +50,15 @@ const NO_FILES: u8 = 4;
 const DIRECTORIES: u8 = 16;
 
 /// A completion request from a shell.
-pub(crate) struct Question {
+pub(crate) struct CompletionRequest {
     words: Vec<String>,
     described: bool,
 }
 
-impl Question {
+impl CompletionRequest {
     /// Recognises a completion request in `arguments` (program name first): the program was invoked
     /// through the completion link, or with cobra's `__complete`.
-    pub(crate) fn of(arguments: &[OsString]) -> Option<Self> {
+    pub(crate) fn parse(arguments: &[OsString]) -> Option<Self> {
         let (program, rest) = arguments.split_first()?;
         let called = Path::new(program).file_stem()?;
         let (words, described) = match rest.split_first() {
@@ -75,7 +75,7 @@ impl Question {
     }
 
     /// Prints the candidates to stdout. Always succeeds, if necessary without candidates.
-    pub(crate) fn answer(
+    pub(crate) fn respond(
         &self,
         reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
     ) -> Exit {
@@ -85,7 +85,7 @@ impl Question {
         let Ok(runtime) = runtime else {
             return Exit::Success;
         };
-        let answer = runtime.block_on(self.text(reach));
+        let answer = runtime.block_on(self.render(reach));
         // Do not wait for a DNS lookup that is still blocked.
         runtime.shutdown_background();
         // The reader may have closed the pipe.
@@ -94,7 +94,7 @@ impl Question {
     }
 
     /// Renders the response. No space is appended to a candidate such as `jsonpath=`.
-    pub(crate) async fn text(
+    pub(crate) async fn render(
         &self,
         reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
     ) -> String {
@@ -119,27 +119,27 @@ impl Question {
         program.build();
         let typed = cursor::read(&program, &self.words);
         let word = self.words.last().map(String::as_str).unwrap_or_default();
-        match &typed.at {
-            At::Unknown => (Vec::new(), NO_FILES),
-            At::Verb => (beginning(verbs(typed.command), word), NO_FILES),
-            At::Flag => (beginning(flags(&typed, word), word), NO_FILES),
-            At::Value {
+        match &typed.position {
+            Position::Unknown => (Vec::new(), NO_FILES),
+            Position::Verb => (filter_by_prefix(verbs(typed.command), word), NO_FILES),
+            Position::Flag => (filter_by_prefix(flags(&typed, word), word), NO_FILES),
+            Position::Value {
                 arg,
                 typed: begun,
                 prefix,
             } => {
                 let again = typed.value(arg.get_id().as_str()).is_some();
-                let there = match values::of(typed.command.get_name(), arg, again) {
-                    Offer::Files => return (Vec::new(), FILES),
-                    Offer::Directories => return (Vec::new(), DIRECTORIES),
-                    Offer::These(candidates) => candidates,
-                    Offer::Ask(wanted) => ask(&typed, wanted, reach).await,
+                let there = match values::source_for(typed.command.get_name(), arg, again) {
+                    ValueSource::Files => return (Vec::new(), FILES),
+                    ValueSource::Directories => return (Vec::new(), DIRECTORIES),
+                    ValueSource::Fixed(candidates) => candidates,
+                    ValueSource::Lookup(wanted) => look_up(&typed, wanted, reach).await,
                 };
                 let put = |candidate: Candidate| Candidate {
                     value: format!("{prefix}{}", candidate.value),
                     ..candidate
                 };
-                let there = beginning(there, begun).into_iter().map(put);
+                let there = filter_by_prefix(there, begun).into_iter().map(put);
                 (there.collect(), NO_FILES)
             }
         }
@@ -148,9 +148,9 @@ impl Question {
 
 /// Looks up candidates in the kubeconfig or cluster selected by the flags typed so far. Returns
 /// none on timeout.
-async fn ask(
-    typed: &Typed<'_>,
-    wanted: Wanted,
+async fn look_up(
+    typed: &PartialLine<'_>,
+    wanted: CandidateKind,
     reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
 ) -> Vec<Candidate> {
     let Some(connection) = connection(typed) else {
@@ -158,7 +158,7 @@ async fn ask(
     };
     let name = typed.value("name");
     let name = name.and_then(|name| any_ensemble(name).ok());
-    let asked = candidates::of(wanted, name, connection, reach);
+    let asked = candidates::fetch(wanted, name, connection, reach);
     // Boxed because the connection future is large.
     tokio::time::timeout(DEADLINE, Box::pin(asked))
         .await
@@ -167,7 +167,7 @@ async fn ask(
 
 /// Parses the connection flags before the cursor, ignoring the rest of the line. Returns `None` if
 /// they are invalid.
-fn connection(typed: &Typed<'_>) -> Option<Connection> {
+fn connection(typed: &PartialLine<'_>) -> Option<Connection> {
     let reader =
         Globals::augment_args(Command::new("flags").no_binary_name(true)).args_override_self(true);
     let global = typed.given.iter().filter(|(arg, _)| arg.is_global_set());
@@ -181,21 +181,23 @@ fn connection(typed: &Typed<'_>) -> Option<Connection> {
         })
     });
     let flags: Vec<OsString> = flags.map(OsString::from).collect();
-    let matches = reader.try_get_matches_from(switches(flags)).ok()?;
+    let matches = reader
+        .try_get_matches_from(normalize_bool_flags(flags))
+        .ok()?;
     Some(Globals::from_arg_matches(&matches).ok()?.connection())
 }
 
 /// Formats a candidate. Control characters are escaped, since the text may come from the cluster.
 fn line(candidate: &Candidate, described: bool) -> String {
     let value = escape::cell(&candidate.value);
-    if candidate.meaning.is_empty() || !described {
+    if candidate.description.is_empty() || !described {
         format!("{value}\n")
     } else {
-        format!("{value}\t{}\n", escape::cell(&candidate.meaning))
+        format!("{value}\t{}\n", escape::cell(&candidate.description))
     }
 }
 
-fn beginning(candidates: Vec<Candidate>, typed: &str) -> Vec<Candidate> {
+fn filter_by_prefix(candidates: Vec<Candidate>, typed: &str) -> Vec<Candidate> {
     let mut candidates = candidates;
     candidates.retain(|candidate| candidate.value.starts_with(typed));
     candidates
@@ -208,7 +210,7 @@ fn verbs(program: &Command) -> Vec<Candidate> {
 }
 
 /// Returns the flags that can still be given. Short flags are offered only after a lone hyphen.
-fn flags(typed: &Typed<'_>, word: &str) -> Vec<Candidate> {
+fn flags(typed: &PartialLine<'_>, word: &str) -> Vec<Candidate> {
     let again = |arg: &Arg| matches!(arg.get_action(), ArgAction::Append);
     let open = |arg: &Arg| {
         !arg.is_hide_set() && (again(arg) || typed.value(arg.get_id().as_str()).is_none())

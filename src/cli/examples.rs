@@ -3,13 +3,13 @@
 use crate::verbs;
 
 /// Returns a verb's examples as pairs of description and command line.
-pub(crate) fn of(verb: &str) -> &'static [(&'static str, &'static str)] {
+pub(crate) fn for_verb(verb: &str) -> &'static [(&'static str, &'static str)] {
     verbs::named(verb).map_or(&[], |verb| verb.examples)
 }
 
 /// Renders a verb's examples as a help section; empty if it has none.
 pub(crate) fn paragraph(verb: &str) -> String {
-    let lines = of(verb)
+    let lines = for_verb(verb)
         .iter()
         .map(|(what, line)| format!("  # {what}\n  kubectl zk {line}\n"));
     let lines: Vec<String> = lines.collect();
@@ -33,8 +33,8 @@ mod tests {
     fn every_example_is_understood() {
         for verb in Cli::command().get_subcommands() {
             let name = verb.get_name();
-            assert!(name == "options" || !of(name).is_empty(), "{name}");
-            for (_, line) in of(name) {
+            assert!(name == "options" || !for_verb(name).is_empty(), "{name}");
+            for (_, line) in for_verb(name) {
                 let typed = line.split(['|', '>']).next().unwrap().replace('\'', "");
                 let words = std::iter::once("kubectl-zk").chain(typed.split_whitespace());
                 assert!(Cli::read(words).is_ok(), "{line}");

@@ -8,11 +8,11 @@ use clap::Args;
 
 use crate::cluster::Connection;
 use crate::flags::parse::namespace;
-use crate::flags::parse::patience;
+use crate::flags::parse::probe_timeout;
 use crate::ui::ColorChoice;
 
 /// kubectl's boolean flags, which accept an optional `=true` or `=false`.
-const SWITCHES: [&str; 2] = ["--insecure-skip-tls-verify", "--disable-compression"];
+const BOOL_FLAGS: [&str; 2] = ["--insecure-skip-tls-verify", "--disable-compression"];
 
 /// Flags of every verb: kubectl's, at any place.
 #[derive(Args, Debug)]
@@ -69,7 +69,7 @@ pub(crate) struct Globals {
     #[arg(long, global = true, value_name = "DURATION", value_parser = request_timeout)]
     request_timeout: Option<Duration>,
     /// How long each server may take to answer [default: 3s; longer if the API server is slow]
-    #[arg(long, global = true, value_name = "DURATION", value_parser = patience)]
+    #[arg(long, global = true, value_name = "DURATION", value_parser = probe_timeout)]
     pub(crate) probe_timeout: Option<Duration>,
     /// Port of the servers' AdminServer [default: what their pods say, or 8080]
     #[arg(long, global = true, value_name = "PORT", value_parser = port)]
@@ -180,7 +180,7 @@ fn level(text: &str) -> Result<u8, String> {
 }
 
 /// Rewrites `--flag=true` to `--flag` and drops `--flag=false`, for kubectl's boolean flags.
-pub(crate) fn switches(
+pub(crate) fn normalize_bool_flags(
     arguments: impl IntoIterator<Item = OsString>,
 ) -> impl Iterator<Item = OsString> {
     let mut passed_on = false;
@@ -188,8 +188,8 @@ pub(crate) fn switches(
         passed_on |= argument == "--";
         let text = argument.to_str().filter(|_| !passed_on);
         match text.and_then(|text| text.split_once('=')) {
-            Some((name, "true")) if SWITCHES.contains(&name) => Some(name.into()),
-            Some((name, "false")) if SWITCHES.contains(&name) => None,
+            Some((name, "true")) if BOOL_FLAGS.contains(&name) => Some(name.into()),
+            Some((name, "false")) if BOOL_FLAGS.contains(&name) => None,
             _ => Some(argument),
         }
     })

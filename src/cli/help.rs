@@ -29,11 +29,11 @@ Examples:
 const OPTIONS: &str = "Use \"kubectl zk options\" for flags that every verb accepts.";
 
 /// Verbs that share flags with `create`, but keep the current value when a flag is omitted.
-const STAYS: [&str; 2] = ["update", "diff"];
+const VERBS_WITHOUT_DEFAULTS: [&str; 2] = ["update", "diff"];
 
 /// Adds the help texts. `-h` and `--help` are identical, and only `options` lists the global flags.
 pub(crate) fn with_help(command: Command) -> Command {
-    let verbs = listed(&command);
+    let verbs = verb_list(&command);
     command
         .mut_args(|flag| {
             let hidden = flag.is_hide_set() || flag.is_global_set();
@@ -49,7 +49,7 @@ pub(crate) fn with_help(command: Command) -> Command {
                     flag.allow_hyphen_values(hyphens)
                 })
                 .mut_subcommands(with_help_flag);
-            let verb = if STAYS.contains(&verb.get_name()) { verb.mut_args(without_default) } else { verb };
+            let verb = if VERBS_WITHOUT_DEFAULTS.contains(&verb.get_name()) { verb.mut_args(without_default) } else { verb };
             let examples = paragraph(verb.get_name());
             with_help_flag(verb).after_help(format!("{examples}{OPTIONS}"))
         })
@@ -115,7 +115,7 @@ pub(crate) fn options(command: &Command) -> String {
 }
 
 /// Renders the grouped list of verbs.
-fn listed(command: &Command) -> String {
+fn verb_list(command: &Command) -> String {
     let groups = GROUPS.iter().map(|(title, of)| {
         let verbs = group(command, *of).into_iter();
         let lines: String = verbs.map(|verb| line(command, verb)).collect();

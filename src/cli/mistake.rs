@@ -13,14 +13,14 @@ use crate::ui::nearest;
 use crate::verbs::ALL;
 
 /// Other tools' names for our verbs. They take precedence over spelling suggestions.
-const SAME: [(&str, &str); 3] = [
+const VERB_SYNONYMS: [(&str, &str); 3] = [
     ("remove", "delete"),
     ("rm", "delete"),
     ("upgrade", "update"),
 ];
 
 /// Flags that users try on the wrong verb, each with a hint.
-const ELSEWHERE: [(&str, &str); 5] = [
+const MISPLACED_FLAGS: [(&str, &str); 5] = [
     (
         "--replicas",
         "kubectl zk scale changes the number of voters",
@@ -29,35 +29,38 @@ const ELSEWHERE: [(&str, &str); 5] = [
         "--observers",
         "kubectl zk scale changes the number of observers",
     ),
-    ("--storage-class", CHOSEN_ONCE),
-    ("--ephemeral", CHOSEN_ONCE),
-    ("--run-as-user", CHOSEN_ONCE),
+    ("--storage-class", IMMUTABLE_HINT),
+    ("--ephemeral", IMMUTABLE_HINT),
+    ("--run-as-user", IMMUTABLE_HINT),
 ];
 
-const CHOSEN_ONCE: &str = "it is fixed at creation: create another ensemble under a different name";
+const IMMUTABLE_HINT: &str =
+    "it is fixed at creation: create another ensemble under a different name";
 
 /// Converts a clap error to a usage error with a hint. `verb` is the verb that was typed, if any.
-pub(crate) fn mistake(error: &clap::Error, verb: Option<&str>) -> Error {
+pub(crate) fn usage_error(error: &clap::Error, verb: Option<&str>) -> Error {
     let told = Error::new(Kind::Usage, message(error));
-    if let Some(other) = elsewhere(error) {
+    if let Some(other) = misplaced_flag_hint(error) {
         return told.hint(other);
     }
-    if let Some(meant) = meant(error) {
+    if let Some(meant) = suggestion(error) {
         return told.hint(format!("did you mean {meant}?"));
     }
     match error.kind() {
         ErrorKind::InvalidSubcommand
-            if !all(error, ContextKind::SuggestedSubcommand).is_empty() =>
+            if !context_values(error, ContextKind::SuggestedSubcommand).is_empty() =>
         {
             told
         }
         ErrorKind::ValueValidation | ErrorKind::InvalidUtf8 => told,
-        ErrorKind::InvalidValue if !all(error, ContextKind::ValidValue).is_empty() => told,
-        _ => told.hint(format!("see {}", help(verb))),
+        ErrorKind::InvalidValue if !context_values(error, ContextKind::ValidValue).is_empty() => {
+            told
+        }
+        _ => told.hint(format!("see {}", help_command(verb))),
     }
 }
 
-fn help(verb: Option<&str>) -> String {
+fn help_command(verb: Option<&str>) -> String {
     match verb {
         Some(verb) => format!("kubectl zk {verb} --help"),
         None => "kubectl zk --help".to_owned(),
@@ -65,21 +68,23 @@ fn help(verb: Option<&str>) -> String {
 }
 
 fn message(error: &clap::Error) -> String {
-    let argument = first(error, ContextKind::InvalidArg);
-    let flag = bare(&argument);
+    let argument = context_value(error, ContextKind::InvalidArg);
+    let flag = argument_name(&argument);
     match error.kind() {
         ErrorKind::InvalidSubcommand => unknown_command(error),
         ErrorKind::UnknownArgument => unknown(&argument),
-        ErrorKind::InvalidValue if first(error, ContextKind::InvalidValue).is_empty() => {
+        ErrorKind::InvalidValue if context_value(error, ContextKind::InvalidValue).is_empty() => {
             format!("flag needs an argument: {flag}")
         }
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => invalid(error, flag),
         ErrorKind::TooManyValues => format!(
             "{flag} takes no value, but was given {:?}",
-            first(error, ContextKind::InvalidValue)
+            context_value(error, ContextKind::InvalidValue)
         ),
         ErrorKind::ArgumentConflict => conflict(error, flag),
-        ErrorKind::MissingRequiredArgument => missing(&all(error, ContextKind::InvalidArg)),
+        ErrorKind::MissingRequiredArgument => {
+            missing(&context_values(error, ContextKind::InvalidArg))
+        }
         ErrorKind::MissingSubcommand => "a command is required".to_owned(),
         ErrorKind::InvalidUtf8 => "an argument is not UTF-8".to_owned(),
         _ => error
@@ -93,13 +98,13 @@ fn message(error: &clap::Error) -> String {
 }
 
 fn unknown_command(error: &clap::Error) -> String {
-    let verb = first(error, ContextKind::InvalidSubcommand);
+    let verb = context_value(error, ContextKind::InvalidSubcommand);
     let told = format!("unknown command {verb:?} for \"kubectl zk\"");
-    let same = SAME.iter().find(|(word, _)| *word == verb);
+    let same = VERB_SYNONYMS.iter().find(|(word, _)| *word == verb);
     let near = same.map(|(_, same)| *same);
     let near = match near.or_else(|| nearest(&verb, ALL.iter().map(|verb| verb.name))) {
         Some(near) => vec![near.to_owned()],
-        None => all(error, ContextKind::SuggestedSubcommand),
+        None => context_values(error, ContextKind::SuggestedSubcommand),
     };
     if near.is_empty() {
         told
@@ -118,13 +123,13 @@ fn unknown(argument: &str) -> String {
 }
 
 fn invalid(error: &clap::Error, flag: &str) -> String {
-    let valid = all(error, ContextKind::ValidValue);
+    let valid = context_values(error, ContextKind::ValidValue);
     let why = match error.source() {
         Some(why) if why.is::<FormatError>() => return why.to_string(),
         Some(why) => why.to_string(),
         None => format!("must be one of {}", valid.join(", ")),
     };
-    let value = first(error, ContextKind::InvalidValue);
+    let value = context_value(error, ContextKind::InvalidValue);
     if flag.starts_with('-') {
         format!("invalid argument {value:?} for {flag:?} flag: {why}")
     } else {
@@ -133,13 +138,16 @@ fn invalid(error: &clap::Error, flag: &str) -> String {
 }
 
 fn conflict(error: &clap::Error, flag: &str) -> String {
-    let others = all(error, ContextKind::PriorArg);
-    let others: Vec<&str> = others.iter().map(|other| bare(other)).collect();
+    let others = context_values(error, ContextKind::PriorArg);
+    let others: Vec<&str> = others.iter().map(|other| argument_name(other)).collect();
     format!("{flag} cannot be used with {}", others.join(", "))
 }
 
 fn missing(arguments: &[String]) -> String {
-    let names: Vec<&str> = arguments.iter().map(|argument| bare(argument)).collect();
+    let names: Vec<&str> = arguments
+        .iter()
+        .map(|argument| argument_name(argument))
+        .collect();
     match names[..] {
         [flag] if flag.starts_with('-') => format!("required flag {flag} not set"),
         [name] if arguments[0].ends_with("...") => {
@@ -151,38 +159,38 @@ fn missing(arguments: &[String]) -> String {
 }
 
 /// Returns the hint for an unknown flag that belongs to another verb.
-fn elsewhere(error: &clap::Error) -> Option<&'static str> {
-    let argument = first(error, ContextKind::InvalidArg);
+fn misplaced_flag_hint(error: &clap::Error) -> Option<&'static str> {
+    let argument = context_value(error, ContextKind::InvalidArg);
     let is_unknown = error.kind() == ErrorKind::UnknownArgument;
-    let mut known = ELSEWHERE.iter().filter(|_| is_unknown);
+    let mut known = MISPLACED_FLAGS.iter().filter(|_| is_unknown);
     known
-        .find(|(flag, _)| *flag == bare(&argument))
+        .find(|(flag, _)| *flag == argument_name(&argument))
         .map(|(_, what)| *what)
 }
 
 /// Returns the flag or value that the user probably meant.
-fn meant(error: &clap::Error) -> Option<String> {
+fn suggestion(error: &clap::Error) -> Option<String> {
     let format = error
         .source()
         .and_then(|why| why.downcast_ref::<FormatError>());
     if let Some(near) = format.and_then(FormatError::meant) {
         return Some(format!("-o {near}"));
     }
-    let argument = first(error, ContextKind::InvalidArg);
-    let negated = |value: &str| value == "false" && bare(&argument) == "--wait";
+    let argument = context_value(error, ContextKind::InvalidArg);
+    let negated = |value: &str| value == "false" && argument_name(&argument) == "--wait";
     match error.kind() {
-        ErrorKind::TooManyValues if negated(&first(error, ContextKind::InvalidValue)) => {
+        ErrorKind::TooManyValues if negated(&context_value(error, ContextKind::InvalidValue)) => {
             Some("--no-wait".to_owned())
         }
-        ErrorKind::UnknownArgument => all(error, ContextKind::SuggestedArg).pop(),
-        ErrorKind::InvalidValue => all(error, ContextKind::SuggestedValue).pop(),
+        ErrorKind::UnknownArgument => context_values(error, ContextKind::SuggestedArg).pop(),
+        ErrorKind::InvalidValue => context_values(error, ContextKind::SuggestedValue).pop(),
         _ => None,
     }
 }
 
 /// Strips clap's notation: `--selector <LABELS>` becomes `--selector`; `[NAME]` and `<NAME>...`
 /// become `NAME`.
-fn bare(argument: &str) -> &str {
+fn argument_name(argument: &str) -> &str {
     if argument.starts_with('-') {
         argument.split([' ', '=', '[']).next().unwrap_or_default()
     } else {
@@ -192,11 +200,14 @@ fn bare(argument: &str) -> &str {
     }
 }
 
-fn first(error: &clap::Error, kind: ContextKind) -> String {
-    all(error, kind).into_iter().next().unwrap_or_default()
+fn context_value(error: &clap::Error, kind: ContextKind) -> String {
+    context_values(error, kind)
+        .into_iter()
+        .next()
+        .unwrap_or_default()
 }
 
-fn all(error: &clap::Error, kind: ContextKind) -> Vec<String> {
+fn context_values(error: &clap::Error, kind: ContextKind) -> Vec<String> {
     match error.get(kind) {
         Some(ContextValue::String(text)) => vec![text.clone()],
         Some(ContextValue::Strings(texts)) => texts.clone(),

@@ -11,17 +11,17 @@ use crate::error::Exit;
 use crate::ui::Ui;
 use crate::verbs::completion;
 use crate::verbs::completion::CompletionArgs;
-use crate::verbs::completion::What;
+use crate::verbs::completion::CompletionCommand;
 
 /// Runs `completion`: prints a script, or delegates installing and uninstalling to the verb.
 pub(crate) fn run(ui: &Ui, args: CompletionArgs) -> Result<Exit, Error> {
     let shell = match args.what {
-        What::Install(place) => return completion::install(ui, place),
-        What::Uninstall(place) => return completion::uninstall(ui, place),
-        What::Bash => Shell::Bash,
-        What::Zsh => Shell::Zsh,
-        What::Fish => Shell::Fish,
-        What::Powershell => Shell::PowerShell,
+        CompletionCommand::Install(place) => return completion::install(ui, place),
+        CompletionCommand::Uninstall(place) => return completion::uninstall(ui, place),
+        CompletionCommand::Bash => Shell::Bash,
+        CompletionCommand::Zsh => Shell::Zsh,
+        CompletionCommand::Fish => Shell::Fish,
+        CompletionCommand::Powershell => Shell::PowerShell,
     };
     ui.data(&script(shell))?;
     Ok(Exit::Success)

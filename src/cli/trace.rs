@@ -11,7 +11,7 @@ pub fn traced(level: u8) -> Option<&'static str> {
 }
 
 /// Installs a subscriber that logs to stderr.
-pub(crate) fn trace(level: u8, color: bool) {
+pub(crate) fn init_logging(level: u8, color: bool) {
     let Some(filter) = traced(level) else {
         return;
     };

@@ -23,7 +23,7 @@ pub use crate::cluster::access::resolve::namespace;
 pub use crate::cluster::access::warnings::Warnings;
 pub use crate::cluster::fault::Fault;
 pub use crate::cluster::server::dial::Dial;
-pub(crate) use crate::cluster::server::patience::Patience;
+pub(crate) use crate::cluster::server::patience::ProbeTimeout;
 pub(crate) use crate::cluster::server::port_forward::PortForward;
 pub use crate::cluster::server::stream::Unreachable;
 
@@ -40,7 +40,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use crate::cluster::server::asking::Asking;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::cluster::server::multiplexing::Multiplexing;
 
 /// A statically typed, namespaced Kubernetes resource.
@@ -74,7 +74,7 @@ pub struct Cluster {
     /// The API server's warnings.
     pub warnings: Warnings,
     /// The timeout for responses from ZooKeeper servers.
-    pub patience: Patience,
+    pub patience: ProbeTimeout,
     /// The AdminServer port given with `--admin-port`.
     admin_port: Option<u16>,
     dialer: Dialer,
@@ -104,14 +104,14 @@ impl Cluster {
             namespace: connected.namespace,
             context: connected.context,
             warnings: connected.warnings,
-            patience: Patience::default(),
+            patience: ProbeTimeout::default(),
             admin_port: None,
             dialer,
         }
     }
 
     #[must_use]
-    pub(crate) fn with_patience(self, patience: Patience) -> Self {
+    pub(crate) fn with_probe_timeout(self, patience: ProbeTimeout) -> Self {
         Self { patience, ..self }
     }
 
@@ -134,7 +134,7 @@ impl Cluster {
 
     /// Returns the timeout for a query to a ZooKeeper server.
     pub fn deadline(&self) -> Duration {
-        self.patience.of(Asking::default().deadline)
+        self.patience.of(ProbeOptions::default().deadline)
     }
 
     /// Returns the current Unix time in seconds.

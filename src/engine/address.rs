@@ -13,21 +13,21 @@ pub(crate) fn client_address(
     name: &EnsembleName,
     port: u16,
 ) -> Result<Address, Error> {
-    address(context, &name.client_service(), None, port)
+    service_address(context, &name.client_service(), None, port)
 }
 
 /// Returns the address of a Service. Fails if the namespace does not form a valid DNS name.
-pub(crate) fn address(
+pub(crate) fn service_address(
     context: &Context<'_>,
     service: &str,
     domain: Option<&str>,
     port: u16,
 ) -> Result<Address, Error> {
     let host = service_host(service, &context.cluster.namespace, domain);
-    checked(&host, port)
+    validated_address(&host, port)
 }
 
 /// Validates a host name that was read from the cluster.
-pub(crate) fn checked(host: &str, port: u16) -> Result<Address, Error> {
+pub(crate) fn validated_address(host: &str, port: u16) -> Result<Address, Error> {
     Address::new(host, port).map_err(|error| Error::new(Kind::Cluster, error.to_string()))
 }

@@ -13,46 +13,47 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::format::value;
 use crate::zookeeper::admin;
-use crate::zookeeper::four_letter::ask::Silence;
-use crate::zookeeper::four_letter::ask::ask;
+use crate::zookeeper::four_letter::ask::QueryError;
+use crate::zookeeper::four_letter::ask::query_word;
 use crate::zookeeper::four_letter::word::Word;
 
 /// The probe timeout for a server that is starting.
-pub(crate) const PROBE: Duration = Duration::from_secs(2);
+pub(crate) const STARTUP_PROBE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// A four-letter-word client for one server.
-pub(crate) struct Asker<'a> {
+pub(crate) struct FourLetterClient<'a> {
     pub(crate) context: &'a Context<'a>,
     pub(crate) seen: &'a Observed,
     pub(crate) server: Access<'a>,
     pub(crate) id: ServerId,
 }
 
-impl Asker<'_> {
+impl FourLetterClient<'_> {
     /// Sends `word` and returns the response. Falls back to the AdminServer if the word is not
     /// whitelisted or the server drops the connection.
-    pub(crate) async fn ask(&self, word: Word) -> Result<Vec<u8>, Error> {
+    pub(crate) async fn query(&self, word: Word) -> Result<Vec<u8>, Error> {
         let dialled = self.server.client().await;
-        let stream = dialled.map_err(|why| self.not_dialled(word, &why))?;
-        match ask(stream, word, self.server.deadline()).await {
+        let stream = dialled.map_err(|why| self.dial_error(word, &why))?;
+        match query_word(stream, word, self.server.deadline()).await {
             Ok(answer) => Ok(answer),
-            Err(Silence::NotWhitelisted) => {
+            Err(QueryError::NotWhitelisted) => {
                 let why = format!("{} is not in 4lw.commands.whitelist", word.as_str());
-                self.ask_admin(word, &why, self.not_whitelisted(word)).await
+                self.query_admin(word, &why, self.not_whitelisted(word))
+                    .await
             }
             // Before its 128th transaction, a server has no digest to report.
-            Err(Silence::Empty) if word == Word::Hash => Ok(Vec::new()),
-            Err(silence @ (Silence::Empty | Silence::Broken(_))) => {
-                let failed = self.failed(word, &silence);
-                self.ask_admin(word, &silence.to_string(), failed).await
+            Err(QueryError::Empty) if word == Word::Hash => Ok(Vec::new()),
+            Err(silence @ (QueryError::Empty | QueryError::Broken(_))) => {
+                let failed = self.query_error(word, &silence);
+                self.query_admin(word, &silence.to_string(), failed).await
             }
-            Err(silence) => Err(self.failed(word, &silence)),
+            Err(silence) => Err(self.query_error(word, &silence)),
         }
     }
 
     /// Queries the AdminServer, which has no whitelist and no connection limit. Returns `failed` if
     /// that fails too.
-    async fn ask_admin(&self, word: Word, why: &str, failed: Error) -> Result<Vec<u8>, Error> {
+    async fn query_admin(&self, word: Word, why: &str, failed: Error) -> Result<Vec<u8>, Error> {
         let command = word.admin_command();
         let stream = match self.server.admin().await {
             Ok(stream) => stream,
@@ -75,12 +76,12 @@ impl Asker<'_> {
             self.id,
             word.as_str()
         );
-        Error::new(Kind::Cluster, text).hint(self.how_to_allow())
+        Error::new(Kind::Cluster, text).hint(self.whitelist_hint())
     }
 
     /// Explains how to whitelist the word. Only pods were observed, so a managed server is
     /// recognised by its pod's owner.
-    fn how_to_allow(&self) -> String {
+    fn whitelist_hint(&self) -> String {
         let name = &self.seen.name;
         let pod = self
             .seen
@@ -98,15 +99,15 @@ impl Asker<'_> {
         )
     }
 
-    fn not_dialled(&self, word: Word, why: &Unreachable) -> Error {
-        let error = self.failed(word, why);
+    fn dial_error(&self, word: Word, why: &Unreachable) -> Error {
+        let error = self.query_error(word, why);
         match why {
             Unreachable::Forbidden(denied) => error.lacking(denied),
             _ => error,
         }
     }
 
-    fn failed(&self, word: Word, why: &dyn std::error::Error) -> Error {
+    fn query_error(&self, word: Word, why: &dyn std::error::Error) -> Error {
         Error::new(
             Kind::Cluster,
             format!(
@@ -119,20 +120,27 @@ impl Asker<'_> {
 }
 
 /// Fails if the user lacks the permission to probe the servers, because waiting would be pointless.
-pub(crate) async fn may_ask(context: &Context<'_>, seen: &Observed) -> Result<(), Error> {
+pub(crate) async fn require_probe_permission(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<(), Error> {
     let forbidden = |member: &Member| matches!(member.probe, Probe::Forbidden(_));
     let member = seen.members.values().find(|it| forbidden(it));
     let Some((member, pod)) = member.and_then(|member| Some((member, member.pod.as_ref()?))) else {
         return Ok(());
     };
     let dial = context.cluster.dial(&seen.namespace);
-    let asker = Asker {
+    let asker = FourLetterClient {
         seen,
         context,
-        server: Access::seen(&*dial, pod, context.cluster.patience.of(PROBE)),
+        server: Access::observed_pod(
+            &*dial,
+            pod,
+            context.cluster.patience.of(STARTUP_PROBE_TIMEOUT),
+        ),
         id: member.id,
     };
-    match asker.ask(Word::Srvr).await {
+    match asker.query(Word::Srvr).await {
         Err(error) if error.lacks.is_some() => Err(error),
         _ => Ok(()),
     }

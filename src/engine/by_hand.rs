@@ -11,9 +11,9 @@ use crate::error::Kind;
 
 /// Refuses to change an ensemble that the plugin did not create. `verb` completes "cannot VERB
 /// ensemble zk".
-pub(crate) fn refused(context: &Context<'_>, seen: &Observed, verb: &str) -> Error {
+pub(crate) fn change_error(context: &Context<'_>, seen: &Observed, verb: &str) -> Error {
     let name = &seen.name;
-    if seen.has_lost_its_intent() {
+    if seen.has_lost_intent() {
         let text = format!(
             "cannot {verb} ensemble {name}: ConfigMap {name} (the intent) is missing, but its StatefulSets exist"
         );
@@ -35,11 +35,11 @@ pub(crate) fn refused(context: &Context<'_>, seen: &Observed, verb: &str) -> Err
 }
 
 /// Refuses `delete` and suggests the equivalent kubectl command.
-pub(crate) fn not_deleted(context: &Context<'_>, seen: &Observed) -> Error {
-    let mut things = makers(seen);
+pub(crate) fn delete_error(context: &Context<'_>, seen: &Observed) -> Error {
+    let mut things = pod_owners(seen);
     things.extend(services(seen));
     let delete = format!("kubectl delete --ignore-not-found {}", things.join(" "));
-    refused(context, seen, "delete")
+    change_error(context, seen, "delete")
         .hint(format!(
             "to delete its known objects: {}",
             context.in_namespace(&delete)
@@ -49,7 +49,7 @@ pub(crate) fn not_deleted(context: &Context<'_>, seen: &Observed) -> Error {
 
 /// Returns the owner of each pod, or the pod itself if it has none. Skips servers whose Service
 /// selects several pods, because those may belong to another ensemble.
-fn makers(seen: &Observed) -> Vec<String> {
+fn pod_owners(seen: &Observed) -> Vec<String> {
     let sure = |member: &Member| {
         let service = member.peer_service.as_ref();
         service.is_none_or(|service| service.pods.len() < 2)

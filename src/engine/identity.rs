@@ -10,7 +10,10 @@ use crate::plan::create::begin::Begin;
 use crate::plan::create::begin::Identity;
 
 /// Returns the identity Secret to create, or `None` if the existing one is reused.
-pub(crate) fn wanted_identity(ensemble: &Ensemble, begin: &Begin) -> Result<Option<Secret>, Error> {
+pub(crate) fn identity_to_create(
+    ensemble: &Ensemble,
+    begin: &Begin,
+) -> Result<Option<Secret>, Error> {
     match &begin.identity {
         Identity::Keep => Ok(None),
         Identity::New => new_identity(ensemble, None).map(Some),
@@ -21,7 +24,7 @@ pub(crate) fn wanted_identity(ensemble: &Ensemble, begin: &Begin) -> Result<Opti
 /// Generates a random id for an announcement.
 pub(crate) fn change_id() -> Result<String, Error> {
     let mut bytes = [0; 6];
-    getrandom::fill(&mut bytes).map_err(no_chance)?;
+    getrandom::fill(&mut bytes).map_err(random_error)?;
     Ok(format!(
         "{:012x}",
         bytes
@@ -33,11 +36,11 @@ pub(crate) fn change_id() -> Result<String, Error> {
 /// Generates a random ensemble UUID.
 pub(crate) fn new_uuid() -> Result<String, Error> {
     let mut id = [0; 16];
-    getrandom::fill(&mut id).map_err(no_chance)?;
+    getrandom::fill(&mut id).map_err(random_error)?;
     Ok(identity::uuid(id))
 }
 
-fn no_chance(error: getrandom::Error) -> Error {
+fn random_error(error: getrandom::Error) -> Error {
     Error::new(
         Kind::Internal,
         format!("cannot get random numbers from the system: {error}"),
@@ -48,7 +51,7 @@ fn no_chance(error: getrandom::Error) -> Error {
 /// one.
 pub(crate) fn new_identity(ensemble: &Ensemble, uuid: Option<&str>) -> Result<Secret, Error> {
     let mut password = [0; 24];
-    getrandom::fill(&mut password).map_err(no_chance)?;
+    getrandom::fill(&mut password).map_err(random_error)?;
     let uuid = uuid.map_or_else(new_uuid, |known| Ok(known.to_owned()))?;
     Ok(identity::secret(
         ensemble,

@@ -14,19 +14,19 @@ use tokio::time::Instant;
 use tokio::time::timeout;
 
 use crate::cluster::server::access::Access;
-use crate::cluster::server::access::Opened;
+use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::admin_report::properties;
 use crate::cluster::server::admin_report::report;
 use crate::cluster::server::admin_report::running_max_buffer;
 use crate::engine::Context;
-use crate::engine::session::with_any;
+use crate::engine::session::open_any_session;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
-use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Fact;
-use crate::ensemble::observed::Maker;
+use crate::ensemble::observed::ManagedBy;
+use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Unseen;
 use crate::ensemble::observed::inspection::Znode;
@@ -39,24 +39,24 @@ use crate::zookeeper::message::record::Acl;
 use crate::zookeeper::message::record::Stat;
 
 /// Limits of the znode scan. Its requests are sequential, and each is a round trip to the cluster.
-const MOST: usize = 200;
-const LONGEST: Duration = Duration::from_secs(3);
+const MAX_ZNODES: usize = 200;
+const MAX_SCAN_TIME: Duration = Duration::from_secs(3);
 
 /// The scan does not descend into a znode with more children than this.
-const LISTED: usize = 1_000;
+const MAX_CHILDREN: usize = 1_000;
 
 /// The child counts for which a child list is read to measure its size. A shorter list is not worth
 /// a request, and a longer one puts too much load on the server.
-const MEASURED: RangeInclusive<u64> = 100..=100_000;
+const MEASURED_CHILD_COUNTS: RangeInclusive<u64> = 100..=100_000;
 
 /// The maximum scan depth. The root's children are at depth 1.
-const DEEPEST: usize = 2;
+const MAX_DEPTH: usize = 2;
 
 /// ZooKeeper's internal subtree.
-const SYSTEM: &str = "/zookeeper";
+const SYSTEM_SUBTREE: &str = "/zookeeper";
 
 /// Adds diagnostics about the ensemble's data, clients and environment to an observation.
-pub(crate) async fn inspected(context: &Context<'_>, mut seen: Observed) -> Observed {
+pub(crate) async fn with_diagnostics(context: &Context<'_>, mut seen: Observed) -> Observed {
     let pods = seen.members.values_mut().filter_map(|it| it.pod.as_mut());
     let ports = pods.filter(|pod| pod.running).map(async |pod| {
         pod.admin_port = context.cluster.admin_port_of(&seen.namespace, pod).await;
@@ -64,17 +64,17 @@ pub(crate) async fn inspected(context: &Context<'_>, mut seen: Observed) -> Obse
     join_all(ports).await;
     let (znodes, admins, maker, zones, barriers) = join!(
         znodes(context, &seen),
-        of_each(context, &seen, async |server, said| admin_report(
+        query_serving(context, &seen, async |server, said| admin_report(
             server, said, &seen
         )
         .await),
-        maker(context, &seen),
+        third_party_details(context, &seen),
         context.cluster.zones(&seen),
         barriers(context, &seen)
     );
     Observed {
         znodes,
-        admins: Fact::Known(with_pods(context, admins).await),
+        admins: Fact::Known(with_client_pod_names(context, admins).await),
         maker,
         zones,
         barriers,
@@ -83,8 +83,12 @@ pub(crate) async fn inspected(context: &Context<'_>, mut seen: Observed) -> Obse
 }
 
 /// Without an intent, only the server knows its `jute.maxbuffer`.
-async fn admin_report(server: &Access<'_>, said: &Answer, seen: &Observed) -> Option<AdminReport> {
-    let mut report = report(server, said, seen.counts_mismatches()).await?;
+async fn admin_report(
+    server: &Access<'_>,
+    said: &ProbeResponse,
+    seen: &Observed,
+) -> Option<AdminReport> {
+    let mut report = report(server, said, seen.has_digest_mismatches()).await?;
     if seen.ensemble().is_none() {
         report.max_buffer = running_max_buffer(server).await;
     }
@@ -92,7 +96,11 @@ async fn admin_report(server: &Access<'_>, said: &Answer, seen: &Observed) -> Op
 }
 
 /// Adds volume usage if `always` is set or the file sizes suggest that a disk is half full.
-pub(crate) async fn measured(context: &Context<'_>, seen: Observed, always: bool) -> Observed {
+pub(crate) async fn with_volume_usage(
+    context: &Context<'_>,
+    seen: Observed,
+    always: bool,
+) -> Observed {
     if !always && !seen.members.values().any(looks_half_full) {
         return seen;
     }
@@ -119,7 +127,7 @@ fn looks_half_full(member: &Member) -> bool {
 }
 
 /// Adds the pod name to each client address that uses at least half of its connection limit.
-async fn with_pods(
+async fn with_client_pod_names(
     context: &Context<'_>,
     mut reports: BTreeMap<ServerId, AdminReport>,
 ) -> BTreeMap<ServerId, AdminReport> {
@@ -140,7 +148,7 @@ async fn barriers(context: &Context<'_>, seen: &Observed) -> Fact<BTreeSet<Strin
         Some(ensemble) => {
             context
                 .cluster
-                .barriers_now(&manifest::build(ensemble))
+                .current_blocking_policies(&manifest::build(ensemble))
                 .await
         }
         None => Fact::Unknown,
@@ -149,30 +157,32 @@ async fn barriers(context: &Context<'_>, seen: &Observed) -> Fact<BTreeSet<Strin
 
 /// Scans the znodes near the root. Without a quorum, no session can be opened.
 async fn znodes(context: &Context<'_>, seen: &Observed) -> Fact<Znodes> {
-    if seen.leader().is_none() && (seen.elsewhere().is_empty() || !seen.follows_unseen_leader()) {
+    if seen.leader().is_none()
+        && (seen.external_members().is_empty() || !seen.follows_unseen_leader())
+    {
         return Fact::Unknown;
     }
     let patience = context.cluster.deadline();
     let look = async {
-        let mut session = with_any(context, seen, None, patience).await.ok()?;
-        let znodes = near_the_root(&mut session).await.ok();
+        let mut session = open_any_session(context, seen, None, patience).await.ok()?;
+        let znodes = scan_top_levels(&mut session).await.ok();
         // A failure to close the session does not affect the result.
         let _ = session.close().await;
         znodes
     };
-    let looked = timeout(2 * patience + LONGEST, look).await;
+    let looked = timeout(2 * patience + MAX_SCAN_TIME, look).await;
     looked.ok().flatten().map_or(Fact::Unknown, Fact::Known)
 }
 
-async fn near_the_root(session: &mut Opened) -> Result<Znodes, SessionError> {
-    let (mut znodes, until) = (Znodes::default(), Instant::now() + LONGEST);
+async fn scan_top_levels(session: &mut ServerSession) -> Result<Znodes, SessionError> {
+    let (mut znodes, until) = (Znodes::default(), Instant::now() + MAX_SCAN_TIME);
     let mut next = VecDeque::from([("/".to_owned(), 0)]);
     while let Some((path, depth)) = next.pop_front() {
-        if znodes.seen.len() == MOST || until < Instant::now() {
+        if znodes.seen.len() == MAX_ZNODES || until < Instant::now() {
             znodes.unseen.push(Unseen::Rest);
             break;
         }
-        let stat = match allowed(session.exists(&path).await)? {
+        let stat = match if_readable(session.exists(&path).await)? {
             Some(Some(stat)) => stat,
             Some(None) => continue,
             None => {
@@ -181,13 +191,13 @@ async fn near_the_root(session: &mut Opened) -> Result<Znodes, SessionError> {
             }
         };
         let children = usize::try_from(stat.num_children).unwrap_or(0);
-        if depth < DEEPEST && 0 < children {
-            match below(session, &path, children).await? {
+        if depth < MAX_DEPTH && 0 < children {
+            match child_paths(session, &path, children).await? {
                 Ok(paths) => next.extend(paths.into_iter().map(|path| (path, depth + 1))),
                 Err(why) => znodes.unseen.push(why),
             }
         }
-        let is_open = depth == 1 && is_open(session, &path).await?;
+        let is_open = depth == 1 && is_world_writable(session, &path).await?;
         znodes.seen.push(Znode {
             path,
             children: children as u64,
@@ -202,13 +212,15 @@ async fn near_the_root(session: &mut Opened) -> Result<Znodes, SessionError> {
 
 /// Measures the child lists, the longest first, and that one even if the time is up. This comes last because a long list may miss
 /// the request's deadline, which ends the session.
-async fn measure_lists(session: &mut Opened, znodes: &mut Znodes, until: Instant) {
+async fn measure_lists(session: &mut ServerSession, znodes: &mut Znodes, until: Instant) {
     let long = znodes.seen.iter_mut();
-    let mut long: Vec<&mut Znode> = long.filter(|it| *MEASURED.start() <= it.children).collect();
+    let mut long: Vec<&mut Znode> = long
+        .filter(|it| *MEASURED_CHILD_COUNTS.start() <= it.children)
+        .collect();
     long.sort_by_key(|it| Reverse(it.children));
     let mut has_time = true;
     for znode in long {
-        if has_time && MEASURED.contains(&znode.children) {
+        if has_time && MEASURED_CHILD_COUNTS.contains(&znode.children) {
             let listed = session.get_children2(&znode.path).await.ok();
             znode.list_size =
                 listed.map(|(names, _)| names.iter().map(|it| encoded_size(it)).sum());
@@ -225,34 +237,34 @@ async fn measure_lists(session: &mut Opened, znodes: &mut Znodes, until: Instant
 }
 
 /// Returns the children's paths, or the reason for skipping them.
-async fn below(
-    session: &mut Opened,
+async fn child_paths(
+    session: &mut ServerSession,
     path: &str,
     children: usize,
 ) -> Result<Result<Vec<String>, Unseen>, SessionError> {
-    if LISTED < children {
+    if MAX_CHILDREN < children {
         return Ok(Err(Unseen::Children(path.to_owned(), children)));
     }
     let above = path.trim_end_matches('/');
     let paths = |(names, _): (Vec<String>, Stat)| {
         let paths = names.iter().map(|name| format!("{above}/{name}"));
-        paths.filter(|path| path != SYSTEM).collect()
+        paths.filter(|path| path != SYSTEM_SUBTREE).collect()
     };
     match session.get_children2(path).await {
         Err(SessionError::Server(Code::NoAuth)) => Ok(Err(Unseen::Forbidden(path.to_owned()))),
-        answer => Ok(Ok(allowed(answer)?.map(paths).unwrap_or_default())),
+        answer => Ok(Ok(if_readable(answer)?.map(paths).unwrap_or_default())),
     }
 }
 
 /// Returns true if the ACL grants `world` more than read access.
-async fn is_open(session: &mut Opened, path: &str) -> Result<bool, SessionError> {
-    let list = allowed(session.get_acl(path).await)?;
+async fn is_world_writable(session: &mut ServerSession, path: &str) -> Result<bool, SessionError> {
+    let list = if_readable(session.get_acl(path).await)?;
     let is_open = |acl: &Acl| acl.scheme == "world" && acl.perms & !Acl::READ != 0;
     Ok(list.is_some_and(|(list, _)| list.iter().any(is_open)))
 }
 
 /// Maps `NoAuth` and `NoNode` to `None`.
-fn allowed<T>(answer: Result<T, SessionError>) -> Result<Option<T>, SessionError> {
+fn if_readable<T>(answer: Result<T, SessionError>) -> Result<Option<T>, SessionError> {
     match answer {
         Err(SessionError::Server(Code::NoAuth | Code::NoNode)) => Ok(None),
         answer => answer.map(Some),
@@ -261,13 +273,13 @@ fn allowed<T>(answer: Result<T, SessionError>) -> Result<Option<T>, SessionError
 
 /// Collects the disruption budgets and JVM properties of a third-party ensemble, which has no
 /// intent to read them from.
-async fn maker(context: &Context<'_>, seen: &Observed) -> Option<Maker> {
+async fn third_party_details(context: &Context<'_>, seen: &Observed) -> Option<ManagedBy> {
     let maker = seen.maker.clone()?;
     let (budgets, properties) = join!(
         context.cluster.budgets_of(&maker),
-        of_each(context, seen, async |server, _| properties(server).await)
+        query_serving(context, seen, async |server, _| properties(server).await)
     );
-    Some(Maker {
+    Some(ManagedBy {
         budgets,
         properties,
         ..maker
@@ -275,17 +287,17 @@ async fn maker(context: &Context<'_>, seen: &Observed) -> Option<Maker> {
 }
 
 /// Queries all serving members concurrently, omitting those that do not respond.
-async fn of_each<T>(
+async fn query_serving<T>(
     context: &Context<'_>,
     seen: &Observed,
-    ask: impl AsyncFn(&Access<'_>, &Answer) -> Option<T>,
+    ask: impl AsyncFn(&Access<'_>, &ProbeResponse) -> Option<T>,
 ) -> BTreeMap<ServerId, T> {
     let (dial, deadline) = (
         context.cluster.dial(&seen.namespace),
         context.cluster.deadline(),
     );
     let answers = seen.serving().map(|(member, answer)| async {
-        let server = Access::seen(&*dial, member.pod.as_ref()?, deadline);
+        let server = Access::observed_pod(&*dial, member.pod.as_ref()?, deadline);
         Some((member.id, ask(&server, answer).await?))
     });
     join_all(answers).await.into_iter().flatten().collect()

@@ -26,13 +26,13 @@ pub fn text(
         Error::new(Kind::Internal, "cannot write the manifests").caused_by(error)
     })?;
     for document in &mut documents {
-        settle(document, namespace);
+        normalize(document, namespace);
     }
-    show(&documents, format)
+    render_documents(&documents, format)
 }
 
 /// Sets the namespace and removes the claim templates' status, which only the API server writes.
-fn settle(document: &mut Value, namespace: Option<&str>) {
+fn normalize(document: &mut Value, namespace: Option<&str>) {
     if let (Some(metadata), Some(namespace)) = (document["metadata"].as_object_mut(), namespace) {
         metadata.insert("namespace".to_owned(), namespace.into());
     }
@@ -48,7 +48,7 @@ fn settle(document: &mut Value, namespace: Option<&str>) {
 }
 
 /// Renders the documents in the given order.
-pub(crate) fn show(documents: &[Value], format: &Format) -> Result<String, Error> {
+pub(crate) fn render_documents(documents: &[Value], format: &Format) -> Result<String, Error> {
     match format {
         Format::Table | Format::Yaml => {
             let texts = documents
@@ -64,21 +64,23 @@ pub(crate) fn show(documents: &[Value], format: &Format) -> Result<String, Error
             .collect()),
         Format::JsonPath(template) => Ok(template.fill(&list(documents))),
         Format::CustomColumns(columns) => Ok(columns.render(&list(documents), true)),
-        Format::Wide => Err(unfit(format)),
+        Format::Wide => Err(unsupported_format(format)),
     }
 }
 
 /// Checks that manifests can be rendered in `format`. Call it before creating anything.
 pub fn check(format: &Format) -> Result<(), Error> {
     match format {
-        Format::Wide => Err(unfit(format)),
+        Format::Wide => Err(unsupported_format(format)),
         _ => Ok(()),
     }
 }
 
-fn unfit(format: &Format) -> Error {
+fn unsupported_format(format: &Format) -> Error {
     format
-        .unfit("custom-columns,custom-columns-file,json,jsonpath,jsonpath-file,name,yaml")
+        .unsupported_error(
+            "custom-columns,custom-columns-file,json,jsonpath,jsonpath-file,name,yaml",
+        )
         .into()
 }
 

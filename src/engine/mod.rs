@@ -34,7 +34,7 @@ pub struct Context<'a> {
 
 impl Context<'_> {
     /// Shows the API server's warnings.
-    pub(crate) fn pass_on_warnings(&self) {
+    pub(crate) fn print_api_warnings(&self) {
         for warning in self.cluster.warnings.drain() {
             self.ui.warning(&warning);
         }

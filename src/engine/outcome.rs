@@ -1,7 +1,7 @@
 //! Prints the result of a plan: the steps of a dry run, or the completed steps or final status.
 
 use crate::engine::Context;
-use crate::engine::drive::Driven;
+use crate::engine::drive::DriveResult;
 use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Kind;
@@ -16,7 +16,7 @@ use crate::view::status::EnsembleStatus;
 use crate::view::steps::StepsView;
 
 /// Returns the plan's steps. Fails if they cannot all be predicted, for example without a quorum.
-pub(crate) fn whole(
+pub(crate) fn require_complete_plan(
     context: &Context<'_>,
     seen: &Observed,
     plan: Plan,
@@ -31,30 +31,30 @@ pub(crate) fn whole(
 }
 
 /// Prints the steps of a dry run. `what` completes "ensemble/zk WHAT (dry run)".
-pub(crate) fn planned(
+pub(crate) fn print_dry_run(
     context: &Context<'_>,
     output: &Format,
     seen: &Observed,
     steps: Vec<Step>,
     (what, dry_run): (&str, DryRun),
 ) -> Result<(), Error> {
-    let what = format!("{}{}", changed(&steps, what), dry_run.suffix());
+    let what = format!("{}{}", result_word(&steps, what), dry_run.suffix());
     show(context, output, &StepsView::new(seen, steps, true))?;
-    say(context, seen, &what);
+    print_summary(context, seen, &what);
     Ok(())
 }
 
 /// Prints the final status, or the completed steps in machine-readable formats. `what` completes
 /// "ensemble/zk WHAT".
-pub(crate) fn done(
+pub(crate) fn print_result(
     context: &Context<'_>,
     output: &Format,
-    driven: &Driven,
+    driven: &DriveResult,
     what: &str,
 ) -> Result<(), Error> {
-    let Driven { seen, steps } = driven;
-    say(context, seen, changed(steps, what));
-    if output.is_for_people() {
+    let DriveResult { seen, steps } = driven;
+    print_summary(context, seen, result_word(steps, what));
+    if output.is_human_readable() {
         let status = EnsembleStatus::new(seen, &health::assess(seen));
         show(context, output, &status)
     } else {
@@ -62,16 +62,16 @@ pub(crate) fn done(
     }
 }
 
-fn changed<'a>(steps: &[Step], what: &'a str) -> &'a str {
+fn result_word<'a>(steps: &[Step], what: &'a str) -> &'a str {
     if steps.is_empty() { "unchanged" } else { what }
 }
 
-fn say(context: &Context<'_>, seen: &Observed, what: &str) {
+fn print_summary(context: &Context<'_>, seen: &Observed, what: &str) {
     let name = &seen.name;
     context.ui.status(&format!("ensemble/{name} {what}"));
 }
 
 fn show(context: &Context<'_>, output: &Format, view: &impl View) -> Result<(), Error> {
-    let text = render(view, output, true, context.ui.paper())?;
+    let text = render(view, output, true, context.ui.table_style())?;
     Ok(context.ui.data(&text)?)
 }

@@ -11,7 +11,7 @@ use crate::ui::Ui;
 
 /// The kind of destination that an output path refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Target {
+pub(crate) enum OutputKind {
     Stdout,
     /// A device, a pipe or an open file descriptor, which is written to and never replaced.
     Stream,
@@ -19,7 +19,7 @@ pub(crate) enum Target {
     File,
 }
 
-impl Target {
+impl OutputKind {
     /// Classifies `path`. `what` names the content in the error message.
     pub(crate) fn of(ui: &Ui, path: &Path, what: &str) -> Result<Self, Error> {
         if path != Path::new("-") {
@@ -67,6 +67,6 @@ pub(crate) fn folder_of(path: &Path) -> &Path {
 }
 
 /// Creates a hidden file beside `path` that only its owner can read. It is deleted unless it is persisted.
-pub(crate) fn draft(path: &Path) -> io::Result<NamedTempFile> {
+pub(crate) fn temp_file_beside(path: &Path) -> io::Result<NamedTempFile> {
     NamedTempFile::with_prefix_in(".kubectl-zk-", folder_of(path))
 }

@@ -13,7 +13,7 @@ use crate::cluster::Cluster;
 use crate::cluster::Fault;
 use crate::cluster::change::intent::Written;
 use crate::cluster::change::making::ApplyOptions;
-use crate::cluster::change::objects::Applied;
+use crate::cluster::change::objects::UpdateOutcome;
 use crate::engine::Context;
 use crate::engine::quorum;
 use crate::ensemble::Ensemble;
@@ -27,26 +27,26 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::step::Step;
 use crate::poll;
-use crate::zookeeper::message::Change;
+use crate::zookeeper::message::MembershipChange;
 use crate::zookeeper::message::Reconfig;
 
 /// The grace period in seconds for a server that is down. It has nothing to finish, because
 /// acknowledged writes are on its disk, and a frozen process does not handle signals.
-const GRACE: u32 = 10;
+const DOWN_GRACE_SECONDS: u32 = 10;
 
-pub(crate) enum Outcome {
+pub(crate) enum StepOutcome {
     Done,
     /// The step failed or its result is unknown, for the given reason. The next observation
     /// decides.
-    Look(String),
+    Unconfirmed(String),
 }
 
 #[derive(Clone, Copy)]
-pub(crate) struct How<'a> {
+pub(crate) struct StepOptions<'a> {
     /// The apply options, including the lease that guards the writes.
-    pub(crate) making: ApplyOptions<'a>,
+    pub(crate) apply_options: ApplyOptions<'a>,
     /// The time after which the observation is too old to base a reconfig on.
-    pub(crate) by: Instant,
+    pub(crate) deadline: Instant,
 }
 
 pub(crate) async fn perform(
@@ -54,26 +54,35 @@ pub(crate) async fn perform(
     seen: &Observed,
     desired: &Ensemble,
     step: &Step,
-    How { making, by }: How<'_>,
-) -> Result<Outcome, Error> {
+    StepOptions {
+        apply_options: making,
+        deadline: by,
+    }: StepOptions<'_>,
+) -> Result<StepOutcome, Error> {
     let (cluster, name) = (context.cluster, &seen.name);
     // Check the lease after reading the objects to be changed: a later command writes to those
     // first.
-    if let Outcome::Look(why) = of(cluster.hold_if(making.held).await)? {
-        return Ok(Outcome::Look(why));
+    if let StepOutcome::Unconfirmed(why) =
+        outcome_of(cluster.check_optional_fence(making.held).await)?
+    {
+        return Ok(StepOutcome::Unconfirmed(why));
     }
     match step {
-        Step::Seal => quorum::seal(context, seen).await.map(|_| Outcome::Done),
-        Step::Intend { .. } => of_set(cluster.set_intent(seen, desired, &seen.leaving).await),
-        Step::Budget { servers } => of(cluster.set_budget(desired, *servers, making).await),
-        Step::Start { servers } => of(cluster.start_servers(desired, servers, making).await),
+        Step::Seal => quorum::seal(context, seen).await.map(|_| StepOutcome::Done),
+        Step::Intend { .. } => {
+            outcome_of_intent_write(cluster.set_intent(seen, desired, &seen.leaving).await)
+        }
+        Step::Budget { servers } => outcome_of(cluster.set_budget(desired, *servers, making).await),
+        Step::Start { servers } => {
+            outcome_of(cluster.start_servers(desired, servers, making).await)
+        }
         Step::Reconfigure {
             join,
             leave,
             version,
             via,
         } => {
-            let joining = lines(seen, join)?;
+            let joining = joining_entries(seen, join)?;
             let leaving = leave.iter().copied().collect();
             let change = incremental(joining, leaving, *version);
             superuser::reconfigure(context, seen, *via, &change, by).await
@@ -83,74 +92,85 @@ pub(crate) async fn perform(
             version,
             via,
         } => {
-            if let Outcome::Look(why) = of(rewrite_addresses(cluster, seen, making).await)? {
-                return Ok(Outcome::Look(why));
+            if let StepOutcome::Unconfirmed(why) =
+                outcome_of(rewrite_addresses(cluster, seen, making).await)?
+            {
+                return Ok(StepOutcome::Unconfirmed(why));
             }
-            let joining = restated(seen, *server)?;
+            let joining = readdressed_entry(seen, *server)?;
             let change = incremental(joining, Vec::new(), *version);
             superuser::reconfigure(context, seen, *via, &change, by).await
         }
         Step::Barrier { via } => superuser::barrier(context, seen, *via, by).await,
-        Step::Mark { servers } => match mark(cluster, seen, servers).await {
+        Step::Mark { servers } => match mark_for_restart(cluster, seen, servers).await {
             // The object is being deleted, which the next observation will show.
-            Err(fault) if fault.is_not_found() => Ok(Outcome::Look(fault.to_string())),
-            marked => of(marked),
+            Err(fault) if fault.is_not_found() => Ok(StepOutcome::Unconfirmed(fault.to_string())),
+            marked => outcome_of(marked),
         },
-        Step::Restart { server, serves, .. } => of(restart(cluster, seen, *server, *serves).await),
-        Step::WriteIntent { desired, .. } => of_set(cluster.write_desired(seen, desired).await),
+        Step::Restart { server, serves, .. } => {
+            outcome_of(restart(cluster, seen, *server, *serves).await)
+        }
+        Step::WriteIntent { desired, .. } => {
+            outcome_of_intent_write(cluster.write_desired(seen, desired).await)
+        }
         Step::Apply { objects, .. } => {
             match cluster.apply_changed(desired, objects, making).await {
-                Ok(Applied::Deleting(sets)) => {
+                Ok(UpdateOutcome::Deleting(sets)) => {
                     let why = format!("{} is deleted first, and then recreated", sets.join(", "));
-                    Ok(Outcome::Look(why))
+                    Ok(StepOutcome::Unconfirmed(why))
                 }
-                applied => of(applied.map(drop)),
+                applied => outcome_of(applied.map(drop)),
             }
         }
-        Step::Grow { servers, size } => of(cluster.grow_disks(name, servers, size).await),
-        Step::Empty { server, force } => of(empty(cluster, seen, *server, *force).await),
+        Step::Grow { servers, size } => outcome_of(cluster.grow_disks(name, servers, size).await),
+        Step::Empty { server, force } => {
+            outcome_of(delete_disk_and_pod(cluster, seen, *server, *force).await)
+        }
         Step::Stop { servers } => {
-            let sets = match cluster.sets_of(name, servers).await {
+            let sets = match cluster.stateful_sets_of(name, servers).await {
                 Ok(sets) => sets,
-                Err(fault) => return of(Err(fault)),
+                Err(fault) => return outcome_of(Err(fault)),
             };
             let set = cluster.set_intent(seen, desired, servers).await;
-            match of_set(set)? {
-                Outcome::Done => of(cluster.remove_all(&sets).await),
-                stale @ Outcome::Look(_) => Ok(stale),
+            match outcome_of_intent_write(set)? {
+                StepOutcome::Done => outcome_of(cluster.remove_all(&sets).await),
+                stale @ StepOutcome::Unconfirmed(_) => Ok(stale),
             }
         }
         Step::Remove { services, disks } => {
             // List the objects before comparing the intent, because a newer intent may need them
             // again.
-            let remains = match cluster.remains_of(name, services, disks).await {
+            let remains = match cluster.leftover_objects(name, services, disks).await {
                 Ok(remains) => remains,
-                Err(fault) => return of(Err(fault)),
+                Err(fault) => return outcome_of(Err(fault)),
             };
-            let same = of_set(cluster.set_intent(seen, desired, &seen.leaving).await)?;
-            let Outcome::Done = same else {
+            let same =
+                outcome_of_intent_write(cluster.set_intent(seen, desired, &seen.leaving).await)?;
+            let StepOutcome::Done = same else {
                 return Ok(same);
             };
-            let gone = of(cluster.remove_all(&remains).await)?;
-            let Outcome::Done = gone else {
+            let gone = outcome_of(cluster.remove_all(&remains).await)?;
+            let StepOutcome::Done = gone else {
                 return Ok(gone);
             };
-            let written = of(cluster.write_addresses(desired, making).await.map(drop))?;
-            let Outcome::Done = written else {
+            let written = outcome_of(cluster.write_addresses(desired, making).await.map(drop))?;
+            let StepOutcome::Done = written else {
                 return Ok(written);
             };
             let set = cluster.set_intent(seen, desired, &[].into()).await;
-            released(cluster, seen, disks).await;
-            of_set(set)
+            wait_for_claim_deletion(cluster, seen, disks).await;
+            outcome_of_intent_write(set)
         }
     }
 }
 
 /// Waits briefly for deleted claims to disappear. A claim stays until a controller has seen that no
 /// pod uses it. If that takes longer, the next observation finds it again.
-async fn released(cluster: &Cluster, seen: &Observed, disks: &BTreeSet<ServerId>) {
+async fn wait_for_claim_deletion(cluster: &Cluster, seen: &Observed, disks: &BTreeSet<ServerId>) {
     let gone = || async {
-        let left = cluster.remains_of(&seen.name, &[].into(), disks).await?;
+        let left = cluster
+            .leftover_objects(&seen.name, &[].into(), disks)
+            .await?;
         Ok::<_, Error>(left.iter().all(|disk| !disk.going).then_some(()))
     };
     poll::within(Duration::from_secs(10), gone).await.ok();
@@ -172,7 +192,7 @@ async fn rewrite_addresses(
 
 /// Marks the pod templates for a restart. Uses the announced mark, so that a rerun of the command
 /// recognises them.
-async fn mark(
+async fn mark_for_restart(
     cluster: &Cluster,
     seen: &Observed,
     servers: &BTreeSet<ServerId>,
@@ -197,13 +217,18 @@ async fn restart(
     match serves {
         true if pod.ready => cluster.evict(pod).await,
         true => cluster.delete_pod(pod, None).await,
-        false => cluster.delete_pod(pod, Some(GRACE)).await,
+        false => cluster.delete_pod(pod, Some(DOWN_GRACE_SECONDS)).await,
     }
 }
 
 /// Deletes the claim before the pod, so that the claim disappears with the pod and the next pod
 /// gets a new one.
-async fn empty(cluster: &Cluster, seen: &Observed, id: ServerId, force: bool) -> Result<(), Fault> {
+async fn delete_disk_and_pod(
+    cluster: &Cluster,
+    seen: &Observed,
+    id: ServerId,
+    force: bool,
+) -> Result<(), Fault> {
     let Some(member) = seen.members.get(&id) else {
         return Ok(());
     };
@@ -216,21 +241,23 @@ async fn empty(cluster: &Cluster, seen: &Observed, id: ServerId, force: bool) ->
     }
 }
 
-fn of(result: Result<(), Fault>) -> Result<Outcome, Error> {
+fn outcome_of(result: Result<(), Fault>) -> Result<StepOutcome, Error> {
     match result {
-        Ok(()) => Ok(Outcome::Done),
-        Err(fault) if fault.may_pass() || fault.is_stale() => Ok(Outcome::Look(fault.to_string())),
+        Ok(()) => Ok(StepOutcome::Done),
+        Err(fault) if fault.is_transient() || fault.is_stale() => {
+            Ok(StepOutcome::Unconfirmed(fault.to_string()))
+        }
         Err(fault) => Err(fault.into()),
     }
 }
 
-fn of_set(result: Result<Written, Fault>) -> Result<Outcome, Error> {
+fn outcome_of_intent_write(result: Result<Written, Fault>) -> Result<StepOutcome, Error> {
     match result {
         Ok(Written::Stale) => {
             let why = "someone else has changed the ensemble's intent: looking again";
-            Ok(Outcome::Look(why.to_owned()))
+            Ok(StepOutcome::Unconfirmed(why.to_owned()))
         }
-        result => of(result.map(|_| ())),
+        result => outcome_of(result.map(|_| ())),
     }
 }
 
@@ -240,19 +267,19 @@ fn incremental(
     version: u64,
 ) -> Reconfig {
     Reconfig {
-        change: Change::Incremental { joining, leaving },
+        change: MembershipChange::Incremental { joining, leaving },
         expected_version: Some(version),
     }
 }
 
 /// Builds member list entries. A joining server gets its Service's address, and an existing member
 /// keeps its entry with the new role.
-fn lines(seen: &Observed, join: &Roles) -> Result<BTreeMap<ServerId, ServerLine>, Error> {
+fn joining_entries(seen: &Observed, join: &Roles) -> Result<BTreeMap<ServerId, ServerLine>, Error> {
     let listed = |id: &ServerId| Some(seen.committed()?.servers.get(id)?.clone());
     let line = |(id, role): (&ServerId, &Role)| {
         let line = match listed(id) {
             Some(line) => line,
-            None => ServerLine::of_convention(address(seen, *id)?),
+            None => ServerLine::with_default_ports(address(seen, *id)?),
         };
         Ok((
             *id,
@@ -265,12 +292,15 @@ fn lines(seen: &Observed, join: &Roles) -> Result<BTreeMap<ServerId, ServerLine>
     join.iter().map(line).collect()
 }
 
-fn restated(seen: &Observed, id: ServerId) -> Result<BTreeMap<ServerId, ServerLine>, Error> {
+fn readdressed_entry(
+    seen: &Observed,
+    id: ServerId,
+) -> Result<BTreeMap<ServerId, ServerLine>, Error> {
     let host = address(seen, id)?;
     let listed = seen.committed().and_then(|list| list.servers.get(&id));
     let line = listed
         .cloned()
-        .unwrap_or_else(|| ServerLine::of_convention(host.clone()));
+        .unwrap_or_else(|| ServerLine::with_default_ports(host.clone()));
     Ok([(id, ServerLine { host, ..line })].into())
 }
 

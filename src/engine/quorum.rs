@@ -9,19 +9,19 @@ use tokio::time::Instant;
 use crate::cluster::Fault;
 use crate::cluster::change::disks::DiskMark;
 use crate::cluster::change::making::ApplyOptions;
-use crate::cluster::observe::again::Again;
 use crate::cluster::observe::again::Decided;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::observe::again::Poller;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::ask::PROBE;
-use crate::engine::ask::may_ask;
-use crate::engine::stuck::explained;
-use crate::engine::stuck::stopped;
-use crate::engine::stuck::waits_for;
-use crate::engine::target::gone;
-use crate::engine::target::unseen;
-use crate::engine::turn::Taken;
-use crate::engine::turn::overtaken;
+use crate::engine::ask::STARTUP_PROBE_TIMEOUT;
+use crate::engine::ask::require_probe_permission;
+use crate::engine::stuck::explain_wait_error;
+use crate::engine::stuck::startup_error;
+use crate::engine::stuck::wait_reason;
+use crate::engine::target::deleted_error;
+use crate::engine::target::missing_permissions_hint;
+use crate::engine::turn::ChangeLease;
+use crate::engine::turn::preempted_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
@@ -43,7 +43,7 @@ use crate::ui::Progress;
 /// time at which all objects that the servers need existed.
 pub(crate) async fn wait(
     context: &Context<'_>,
-    taken: &Taken<'_>,
+    taken: &ChangeLease<'_>,
     name: &EnsembleName,
     since: i64,
     timeout: Duration,
@@ -57,12 +57,12 @@ pub(crate) async fn wait(
     let (there, was_sealed) = (Cell::new(false), Cell::new(false));
     let missing = RefCell::new(Vec::new());
     let began = Instant::now();
-    let pace = Pace::told_by(context.cluster.news(name));
-    let asking = Asking {
-        deadline: PROBE,
-        ..Asking::default()
+    let pace = Pace::with_notifications(context.cluster.watch_pods(name));
+    let asking = ProbeOptions {
+        deadline: STARTUP_PROBE_TIMEOUT,
+        ..ProbeOptions::default()
     };
-    let looking = Again::new(context.cluster, name, asking);
+    let looking = Poller::new(context.cluster, name, asking);
     let decide = |seen: &Observed| {
         let mut waiting = waiting.borrow_mut();
         waiting.waited = i64::try_from(began.elapsed().as_secs()).unwrap_or(i64::MAX);
@@ -74,52 +74,54 @@ pub(crate) async fn wait(
         let Decided { seen, next, .. } = match decided.await {
             // The servers were recreated after a deletion had begun. The other objects were deleted
             // with the intent.
-            Ok(Some(decided)) if !decided.seen.is_ours() => return Err(gone(context, name)),
+            Ok(Some(decided)) if !decided.seen.is_managed() => {
+                return Err(deleted_error(context, name));
+            }
             Ok(Some(decided)) => decided,
-            Ok(None) if there.get() => return Err(gone(context, name)),
+            Ok(None) if there.get() => return Err(deleted_error(context, name)),
             Ok(None) => return Ok(None),
             // The API server may be briefly unavailable, and reads are safe to retry.
-            Err(fault) if fault.may_pass() => {
+            Err(fault) if fault.is_transient() => {
                 *last.borrow_mut() = fault.to_string();
                 return Ok(None);
             }
             Err(fault) => return Err(fault.into()),
         };
         there.set(true);
-        pace.saw(stages(&seen));
-        progress.borrow_mut().update(&lines(&seen));
+        pace.record_state(stage_fingerprint(&seen));
+        progress.borrow_mut().update(&progress_lines(&seen));
         missing.replace(seen.missing_rights.clone());
         match &next {
-            _ if taken.is_still_in(&seen).await => taken.is_alive(&seen).await,
+            _ if taken.check_held_in(&seen).await => taken.renew(&seen).await,
             // Accept a bootstrap that another command completed, even if a server responds late to
             // this one.
             Next::Done(_) => return Ok(Some(seen)),
             Next::Wait(_) if seen.change.is_none() && seen.sealed.is(&true) => {}
-            _ => return Err(overtaken(context, name, "create").await),
+            _ => return Err(preempted_error(context, name, "create").await),
         }
         match &next {
             Next::Retry(again) => {
                 for member in again.iter().filter_map(|id| seen.members.get(id)) {
                     if retry(context, member).await {
-                        waiting.borrow_mut().tried_again(member.id);
+                        waiting.borrow_mut().record_retry(member.id);
                     }
                 }
                 Ok(None)
             }
             Next::Wait(why) => {
-                may_ask(context, &seen).await?;
+                require_probe_permission(context, &seen).await?;
                 set_pace(&pace, &seen);
-                *last.borrow_mut() = waits_for(&seen, why);
+                *last.borrow_mut() = wait_reason(&seen, why);
                 Ok(None)
             }
-            Next::Stop(stuck) => Err(stopped(context, &seen, stuck).await),
-            Next::Seal | Next::Done(_) => match sealed(context, &seen).await {
+            Next::Stop(stuck) => Err(startup_error(context, &seen, stuck).await),
+            Next::Seal | Next::Done(_) => match seal_and_mark(context, &seen).await {
                 // Sealing is idempotent, so the next iteration retries it.
-                Err(fault) if fault.may_pass() => {
+                Err(fault) if fault.is_transient() => {
                     *last.borrow_mut() = fault.to_string();
                     Ok(None)
                 }
-                Err(fault) => Err(identity_gone(context, name, fault)),
+                Err(fault) => Err(missing_identity_error(context, name, fault)),
                 // All servers are in sync and no deletion has begun, so another observation would
                 // add only the seal.
                 Ok(seen)
@@ -130,20 +132,20 @@ pub(crate) async fn wait(
                 }
                 Ok(seen) => {
                     if !was_sealed.replace(true) {
-                        pace.go_on();
+                        pace.skip_wait();
                     }
                     Ok(matches!(next, Next::Done(_)).then_some(seen))
                 }
             },
         }
     };
-    let result = poll::until_at(&pace, timeout, step).await;
+    let result = poll::until_with_pace(&pace, timeout, step).await;
     drop(progress);
     result.map_err(|error| {
-        let error = explained(context, name, error, &last.borrow());
+        let error = explain_wait_error(context, name, error, &last.borrow());
         match missing.take() {
             missing if missing.is_empty() || error.lacks.is_some() => error,
-            missing => error.hint(unseen(missing)),
+            missing => error.hint(missing_permissions_hint(missing)),
         }
     })
 }
@@ -153,7 +155,7 @@ pub(crate) async fn wait(
 fn set_pace(pace: &Pace, seen: &Observed) {
     let runs = |member: &Member| member.pod.as_ref().is_some_and(|pod| pod.running);
     if seen.members.values().any(Member::is_about_to_serve) {
-        pace.expect();
+        pace.expect_change();
     } else if !seen.members.values().any(runs) {
         pace.relax();
     }
@@ -170,17 +172,20 @@ async fn retry(context: &Context<'_>, member: &Member) -> bool {
             denied.right
         ));
     }
-    !tried.is_err_and(|fault| fault.is_stale() || fault.may_pass())
+    !tried.is_err_and(|fault| fault.is_stale() || fault.is_transient())
 }
 
 /// Creates the seal if it is missing, then marks the disks. The next run detects and completes a
 /// seal without marks. Returns the observation with the marks added.
 pub(crate) async fn seal(context: &Context<'_>, seen: &Observed) -> Result<Observed, Error> {
-    let made = sealed(context, seen).await;
-    made.map_err(|fault| identity_gone(context, &seen.name, fault))
+    let made = seal_and_mark(context, seen).await;
+    made.map_err(|fault| missing_identity_error(context, &seen.name, fault))
 }
 
-pub(crate) async fn sealed(context: &Context<'_>, seen: &Observed) -> Result<Observed, Fault> {
+pub(crate) async fn seal_and_mark(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<Observed, Fault> {
     if !seen.sealed.is(&true) {
         let unknown = Ensemble::new(seen.name.clone());
         let ensemble = seen.ensemble().unwrap_or(&unknown);
@@ -189,14 +194,14 @@ pub(crate) async fn sealed(context: &Context<'_>, seen: &Observed) -> Result<Obs
             .seal(ensemble, ApplyOptions::default())
             .await?;
     }
-    mark(context, seen).await?;
-    Ok(seen.clone().with_marks())
+    mark_disks(context, seen).await?;
+    Ok(seen.clone().with_marked_disks())
 }
 
 /// Marks the disks with the voters of the committed configuration. If no server reports one and no
 /// disk is marked yet, uses the existing servers.
-async fn mark(context: &Context<'_>, seen: &Observed) -> Result<(), Fault> {
-    if !seen.is_ours() || seen.ensemble().is_some_and(Ensemble::is_ephemeral) {
+async fn mark_disks(context: &Context<'_>, seen: &Observed) -> Result<(), Fault> {
+    if !seen.is_managed() || seen.ensemble().is_some_and(Ensemble::is_ephemeral) {
         return Ok(());
     }
     let uuid = context.cluster.uuid(&seen.name).await?;
@@ -219,7 +224,7 @@ async fn mark(context: &Context<'_>, seen: &Observed) -> Result<(), Fault> {
 
 /// The disks cannot be marked without the identity Secret. Suggests `create`, which recreates it
 /// where possible.
-fn identity_gone(context: &Context<'_>, name: &EnsembleName, fault: Fault) -> Error {
+fn missing_identity_error(context: &Context<'_>, name: &EnsembleName, fault: Fault) -> Error {
     let gone = fault.is_not_found();
     let error = Error::from(fault);
     if !gone {
@@ -229,7 +234,7 @@ fn identity_gone(context: &Context<'_>, name: &EnsembleName, fault: Fault) -> Er
 }
 
 /// Returns a fingerprint of the servers' stages, used to detect progress.
-pub(crate) fn stages(seen: &Observed) -> String {
+pub(crate) fn stage_fingerprint(seen: &Observed) -> String {
     let stage = |member: &Member| {
         let pod = member.pod.as_ref().map(|pod| (&pod.uid, pod.ready));
         format!("{} {pod:?} {}\n", member.id, member.stage())
@@ -237,7 +242,7 @@ pub(crate) fn stages(seen: &Observed) -> String {
     seen.members.values().map(stage).collect()
 }
 
-pub(crate) fn lines(seen: &Observed) -> Vec<Line> {
+pub(crate) fn progress_lines(seen: &Observed) -> Vec<Line> {
     let line = |member: &Member| {
         let trouble = member.trouble(seen);
         let stage = member.stage();

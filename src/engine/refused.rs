@@ -5,11 +5,11 @@ pub(crate) mod create;
 use std::collections::BTreeSet;
 
 use crate::engine::Context;
-use crate::engine::ask::may_ask;
+use crate::engine::ask::require_probe_permission;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::addresses::mending;
-use crate::ensemble::change::SILENCE;
+use crate::ensemble::addresses::address_repair_command;
+use crate::ensemble::change::LEASE_DURATION_SECS;
 use crate::ensemble::intent::size::quorum;
 use crate::error::Error;
 use crate::error::Kind;
@@ -20,11 +20,11 @@ use crate::plan::refusal::Refusal;
 /// Describes an operation for error messages.
 pub(crate) struct Attempt<'a> {
     /// Completes "cannot WHAT ensemble zk".
-    pub(crate) what: &'a str,
+    pub(crate) action: &'a str,
     /// The hint shown when a server cannot start.
-    pub(crate) stuck: String,
+    pub(crate) stuck_hint: String,
     /// The hint shown after an interruption.
-    pub(crate) again: String,
+    pub(crate) resume_hint: String,
 }
 
 /// The default hint after an interruption.
@@ -34,44 +34,48 @@ impl Attempt<'_> {
     /// Describes a deletion that retains the data.
     pub(crate) fn deletion() -> Self {
         Self {
-            what: "delete",
-            stuck: RUN_AGAIN.to_owned(),
-            again: RUN_AGAIN.to_owned(),
+            action: "delete",
+            stuck_hint: RUN_AGAIN.to_owned(),
+            resume_hint: RUN_AGAIN.to_owned(),
         }
     }
 
     /// Describes a change of the member list.
     pub(crate) fn members() -> Self {
         Self {
-            what: "change the members of",
-            stuck: "once the cause is fixed, run the same command again, or scale back".to_owned(),
-            again: RUN_AGAIN.to_owned(),
+            action: "change the members of",
+            stuck_hint: "once the cause is fixed, run the same command again, or scale back"
+                .to_owned(),
+            resume_hint: RUN_AGAIN.to_owned(),
         }
     }
 }
 
 /// Builds the error for a refusal, with recovery hints.
-pub(crate) async fn refused(
+pub(crate) async fn refusal_error(
     context: &Context<'_>,
     seen: &Observed,
     refusal: &Refusal,
     attempt: &Attempt<'_>,
 ) -> Error {
     // The request that needs a missing permission gives the best error for it.
-    if let Err(error) = may_ask(context, seen).await {
+    if let Err(error) = require_probe_permission(context, seen).await {
         return error;
     }
-    let text = format!("cannot {} ensemble {}: {refusal}", attempt.what, seen.name);
+    let text = format!(
+        "cannot {} ensemble {}: {refusal}",
+        attempt.action, seen.name
+    );
     let error = Error::new(Kind::Refused, text);
     let in_namespace = |command: &str| context.in_namespace(command);
     let status = in_namespace(&format!("kubectl zk status {}", seen.name));
     match refusal {
-        Refusal::Unseen(_) => match context.cluster.see_whole(&seen.name).await {
+        Refusal::Unseen(_) => match context.cluster.check_list_access(&seen.name).await {
             Err(fault) => fault.into(),
             Ok(()) => error.hint("run the same command again"),
         },
         Refusal::Relabelled(_) => {
-            let back = seen.labels_back().unwrap_or_default();
+            let back = seen.relabel_command().unwrap_or_default();
             error.hint(format!("to restore the labels: {}", in_namespace(&back)))
         }
         Refusal::Unreadable(_) => {
@@ -82,28 +86,28 @@ pub(crate) async fn refused(
         }
         Refusal::Busy { go_on, back, driven, .. } => {
             let wait = driven.then(|| {
-                format!("wait until it is done; a command that was killed counts as gone after {SILENCE} seconds")
+                format!("wait until it is done; a command that was killed counts as gone after {LEASE_DURATION_SECS} seconds")
             });
             let finish = go_on.iter().map(|command| format!("to finish that: {command}"));
             let back = back.iter().map(|command| format!("or to revert it: {command}"));
             wait.into_iter().chain(finish).chain(back).fold(error, Error::hint)
         }
         Refusal::DisksGo { going, lasting, voters } => {
-            let others_have_all = quorum(*voters) <= *lasting || disks::are_safe(seen);
-            with_ways_out(error, seen, going, others_have_all, in_namespace)
+            let others_have_all = quorum(*voters) <= *lasting || disks::has_durable_majority(seen);
+            with_data_rescue_hints(error, seen, going, others_have_all, in_namespace)
         }
-        Refusal::Drifted(_) | Refusal::Alone(_) => error.hint(mending(seen)),
+        Refusal::Drifted(_) | Refusal::Alone(_) => error.hint(address_repair_command(seen)),
         Refusal::Misled(_) | Refusal::OtherImage(_) => error.hint(in_namespace(&format!(
             "kubectl zk update {} --force-conflicts",
             seen.name
         ))),
-        Refusal::Unsynced { .. } if drifted(seen) => error.hint(mending(seen)),
+        Refusal::Unsynced { .. } if has_address_drift(seen) => error.hint(address_repair_command(seen)),
         Refusal::Stuck(stuck) => {
             let error = match stuck.iter().find_map(|(id, _)| fix(seen, *id)) {
                 Some(fix) => error.hint(in_namespace(&fix)),
                 None => error,
             };
-            error.hint(status).hint(attempt.stuck.clone())
+            error.hint(status).hint(attempt.stuck_hint.clone())
         }
         Refusal::Scaling => error.hint(status).hint("finish that first, as status says"),
         Refusal::NoMajority { voters: 1 | 2, .. } => error.hint(in_namespace(&format!(
@@ -120,7 +124,7 @@ pub(crate) async fn refused(
 
 /// Adds hints on saving the data of disks that are being deleted: rejoin if the other servers have
 /// it all, otherwise add servers or take a backup first.
-fn with_ways_out(
+fn with_data_rescue_hints(
     error: Error,
     seen: &Observed,
     going: &BTreeSet<ServerId>,
@@ -136,11 +140,11 @@ fn with_ways_out(
         };
         return going.iter().map(replace).fold(error, Error::hint);
     }
-    let grow = seen.grown().map(|command| {
+    let grow = seen.rescue_scale_command().map(|command| {
         let command = in_namespace(&command);
         format!("add servers that copy the data first, and then replace the others: {command}")
     });
-    let copies = going.iter().filter_map(|id| seen.copied(*id));
+    let copies = going.iter().filter_map(|id| seen.copy_data_command(*id));
     let copies = copies.map(|command| format!("or take a copy: {command}"));
     grow.into_iter().chain(copies).fold(error, Error::hint)
 }
@@ -151,7 +155,7 @@ fn fix(seen: &Observed, id: ServerId) -> Option<String> {
     member.trouble(seen)?.fix
 }
 
-fn drifted(seen: &Observed) -> bool {
+fn has_address_drift(seen: &Observed) -> bool {
     let list = seen.committed();
     list.is_some_and(|list| !addresses::drifted(seen, list).is_empty())
 }

@@ -1,7 +1,7 @@
 //! Detects StatefulSets that were relabelled as another ensemble's, which makes lookups by label
 //! unreliable.
 
-use crate::cluster::server::asking::Asking;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -10,7 +10,7 @@ use crate::error::Error;
 use crate::error::Kind;
 
 /// Fails if the ensemble was relabelled. `verb` completes "cannot VERB ensemble zk".
-pub(crate) async fn refuse(
+pub(crate) async fn refuse_relabelled(
     context: &Context<'_>,
     name: &EnsembleName,
     verb: &str,
@@ -18,8 +18,11 @@ pub(crate) async fn refuse(
     let Some((set, instance)) = context.cluster.relabelled(name).await? else {
         return Ok(());
     };
-    let seen = context.cluster.observe(name, Asking::default()).await?;
-    let back = seen.as_ref().and_then(Observed::labels_back);
+    let seen = context
+        .cluster
+        .observe(name, ProbeOptions::default())
+        .await?;
+    let back = seen.as_ref().and_then(Observed::relabel_command);
     let label = labels::INSTANCE;
     let text = format!(
         "cannot {verb} ensemble {name}: StatefulSet {set} exists, but is labelled {label}={instance}: someone relabelled its objects"

@@ -5,8 +5,8 @@ use std::time::Duration;
 use clap::Args;
 
 use crate::engine::Context;
-use crate::engine::outcome::planned;
-use crate::engine::outcome::whole;
+use crate::engine::outcome::print_dry_run;
+use crate::engine::outcome::require_complete_plan;
 use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Exit;
@@ -22,7 +22,7 @@ use crate::ui::Format;
 
 /// How to show a rolling change, and how long it may take.
 #[derive(Args, Debug)]
-pub(crate) struct Rolling {
+pub(crate) struct RollingFlags {
     /// Only show the steps that would be taken, and change nothing
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     dry_run: DryRun,
@@ -40,21 +40,21 @@ pub(crate) struct Rolling {
     pub(crate) timeout: Duration,
 }
 
-impl Rolling {
+impl RollingFlags {
     pub(crate) fn is_dry_run(&self) -> bool {
         self.dry_run != DryRun::None
     }
 
     /// Prints the steps of a dry run. `what` completes "ensemble/zk WHAT (dry run)".
-    pub(crate) fn planned(
+    pub(crate) fn print_dry_run(
         &self,
         context: &Context<'_>,
         seen: &Observed,
         plan: Plan,
         what: &str,
     ) -> Result<Exit, Error> {
-        let steps = whole(context, seen, plan)?;
-        planned(context, &self.output, seen, steps, (what, self.dry_run))?;
+        let steps = require_complete_plan(context, seen, plan)?;
+        print_dry_run(context, &self.output, seen, steps, (what, self.dry_run))?;
         Ok(Exit::Success)
     }
 }
@@ -72,7 +72,7 @@ pub(crate) fn warn_of_outage(context: &Context<'_>, seen: &Observed, steps: &[St
 }
 
 /// Warns that external edits remain in effect, for the findings that match `wanted`.
-pub(crate) fn warn_of_others(
+pub(crate) fn warn_of_drift(
     context: &Context<'_>,
     seen: &Observed,
     wanted: impl Fn(&Finding) -> bool,

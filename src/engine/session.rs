@@ -7,33 +7,33 @@ use secrecy::SecretString;
 
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
-use crate::cluster::server::access::NoSession;
-use crate::cluster::server::access::Opened;
+use crate::cluster::server::access::OpenSessionError;
+use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::ensemble::Member;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::elsewhere::run_standalone;
+use crate::ensemble::observed::elsewhere::describe_standalone;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::zookeeper::error::SessionError;
-use crate::zookeeper::four_letter::ask::ask;
+use crate::zookeeper::four_letter::ask::query_word;
 use crate::zookeeper::four_letter::srvr::Srvr;
 use crate::zookeeper::four_letter::word::Word;
 
 /// Opens a session. The error is a short description for the user.
-pub(crate) async fn open(server: Access<'_>) -> Result<Opened, String> {
+pub(crate) async fn open(server: Access<'_>) -> Result<ServerSession, String> {
     server.session().await.map_err(|no| match no {
-        NoSession::Unreachable(unreachable) => unreachable.to_string(),
-        NoSession::Session(error) => why(error),
+        OpenSessionError::Unreachable(unreachable) => unreachable.to_string(),
+        OpenSessionError::Session(error) => describe_session_error(error),
     })
 }
 
 /// Describes a session error. Prefers the stream's error, which is more specific than "connection
 /// lost".
-pub(crate) fn why(error: SessionError) -> String {
+pub(crate) fn describe_session_error(error: SessionError) -> String {
     match error {
         SessionError::ConnectionLost { source, .. } => match Unreachable::from(source) {
             // Omit the cause, which only describes containerd's internals.
@@ -57,8 +57,8 @@ pub(crate) async fn refuse_standalone(
     );
     let standalone = async |member: &Member| {
         let mode = if matches!(member.probe, Probe::NotAsked) {
-            let server = Access::seen(&*dial, member.pod.as_ref()?, deadline);
-            let said = ask(server.client().await.ok()?, Word::Srvr, deadline).await;
+            let server = Access::observed_pod(&*dial, member.pod.as_ref()?, deadline);
+            let said = query_word(server.client().await.ok()?, Word::Srvr, deadline).await;
             Srvr::parse(&String::from_utf8_lossy(&said.ok()?)).mode?
         } else {
             member.answer()?.mode
@@ -78,19 +78,19 @@ pub(crate) async fn refuse_standalone(
     if found.is_empty() {
         return Ok(());
     }
-    let text = format!("cannot {action}: {}", run_standalone(&found));
+    let text = format!("cannot {action}: {}", describe_standalone(&found));
     let status = context.in_namespace(&format!("kubectl zk status {}", seen.name));
     Err(Error::new(Kind::Refused, text).hint(status))
 }
 
 /// Opens a session with any serving pod, as the superuser if a password is given. `deadline`
 /// applies to each request. If all servers fail, the error has the last cause.
-pub(crate) async fn with_any(
+pub(crate) async fn open_any_session(
     context: &Context<'_>,
     seen: &Observed,
     password: Option<&SecretString>,
     deadline: Duration,
-) -> Result<Opened, Error> {
+) -> Result<ServerSession, Error> {
     let dial = context.cluster.dial(&seen.namespace);
     let text = format!("no server of ensemble {} serves clients", seen.name);
     let mut error = Error::new(Kind::Cluster, text);
@@ -100,13 +100,13 @@ pub(crate) async fn with_any(
     // Try unready pods last, because a hung server costs the whole deadline.
     pods.sort_by_key(|(_, pod)| !pod.ready);
     for (id, pod) in pods {
-        let mut server = Access::seen(&*dial, pod, deadline);
+        let mut server = Access::observed_pod(&*dial, pod, deadline);
         if let Some(password) = password {
             server = server.as_superuser(password);
         }
         match server.session().await {
             Ok(session) => return Ok(session),
-            Err(NoSession::Unreachable(Unreachable::Forbidden(denied))) => {
+            Err(OpenSessionError::Unreachable(Unreachable::Forbidden(denied))) => {
                 let right = &denied.right;
                 let text =
                     format!("cannot reach server {id}: forbidden; this right is missing: {right}");

@@ -2,9 +2,9 @@
 
 use crate::cluster::Fault;
 use crate::engine::Context;
-use crate::engine::log::End;
-use crate::engine::log::end_of;
-use crate::engine::refused::create::what_stays;
+use crate::engine::log::TailOptions;
+use crate::engine::log::read_tail;
+use crate::engine::refused::create::with_leftover_hints;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -19,7 +19,7 @@ use crate::error::Kind;
 const LOG_LINES: i64 = 8;
 
 /// Describes why the quorum is not verified, including any known trouble of the missing server.
-pub(crate) fn waits_for(seen: &Observed, why: &Unverified) -> String {
+pub(crate) fn wait_reason(seen: &Observed, why: &Unverified) -> String {
     let known = |member: &Member| {
         let looks = matches!(member.probe, Probe::NotServing);
         let trouble = member.trouble(seen).filter(|_| !looks)?;
@@ -39,7 +39,7 @@ pub(crate) fn waits_for(seen: &Observed, why: &Unverified) -> String {
 
 /// Builds the error for servers that cannot start. Prints the log tail of the first one if it
 /// crashed.
-pub(crate) async fn stopped(
+pub(crate) async fn startup_error(
     context: &Context<'_>,
     seen: &Observed,
     stuck: &[(ServerId, Trouble)],
@@ -57,7 +57,7 @@ pub(crate) async fn stopped(
         ),
     );
     if let Some((id, _)) = stuck.first()
-        && let Some(log) = log_of(context, seen, *id).await
+        && let Some(log) = crash_log(context, seen, *id).await
     {
         context
             .ui
@@ -70,18 +70,18 @@ pub(crate) async fn stopped(
     {
         error = error.hint(context.in_namespace(fix));
     }
-    what_stays(context, &seen.name, seen.may_be_founded(), error)
+    with_leftover_hints(context, &seen.name, seen.may_be_bootstrapped(), error)
 }
 
-async fn log_of(context: &Context<'_>, seen: &Observed, id: ServerId) -> Option<String> {
+async fn crash_log(context: &Context<'_>, seen: &Observed, id: ServerId) -> Option<String> {
     let pod = seen.members.get(&id)?.pod.as_ref();
     let pod = pod.filter(|pod| pod.last_end.is_some())?;
-    let end = End {
+    let end = TailOptions {
         lines: LOG_LINES,
         previous: pod.running,
-        ..End::default()
+        ..TailOptions::default()
     };
-    match end_of(context, pod, end).await {
+    match read_tail(context, pod, end).await {
         Err(Fault::Forbidden(denied)) => {
             let right = denied.right;
             let text =
@@ -94,7 +94,7 @@ async fn log_of(context: &Context<'_>, seen: &Observed, id: ServerId) -> Option<
 }
 
 /// Adds context and hints to a timeout or an interruption.
-pub(crate) fn explained(
+pub(crate) fn explain_wait_error(
     context: &Context<'_>,
     name: &EnsembleName,
     error: Error,
@@ -102,7 +102,7 @@ pub(crate) fn explained(
 ) -> Error {
     let status = context.in_namespace(&format!("kubectl zk status {name}"));
     match error.kind {
-        Kind::Deadline => Error::new(Kind::Deadline, late(name, last))
+        Kind::Deadline => Error::new(Kind::Deadline, timeout_message(name, last))
             .caused_by(error)
             .hint(status)
             .hint("run the same command again to keep waiting"),
@@ -114,7 +114,7 @@ pub(crate) fn explained(
 }
 
 /// `last` is empty if the timeout expired before the first observation.
-fn late(name: &EnsembleName, last: &str) -> String {
+fn timeout_message(name: &EnsembleName, last: &str) -> String {
     let late = format!("ensemble {name} has no verified quorum yet");
     if last.is_empty() {
         late

@@ -5,72 +5,75 @@ pub(crate) mod defaults;
 use futures::join;
 
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::server::asking::Asking;
 use crate::cluster::server::asking::Depth;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::by_hand;
-use crate::engine::inspect::inspected;
+use crate::engine::inspect::with_diagnostics;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
-use crate::ensemble::right::each_once;
 use crate::ensemble::right::listed;
+use crate::ensemble::right::sorted_unique;
 use crate::ensemble::text::servers;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::refusal::Refusal;
-use crate::plan::run::readable;
-use crate::rights::verb::Verb;
+use crate::plan::run::observation_refusal;
+use crate::rights::verb::VerbSpec;
 use crate::ui::nearest;
 
 /// Observes an ensemble that the plugin manages.
 ///
 /// # Errors
 /// The ensemble does not exist, is unmanaged, was relabelled, or cannot be observed completely.
-pub(crate) async fn ours(
+pub(crate) async fn require_managed(
     context: &Context<'_>,
     name: &EnsembleName,
     verb: &str,
 ) -> Result<Observed, Error> {
-    let seen = context.cluster.observe(name, Asking::default()).await?;
+    let seen = context
+        .cluster
+        .observe(name, ProbeOptions::default())
+        .await?;
     let Some(seen) = seen else {
         return Err(
             match context
                 .cluster
-                .observe_other(name, Asking::default())
+                .observe_third_party(name, ProbeOptions::default())
                 .await?
             {
-                Some(seen) => by_hand::refused(context, &seen, verb),
+                Some(seen) => by_hand::change_error(context, &seen, verb),
                 None => not_found(context, name).await,
             },
         );
     };
-    match readable(&seen) {
-        Some(Refusal::Unseen(_)) => context.cluster.see_whole(name).await?,
+    match observation_refusal(&seen) {
+        Some(Refusal::Unseen(_)) => context.cluster.check_list_access(name).await?,
         Some(refusal @ Refusal::Relabelled(_)) => {
             let text = format!("cannot {verb} ensemble {name}: {refusal}");
-            let back = context.in_namespace(&seen.labels_back().unwrap_or_default());
+            let back = context.in_namespace(&seen.relabel_command().unwrap_or_default());
             let error = Error::new(Kind::Refused, text);
             return Err(error.hint(format!("to restore the labels: {back}")));
         }
         _ => {}
     }
-    if seen.is_ours() {
+    if seen.is_managed() {
         Ok(seen)
     } else {
-        Err(unless_gone(context, name, by_hand::refused(context, &seen, verb)).await)
+        Err(unless_deleted(context, name, by_hand::change_error(context, &seen, verb)).await)
     }
 }
 
 /// Returns `refusal` if a second observation still finds the unmanaged ensemble. The first may have
 /// seen the remains of one whose namespace was deleted between two list requests.
-pub(crate) async fn unless_gone(
+pub(crate) async fn unless_deleted(
     context: &Context<'_>,
     name: &EnsembleName,
     refusal: Error,
 ) -> Error {
-    match Box::pin(context.cluster.observe(name, Asking::nobody())).await {
+    match Box::pin(context.cluster.observe(name, ProbeOptions::nobody())).await {
         Ok(Some(_)) => refusal,
         Ok(None) => not_found(context, name).await,
         Err(fault) => fault.into(),
@@ -78,10 +81,10 @@ pub(crate) async fn unless_gone(
 }
 
 /// Observes a managed or unmanaged ensemble, including its identity.
-pub(crate) async fn with_identity(
+pub(crate) async fn observe_with_identity(
     context: &Context<'_>,
     name: &EnsembleName,
-    asking: Asking,
+    asking: ProbeOptions,
 ) -> Result<Observed, Error> {
     let cluster = context.cluster;
     let (seen, identity) = join!(
@@ -97,7 +100,7 @@ pub(crate) async fn with_identity(
     if seen.maker.is_some() {
         return Ok(seen);
     }
-    if seen.has_schedule() {
+    if seen.has_backup_schedule() {
         seen.backups = cluster.backups(&cluster.namespace, name).await;
     }
     seen.evictions = Box::pin(cluster.evictions(&seen)).await;
@@ -105,16 +108,19 @@ pub(crate) async fn with_identity(
 }
 
 /// Observes an ensemble with all diagnostics.
-pub(crate) async fn whole(context: &Context<'_>, name: &EnsembleName) -> Result<Observed, Error> {
-    let asking = Asking {
+pub(crate) async fn observe_fully(
+    context: &Context<'_>,
+    name: &EnsembleName,
+) -> Result<Observed, Error> {
+    let asking = ProbeOptions {
         depth: Depth::Whole,
-        ..Asking::default()
+        ..ProbeOptions::default()
     };
     let (seen, backups) = join!(
-        with_identity(context, name, asking),
+        observe_with_identity(context, name, asking),
         context.cluster.backups(&context.cluster.namespace, name)
     );
-    Ok(inspected(context, Observed { backups, ..seen? }).await)
+    Ok(with_diagnostics(context, Observed { backups, ..seen? }).await)
 }
 
 /// Builds the "not found" error, suggesting a similar name or listing the existing ensembles.
@@ -124,8 +130,12 @@ pub(crate) async fn not_found(context: &Context<'_>, name: &EnsembleName) -> Err
 
 /// Like `not_found`, but names only the missing permissions that `verb` needs. For the others, it
 /// says what they may hide.
-pub(crate) async fn not_found_by(context: &Context<'_>, name: &EnsembleName, verb: &Verb) -> Error {
-    let needs = |right: &Right| {
+pub(crate) async fn not_found_for_verb(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    verb: &VerbSpec,
+) -> Error {
+    let needs = |right: &Permission| {
         let mut needs = verb.needs.iter();
         needs.any(|need| right.is(need.right, need.resource))
     };
@@ -135,7 +145,7 @@ pub(crate) async fn not_found_by(context: &Context<'_>, name: &EnsembleName, ver
 async fn not_found_with(
     context: &Context<'_>,
     name: &EnsembleName,
-    counts: impl Fn(&Right) -> bool,
+    counts: impl Fn(&Permission) -> bool,
 ) -> Error {
     let namespace = &context.cluster.namespace;
     let error = Error::new(
@@ -151,17 +161,26 @@ async fn not_found_with(
     };
     let mut there = context
         .cluster
-        .observe_all(&scope, Asking::nobody())
+        .observe_all(&scope, ProbeOptions::nobody())
         .await
         .unwrap_or_default();
-    let others = Box::pin(context.cluster.observe_others(&scope, Asking::nobody())).await;
+    let others = Box::pin(
+        context
+            .cluster
+            .observe_all_third_party(&scope, ProbeOptions::nobody()),
+    )
+    .await;
     there.extend(
         others
             .unwrap_or_default()
             .into_iter()
             .filter(|it| it.name != *name),
     );
-    let mut missing = context.cluster.unseen(&scope).await.unwrap_or_default();
+    let mut missing = context
+        .cluster
+        .missing_list_permissions(&scope)
+        .await
+        .unwrap_or_default();
     let all = missing.len();
     missing.retain(counts);
     let error = if missing.len() < all {
@@ -172,7 +191,7 @@ async fn not_found_with(
     let error = if missing.is_empty() {
         error
     } else {
-        error.hint(unseen(missing))
+        error.hint(missing_permissions_hint(missing))
     };
     let names: Vec<&str> = there.iter().map(|seen| seen.name.as_str()).collect();
     match nearest(name.as_str(), names.iter().copied()) {
@@ -184,14 +203,14 @@ async fn not_found_with(
     }
 }
 
-pub(crate) fn unseen(rights: Vec<Right>) -> String {
-    let rights = listed(&each_once(rights));
+pub(crate) fn missing_permissions_hint(rights: Vec<Permission>) -> String {
+    let rights = listed(&sorted_unique(rights));
     format!("not everything could be seen; these rights are missing: {rights}")
 }
 
 /// Returns `ids`, or all servers with a pod if `ids` is empty. Fails if there are no pods or a
 /// requested server has none.
-pub(crate) fn with_pods(seen: &Observed, ids: &[ServerId]) -> Result<Vec<ServerId>, Error> {
+pub(crate) fn servers_with_pods(seen: &Observed, ids: &[ServerId]) -> Result<Vec<ServerId>, Error> {
     let name = &seen.name;
     let there = seen.members.values().filter(|it| it.pod.is_some());
     let there: Vec<ServerId> = there.map(|member| member.id).collect();
@@ -208,7 +227,7 @@ pub(crate) fn with_pods(seen: &Observed, ids: &[ServerId]) -> Result<Vec<ServerI
 }
 
 /// Builds the error for an ensemble that was deleted while the command ran.
-pub(crate) fn gone(context: &Context<'_>, name: &EnsembleName) -> Error {
+pub(crate) fn deleted_error(context: &Context<'_>, name: &EnsembleName) -> Error {
     let text = format!("ensemble {name} is gone: someone deleted it, or the whole namespace");
     Error::new(Kind::Cluster, text).hint(context.in_namespace(&format!("kubectl zk create {name}")))
 }

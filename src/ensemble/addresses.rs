@@ -35,7 +35,7 @@ pub fn drifted(seen: &Observed, config: &Membership) -> BTreeSet<ServerId> {
 /// Returns the sole voter if its address differs from its entry in the member list. A leader hands
 /// over when its address is reconfigured, which fails if there is no other voter (ZooKeeper:
 /// `Leader.getDesignatedLeader`).
-pub(crate) fn moved_alone(seen: &Observed) -> Option<ServerId> {
+pub(crate) fn drifted_sole_voter(seen: &Observed) -> Option<ServerId> {
     let mut voters = seen.committed()?.voters();
     let (id, line) = voters.next().filter(|_| voters.next().is_none())?;
     let address = seen.members.get(&id)?.address.as_ref()?;
@@ -45,11 +45,13 @@ pub(crate) fn moved_alone(seen: &Observed) -> Option<ServerId> {
 /// Returns the command that updates the addresses in the member list. A sole voter picks them up on
 /// startup. Where `restart` would refuse, only the container is restarted: the data would be lost
 /// with the pod, or observers would be out of sync in the meantime.
-pub(crate) fn mending(seen: &Observed) -> String {
+pub(crate) fn address_repair_command(seen: &Observed) -> String {
     let (name, namespace) = (&seen.name, &seen.namespace);
     let is_ephemeral = seen.ensemble().is_some_and(Ensemble::is_ephemeral);
-    match moved_alone(seen).and_then(|id| seen.members.get(&id)?.pod.as_ref()) {
-        Some(pod) if is_ephemeral || 1 < seen.members.len() => pod.end_container(namespace),
+    match drifted_sole_voter(seen).and_then(|id| seen.members.get(&id)?.pod.as_ref()) {
+        Some(pod) if is_ephemeral || 1 < seen.members.len() => {
+            pod.kill_container_command(namespace)
+        }
         Some(_) => format!("kubectl zk restart {name} -n {namespace}"),
         None => format!("kubectl zk repair {name} --addresses -n {namespace}"),
     }

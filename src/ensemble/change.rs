@@ -9,22 +9,22 @@ use serde::Serialize;
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
-use crate::ensemble::text::counted;
+use crate::ensemble::text::format_member_counts;
 use crate::ensemble::text::servers;
 
 /// Seconds after its last renewal for which a change lease stays valid. This is longer than any
 /// single request may take.
-pub(crate) const SILENCE: i64 = 60;
+pub(crate) const LEASE_DURATION_SECS: i64 = 60;
 
 /// The stored record of a change in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Change {
+pub struct Announcement {
     /// A unique id, even among changes with the same arguments.
     pub id: String,
     /// The goal of the change.
     #[serde(flatten)]
-    pub aim: Aim,
+    pub aim: ChangeGoal,
     /// The start time, in Unix seconds.
     pub since: i64,
     /// The time of the last lease renewal, in Unix seconds.
@@ -54,7 +54,7 @@ pub struct Change {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Seeded {
     /// The goal of the change that wrote the data.
-    pub aim: Aim,
+    pub aim: ChangeGoal,
     /// The UID of the first disk.
     pub disk: String,
     /// The ensemble's new UUID.
@@ -65,9 +65,9 @@ pub struct Seeded {
 /// own change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
-pub struct Aim {
+pub struct ChangeGoal {
     /// The operation.
-    pub verb: Verb,
+    pub verb: Operation,
     /// The servers named on the command line. Empty means all, or that the operation takes none.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub servers: BTreeSet<ServerId>,
@@ -88,7 +88,7 @@ pub struct Aim {
 /// An operation that changes an ensemble.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Verb {
+pub enum Operation {
     /// `create`
     Create,
     /// `scale`
@@ -120,20 +120,20 @@ fn is_false(value: &bool) -> bool {
     !value
 }
 
-impl Verb {
+impl Operation {
     /// Whether the operation stops all servers and restarts the ensemble from one disk.
-    pub(crate) fn seeds(self) -> bool {
+    pub(crate) fn reseeds_data(self) -> bool {
         matches!(self, Self::Restore | Self::Quorum)
     }
 }
 
-impl Change {
+impl Announcement {
     /// Returns a placeholder for an announcement that another release of the plugin wrote and this
     /// one cannot parse.
     pub(crate) fn unreadable() -> Self {
         Self {
             id: String::new(),
-            aim: Aim::default(),
+            aim: ChangeGoal::default(),
             since: 0,
             seen: 0,
             disk: None,
@@ -156,23 +156,23 @@ impl Change {
     }
 
     /// Describes the change: `server 1 is being replaced (since 14:03 UTC, by kubernetes-admin)`.
-    pub fn told(&self, now: i64) -> String {
-        let what = self.aim.is_being_done();
+    pub fn describe(&self, now: i64) -> String {
+        let what = self.aim.describe_progress();
         match self.aim.verb {
-            Verb::Other => what,
+            Operation::Other => what,
             _ => format!("{what} ({}, by {})", self.since(now), self.by),
         }
     }
 
     /// Whether a command still holds the change lease at `now`, in Unix seconds.
-    pub(crate) fn is_driven(&self, now: i64) -> bool {
-        !self.left && now - self.seen < SILENCE
+    pub(crate) fn is_lease_held(&self, now: i64) -> bool {
+        !self.left && now - self.seen < LEASE_DURATION_SECS
     }
 }
 
-impl Aim {
+impl ChangeGoal {
     /// Creates a goal without arguments.
-    pub fn of(verb: Verb) -> Self {
+    pub fn of(verb: Operation) -> Self {
         Self {
             verb,
             ..Self::default()
@@ -181,7 +181,7 @@ impl Aim {
 
     /// Whether both goals lead to the same result.
     pub fn is_same(&self, other: &Self) -> bool {
-        let changes = |aim: &Self| matches!(aim.verb, Verb::Update | Verb::Undo);
+        let changes = |aim: &Self| matches!(aim.verb, Operation::Update | Operation::Undo);
         let both_change = changes(self) && changes(other) && self.desired.is_some();
         let alike = Self {
             verb: self.verb,
@@ -191,7 +191,7 @@ impl Aim {
     }
 
     /// Describes the change in progress: "server 1 is being replaced".
-    pub(crate) fn is_being_done(&self) -> String {
+    pub(crate) fn describe_progress(&self) -> String {
         let named = if self.servers.is_empty() {
             "it".to_owned()
         } else {
@@ -200,21 +200,21 @@ impl Aim {
         let is = if 1 < self.servers.len() { "are" } else { "is" };
         let (voters, observers) = (self.voters.unwrap_or(0), self.observers.unwrap_or(0));
         match self.verb {
-            Verb::Create => "it is being created".to_owned(),
-            Verb::Scale => format!(
+            Operation::Create => "it is being created".to_owned(),
+            Operation::Scale => format!(
                 "it is being scaled to {}",
-                counted(voters.into(), observers.into())
+                format_member_counts(voters.into(), observers.into())
             ),
-            Verb::Restart => format!("{named} {is} being restarted"),
-            Verb::Update => "it is being updated".to_owned(),
-            Verb::Undo => "its last update is being undone".to_owned(),
-            Verb::Replace => format!("{named} {is} being replaced"),
-            Verb::Repair => "its member list is being repaired".to_owned(),
-            Verb::Restore => "a backup is being restored to it".to_owned(),
-            Verb::Quorum => "its quorum is being repaired".to_owned(),
-            Verb::Delete if self.delete_data => "it is being deleted with its data".to_owned(),
-            Verb::Delete => "it is being deleted".to_owned(),
-            Verb::Other => "a newer kubectl-zk is changing it".to_owned(),
+            Operation::Restart => format!("{named} {is} being restarted"),
+            Operation::Update => "it is being updated".to_owned(),
+            Operation::Undo => "its last update is being undone".to_owned(),
+            Operation::Replace => format!("{named} {is} being replaced"),
+            Operation::Repair => "its member list is being repaired".to_owned(),
+            Operation::Restore => "a backup is being restored to it".to_owned(),
+            Operation::Quorum => "its quorum is being repaired".to_owned(),
+            Operation::Delete if self.delete_data => "it is being deleted with its data".to_owned(),
+            Operation::Delete => "it is being deleted".to_owned(),
+            Operation::Other => "a newer kubectl-zk is changing it".to_owned(),
         }
     }
 
@@ -235,26 +235,26 @@ impl Aim {
             ""
         };
         let verb = match self.verb {
-            Verb::Create => "create",
-            Verb::Scale => "scale",
-            Verb::Restart => "restart",
+            Operation::Create => "create",
+            Operation::Scale => "scale",
+            Operation::Restart => "restart",
             // Repeating `--undo` would revert the undo.
-            Verb::Update | Verb::Undo => "update",
-            Verb::Replace => "replace",
-            Verb::Repair => "repair",
-            Verb::Restore => return Some(format!("kubectl zk restore {name} --from FILE")),
-            Verb::Quorum => {
+            Operation::Update | Operation::Undo => "update",
+            Operation::Replace => "replace",
+            Operation::Repair => "repair",
+            Operation::Restore => return Some(format!("kubectl zk restore {name} --from FILE")),
+            Operation::Quorum => {
                 return Some(format!(
                     "kubectl zk repair {name} --quorum{}",
                     ids.replace("--id", "--lost")
                 ));
             }
-            Verb::Delete => "delete",
-            Verb::Other => return None,
+            Operation::Delete => "delete",
+            Operation::Other => return None,
         };
         let voters = number("replicas", self.voters);
         let observers = number("observers", self.observers.filter(|count| 0 < *count));
-        let addresses = if self.verb == Verb::Repair {
+        let addresses = if self.verb == Operation::Repair {
             " --addresses"
         } else {
             ""
@@ -264,6 +264,14 @@ impl Aim {
         ))
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::Announcement as Change;
+#[doc(hidden)]
+pub use self::ChangeGoal as Aim;
+#[doc(hidden)]
+pub use self::Operation as Verb;
 
 #[cfg(test)]
 mod tests;

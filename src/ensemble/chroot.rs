@@ -68,7 +68,7 @@ impl FromStr for Chroot {
         }
         let mut at = 2;
         for name in names.split('/') {
-            check(name, at)?;
+            check_segment(name, at)?;
             at += name.chars().count() + 1;
         }
         Ok(Self(text.to_owned()))
@@ -76,12 +76,12 @@ impl FromStr for Chroot {
 }
 
 /// Validates the path segment that starts at position `at`.
-fn check(name: &str, at: usize) -> Result<(), InvalidChroot> {
+fn check_segment(name: &str, at: usize) -> Result<(), InvalidChroot> {
     match name {
         "" => Err(InvalidChroot::EmptyNode(at)),
         "." => Err(InvalidChroot::DotNode { node: ".", at }),
         ".." => Err(InvalidChroot::DotNode { node: "..", at }),
-        _ => match name.chars().zip(at..).find(|(c, _)| is_unfit(*c)) {
+        _ => match name.chars().zip(at..).find(|(c, _)| is_forbidden_char(*c)) {
             Some((c, at)) => Err(InvalidChroot::Character { code: c.into(), at }),
             None => Ok(()),
         },
@@ -89,7 +89,7 @@ fn check(name: &str, at: usize) -> Result<(), InvalidChroot> {
 }
 
 /// Java uses UTF-16, so a character above U+FFFF is a surrogate pair, which ZooKeeper rejects.
-fn is_unfit(c: char) -> bool {
+fn is_forbidden_char(c: char) -> bool {
     matches!(c, '\0'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{e000}'..='\u{f8ff}' | '\u{fff0}'..)
 }
 

@@ -47,7 +47,7 @@ impl Address {
     }
 
     /// Returns the host for use in `host:port`, with an IPv6 address in brackets.
-    pub(crate) fn bracketed(&self) -> String {
+    pub(crate) fn bracketed_host(&self) -> String {
         if self.is_ipv6() {
             format!("[{}]", self.host)
         } else {
@@ -63,7 +63,7 @@ impl Address {
 /// Always includes the port, even the default 2181.
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}:{}", self.bracketed(), self.port)
+        write!(f, "{}:{}", self.bracketed_host(), self.port)
     }
 }
 

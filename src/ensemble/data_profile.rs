@@ -21,12 +21,12 @@ pub(crate) struct DataProfile {
     pub(crate) heap_waste: u64,
     /// The znodes that cannot be changed without an authentication provider, keyed by the ACL
     /// schemes that grant access.
-    pub(crate) restricted: BTreeMap<BTreeSet<String>, Restricted>,
+    pub(crate) restricted: BTreeMap<BTreeSet<String>, RestrictedZnodes>,
     pub(crate) applications: Vec<Application>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Restricted {
+pub(crate) struct RestrictedZnodes {
     pub(crate) znodes: u64,
     /// The first of the znodes, and an identity that may change it, such as `sasl:kafka`.
     pub(crate) path: String,
@@ -40,7 +40,7 @@ pub(crate) enum Application {
     Patroni(String),
 }
 
-impl Restricted {
+impl RestrictedZnodes {
     pub(crate) fn describe(&self) -> String {
         format!(
             "{} can be changed only after a login, such as {} by {}",
@@ -58,7 +58,7 @@ impl Application {
     }
 
     /// Describes the effect on the application when all data is replaced and all sessions expire.
-    pub(crate) fn after_full_restore(&self) -> String {
+    pub(crate) fn full_restore_warning(&self) -> String {
         match self {
             Self::Kafka(path) => format!(
                 "Kafka uses {path}: stop all its brokers first, or restart them all afterwards. Running brokers ignore a controller with an older epoch, and topics that are newer than the data are lost"
@@ -70,7 +70,7 @@ impl Application {
     }
 
     /// Describes the effect on the running application when some of its znodes are overwritten.
-    pub(crate) fn after_partial_restore(&self) -> Option<String> {
+    pub(crate) fn partial_restore_warning(&self) -> Option<String> {
         matches!(self, Self::Kafka(_)).then(|| {
             format!(
                 "Kafka uses {}: stop all its brokers first, or restart them all afterwards. A running controller does not bring restored topics online",

@@ -12,8 +12,8 @@ impl Ensemble {
     pub fn differences(&self, desired: &Self) -> Vec<Difference> {
         let value = |intent: &Self| serde_json::to_value(intent).unwrap_or_default();
         compare(
-            &leaves(&value(self), Lists::Whole),
-            &leaves(&value(desired), Lists::Whole),
+            &leaves(&value(self), ListMode::Atomic),
+            &leaves(&value(desired), ListMode::Atomic),
         )
     }
 }
@@ -21,25 +21,28 @@ impl Ensemble {
 /// Returns one entry for each leaf that differs between two objects. Lists are compared element by
 /// element, and named elements are matched by name regardless of position.
 pub fn differences(have: &Value, want: &Value) -> Vec<Difference> {
-    let have = aligned(have, want);
-    compare(&leaves(&have, Lists::Each), &leaves(want, Lists::Each))
+    let have = align_by_name(have, want);
+    compare(
+        &leaves(&have, ListMode::PerElement),
+        &leaves(want, ListMode::PerElement),
+    )
 }
 
 /// Reorders the named list elements of `have` to match `want`. Elements that are only in `have`
 /// come last, and those only in `want` become null.
-fn aligned(have: &Value, want: &Value) -> Value {
+fn align_by_name(have: &Value, want: &Value) -> Value {
     match (have, want) {
         (Value::Object(have), Value::Object(want)) => {
             let below = |(key, value): (&String, &Value)| {
                 let other = want.get(key).unwrap_or(&Value::Null);
-                (key.clone(), aligned(value, other))
+                (key.clone(), align_by_name(value, other))
             };
             Value::Object(have.iter().map(below).collect())
         }
         (Value::Array(have), Value::Array(want)) if are_named(have) && are_named(want) => {
             let same = |wanted: &Value| {
                 let same = have.iter().find(|it| it["name"] == wanted["name"]);
-                same.map_or(Value::Null, |it| aligned(it, wanted))
+                same.map_or(Value::Null, |it| align_by_name(it, wanted))
             };
             let more = |it: &Value| want.iter().all(|wanted| it["name"] != wanted["name"]);
             let more = have.iter().filter(|it| more(it)).cloned();
@@ -69,11 +72,11 @@ fn compare(have: &BTreeMap<String, String>, want: &BTreeMap<String, String>) -> 
 
 /// The way lists are compared.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Lists {
+enum ListMode {
     /// As one value.
-    Whole,
+    Atomic,
     /// Element by element.
-    Each,
+    PerElement,
 }
 
 /// One field in which two intents differ.
@@ -93,14 +96,14 @@ impl std::fmt::Display for Difference {
             f,
             "{}: {} -> {}",
             self.field,
-            shown(&self.have),
-            shown(&self.want)
+            format_diff_value(&self.have),
+            format_diff_value(&self.want)
         )
     }
 }
 
 /// Formats a value for one line of a diff. It is quoted if a part of it would be invisible or look like the diff's own syntax.
-pub(crate) fn shown(value: &str) -> String {
+pub(crate) fn format_diff_value(value: &str) -> String {
     if value.contains(['\n', '\t']) || value.contains(" -> ") || value.trim() != value {
         Value::from(value).to_string()
     } else {
@@ -109,13 +112,13 @@ pub(crate) fn shown(value: &str) -> String {
 }
 
 /// Returns the leaves of a JSON value by path. Keys that contain dots are put in brackets.
-fn leaves(value: &Value, lists: Lists) -> BTreeMap<String, String> {
+fn leaves(value: &Value, lists: ListMode) -> BTreeMap<String, String> {
     let mut leaves = BTreeMap::new();
     collect("", value, lists, &mut leaves);
     leaves
 }
 
-fn collect(path: &str, value: &Value, lists: Lists, leaves: &mut BTreeMap<String, String>) {
+fn collect(path: &str, value: &Value, lists: ListMode, leaves: &mut BTreeMap<String, String>) {
     let below = |key: &str| match (path.is_empty(), key.contains('.')) {
         (_, true) => format!("{path}[{key}]"),
         (true, false) => key.to_owned(),
@@ -127,12 +130,12 @@ fn collect(path: &str, value: &Value, lists: Lists, leaves: &mut BTreeMap<String
                 collect(&below(key), value, lists, leaves);
             }
         }
-        Value::Array(list) if !list.is_empty() && lists == Lists::Each => {
+        Value::Array(list) if !list.is_empty() && lists == ListMode::PerElement => {
             for (index, value) in list.iter().enumerate() {
                 collect(&format!("{path}[{index}]"), value, lists, leaves);
             }
         }
-        Value::Null if lists == Lists::Each => {}
+        Value::Null if lists == ListMode::PerElement => {}
         Value::String(text) => drop(leaves.insert(path.to_owned(), text.clone())),
         other => drop(leaves.insert(path.to_owned(), other.to_string())),
     }

@@ -7,7 +7,7 @@ use std::fmt;
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Change;
+use crate::ensemble::change::Announcement;
 use crate::ensemble::observed::Intent;
 
 /// The state that `create` reads before it changes anything.
@@ -16,36 +16,36 @@ pub struct Existing {
     /// The intent of the ensemble that has this name.
     pub intent: Intent,
     /// The announced change, if any.
-    pub change: Option<Change>,
+    pub change: Option<Announcement>,
     /// Whether the seal exists.
     pub sealed: bool,
     /// The identity, if its Secret exists.
     pub identity: Option<Identity>,
     /// The disks by server.
-    pub claims: BTreeMap<ServerId, KeptDisk>,
+    pub claims: BTreeMap<ServerId, RetainedDisk>,
     /// Unrelated objects that have names which the ensemble needs.
-    pub strangers: Vec<Stranger>,
+    pub strangers: Vec<ConflictingObject>,
     /// Unrelated Services that would select the ensemble's pods.
     pub rivals: Vec<String>,
 }
 
 impl Existing {
     /// Whether an ensemble of this name has had a verified quorum, and so may hold data.
-    pub(crate) fn is_founded(&self) -> bool {
+    pub(crate) fn is_bootstrapped(&self) -> bool {
         self.sealed || self.claims.values().any(|disk| disk.founded.is_some())
     }
 }
 
 /// An unrelated object that has a name which the ensemble needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Stranger {
+pub struct ConflictingObject {
     /// The kind, such as `Service`.
     pub kind: String,
     /// The object's name.
     pub name: String,
 }
 
-impl Stranger {
+impl ConflictingObject {
     /// Whether the object is a Service that is named like a peer Service of `ensemble`.
     pub(crate) fn is_peer_service(&self, ensemble: &EnsembleName) -> bool {
         let id = self.name.strip_prefix(&format!("{ensemble}-peer-"));
@@ -54,7 +54,7 @@ impl Stranger {
 }
 
 /// `Service zk-client`
-impl fmt::Display for Stranger {
+impl fmt::Display for ConflictingObject {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.kind, self.name)
     }
@@ -71,7 +71,7 @@ pub struct Identity {
 
 /// A disk, as its PersistentVolumeClaim describes it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct KeptDisk {
+pub struct RetainedDisk {
     /// The ensemble UUID recorded after bootstrap, or `None` if no quorum was ever verified.
     pub founded: Option<String>,
     /// The voters at the time the disk was annotated.
@@ -81,3 +81,9 @@ pub struct KeptDisk {
     /// Whether a backup was restored to the disk and no `create` has completed since.
     pub restored: bool,
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::ConflictingObject as Stranger;
+#[doc(hidden)]
+pub use self::RetainedDisk as KeptDisk;

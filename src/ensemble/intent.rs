@@ -185,7 +185,7 @@ pub(crate) fn is_reserved_label(key: &str) -> bool {
 
 /// Returns the default disk size.
 pub(crate) fn default_storage() -> Quantity {
-    Quantity::of_mebibytes(8 << 10)
+    Quantity::from_mebibytes(8 << 10)
 }
 
 #[expect(
@@ -221,7 +221,7 @@ impl Ensemble {
             },
             cpu: None,
             cpu_limit: None,
-            memory: Quantity::of_mebibytes(1 << 10),
+            memory: Quantity::from_mebibytes(1 << 10),
             heap: None,
             jvm_flags: String::new(),
             config: BTreeMap::new(),
@@ -246,8 +246,8 @@ impl Ensemble {
     }
 
     /// Returns the heap size in MiB, taking an override in the JVM flags into account.
-    pub(crate) fn real_heap_mebibytes(&self) -> i128 {
-        heap::given(&self.jvm_flags).unwrap_or_else(|| self.heap_mebibytes())
+    pub(crate) fn effective_heap_mebibytes(&self) -> i128 {
+        heap::max_from_flags(&self.jvm_flags).unwrap_or_else(|| self.heap_mebibytes())
     }
 
     /// The value of the system property `zookeeper.KEY`. A key of `zoo.cfg` replaces one from the command line
@@ -319,7 +319,7 @@ impl Ensemble {
     ///
     /// # Errors
     /// Returns the first flag with which a server would fail to start or run out of memory.
-    pub(crate) fn check_jvm_heap(&self) -> Result<(), heap::Unfit> {
+    pub(crate) fn check_jvm_heap(&self) -> Result<(), heap::InvalidHeapFlag> {
         heap::check(&self.jvm_flags, self.heap_mebibytes(), self.heap_limit())
     }
 }

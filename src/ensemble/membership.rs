@@ -11,11 +11,11 @@ use serde::Serialize;
 
 use crate::ensemble::ServerId;
 use crate::ensemble::membership::votes::Votes;
-use crate::ensemble::zxid::hexadecimal;
+use crate::ensemble::zxid::parse_hex;
 
 /// The wildcard host that a server may use for itself in its own configuration. Peers cannot
 /// connect to it.
-pub(crate) const ITSELF: &str = "0.0.0.0";
+pub(crate) const WILDCARD_HOST: &str = "0.0.0.0";
 
 /// The servers of an ensemble and the version of that list.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -130,7 +130,7 @@ pub(crate) fn parse_config(text: &str) -> Result<Membership, InvalidMembership> 
         match key.trim().split_once('.') {
             Some(("server", id)) => membership.insert(id, value.trim())?,
             Some((kind @ ("group" | "weight"), number)) => {
-                let read = membership.votes.read(kind, number, value.trim());
+                let read = membership.votes.parse_line(kind, number, value.trim());
                 read.ok_or_else(|| InvalidMembership::Votes(line.to_owned()))?;
             }
             None if key.trim() == "version" => {
@@ -143,7 +143,7 @@ pub(crate) fn parse_config(text: &str) -> Result<Membership, InvalidMembership> 
 }
 
 fn parse_version(text: &str) -> Result<u64, InvalidMembership> {
-    hexadecimal(text).ok_or_else(|| InvalidMembership::Version(text.to_owned()))
+    parse_hex(text).ok_or_else(|| InvalidMembership::Version(text.to_owned()))
 }
 
 impl FromStr for Membership {
@@ -173,7 +173,7 @@ impl ServerLine {
     }
 
     /// Creates a voter's line with the convention's ports.
-    pub(crate) fn of_convention(host: String) -> Self {
+    pub(crate) fn with_default_ports(host: String) -> Self {
         Self {
             host,
             peer_port: 2888,

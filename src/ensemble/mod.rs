@@ -37,7 +37,7 @@ pub use mode::Mode;
 pub(crate) use observed::Member;
 pub(crate) use observed::Observed;
 pub(crate) use peer_service::PeerService;
-pub(crate) use right::Right;
+pub(crate) use right::Permission;
 pub(crate) use server_id::ServerId;
 pub use version::Version;
 pub use zxid::Zxid;

@@ -23,26 +23,26 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::PeerService;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Change;
+use crate::ensemble::change::Announcement;
 pub(crate) use crate::ensemble::fact::Fact;
-pub use crate::ensemble::observed::answer::Answer;
 pub(crate) use crate::ensemble::observed::answer::Monitor;
 pub(crate) use crate::ensemble::observed::answer::Probe;
+pub use crate::ensemble::observed::answer::ProbeResponse;
 use crate::ensemble::observed::backups::Backups;
 use crate::ensemble::observed::backups::LastBackup;
-pub(crate) use crate::ensemble::observed::foreign::Foreign;
-pub use crate::ensemble::observed::foreign::Part;
+pub use crate::ensemble::observed::foreign::EditScope;
+pub(crate) use crate::ensemble::observed::foreign::ExternalEdit;
 pub(crate) use crate::ensemble::observed::foreign::Relabelled;
-pub(crate) use crate::ensemble::observed::foreign::Stranger;
+pub(crate) use crate::ensemble::observed::foreign::StrayPod;
 use crate::ensemble::observed::identity::Identity;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Volumes;
 use crate::ensemble::observed::inspection::Znodes;
-pub(crate) use crate::ensemble::observed::maker::Maker;
-pub use crate::ensemble::observed::pod::End;
-pub use crate::ensemble::observed::pod::Other;
+pub(crate) use crate::ensemble::observed::maker::ManagedBy;
+pub use crate::ensemble::observed::pod::ContainerExit;
+pub use crate::ensemble::observed::pod::FailingContainer;
 pub use crate::ensemble::observed::pod::Pod;
 pub(crate) use crate::ensemble::observed::rescue::Claim;
 pub(crate) use crate::ensemble::observed::route::Route;
@@ -59,7 +59,7 @@ pub struct Observed {
     /// The creation time of the oldest object, in Unix seconds.
     pub created: Option<i64>,
     /// The managing tool and other details of a third-party ensemble.
-    pub maker: Option<Maker>,
+    pub maker: Option<ManagedBy>,
     /// The desired state.
     pub intent: Intent,
     /// Whether the seal exists, which records that bootstrap has completed.
@@ -69,7 +69,7 @@ pub struct Observed {
     /// Whether the budget's selector misses one of the servers.
     pub budget_strays: bool,
     /// The announced change. There is at most one.
-    pub change: Option<Change>,
+    pub change: Option<Announcement>,
     /// Servers that are being removed permanently, and whose objects may still exist.
     pub leaving: BTreeSet<ServerId>,
     /// Whether the intent was changed by an unfinished update.
@@ -107,9 +107,9 @@ pub struct Observed {
     /// The network policies that block traffic between the servers. Observed only by `check`.
     pub barriers: Fact<BTreeSet<String>>,
     /// External edits to the ensemble's objects.
-    pub foreign: Vec<Foreign>,
+    pub foreign: Vec<ExternalEdit>,
     /// Pods that have the ensemble's labels but are not its servers.
-    pub strangers: Vec<Stranger>,
+    pub strangers: Vec<StrayPod>,
     /// Objects whose instance label was changed or removed.
     pub relabelled: Vec<Relabelled>,
     /// Whether a disk has a readable copy of the intent.
@@ -119,7 +119,7 @@ pub struct Observed {
     /// Every server that appears in an object or in any server's member list.
     pub members: BTreeMap<ServerId, Member>,
     /// The missing permissions, without duplicates: `list persistentvolumeclaims`.
-    pub missing_rights: Vec<Right>,
+    pub missing_rights: Vec<Permission>,
 }
 
 /// The result of reading the intent.
@@ -167,7 +167,7 @@ impl Member {
     }
 
     /// Whether the pod's revision differs from the current template of its StatefulSet.
-    pub(crate) fn is_old(&self) -> bool {
+    pub(crate) fn has_outdated_pod(&self) -> bool {
         let wanted = self.workload.as_ref().and_then(|it| it.revision.as_ref());
         let have = self.pod.as_ref().and_then(|pod| pod.revision.as_ref());
         wanted.is_some() && have.is_some() && wanted != have
@@ -175,12 +175,12 @@ impl Member {
 
     /// Whether the server may be serving unobserved: the probe was inconclusive, or the pod has
     /// lost its selector labels.
-    pub(crate) fn is_unasked(&self) -> bool {
-        self.probe.is_silence() || self.workload.as_ref().is_some_and(|it| it.unlabelled)
+    pub(crate) fn is_state_unknown(&self) -> bool {
+        self.probe.is_inconclusive() || self.workload.as_ref().is_some_and(|it| it.unlabelled)
     }
 
     /// Returns the probe response if the server is serving.
-    pub fn answer(&self) -> Option<&Answer> {
+    pub fn answer(&self) -> Option<&ProbeResponse> {
         match &self.probe {
             Probe::Answered(answer) => Some(answer),
             _ => None,
@@ -224,18 +224,18 @@ pub struct Workload {
 
 impl Observed {
     /// Whether the ConfigMap that records scheduled backups exists.
-    pub(crate) fn has_schedule(&self) -> bool {
+    pub(crate) fn has_backup_schedule(&self) -> bool {
         matches!(&self.config_maps, Fact::Known(all) if all.contains(&self.name.backup_job()))
     }
 
     /// Whether the plugin manages the ensemble.
-    pub(crate) fn is_ours(&self) -> bool {
+    pub(crate) fn is_managed(&self) -> bool {
         !matches!(self.intent, Intent::Absent)
     }
 
     /// Whether any server has counted a transaction after which its digest differed from the
     /// leader's.
-    pub(crate) fn counts_mismatches(&self) -> bool {
+    pub(crate) fn has_digest_mismatches(&self) -> bool {
         let counted = |it: &Member| it.answer()?.monitor.as_ref()?.digest_mismatches;
         self.members.values().any(|it| Some(0) < counted(it))
     }
@@ -251,3 +251,13 @@ impl Observed {
 
 #[cfg(test)]
 pub(crate) mod fixture;
+
+// Released names.
+#[doc(hidden)]
+pub use self::ContainerExit as End;
+#[doc(hidden)]
+pub use self::EditScope as Part;
+#[doc(hidden)]
+pub use self::FailingContainer as Other;
+#[doc(hidden)]
+pub use self::ProbeResponse as Answer;

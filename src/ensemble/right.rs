@@ -5,7 +5,7 @@ use std::fmt;
 
 /// A permission that a request lacked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Right {
+pub enum Permission {
     /// A rule of a Role.
     Rule {
         /// The RBAC verbs, such as `get`. WebSocket requests need more than one.
@@ -20,11 +20,11 @@ pub enum Right {
     Unnamed(String),
 }
 
-impl Right {
+impl Permission {
     /// Creates a permission for a resource in kubectl syntax: `pods`, `pods/portforward`,
     /// `statefulsets.apps`.
     pub fn new(verb: &str, resource: &str) -> Self {
-        let (name, subresource) = parts(resource);
+        let (name, subresource) = split_subresource(resource);
         let (name, group) = name.split_once('.').unwrap_or((name, ""));
         Self::in_group(verb, &format!("{name}{subresource}"), group)
     }
@@ -49,7 +49,7 @@ impl Right {
     }
 
     /// Whether the permission applies to a resource, given in kubectl syntax: `statefulsets.apps`.
-    pub(crate) fn is_on(&self, wanted: &str) -> bool {
+    pub(crate) fn applies_to(&self, wanted: &str) -> bool {
         match self {
             Self::Rule {
                 resource, group, ..
@@ -64,7 +64,7 @@ impl Right {
     }
 
     /// Formats the permission for use in a sentence: `the verbs get, create on pods/exec`.
-    pub(crate) fn in_words(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         match self {
             Self::Rule {
                 verbs,
@@ -80,7 +80,7 @@ impl Right {
     }
 }
 
-impl fmt::Display for Right {
+impl fmt::Display for Permission {
     /// The short form: `list pods`, `get and create pods/portforward`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -95,20 +95,20 @@ impl fmt::Display for Right {
 }
 
 /// Sorts permissions by their text and removes duplicates.
-pub(crate) fn each_once(rights: impl IntoIterator<Item = Right>) -> Vec<Right> {
+pub(crate) fn sorted_unique(rights: impl IntoIterator<Item = Permission>) -> Vec<Permission> {
     let texts = rights.into_iter().map(|right| (right.to_string(), right));
     texts.collect::<BTreeMap<_, _>>().into_values().collect()
 }
 
 /// Joins permissions with commas: `list configmaps, list services`.
-pub fn listed(rights: &[Right]) -> String {
-    let texts: Vec<String> = rights.iter().map(Right::to_string).collect();
+pub fn listed(rights: &[Permission]) -> String {
+    let texts: Vec<String> = rights.iter().map(Permission::to_string).collect();
     texts.join(", ")
 }
 
 /// Formats a resource for `kubectl create role --resource`: `statefulsets.apps/scale`.
 fn with_group(resource: &str, group: &str) -> String {
-    let (name, subresource) = parts(resource);
+    let (name, subresource) = split_subresource(resource);
     match group {
         "" => resource.to_owned(),
         group => format!("{name}.{group}{subresource}"),
@@ -116,9 +116,13 @@ fn with_group(resource: &str, group: &str) -> String {
 }
 
 /// Splits `pods/exec` into `pods` and `/exec`. The second part is empty without a subresource.
-fn parts(resource: &str) -> (&str, &str) {
+fn split_subresource(resource: &str) -> (&str, &str) {
     resource.split_at(resource.find('/').unwrap_or(resource.len()))
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::Permission as Right;
 
 #[cfg(test)]
 mod tests {
@@ -134,28 +138,30 @@ mod tests {
             ("get", "pods/log", "get pods/log"),
             ("get", "pods/exec", "get and create pods/exec"),
         ] {
-            assert_eq!(Right::new(verb, resource).to_string(), text);
+            assert_eq!(Permission::new(verb, resource).to_string(), text);
         }
         let words = "exceeded quota: q";
-        assert_eq!(Right::Unnamed(words.to_owned()).to_string(), words);
+        assert_eq!(Permission::Unnamed(words.to_owned()).to_string(), words);
     }
 
     #[test]
     fn a_right_is_known_by_what_it_is() {
-        let scale = Right::in_group("patch", "statefulsets/scale", "apps");
+        let scale = Permission::in_group("patch", "statefulsets/scale", "apps");
         assert!(scale.is("patch", "statefulsets.apps/scale"));
         assert!(!scale.is("get", "statefulsets.apps/scale"));
-        assert!(scale.is_on("statefulsets.apps/scale") && !scale.is_on("statefulsets.apps"));
+        assert!(
+            scale.applies_to("statefulsets.apps/scale") && !scale.applies_to("statefulsets.apps")
+        );
         assert!(!scale.is("patch", "statefulsets/scale"));
-        assert!(Right::new("create", "pods/portforward").is("get", "pods/portforward"));
-        let words = Right::Unnamed("list events".to_owned());
+        assert!(Permission::new("create", "pods/portforward").is("get", "pods/portforward"));
+        let words = Permission::Unnamed("list events".to_owned());
         assert!(!words.is("list", "events") && !words.is_named());
     }
 
     #[test]
     fn rights_are_told_once_and_in_order() {
         let rights = ["services", "pods/portforward", "configmaps", "services"];
-        let rights = each_once(rights.map(|resource| Right::new("list", resource)));
+        let rights = sorted_unique(rights.map(|resource| Permission::new("list", resource)));
         let expected = "get and create pods/portforward, list configmaps, list services";
         assert_eq!(listed(&rights), expected);
     }

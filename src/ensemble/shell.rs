@@ -1,7 +1,7 @@
 //! Shell quoting for suggested commands.
 
 /// Quotes `text` as one shell word, if necessary.
-pub(crate) fn word(text: &str) -> String {
+pub(crate) fn quote(text: &str) -> String {
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_./:,@%+=".contains(c);
     // zsh expands a word that begins with `=`.
     if !text.is_empty() && !text.starts_with('=') && text.chars().all(plain) {
@@ -23,7 +23,7 @@ mod tests {
             ("[::1]/zk", "'[::1]/zk'"),
             ("it's $(id)", r"'it'\''s $(id)'"),
         ] {
-            assert_eq!(word(text), quoted);
+            assert_eq!(quote(text), quoted);
         }
     }
 }

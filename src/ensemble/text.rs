@@ -28,7 +28,7 @@ pub fn count(number: impl Display, noun: &str) -> String {
 }
 
 /// `3 voters`, `5 voters and 1 observer`
-pub fn counted(voters: usize, observers: usize) -> String {
+pub fn format_member_counts(voters: usize, observers: usize) -> String {
     match observers {
         0 => count(voters, "voter"),
         some => format!("{} and {}", count(voters, "voter"), count(some, "observer")),
@@ -50,3 +50,7 @@ pub(crate) fn abridged(text: &str) -> String {
         None => text.to_owned(),
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::format_member_counts as counted;

@@ -28,7 +28,7 @@ impl Version {
     /// Whether this version can lose committed transactions because of defects fixed in 3.8.5 and
     /// 3.9.4 (ZOOKEEPER-4785, 4394, 4643, 4646, 4712, 4925), or because its release line is no
     /// longer maintained.
-    pub(crate) fn loses_data(self) -> bool {
+    pub(crate) fn has_data_loss_bugs(self) -> bool {
         self < Self(3, 8, 5) || (Self(3, 9, 0)..Self(3, 9, 4)).contains(&self)
     }
 }
@@ -84,8 +84,8 @@ mod tests {
     fn releases_that_lose_data() {
         let having = [Version(3, 7, 2), Version(3, 8, 4), Version(3, 9, 3)];
         let mended = [Version(3, 8, 5), Version(3, 9, 4), Version(3, 9, 5)];
-        assert!(having.into_iter().all(Version::loses_data));
-        assert!(!mended.into_iter().any(Version::loses_data));
+        assert!(having.into_iter().all(Version::has_data_loss_bugs));
+        assert!(!mended.into_iter().any(Version::has_data_loss_bugs));
     }
 
     #[test]

@@ -47,14 +47,14 @@ impl FromStr for Zxid {
 
     fn from_str(text: &str) -> Result<Self, InvalidZxid> {
         let digits = text.strip_prefix("0x").unwrap_or(text);
-        hexadecimal(digits)
+        parse_hex(digits)
             .map(Self)
             .ok_or_else(|| InvalidZxid(text.to_owned()))
     }
 }
 
 /// Parses hexadecimal digits without a sign, white space or prefix.
-pub(crate) fn hexadecimal(digits: &str) -> Option<u64> {
+pub(crate) fn parse_hex(digits: &str) -> Option<u64> {
     let plain = digits.bytes().all(|byte| byte.is_ascii_hexdigit());
     u64::from_str_radix(digits, 16).ok().filter(|_| plain)
 }

@@ -7,17 +7,17 @@ use http::Uri;
 
 /// Where `s3://` leads.
 #[derive(Args, Clone, Debug, Default)]
-pub(crate) struct Endpoint {
+pub(crate) struct S3EndpointFlags {
     /// The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given
-    #[arg(long = "s3-endpoint", id = "s3_endpoint", value_name = "URL", value_parser = url)]
+    #[arg(long = "s3-endpoint", id = "s3_endpoint", value_name = "URL", value_parser = parse_endpoint_url)]
     pub(crate) url: Option<Uri>,
 }
 
 /// How the backup of --from is read.
 #[derive(Args, Debug, Default)]
-pub(crate) struct Reading {
+pub(crate) struct BackupReadFlags {
     #[command(flatten)]
-    pub(crate) endpoint: Endpoint,
+    pub(crate) endpoint: S3EndpointFlags,
     /// Accept a backup that is not exact: it mixes older and newer nodes, or may lack data
     #[arg(long, requires = "from")]
     pub(crate) allow_inexact: bool,
@@ -25,7 +25,7 @@ pub(crate) struct Reading {
 
 /// How the data of an existing ensemble is replaced.
 #[derive(Args, Debug)]
-pub(crate) struct Replacing {
+pub(crate) struct ReplaceDataFlags {
     /// Replace the ensemble's data without a question: its name once more
     #[arg(long, value_name = "NAME")]
     pub(crate) confirm: Option<String>,
@@ -35,7 +35,7 @@ pub(crate) struct Replacing {
 }
 
 /// Rejects a URL with credentials, which would leak into a CronJob and into error messages.
-fn url(text: &str) -> Result<Uri, &'static str> {
+fn parse_endpoint_url(text: &str) -> Result<Uri, &'static str> {
     let is_plain = |it: &Uri| {
         matches!(it.scheme_str(), Some("http" | "https")) && !text.contains(['@', '?', '#'])
     };

@@ -14,7 +14,7 @@ use crate::ensemble::intent::service::ServiceType;
 use crate::flags::parse::Edit;
 use crate::flags::parse::annotation;
 use crate::flags::parse::cidr;
-use crate::flags::parse::keyed;
+use crate::flags::parse::key_value;
 use crate::flags::parse::label;
 use crate::flags::parse::label_key;
 use crate::flags::parse::object_name;
@@ -24,13 +24,13 @@ use crate::flags::quantity;
 
 /// The settings of an ensemble that can be changed later.
 #[derive(Args, Clone, Debug, Default, PartialEq)]
-pub struct Change {
+pub struct UpdateFlags {
     /// The image: the official `zookeeper` or a compatible one; docker.io/library/zookeeper:3.9.7 if not given
     #[arg(long)]
     pub image: Option<String>,
     /// When to pull the image; Kubernetes' default if not given
     #[arg(long, value_name = "POLICY")]
-    pub image_pull_policy: Option<Pull>,
+    pub image_pull_policy: Option<PullPolicyArg>,
     /// Secret to pull the image with (can be repeated)
     #[arg(long = "image-pull-secret", value_name = "NAME", value_parser = object_name)]
     pub image_pull_secrets: Vec<String>,
@@ -60,16 +60,16 @@ pub struct Change {
     pub config_file: Option<PathBuf>,
     /// How clients reach it; only inside the cluster if not given
     #[arg(long, value_enum, value_name = "TYPE")]
-    pub service_type: Option<Exposed>,
+    pub service_type: Option<ServiceTypeArg>,
     /// Annotation of the client Service, KEY=VALUE (can be repeated)
-    #[arg(long = "service-annotation", value_name = "KEY=VALUE", value_parser = keyed)]
+    #[arg(long = "service-annotation", value_name = "KEY=VALUE", value_parser = key_value)]
     pub service_annotations: Vec<Edit>,
     /// Addresses that the load balancer admits, a CIDR (can be repeated)
     #[arg(long = "load-balancer-source-range", value_name = "CIDR", value_parser = cidr)]
     pub load_balancer_source_ranges: Vec<String>,
     /// Whether to keep servers apart; preferred if not given
     #[arg(long, value_enum, value_name = "RULE")]
-    pub anti_affinity: Option<Apart>,
+    pub anti_affinity: Option<AntiAffinityArg>,
     /// Topology label across which to keep servers apart (can be repeated); host and zone if not given
     #[arg(long = "topology-key", value_name = "LABEL", value_parser = label_key)]
     pub topology_keys: Vec<String>,
@@ -98,7 +98,7 @@ pub struct Change {
     #[arg(long = "pod-label", value_name = "KEY=VALUE", value_parser = label)]
     pub pod_labels: Vec<Edit>,
     /// Annotation of the pods, KEY=VALUE (can be repeated)
-    #[arg(long = "pod-annotation", value_name = "KEY=VALUE", value_parser = keyed)]
+    #[arg(long = "pod-annotation", value_name = "KEY=VALUE", value_parser = key_value)]
     pub pod_annotations: Vec<Edit>,
     /// A file with additions to the pods, as part of a Kubernetes pod template; - for standard input
     #[arg(long, value_name = "FILE")]
@@ -114,7 +114,7 @@ pub struct Change {
 /// When an image is pulled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 #[value(rename_all = "PascalCase")]
-pub enum Pull {
+pub enum PullPolicyArg {
     /// At every start
     Always,
     /// If it is not on the node
@@ -125,7 +125,7 @@ pub enum Pull {
 
 /// The type of the clients' Service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum Exposed {
+pub enum ServiceTypeArg {
     /// Only inside the cluster
     #[value(name = "ClusterIP")]
     ClusterIp,
@@ -139,7 +139,7 @@ pub enum Exposed {
 
 /// Whether servers keep apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum Apart {
+pub enum AntiAffinityArg {
     /// If possible
     Preferred,
     /// Always: otherwise they do not start
@@ -148,32 +148,32 @@ pub enum Apart {
     None,
 }
 
-impl From<Pull> for PullPolicy {
-    fn from(pull: Pull) -> Self {
+impl From<PullPolicyArg> for PullPolicy {
+    fn from(pull: PullPolicyArg) -> Self {
         match pull {
-            Pull::Always => Self::Always,
-            Pull::IfNotPresent => Self::IfNotPresent,
-            Pull::Never => Self::Never,
+            PullPolicyArg::Always => Self::Always,
+            PullPolicyArg::IfNotPresent => Self::IfNotPresent,
+            PullPolicyArg::Never => Self::Never,
         }
     }
 }
 
-impl From<Exposed> for ServiceType {
-    fn from(kind: Exposed) -> Self {
+impl From<ServiceTypeArg> for ServiceType {
+    fn from(kind: ServiceTypeArg) -> Self {
         match kind {
-            Exposed::ClusterIp => Self::ClusterIp,
-            Exposed::NodePort => Self::NodePort,
-            Exposed::LoadBalancer => Self::LoadBalancer,
+            ServiceTypeArg::ClusterIp => Self::ClusterIp,
+            ServiceTypeArg::NodePort => Self::NodePort,
+            ServiceTypeArg::LoadBalancer => Self::LoadBalancer,
         }
     }
 }
 
-impl From<Apart> for AntiAffinity {
-    fn from(apart: Apart) -> Self {
+impl From<AntiAffinityArg> for AntiAffinity {
+    fn from(apart: AntiAffinityArg) -> Self {
         match apart {
-            Apart::Preferred => Self::Preferred,
-            Apart::Required => Self::Required,
-            Apart::None => Self::None,
+            AntiAffinityArg::Preferred => Self::Preferred,
+            AntiAffinityArg::Required => Self::Required,
+            AntiAffinityArg::None => Self::None,
         }
     }
 }

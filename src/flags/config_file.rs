@@ -21,11 +21,12 @@ const MAX_MESSAGE: usize = 400;
 /// # Errors
 /// Fails if the file cannot be read or has invalid lines.
 pub(crate) fn read(path: &Path) -> Result<BTreeMap<String, String>, Error> {
-    settings(&file::text(path)?).map_err(|wrong| unusable(&file::name(path), &wrong))
+    parse_settings(&file::read_text(path)?)
+        .map_err(|wrong| invalid_lines_error(&file::display_name(path), &wrong))
 }
 
 /// Parses a Java properties file, or returns a message for each line that cannot be used.
-fn settings(text: &str) -> Result<BTreeMap<String, String>, Vec<String>> {
+fn parse_settings(text: &str) -> Result<BTreeMap<String, String>, Vec<String>> {
     let (mut found, mut wrong) = (BTreeMap::<String, (String, usize)>::new(), Vec::new());
     for (number, line) in properties::logical_lines(text) {
         if line.trim().is_empty() {
@@ -78,7 +79,7 @@ fn parse_line(line: &str) -> Result<(String, String), String> {
     Ok((key.to_owned(), value.to_owned()))
 }
 
-fn unusable(name: &str, wrong: &[String]) -> Error {
+fn invalid_lines_error(name: &str, wrong: &[String]) -> Error {
     if let [one] = wrong {
         return Error::new(Kind::Usage, format!("{name}, {one}"));
     }
@@ -102,7 +103,7 @@ mod tests {
     #[test]
     fn a_file_of_somebody() {
         let text = "# theirs\ntickTime = 500\n\n! more\nsyncLimit=3\r\nsyncLimit=3\n";
-        let settings = settings(text).unwrap();
+        let settings = parse_settings(text).unwrap();
         let settings: Vec<(&str, &str)> = settings
             .iter()
             .map(|(key, value)| (&**key, &**value))
@@ -114,8 +115,8 @@ mod tests {
     fn all_that_is_wrong_with_its_line() {
         let text =
             "tickTime=2000\ndataDir=/x\nserver.1=a:1:2\n\ntickTime=500\nmaxClientCnxns=abc\n";
-        let wrong = settings(text).unwrap_err();
-        let error = unusable("zoo.cfg", &wrong);
+        let wrong = parse_settings(text).unwrap_err();
+        let error = invalid_lines_error("zoo.cfg", &wrong);
         assert_eq!(error.to_string(), "4 lines of zoo.cfg cannot be used");
         assert_eq!(
             error.hints,
@@ -126,7 +127,7 @@ mod tests {
                 "line 6: maxClientCnxns must be a number, 0 or more, not \"abc\"",
             ]
         );
-        let one = unusable("zoo.cfg", &settings("\nx").unwrap_err());
+        let one = invalid_lines_error("zoo.cfg", &parse_settings("\nx").unwrap_err());
         assert_eq!(
             one.to_string(),
             "zoo.cfg, line 2: \"x\" has no value; write KEY=VALUE, or end the line before it with \\ to continue that line"

@@ -7,11 +7,11 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Size;
 use crate::ensemble::intent;
 use crate::ensemble::intent::Storage;
-use crate::ensemble::intent::defaults::Omitted;
-use crate::ensemble::intent::roles::MOST_OBSERVERS;
+use crate::ensemble::intent::defaults::OmittedFlags;
+use crate::ensemble::intent::roles::MAX_OBSERVERS;
 use crate::error::Error;
 use crate::error::Kind;
-pub use crate::flags::changeable::Change;
+pub use crate::flags::changeable::UpdateFlags;
 use crate::flags::parse::User;
 use crate::flags::parse::check_release;
 use crate::flags::parse::object_name;
@@ -25,7 +25,7 @@ pub struct EnsembleFlags {
     #[arg(long, value_name = "N")]
     pub replicas: Option<Size>,
     /// How many additional servers observe, without a vote; 0 if not given
-    #[arg(long, value_name = "K", value_parser = clap::value_parser!(u8).range(0..=i64::from(MOST_OBSERVERS)))]
+    #[arg(long, value_name = "K", value_parser = clap::value_parser!(u8).range(0..=i64::from(MAX_OBSERVERS)))]
     pub observers: Option<u8>,
     /// StorageClass of the disks; the cluster's default if not given
     #[arg(long, value_name = "NAME", value_parser = object_name)]
@@ -38,7 +38,7 @@ pub struct EnsembleFlags {
     pub run_as_user: Option<User>,
     /// What can be changed later, too.
     #[command(flatten)]
-    pub change: Change,
+    pub change: UpdateFlags,
 }
 
 impl EnsembleFlags {
@@ -47,7 +47,7 @@ impl EnsembleFlags {
     /// # Errors
     /// Fails on the first invalid flag or conflict between flags.
     pub fn intent(self, name: EnsembleName) -> Result<Ensemble, Error> {
-        if let Some(key) = self.change.removed() {
+        if let Some(key) = self.change.first_removed_key() {
             let text = format!("{key}- removes {key}, but there is nothing to remove yet");
             return Err(Error::new(Kind::Usage, text));
         }
@@ -85,15 +85,19 @@ impl EnsembleFlags {
     }
 
     /// Returns the defaults that are left for the plugin to choose.
-    pub(crate) fn omitted(&self) -> Omitted {
-        Omitted {
+    pub(crate) fn omitted(&self) -> OmittedFlags {
+        OmittedFlags {
             image: self.change.image.is_none(),
             user: self.run_as_user.is_none(),
         }
     }
 
     /// Whether no flag was given: a name alone means the existing ensemble with that name.
-    pub(crate) fn says_nothing(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         *self == Self::default()
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::UpdateFlags as Change;

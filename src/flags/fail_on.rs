@@ -28,7 +28,7 @@ impl From<FailOn> for Severity {
 
 /// When a look at ensembles is a failure.
 #[derive(Args, Clone, Copy, Debug)]
-pub struct Fails {
+pub struct ExitCodeFlags {
     /// Exit with 3 if an ensemble is not healthy
     #[arg(long)]
     pub exit_code: bool,
@@ -37,10 +37,10 @@ pub struct Fails {
     pub fail_on: Option<FailOn>,
 }
 
-impl Fails {
+impl ExitCodeFlags {
     /// Whether `health` is a failure: not healthy under `--exit-code`, or with a finding of at
     /// least the `--fail-on` severity. A lost quorum fails under either flag.
-    pub(crate) fn at(self, health: &Health) -> bool {
+    pub(crate) fn fails_health(self, health: &Health) -> bool {
         let worst = self.fail_on.map(Severity::from);
         let found = |worst: Severity| health.findings.iter().any(|it| it.severity <= worst);
         let verdict = health.summary.verdict;
@@ -50,11 +50,15 @@ impl Fails {
 
     /// Whether a preflight result is a failure: not ready under `--exit-code`, or with a finding of
     /// at least the `--fail-on` severity.
-    pub(crate) fn before(self, view: &PreflightView) -> bool {
+    pub(crate) fn fails_preflight(self, view: &PreflightView) -> bool {
         let found = |worst: FailOn| view.has(worst.into());
         self.exit_code && !view.ready || self.fail_on.is_some_and(found)
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::ExitCodeFlags as Fails;
 
 #[cfg(test)]
 mod tests {
@@ -69,7 +73,7 @@ mod tests {
         seen.sealed = Fact::Known(true);
         seen.budget = Fact::Known(budget);
         let health = assess(&seen);
-        let fails = |exit_code, fail_on| Fails { exit_code, fail_on }.at(&health);
+        let fails = |exit_code, fail_on| ExitCodeFlags { exit_code, fail_on }.fails_health(&health);
         let on = |fail_on| fails(false, Some(fail_on));
         let by_verdict = fails(true, None);
         assert!(!fails(false, None), "nothing was asked for");

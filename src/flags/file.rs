@@ -9,10 +9,10 @@ use crate::error::Error;
 use crate::error::Kind;
 
 /// The size limit in MiB. The contents are stored in a ConfigMap, which holds no more.
-const LIMIT: u64 = 1;
+const MAX_SIZE_MIB: u64 = 1;
 
 /// Returns the file's name for messages.
-pub(crate) fn name(path: &Path) -> String {
+pub(crate) fn display_name(path: &Path) -> String {
     if is_standard_input(path) {
         "standard input".to_owned()
     } else {
@@ -24,20 +24,20 @@ pub(crate) fn name(path: &Path) -> String {
 ///
 /// # Errors
 /// Fails if the file cannot be read, is too large, or is not text.
-pub(super) fn text(path: &Path) -> Result<String, Error> {
+pub(super) fn read_text(path: &Path) -> Result<String, Error> {
     let bytes = if is_standard_input(path) {
-        input::read_at_most(io::stdin(), LIMIT)
+        input::read_at_most(io::stdin(), MAX_SIZE_MIB)
     } else {
-        File::open(path).and_then(|file| input::read_at_most(file, LIMIT))
+        File::open(path).and_then(|file| input::read_at_most(file, MAX_SIZE_MIB))
     };
     bytes
         .and_then(|bytes| input::decode(&bytes))
         .map_err(|error| {
-            Error::new(Kind::Usage, format!("cannot read {}", name(path))).caused_by(error)
+            Error::new(Kind::Usage, format!("cannot read {}", display_name(path))).caused_by(error)
         })
 }
 
-pub(crate) fn unwritten(path: &Path, error: io::Error) -> Error {
+pub(crate) fn write_error(path: &Path, error: io::Error) -> Error {
     if error.kind() == io::ErrorKind::BrokenPipe {
         return Error::new(Kind::BrokenPipe, error.to_string());
     }

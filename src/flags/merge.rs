@@ -11,7 +11,7 @@ use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::setting;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::changeable::Change;
+use crate::flags::changeable::UpdateFlags;
 use crate::flags::config_file;
 use crate::flags::file;
 use crate::flags::parse::Edit;
@@ -19,7 +19,7 @@ use crate::flags::parse::check_image;
 use crate::flags::pod_template;
 use crate::flags::unset::Unset;
 
-impl Change {
+impl UpdateFlags {
     /// Applies the flags to `have` and validates the result.
     ///
     /// # Errors
@@ -29,20 +29,20 @@ impl Change {
         let mut desired = have;
         let heap = self.jvm_flags.is_some() || self.memory.is_some() || self.heap.is_some();
         let sets = self.config_file.is_some() || !self.config.is_empty();
-        set_some(&mut desired.pod_template, self.template()?);
-        self.settings(&mut desired.config)?;
+        set_some(&mut desired.pod_template, self.read_pod_template()?);
+        self.apply_settings(&mut desired.config)?;
         if let Some(name) = &self.service_account {
-            desired.pod_template = Some(PodTemplate::with_account(
+            desired.pod_template = Some(PodTemplate::with_service_account(
                 desired.pod_template.as_ref(),
                 name,
             ));
         }
         if let Some(size) = self.storage {
-            grow(&mut desired.storage, size)?;
+            set_disk_size(&mut desired.storage, size)?;
         }
         if let Some(flags) = self.jvm_flags {
-            jvm_flags::check(&flags).map_err(usage)?;
-            setting::check_jvm_flags(&flags).map_err(usage)?;
+            jvm_flags::check(&flags).map_err(usage_error)?;
+            setting::check_jvm_flags(&flags).map_err(usage_error)?;
             desired.jvm_flags = flags;
         }
         set(&mut desired.image, self.image);
@@ -56,7 +56,7 @@ impl Change {
         set_some(&mut desired.heap, self.heap);
         set_list(&mut desired.image_pull_secrets, self.image_pull_secrets);
         set(&mut desired.service.kind, self.service_type.map(Into::into));
-        edit(&mut desired.service.annotations, self.service_annotations);
+        apply_edits(&mut desired.service.annotations, self.service_annotations);
         set_list(
             &mut desired.service.source_ranges,
             self.load_balancer_source_ranges,
@@ -68,30 +68,30 @@ impl Change {
         );
         set_list(&mut placement.topology_keys, self.topology_keys);
         set_some(&mut placement.topology_spread, self.topology_spread);
-        edit(&mut placement.node_selector, self.node_selector);
+        apply_edits(&mut placement.node_selector, self.node_selector);
         set_list(&mut placement.tolerations, self.tolerations);
         set_some(&mut placement.priority_class, self.priority_class);
         set_some(&mut desired.shutdown_delay_seconds, self.shutdown_delay);
-        edit(&mut desired.labels, self.labels);
-        edit(&mut desired.annotations, self.annotations);
-        edit(&mut desired.pod_labels, self.pod_labels);
-        edit(&mut desired.pod_annotations, self.pod_annotations);
+        apply_edits(&mut desired.labels, self.labels);
+        apply_edits(&mut desired.annotations, self.annotations);
+        apply_edits(&mut desired.pod_labels, self.pod_labels);
+        apply_edits(&mut desired.pod_annotations, self.pod_annotations);
         set(&mut desired.network_policy, self.network_policy);
         check_image(&desired.image)?;
-        desired.validate().map_err(usage)?;
+        desired.validate().map_err(usage_error)?;
         // A value that an earlier version accepted must not block an unrelated change.
-        operability::check(&before, &desired).map_err(usage)?;
+        operability::check(&before, &desired).map_err(usage_error)?;
         if sets {
-            setting::check_together(&desired.config, &desired.jvm_flags).map_err(usage)?;
+            setting::check_consistency(&desired.config, &desired.jvm_flags).map_err(usage_error)?;
         }
         if heap {
-            desired.check_jvm_heap().map_err(usage)?;
+            desired.check_jvm_heap().map_err(usage_error)?;
         }
         Ok(desired)
     }
 
     /// Returns the first key that a `KEY-` argument removes.
-    pub(super) fn removed(&self) -> Option<&str> {
+    pub(super) fn first_removed_key(&self) -> Option<&str> {
         let edits = [
             &self.service_annotations,
             &self.node_selector,
@@ -105,11 +105,11 @@ impl Change {
             .filter(|(_, value)| value.is_none())
             .map(|(key, _)| key.as_str());
         keys.next()
-            .or_else(|| self.config.iter().find_map(|line| removal(line)))
+            .or_else(|| self.config.iter().find_map(|line| parse_removal(line)))
     }
 
     /// Reads `--pod-template`. Only one flag can read standard input.
-    fn template(&self) -> Result<Option<PodTemplate>, Error> {
+    fn read_pod_template(&self) -> Result<Option<PodTemplate>, Error> {
         let files = [&self.config_file, &self.pod_template]
             .into_iter()
             .flatten();
@@ -127,17 +127,17 @@ impl Change {
     }
 
     /// Applies `--config-file` and then `--config`, where `KEY-` removes a setting.
-    fn settings(&self, config: &mut BTreeMap<String, String>) -> Result<(), Error> {
+    fn apply_settings(&self, config: &mut BTreeMap<String, String>) -> Result<(), Error> {
         if let Some(path) = &self.config_file {
             config.extend(config_file::read(path)?);
         }
         let flags = self.config.iter().map(String::as_str);
-        let set = flags.clone().filter(|line| removal(line).is_none());
+        let set = flags.clone().filter(|line| parse_removal(line).is_none());
         for (key, value) in set.clone().filter_map(|line| line.split_once('=')) {
-            setting::check_characters(key.trim(), value).map_err(usage)?;
+            setting::check_characters(key.trim(), value).map_err(usage_error)?;
         }
-        config.extend(setting::parse(set).map_err(usage)?);
-        for key in flags.filter_map(removal) {
+        config.extend(setting::parse(set).map_err(usage_error)?);
+        for key in flags.filter_map(parse_removal) {
             config.remove(key);
         }
         Ok(())
@@ -145,13 +145,13 @@ impl Change {
 }
 
 /// Returns the key of a `KEY-` argument.
-fn removal(line: &str) -> Option<&str> {
+fn parse_removal(line: &str) -> Option<&str> {
     let key = line.strip_suffix('-')?;
     (!key.is_empty() && !key.contains('=')).then_some(key)
 }
 
 /// Sets the disk size. Fails for ephemeral storage.
-fn grow(storage: &mut Storage, wished: Quantity) -> Result<(), Error> {
+fn set_disk_size(storage: &mut Storage, wished: Quantity) -> Result<(), Error> {
     match storage {
         Storage::Claim { size, .. } => {
             *size = wished;
@@ -182,7 +182,7 @@ fn set_list<T>(field: &mut Vec<T>, wished: Vec<T>) {
     }
 }
 
-fn edit(field: &mut BTreeMap<String, String>, edits: Vec<Edit>) {
+fn apply_edits(field: &mut BTreeMap<String, String>, edits: Vec<Edit>) {
     for (key, value) in edits {
         match value {
             Some(value) => drop(field.insert(key, value)),
@@ -191,19 +191,23 @@ fn edit(field: &mut BTreeMap<String, String>, edits: Vec<Edit>) {
     }
 }
 
-fn usage(error: impl std::fmt::Display) -> Error {
+fn usage_error(error: impl std::fmt::Display) -> Error {
     Error::new(Kind::Usage, error.to_string())
 }
 
 /// Resets the `unset` flags and then applies `change`. Rejects a smaller disk, because Kubernetes
 /// cannot shrink a PersistentVolumeClaim.
-pub(crate) fn over(mut have: Ensemble, change: Change, unset: &[Unset]) -> Result<Ensemble, Error> {
-    let size = disk(&have).cloned();
+pub(crate) fn apply_update(
+    mut have: Ensemble,
+    change: UpdateFlags,
+    unset: &[Unset],
+) -> Result<Ensemble, Error> {
+    let size = disk_size(&have).cloned();
     for flag in unset {
-        flag.from(&mut have);
+        flag.reset(&mut have);
     }
     let desired = change.over(have)?;
-    match (size, disk(&desired)) {
+    match (size, disk_size(&desired)) {
         (Some(before), Some(after)) if *after < before => Err(Error::new(
             Kind::Usage,
             format!("a disk of {before} cannot shrink to {after}"),
@@ -212,7 +216,7 @@ pub(crate) fn over(mut have: Ensemble, change: Change, unset: &[Unset]) -> Resul
     }
 }
 
-pub(crate) fn disk(ensemble: &Ensemble) -> Option<&Quantity> {
+pub(crate) fn disk_size(ensemble: &Ensemble) -> Option<&Quantity> {
     match &ensemble.storage {
         Storage::Claim { size, .. } => Some(size),
         Storage::Ephemeral => None,

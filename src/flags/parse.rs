@@ -33,7 +33,7 @@ pub(crate) fn any_ensemble(text: &str) -> Result<EnsembleName, InvalidName> {
     match ensemble(name) {
         // A workload with a longer name has no pods, because the name does not fit into a label.
         Err(_) if labels::is_object_name(name) && name.len() <= 63 => {
-            Ok(EnsembleName::of_another(name))
+            Ok(EnsembleName::third_party(name))
         }
         read => read,
     }
@@ -62,7 +62,7 @@ pub(crate) fn check_image(image: &str) -> Result<(), Error> {
 
 /// The oldest supported release. Older ones are unmaintained and lack features that the start
 /// script needs.
-const OLDEST: Version = Version(3, 8, 0);
+const MIN_VERSION: Version = Version(3, 8, 0);
 
 /// Rejects an image whose ZooKeeper release is too old.
 pub(crate) fn check_release(image: &str) -> Result<(), Error> {
@@ -75,7 +75,7 @@ pub(crate) fn check_release(image: &str) -> Result<(), Error> {
         .filter(|_| old.starts_with("3."));
     if Version::of_image(image)
         .or(line)
-        .is_none_or(|to| OLDEST <= to)
+        .is_none_or(|to| MIN_VERSION <= to)
     {
         return Ok(());
     }
@@ -89,7 +89,7 @@ pub(crate) fn check_release(image: &str) -> Result<(), Error> {
 pub(crate) type Edit = (String, Option<String>);
 
 /// Parses `KEY=VALUE` or `KEY-` with a valid label or annotation key.
-pub(crate) fn keyed(text: &str) -> Result<Edit, String> {
+pub(crate) fn key_value(text: &str) -> Result<Edit, String> {
     let (key, value) = match (text.split_once('='), text.strip_suffix('-')) {
         (Some((key, value)), _) => (key, Some(value.to_owned())),
         (None, Some(key)) => (key, None),
@@ -104,7 +104,7 @@ pub(crate) fn keyed(text: &str) -> Result<Edit, String> {
 
 /// Parses `KEY=VALUE` or `KEY-` with a valid label key and value.
 pub(crate) fn label(text: &str) -> Result<Edit, String> {
-    let (key, value) = keyed(text)?;
+    let (key, value) = key_value(text)?;
     let may_be = |value: &String| value.is_empty() || labels::is_label_value(value);
     match value.as_ref().filter(|value| !may_be(value)) {
         None => Ok((key, value)),
@@ -119,7 +119,7 @@ pub(crate) fn annotation(text: &str) -> Result<Edit, String> {
     if text.starts_with("kubectl-zk/") {
         Err("annotations that begin with kubectl-zk/ are reserved for the plugin".to_owned())
     } else {
-        keyed(text)
+        key_value(text)
     }
 }
 
@@ -214,11 +214,11 @@ pub fn duration(text: &str) -> Result<Duration, String> {
     }
     let parsed: SignedDuration = text.parse().map_err(|_| not_a_duration(text))?;
     let duration = Duration::try_from(parsed).map_err(|_| "a duration must not be negative")?;
-    Ok(duration.min(LONGEST_DURATION))
+    Ok(duration.min(MAX_DURATION))
 }
 
 /// A hundred years. A much longer duration would overflow when it is added to the current time.
-const LONGEST_DURATION: Duration = Duration::from_secs(100 * 365 * 24 * 60 * 60);
+const MAX_DURATION: Duration = Duration::from_secs(100 * 365 * 24 * 60 * 60);
 
 fn not_a_duration(text: &str) -> String {
     let in_hours = |span: Span| span.to_duration(SpanRelativeTo::days_are_24_hours());
@@ -234,7 +234,7 @@ fn not_a_duration(text: &str) -> String {
 }
 
 /// Parses a non-zero [`duration`].
-pub(crate) fn patience(text: &str) -> Result<Duration, String> {
+pub(crate) fn probe_timeout(text: &str) -> Result<Duration, String> {
     match duration(text)? {
         Duration::ZERO => Err("a server needs more than zero time to answer".to_owned()),
         some => Ok(some),

@@ -9,9 +9,9 @@ use crate::flags::ensemble::EnsembleFlags;
 
 /// The flags, each of which needs `--pre`. The help of `create` lists them.
 #[derive(Debug)]
-pub(crate) struct Planned(pub(crate) EnsembleFlags);
+pub(crate) struct PreflightFlags(pub(crate) EnsembleFlags);
 
-impl Args for Planned {
+impl Args for PreflightFlags {
     fn augment_args(command: Command) -> Command {
         let desired = EnsembleFlags::augment_args(Command::new("create"));
         let flags = desired.get_arguments().cloned();
@@ -23,7 +23,7 @@ impl Args for Planned {
     }
 }
 
-impl FromArgMatches for Planned {
+impl FromArgMatches for PreflightFlags {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
         EnsembleFlags::from_arg_matches(matches).map(Self)
     }

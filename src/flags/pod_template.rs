@@ -11,7 +11,7 @@ use crate::ensemble::intent::pod_template;
 use crate::ensemble::intent::pod_template::InvalidTemplate;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::pod_template::SERVER;
-use crate::ensemble::intent::setting_names::USED;
+use crate::ensemble::intent::setting_names::RESERVED_PORTS;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file;
@@ -50,12 +50,13 @@ const MAX_PROBLEMS: usize = 100;
 /// # Errors
 /// Fails if the file cannot be read, is not YAML or JSON, or has a field that cannot be set.
 pub(super) fn read(path: &Path) -> Result<PodTemplate, Error> {
-    let text = file::text(path)?;
-    let unusable = |why: String| Error::new(Kind::Usage, format!("{}: {why}", file::name(path)));
+    let text = file::read_text(path)?;
+    let unusable =
+        |why: String| Error::new(Kind::Usage, format!("{}: {why}", file::display_name(path)));
     let mut document = yaml::documents(&text)
-        .and_then(only_one)
+        .and_then(single_document)
         .map_err(unusable)?;
-    as_written(&mut document);
+    normalize(&mut document);
     let (template, mut wrong) = match embedded_template(&document).map_err(unusable)? {
         Some(template) => {
             let wrong = misnamed_servers(&template);
@@ -79,7 +80,7 @@ pub(super) fn read(path: &Path) -> Result<PodTemplate, Error> {
     Ok(template)
 }
 
-fn only_one(mut documents: Vec<Value>) -> Result<Value, String> {
+fn single_document(mut documents: Vec<Value>) -> Result<Value, String> {
     match documents.len() {
         0 => Err("it is empty; to remove a pod template, use kubectl zk update with --unset pod-template".to_owned()),
         1 => Ok(documents.remove(0)),
@@ -95,7 +96,7 @@ fn embedded_template(document: &Value) -> Result<Option<Value>, String> {
     let pod = match (document["kind"].as_str(), nested) {
         (Some("List"), _) => {
             let items = document["items"].as_array().cloned().unwrap_or_default();
-            return embedded_template(&only_one(items)?);
+            return embedded_template(&single_document(items)?);
         }
         (Some("Pod"), _) => document,
         (Some(_), Some(template)) => template,
@@ -139,10 +140,13 @@ fn misnamed_servers(template: &Value) -> Vec<String> {
             .rsplit('/')
             .next()
             .and_then(|it| it.split([':', '@']).next());
-        ports.any(|port| USED.iter().any(|used| port["containerPort"] == *used))
-            || (repository == Some("zookeeper")
-                && container["command"].is_null()
-                && container["args"].is_null())
+        ports.any(|port| {
+            RESERVED_PORTS
+                .iter()
+                .any(|used| port["containerPort"] == *used)
+        }) || (repository == Some("zookeeper")
+            && container["command"].is_null()
+            && container["args"].is_null())
     };
     let containers = template["spec"]["containers"]
         .as_array()
@@ -180,7 +184,7 @@ fn problems(template: &Value) -> Vec<String> {
 }
 
 /// Removes null fields and converts numeric quantities to strings.
-fn as_written(value: &mut Value) {
+fn normalize(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             fields.retain(|_, value| !value.is_null());
@@ -190,20 +194,20 @@ fn as_written(value: &mut Value) {
                         .as_object_mut()
                         .into_iter()
                         .flatten()
-                        .for_each(|(_, it)| as_text(it));
+                        .for_each(|(_, it)| stringify_number(it));
                 }
                 if key == "sizeLimit" || key == "divisor" {
-                    as_text(value);
+                    stringify_number(value);
                 }
-                as_written(value);
+                normalize(value);
             }
         }
-        Value::Array(items) => items.iter_mut().for_each(as_written),
+        Value::Array(items) => items.iter_mut().for_each(normalize),
         _ => {}
     }
 }
 
-fn as_text(quantity: &mut Value) {
+fn stringify_number(quantity: &mut Value) {
     if quantity.is_number() {
         *quantity = quantity.to_string().into();
     }
@@ -217,7 +221,7 @@ mod tests {
     fn null_is_absent_and_quantities_are_numbers_or_text() {
         let limits = json!({"cpu": 1, "memory": "1Gi", "x": null});
         let mut template = json!({"metadata": {"creationTimestamp": null}, "containers": [{"resources": {"limits": limits}}]});
-        as_written(&mut template);
+        normalize(&mut template);
         let limits = json!({"cpu": "1", "memory": "1Gi"});
         let expected = json!({"metadata": {}, "containers": [{"resources": {"limits": limits}}]});
         assert_eq!(template, expected);

@@ -26,49 +26,51 @@ fn requirements(text: &str) -> Vec<&str> {
 }
 
 fn check(requirement: &str) -> Result<(), String> {
-    if let Some((key, values)) = set(requirement) {
-        return values.iter().try_for_each(|value| pair(key, value));
+    if let Some((key, values)) = split_set_requirement(requirement) {
+        return values
+            .iter()
+            .try_for_each(|value| check_key_value(key, value));
     }
     if let Some(key) = requirement.strip_prefix('!') {
         return label_key(key.trim()).map(|_| ());
     }
     if let Some((key, number)) = requirement.split_once(['<', '>']) {
-        return compared(requirement, key, number);
+        return check_comparison(requirement, key, number);
     }
     match requirement.split_once('=') {
-        Some((key, value)) => pair(
+        Some((key, value)) => check_key_value(
             key.strip_suffix('!').unwrap_or(key),
             value.strip_prefix('=').unwrap_or(value),
         ),
         None if requirement.is_empty() || requirement.contains([' ', '(', ')']) => {
-            Err(unknown(requirement))
+            Err(syntax_error(requirement))
         }
         None => label_key(requirement).map(|_| ()),
     }
 }
 
 /// Splits `KEY in (A,B)` or `KEY notin (A,B)` into the key and the values.
-fn set(requirement: &str) -> Option<(&str, Vec<&str>)> {
+fn split_set_requirement(requirement: &str) -> Option<(&str, Vec<&str>)> {
     let (left, values) = requirement.strip_suffix(')')?.split_once('(')?;
     let left = left.trim_end();
     let key = left.strip_suffix(" notin").or(left.strip_suffix(" in"))?;
     Some((key, values.split(',').collect()))
 }
 
-fn pair(key: &str, value: &str) -> Result<(), String> {
+fn check_key_value(key: &str, value: &str) -> Result<(), String> {
     let key = label_key(key.trim())?;
     label(&format!("{key}={}", value.trim())).map(|_| ())
 }
 
-fn compared(requirement: &str, key: &str, number: &str) -> Result<(), String> {
+fn check_comparison(requirement: &str, key: &str, number: &str) -> Result<(), String> {
     label_key(key.trim())?;
     match number.trim().parse::<i64>() {
         Ok(_) => Ok(()),
-        Err(_) => Err(unknown(requirement)),
+        Err(_) => Err(syntax_error(requirement)),
     }
 }
 
-fn unknown(requirement: &str) -> String {
+fn syntax_error(requirement: &str) -> String {
     format!(
         "{requirement:?} is not a requirement: KEY, !KEY, KEY=VALUE, KEY!=VALUE, KEY in (A,B), KEY notin (A,B), KEY>N or KEY<N"
     )

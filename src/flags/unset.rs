@@ -59,7 +59,7 @@ pub(crate) enum Unset {
 
 impl Unset {
     /// Resets this setting of `desired` to its default.
-    pub(crate) fn from(self, desired: &mut Ensemble) {
+    pub(crate) fn reset(self, desired: &mut Ensemble) {
         let usual = Ensemble::new(desired.name.clone());
         let (placement, usually) = (&mut desired.placement, usual.placement);
         match self {

@@ -45,7 +45,7 @@ pub struct Finding {
 
 /// Returns the command that recreates missing objects. Given only a name, `create` keeps the
 /// current settings, or those recorded on the claims.
-pub(crate) fn create_again(seen: &Observed) -> String {
+pub(crate) fn recreate_command(seen: &Observed) -> String {
     // Without the flag, an externally edited field causes a conflict.
     let force = if seen.foreign.is_empty() {
         ""

@@ -4,17 +4,17 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::heap;
-use crate::ensemble::observed::End;
+use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::health::finding::in_namespace;
 
 /// The lowest usable CPU limit, in millicores. A server needs over a second of CPU time to start.
-const LEAST_CPU: i128 = 100;
+const MIN_CPU_MILLIS: i128 = 100;
 
 /// Returns a message suffix that names the limit which may be keeping a server down.
-pub(super) fn too_low(member: &Member, seen: &Observed) -> Option<String> {
+pub(super) fn low_limit_clause(member: &Member, seen: &Observed) -> Option<String> {
     if let Some(limit) = low_cpu(member) {
         return Some(format!("; its CPU limit is only {limit}"));
     }
@@ -25,58 +25,58 @@ pub(super) fn too_low(member: &Member, seen: &Observed) -> Option<String> {
 
 /// Returns the command that raises the limit keeping a server down. Returns `None` if `trouble` has
 /// a better fix, or if the pod is ready, in which case the connection may be slow instead.
-pub(super) fn raise(member: &Member, trouble: &Trouble, seen: &Observed) -> Option<String> {
+pub(super) fn raise_command(member: &Member, trouble: &Trouble, seen: &Observed) -> Option<String> {
     if low_cpu(member).is_some() {
         let is_down = !member.pod.as_ref()?.ready && !trouble.lasting;
-        return more_cpu(seen).filter(|_| is_down);
+        return raise_cpu_command(seen).filter(|_| is_down);
     }
-    let pod = out_of_memory(member).filter(|pod| trouble.fix == Some(pod.logs()))?;
-    memory_for(pod, seen)
+    let pod = out_of_memory(member).filter(|pod| trouble.fix == Some(pod.crash_logs_command()))?;
+    oom_fix(pod, seen)
 }
 
 /// Returns the command that reverts an external edit or overrides a default CPU limit. Never lowers
 /// the ensemble's own setting.
-fn more_cpu(seen: &Observed) -> Option<String> {
-    if others_set_resources(seen) {
-        return update(seen, "");
+fn raise_cpu_command(seen: &Observed) -> Option<String> {
+    if has_resource_drift(seen) {
+        return update_command(seen, "");
     }
     let ensemble = seen.ensemble()?;
     let mut own = ensemble.cpu.iter().chain(&ensemble.cpu_limit);
-    update(seen, " --cpu-limit 500m").filter(|_| own.all(|it| it.millis() < LEAST_CPU))
+    update_command(seen, " --cpu-limit 500m").filter(|_| own.all(|it| it.millis() < MIN_CPU_MILLIS))
 }
 
 /// Returns the fix for a pod that ran out of memory. If its limit is below the desired one, raising
 /// the desired limit does not help.
-pub(super) fn memory_for(pod: &Pod, seen: &Observed) -> Option<String> {
+pub(super) fn oom_fix(pod: &Pod, seen: &Observed) -> Option<String> {
     let desired = &seen.ensemble()?.memory;
     if pod.memory_limit.as_ref().is_some_and(|it| it < desired) {
-        return update(seen, "").filter(|_| others_set_resources(seen));
+        return update_command(seen, "").filter(|_| has_resource_drift(seen));
     }
-    more_memory(seen)
+    raise_memory_command(seen)
 }
 
 /// Returns the command that doubles the heap and the highest memory limit. Returns `None` during an
 /// unfinished update, or if JVM flags set the heap.
-pub(super) fn more_memory(seen: &Observed) -> Option<String> {
+pub(super) fn raise_memory_command(seen: &Observed) -> Option<String> {
     let ensemble = seen.ensemble()?;
     let pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     let limits = pods.filter_map(|pod| pod.memory_limit.as_ref());
     let most = limits.fold(&ensemble.memory, Ord::max);
-    let twice = |size: &Quantity| Quantity::of_mebibytes(2 * size.mebibytes());
+    let twice = |size: &Quantity| Quantity::from_mebibytes(2 * size.mebibytes());
     let heap = ensemble.heap.as_ref();
     let heap = heap.map_or_else(String::new, |it| format!(" --heap {}", twice(it)));
-    update(seen, &format!(" --memory {}{heap}", twice(most)))
-        .filter(|_| heap::given(&ensemble.jvm_flags).is_none())
+    update_command(seen, &format!(" --memory {}{heap}", twice(most)))
+        .filter(|_| heap::max_from_flags(&ensemble.jvm_flags).is_none())
 }
 
 /// Returns `kubectl zk update` with `flags`, or `None` during an unfinished update.
-pub(super) fn update(seen: &Observed, flags: &str) -> Option<String> {
-    let force = others_set_resources(seen).then_some(" --force-conflicts");
+pub(super) fn update_command(seen: &Observed, flags: &str) -> Option<String> {
+    let force = has_resource_drift(seen).then_some(" --force-conflicts");
     let (name, force) = (&seen.name, force.unwrap_or_default());
     (!seen.updating).then(|| in_namespace(seen, &format!("kubectl zk update {name}{flags}{force}")))
 }
 
-fn others_set_resources(seen: &Observed) -> bool {
+fn has_resource_drift(seen: &Observed) -> bool {
     let mut parts = seen.foreign.iter().flat_map(|it| it.field.split('.'));
     parts.any(|part| part == "resources")
 }
@@ -87,10 +87,15 @@ fn low_cpu(member: &Member) -> Option<&Quantity> {
     let runs = pod.running && !pod.deleting && pod.node_trouble.is_none();
     let is_silent = matches!(member.probe, Probe::Refused | Probe::Unreachable(_));
     let limit = pod.cpu_limit.as_ref()?;
-    (runs && is_silent && limit.millis() < LEAST_CPU).then_some(limit)
+    (runs && is_silent && limit.millis() < MIN_CPU_MILLIS).then_some(limit)
 }
 
 fn out_of_memory(member: &Member) -> Option<&Pod> {
     let pod = member.pod.as_ref()?;
-    (!pod.running && pod.last_end.as_ref().is_some_and(End::lacked_memory)).then_some(pod)
+    (!pod.running
+        && pod
+            .last_end
+            .as_ref()
+            .is_some_and(ContainerExit::is_out_of_memory))
+    .then_some(pod)
 }

@@ -6,7 +6,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::trouble::max_buffer;
-use crate::health::limits::update;
+use crate::health::limits::update_command;
 
 /// The assumed bytes per child in a list that could not be measured. Corresponds to a long name.
 const ASSUMED_NAME: u64 = 50;
@@ -24,7 +24,9 @@ impl MaxBuffer {
     /// Returns the value from the desired state, or else the smallest that a server reports.
     pub(super) fn of(seen: &Observed) -> Self {
         let known = match (seen.ensemble(), &seen.admins) {
-            (Some(it), _) => Some(max_buffer::among(&it.jvm_flags).unwrap_or(max_buffer::DEFAULT)),
+            (Some(it), _) => {
+                Some(max_buffer::from_jvm_flags(&it.jvm_flags).unwrap_or(max_buffer::DEFAULT))
+            }
             (None, Fact::Known(reports)) => reports.values().filter_map(|it| it.max_buffer).min(),
             (None, Fact::Unknown) => None,
         };
@@ -51,7 +53,7 @@ pub(super) fn list_size(znode: &Znode) -> u64 {
 /// an intent or during an unfinished update.
 ///
 /// All findings suggest the same command, so running them in sequence never lowers the limit.
-pub(super) fn raise(seen: &Observed) -> Option<String> {
+pub(super) fn raise_buffer_command(seen: &Observed) -> Option<String> {
     let mut sizes = Vec::new();
     if let Fact::Known(znodes) = &seen.znodes {
         sizes.extend(znodes.seen.iter().map(|it| it.size.max(list_size(it))));
@@ -62,6 +64,6 @@ pub(super) fn raise(seen: &Observed) -> Option<String> {
     }
     let largest = u32::try_from(sizes.into_iter().max()?).unwrap_or(u32::MAX);
     // Cap the size so that its double, a power of two, fits in 32 bits.
-    let flag = max_buffer::flag(&seen.ensemble()?.jvm_flags, largest.min(1 << 30));
-    update(seen, &format!(" {flag}"))
+    let flag = max_buffer::update_flag(&seen.ensemble()?.jvm_flags, largest.min(1 << 30));
+    update_command(seen, &format!(" {flag}"))
 }

@@ -4,19 +4,19 @@ use std::collections::BTreeMap;
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::inspection::AdminReport;
-use crate::ensemble::observed::inspection::Share;
-use crate::ensemble::right::each_once;
+use crate::ensemble::observed::inspection::LargestSession;
 use crate::ensemble::right::listed;
+use crate::ensemble::right::sorted_unique;
 use crate::ensemble::text::servers;
 use crate::health::checks::GROUPS;
 use crate::health::checks::admins::shared_transaction;
 use crate::health::checks::objects::is_settled;
-use crate::health::checks::znodes::left_out;
+use crate::health::checks::znodes::incomplete_scan_reason;
 use crate::health::finding::Finding;
 use crate::health::rule::Group;
 use crate::health::rule::Rule;
@@ -64,16 +64,19 @@ fn outcome(group: &Group, rule: &Rule, seen: &Observed) -> Outcome {
     if !findings.is_empty() {
         return Outcome::Found(findings);
     }
-    if seen.maker.is_some() && (group.is_of_hand_made || rule.sees.iter().any(|it| it.is_ours())) {
+    if seen.maker.is_some()
+        && (group.is_of_hand_made || rule.sees.iter().any(|it| it.is_managed_only()))
+    {
         return Outcome::Skipped("another tool made the ensemble");
     }
-    if group.is_of_hand_made && seen.is_ours() {
+    if group.is_of_hand_made && seen.is_managed() {
         return Outcome::Skipped("kubectl zk created the ensemble");
     }
-    if !seen.is_ours() && rule.sees.iter().any(|it| it.is_ours()) {
+    if !seen.is_managed() && rule.sees.iter().any(|it| it.is_managed_only()) {
         return Outcome::Skipped("the ensemble was made by hand");
     }
-    if rule.sees.contains(&Source::Backups) && seen.backups.is(&None) && !seen.has_schedule() {
+    if rule.sees.contains(&Source::Backups) && seen.backups.is(&None) && !seen.has_backup_schedule()
+    {
         return Outcome::Skipped("there is no schedule");
     }
     if rule.sees.contains(&Source::Zones) && seen.zones.is(&BTreeMap::new()) {
@@ -82,22 +85,24 @@ fn outcome(group: &Group, rule: &Rule, seen: &Observed) -> Outcome {
     if rule.sees.contains(&Source::Volumes) && seen.volumes.is_none() {
         return Outcome::Skipped("add --df to measure it");
     }
-    hidden(rule, seen).map_or(Outcome::Fine, Outcome::Unknown)
+    unknown_reason(rule, seen).map_or(Outcome::Fine, Outcome::Unknown)
 }
 
 /// Explains why a rule's input is incomplete, if it is.
-fn hidden(rule: &Rule, seen: &Observed) -> Option<String> {
+fn unknown_reason(rule: &Rule, seen: &Observed) -> Option<String> {
     let resources = rule.sees.iter().filter_map(|it| it.resource());
     let resources: Vec<&str> = resources.collect();
-    let of_it = |right: &Right| resources.iter().any(|it| right.is_on(it));
-    let missing = each_once(seen.missing_rights.iter().filter(|it| of_it(it)).cloned());
+    let of_it = |right: &Permission| resources.iter().any(|it| right.applies_to(it));
+    let missing = sorted_unique(seen.missing_rights.iter().filter(|it| of_it(it)).cloned());
     if !missing.is_empty() {
         return Some(format!("these rights are missing: {}", listed(&missing)));
     }
-    rule.sees.iter().find_map(|source| unseen(*source, seen))
+    rule.sees
+        .iter()
+        .find_map(|source| unavailable_reason(*source, seen))
 }
 
-fn unseen(source: Source, seen: &Observed) -> Option<String> {
+fn unavailable_reason(source: Source, seen: &Observed) -> Option<String> {
     let report = |it: &Member| match &seen.admins {
         Fact::Known(all) => all.get(&it.id),
         Fact::Unknown => None,
@@ -109,7 +114,7 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
     };
     match source {
         Source::Answers if seen.members.is_empty() => Some("there is no server".to_owned()),
-        Source::Answers => silent(&was_not_asked, "could not be asked")
+        Source::Answers => silent(&was_not_probed, "could not be asked")
             .or_else(|| silent(&|it| it.answer().is_none(), "did not serve")),
         Source::Members if !seen.knows_voters() => {
             Some("no server tells the member list".to_owned())
@@ -117,7 +122,7 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
         Source::Latencies => silent(&has_no_latencies, "did not report it"),
         Source::Znodes => match &seen.znodes {
             Fact::Unknown => Some("the znodes could not be looked at".to_owned()),
-            Fact::Known(znodes) => left_out(znodes),
+            Fact::Known(znodes) => incomplete_scan_reason(znodes),
         },
         Source::Admins => silent(
             &|it| it.answer().is_some() && report(it).is_none(),
@@ -138,7 +143,7 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
         Source::Snapshots => silent(
             &|it| {
                 it.answer()
-                    .is_some_and(|it| AdminReport::FAR_BEHIND <= it.zxid.counter())
+                    .is_some_and(|it| AdminReport::STALE_SNAPSHOT_TXNS <= it.zxid.counter())
                     && report(it).is_none_or(|it| it.snapshot.is_none())
             },
             "did not report it",
@@ -148,7 +153,7 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
             .iter()
             .flatten()
             .find_map(|(id, it)| Some(format!("server {id}: {}", it.as_ref().err()?))),
-        Source::Digests if seen.counts_mismatches() && shared_transaction(seen).is_none() => {
+        Source::Digests if seen.has_digest_mismatches() && shared_transaction(seen).is_none() => {
             Some("they tell no digest of the same transaction yet".to_owned())
         }
         Source::Zones if seen.zones == Fact::Unknown => {
@@ -193,13 +198,15 @@ fn unseen(source: Source, seen: &Observed) -> Option<String> {
     }
 }
 
-fn was_not_asked(member: &Member) -> bool {
+fn was_not_probed(member: &Member) -> bool {
     !matches!(member.probe, Probe::Answered(_) | Probe::NotServing)
 }
 
 fn has_unlisted_paths(report: &AdminReport) -> bool {
     let shares = [report.watches, report.ephemerals];
-    shares.iter().any(|it| matches!(it, Share::Unlisted(_)))
+    shares
+        .iter()
+        .any(|it| matches!(it, LargestSession::Unlisted(_)))
 }
 
 fn has_no_latencies(member: &Member) -> bool {
@@ -234,11 +241,11 @@ mod tests {
     }
 
     /// Returns a complete observation of a settled ensemble.
-    fn whole() -> Observed {
+    fn complete_observation() -> Observed {
         let mut seen = fixture::ensemble(3, 3);
         (seen.sealed, seen.identity) = (Fact::Known(true), Fact::Known(Some(Identity::default())));
         for member in seen.members.values_mut() {
-            let monitor = &mut fixture::answer_mut(member).monitor;
+            let monitor = &mut fixture::response_mut(member).monitor;
             monitor.get_or_insert_default().slow_write = Some(0);
         }
         seen
@@ -246,17 +253,17 @@ mod tests {
 
     #[test]
     fn all_is_well() {
-        let [fine, found, unknown, skipped] = counts(&whole());
+        let [fine, found, unknown, skipped] = counts(&complete_observation());
         assert!(
             50 < fine && (found, unknown, skipped) == (0, 0, 5),
             "{:?}",
-            counts(&whole())
+            counts(&complete_observation())
         );
     }
 
     #[test]
     fn what_is_not_judged_is_not_fine() {
-        let mut seen = whole();
+        let mut seen = complete_observation();
         seen.updating = true;
         let changed = "the ensemble is not complete, or is being changed";
         assert_eq!(
@@ -266,7 +273,7 @@ mod tests {
         let seen = fixture::ensemble(3, 1);
         let lost = "servers 2 and 3 could not be asked";
         assert_eq!(of("unsynced", &seen), Outcome::Unknown(lost.to_owned()));
-        let mut seen = whole();
+        let mut seen = complete_observation();
         for member in seen.members.values_mut() {
             member.probe = Probe::NotServing;
         }
@@ -282,10 +289,10 @@ mod tests {
             Outcome::Unknown("server 3 could not be asked".to_owned())
         );
         assert_eq!(of("restarted", &seen), Outcome::Fine);
-        seen.missing_rights = vec![Right::new("list", "poddisruptionbudgets.policy")];
+        seen.missing_rights = vec![Permission::new("list", "poddisruptionbudgets.policy")];
         let right = "these rights are missing: list poddisruptionbudgets.policy";
         assert_eq!(of("no-budget", &seen), Outcome::Unknown(right.to_owned()));
-        fixture::by_hand(&mut seen);
+        fixture::make_unmanaged(&mut seen);
         assert_eq!(
             of("no-budget", &seen),
             Outcome::Skipped("the ensemble was made by hand")

@@ -97,7 +97,7 @@ impl Source {
     }
 
     /// Returns whether this input exists only for ensembles that the plugin manages.
-    pub(crate) fn is_ours(self) -> bool {
+    pub(crate) fn is_managed_only(self) -> bool {
         !matches!(
             self,
             Self::Answers
@@ -146,7 +146,7 @@ impl Rule {
     pub fn findings(&self, seen: &Observed) -> Vec<Finding> {
         // During a restore, servers are down on purpose and other changes are refused. The only
         // valid fix is to resume it.
-        let seeding = seen.change.as_ref().filter(|it| it.aim.verb.seeds());
+        let seeding = seen.change.as_ref().filter(|it| it.aim.verb.reseeds_data());
         let only = seeding
             .and_then(|it| it.aim.command(&seen.name))
             .map(|it| in_namespace(seen, &it));
@@ -209,13 +209,13 @@ impl Case {
     }
 
     #[must_use]
-    pub(crate) fn mended_by(mut self, command: impl Into<Option<String>>) -> Self {
+    pub(crate) fn with_fix(mut self, command: impl Into<Option<String>>) -> Self {
         self.fix = command.into();
         self
     }
 
     #[must_use]
-    pub(crate) fn rated(mut self, severity: Severity) -> Self {
+    pub(crate) fn with_severity(mut self, severity: Severity) -> Self {
         self.severity = Some(severity);
         self
     }

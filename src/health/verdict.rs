@@ -9,7 +9,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::Operation;
 use crate::ensemble::intent::size::quorum;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
@@ -86,18 +86,18 @@ pub(crate) fn summarize(seen: &Observed) -> Summary {
     let untold = 0 < serving && !seen.knows_voters();
     let leader = seen.leader().map(|(member, _)| member.id);
     let unseen_leader = seen.follows_unseen_leader();
-    let standalone = Some(seen.separate_servers().len());
+    let standalone = Some(seen.standalone_servers().len());
     let standalone = standalone.filter(|count| 1 < *count && *count == seen.leaders().len());
     let led = !seen.leaders().is_empty() || unseen_leader;
     let weights = seen.committed().map(|list| &list.votes);
-    let weights = weights.filter(|it| !it.are_equal());
+    let weights = weights.filter(|it| !it.is_simple_majority());
     let may_serve = may_serve(seen);
     let lost = match weights {
         Some(weights) => weights.survive(&may_serve).is_none(),
-        None => may_serve.len() < quorum(voters) && !may_have_others(seen),
+        None => may_serve.len() < quorum(voters) && !may_have_other_voters(seen),
     };
     let verdict = match seen.verify() {
-        Ok(_) if half_made(seen) => Verdict::Degraded,
+        Ok(_) if is_unsealed(seen) => Verdict::Degraded,
         Ok(_) => Verdict::Healthy,
         Err(_) if seen.standalone().is_some() && seen.members.len() == 1 => Verdict::Healthy,
         Err(_) if seen.standalone().is_some() => Verdict::Degraded,
@@ -129,7 +129,7 @@ pub(crate) fn summarize(seen: &Observed) -> Summary {
         silent: seen
             .members
             .values()
-            .filter(|it| is_silent(seen, it))
+            .filter(|it| is_state_unknown(seen, it))
             .count(),
         unseen_leader,
         weighted: weights.is_some(),
@@ -141,7 +141,7 @@ pub(crate) fn summarize(seen: &Observed) -> Summary {
 /// Returns the verdict if all local voters are in sync under one member list and the rest run
 /// outside the namespace.
 fn with_voters_elsewhere(seen: &Observed) -> Option<Verdict> {
-    let (elsewhere, in_sync) = seen.voters_elsewhere();
+    let (elsewhere, in_sync) = seen.external_voters();
     let are_all = seen.voters_in_sync().len() + elsewhere.len() == voter_count(seen);
     let mut lists = seen.serving().filter_map(|(_, it)| it.config.as_ref());
     let agree = lists.all(|list| Some(list) == seen.committed());
@@ -154,17 +154,19 @@ fn with_voters_elsewhere(seen: &Observed) -> Option<Verdict> {
 
 /// Returns whether unreachable servers may have a member list other than the desired one, because a
 /// scale is unfinished.
-fn may_have_others(seen: &Observed) -> bool {
+fn may_have_other_voters(seen: &Observed) -> bool {
     let scales = seen
         .change
         .as_ref()
-        .is_some_and(|it| it.aim.verb == Verb::Scale);
-    scales && seen.committed().is_none() && seen.members.values().any(|it| is_silent(seen, it))
+        .is_some_and(|it| it.aim.verb == Operation::Scale);
+    scales
+        && seen.committed().is_none()
+        && seen.members.values().any(|it| is_state_unknown(seen, it))
 }
 
 /// Returns the voters that are serving or whose state is unknown.
 fn may_serve(seen: &Observed) -> BTreeSet<ServerId> {
-    let may = |it: &Member| votes(seen, it.id) && (serves(it) || is_silent(seen, it));
+    let may = |it: &Member| votes(seen, it.id) && (serves(it) || is_state_unknown(seen, it));
     let serving = seen.members.values().filter(|it| may(it));
     serving.map(|member| member.id).collect()
 }
@@ -188,48 +190,50 @@ fn serves(member: &Member) -> bool {
 
 /// Returns whether a server's state is unknown. A refused connection or a missing pod is conclusive
 /// for managed servers, but a manually created one may use another port or run elsewhere.
-fn is_silent(seen: &Observed, member: &Member) -> bool {
+fn is_state_unknown(seen: &Observed, member: &Member) -> bool {
     let elsewhere =
         member.pod.is_none() && member.peer_service.is_none() && member.workload.is_none();
     match member.probe {
         Probe::Forbidden(_) | Probe::Unreachable(_) | Probe::UsedUp(_) => true,
-        Probe::Refused => !seen.is_ours(),
-        Probe::NotAsked if member.is_unasked() => true,
-        Probe::NotAsked => !seen.is_ours() && elsewhere && !seen.lacks_pod(member.id),
+        Probe::Refused => !seen.is_managed(),
+        Probe::NotAsked if member.is_state_unknown() => true,
+        Probe::NotAsked => !seen.is_managed() && elsewhere && !seen.lacks_pod(member.id),
         Probe::NotServing | Probe::Answered(_) => false,
     }
 }
 
 /// Counts the voters in sync: those that report it, plus unreachable ones that the leader counts.
 struct InSync {
-    say: usize,
+    reported: usize,
     counted: usize,
     /// A lower bound: an unreachable leader still implies a majority.
-    least: Option<usize>,
+    lower_bound: Option<usize>,
 }
 
 impl InSync {
     fn of(seen: &Observed, least: Option<usize>) -> Self {
         let say = seen.voters_in_sync().len();
-        let silent = |it: &Member| votes(seen, it.id) && is_silent(seen, it);
+        let silent = |it: &Member| votes(seen, it.id) && is_state_unknown(seen, it);
         let silent = seen.members.values().filter(|it| silent(it)).count();
-        let counted = seen.counted_beyond().or(seen.voters_elsewhere().1);
+        let counted = seen
+            .unconfirmed_synced_voters()
+            .or(seen.external_voters().1);
         let counted = counted.unwrap_or(0).min(silent);
         Self {
-            say,
+            reported: say,
             counted,
-            least,
+            lower_bound: least,
         }
     }
 
     fn number(&self) -> usize {
-        (self.say + self.counted).max(self.least.unwrap_or(0))
+        (self.reported + self.counted).max(self.lower_bound.unwrap_or(0))
     }
 
     /// The leader's count is uncertain, because it includes a hung follower until `syncLimit`
     /// expires.
     fn is_certain(&self) -> bool {
-        self.counted == 0 && self.least.is_none()
+        self.counted == 0 && self.lower_bound.is_none()
     }
 }
 
@@ -248,7 +252,7 @@ impl Summary {
         };
         let Some(in_sync) = self.in_sync else {
             if self.serving == 0 {
-                return self.unasked();
+                return self.unreachable_line();
             }
             let serve = format!("{} of {} servers serve", self.serving, self.servers);
             return ["unknown", &leader, &serve, "voters unknown"].join(" · ");
@@ -273,7 +277,7 @@ impl Summary {
     }
 
     /// Formats the line for an unknown verdict when no reachable server is serving.
-    fn unasked(&self) -> String {
+    fn unreachable_line(&self) -> String {
         let silent = match self.silent {
             1 => "1 server".to_owned(),
             more => format!("{more} servers"),
@@ -304,8 +308,8 @@ fn voter_count(seen: &Observed) -> usize {
 }
 
 /// Returns whether a managed ensemble lacks its seal, so that its creation is unfinished.
-fn half_made(seen: &Observed) -> bool {
-    seen.is_ours() && seen.sealed == Fact::Known(false)
+fn is_unsealed(seen: &Observed) -> bool {
+    seen.is_managed() && seen.sealed == Fact::Known(false)
 }
 
 #[cfg(test)]

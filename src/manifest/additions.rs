@@ -9,7 +9,7 @@ use crate::ensemble::intent::pod_template::SERVER;
 
 /// Merges `more` into `own`, or returns `own` if the result is not a valid template. `container` is
 /// the name of the server container.
-pub(super) fn joined(own: PodTemplateSpec, container: &str, more: &PodTemplate) -> PodTemplateSpec {
+pub(super) fn merge(own: PodTemplateSpec, container: &str, more: &PodTemplate) -> PodTemplateSpec {
     let whole = serde_json::to_value(&own).map(|own| more.over(own, container));
     whole.and_then(serde_json::from_value).unwrap_or(own)
 }
@@ -23,7 +23,7 @@ pub(crate) fn check(more: &PodTemplate) -> Result<(), String> {
     let known: PodTemplateSpec =
         serde_path_to_error::deserialize(&whole).map_err(|error| wrong_type(&error))?;
     let known = serde_json::to_value(known).unwrap_or_default();
-    match unknown(&whole, &known) {
+    match find_unknown_field(&whole, &known) {
         Some(path) => Err(format!(
             "a pod has no field {}",
             path.trim_start_matches('.')
@@ -56,9 +56,9 @@ fn wrong_type(error: &serde_path_to_error::Error<serde_json::Error>) -> String {
 }
 
 /// Returns the path of the first field of `value` that `known` lacks.
-fn unknown(value: &Value, known: &Value) -> Option<String> {
+fn find_unknown_field(value: &Value, known: &Value) -> Option<String> {
     let below = |key: String, value: &Value, known: Option<&Value>| match known {
-        Some(known) => unknown(value, known).map(|path| format!("{key}{path}")),
+        Some(known) => find_unknown_field(value, known).map(|path| format!("{key}{path}")),
         None => Some(key),
     };
     match value {

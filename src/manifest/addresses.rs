@@ -32,7 +32,7 @@ pub fn config_map(ensemble: &Ensemble, namespace: &str, addresses: &Addresses) -
         let _ = writeln!(text, "ZK_ELECTION_{id}_SERVICE_PORT={election}");
     }
     ConfigMap {
-        metadata: labels::with_record(ensemble, name.addresses(), labels::common(name)),
+        metadata: labels::tracked_metadata(ensemble, name.addresses(), labels::common(name)),
         data: Some([(ADDRESSES.to_owned(), text)].into()),
         ..ConfigMap::default()
     }

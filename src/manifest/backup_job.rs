@@ -27,27 +27,27 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::backups::LastBackup;
-use crate::manifest::literal::literal;
+use crate::manifest::literal::escape_expansion;
 use crate::manifest::pod::container_security;
 use crate::manifest::pod::helper_metadata;
+use crate::manifest::pod::non_empty;
 use crate::manifest::pod::pod_security;
 use crate::manifest::pod::pull_secrets;
-use crate::manifest::pod::some;
 use crate::manifest::scheduling;
 
 /// The mount path of the backup claim.
-const FOLDER: &str = "/backups";
+const BACKUP_DIR: &str = "/backups";
 
 /// The directory that holds the data until it is uploaded to a bucket.
-const SCRATCH: &str = "/tmp";
+const TEMP_DIR: &str = "/tmp";
 
 /// The ConfigMap key that records the last backup as JSON.
-pub(crate) const LAST: &str = "last";
+pub(crate) const LAST_BACKUP_KEY: &str = "last";
 
 const VOLUME: &str = "backups";
 
 /// The job's deadline in seconds, so that a job that cannot start does not block all later ones.
-const LONGEST: i64 = 6 * 60 * 60;
+const DEADLINE_SECS: i64 = 6 * 60 * 60;
 
 /// The memory request and limit, which a namespace's quota may require. The data is streamed, but
 /// concurrent client writes are buffered.
@@ -72,8 +72,8 @@ impl fmt::Display for Store {
 }
 
 /// Returns the last backup recorded in the ConfigMap.
-pub(crate) fn last(record: &ConfigMap) -> Option<LastBackup> {
-    serde_json::from_str(record.data.as_ref()?.get(LAST)?).ok()
+pub(crate) fn read_last_backup(record: &ConfigMap) -> Option<LastBackup> {
+    serde_json::from_str(record.data.as_ref()?.get(LAST_BACKUP_KEY)?).ok()
 }
 
 /// The parameters of a backup schedule.
@@ -81,7 +81,7 @@ pub(crate) struct Schedule<'a> {
     pub(crate) ensemble: &'a EnsembleName,
     pub(crate) namespace: &'a str,
     /// The cron expression, such as `0 3 * * *`.
-    pub(crate) at: &'a str,
+    pub(crate) cron: &'a str,
     pub(crate) store: &'a Store,
     /// The Secret whose keys become the jobs' environment variables.
     pub(crate) secret: Option<&'a str>,
@@ -96,7 +96,7 @@ pub(crate) struct Schedule<'a> {
 impl Schedule<'_> {
     /// Builds the ConfigMap in which jobs record the last backup. It has the ensemble's labels, so
     /// `status` needs no extra request for it.
-    pub(crate) fn record(&self) -> ConfigMap {
+    pub(crate) fn record_config_map(&self) -> ConfigMap {
         let mut metadata = self.metadata();
         let of = (labels::INSTANCE.to_owned(), self.ensemble.to_string());
         metadata.labels.get_or_insert_default().extend([of]);
@@ -107,7 +107,7 @@ impl Schedule<'_> {
     }
 
     /// Returns the rule that lets jobs patch the record ConfigMap.
-    pub(crate) fn may_record(&self) -> PolicyRule {
+    pub(crate) fn record_rule(&self) -> PolicyRule {
         PolicyRule {
             api_groups: Some(vec![String::new()]),
             resources: Some(vec!["configmaps".to_owned()]),
@@ -117,7 +117,7 @@ impl Schedule<'_> {
         }
     }
 
-    pub(crate) fn account(&self) -> ServiceAccount {
+    pub(crate) fn service_account(&self) -> ServiceAccount {
         ServiceAccount {
             metadata: self.metadata(),
             ..ServiceAccount::default()
@@ -126,7 +126,7 @@ impl Schedule<'_> {
 
     /// Builds the CronJob, which never runs two backups at once. Its pods take their admission and
     /// scheduling settings from the servers' `settings`.
-    pub(crate) fn job(&self, settings: &Ensemble) -> CronJob {
+    pub(crate) fn cron_job(&self, settings: &Ensemble) -> CronJob {
         let pod = PodTemplateSpec {
             metadata: Some(helper_metadata(settings)),
             spec: Some(self.pod(settings)),
@@ -134,9 +134,9 @@ impl Schedule<'_> {
         let mut metadata = self.metadata();
         let labels = metadata.labels.get_or_insert_default();
         labels.extend(settings.labels.clone());
-        metadata.annotations = some(settings.annotations.clone());
+        metadata.annotations = non_empty(settings.annotations.clone());
         let job = JobSpec {
-            active_deadline_seconds: Some(LONGEST),
+            active_deadline_seconds: Some(DEADLINE_SECS),
             backoff_limit: Some(2),
             template: pod,
             ..JobSpec::default()
@@ -144,7 +144,7 @@ impl Schedule<'_> {
         CronJob {
             metadata,
             spec: Some(CronJobSpec {
-                schedule: self.at.to_owned(),
+                schedule: self.cron.to_owned(),
                 concurrency_policy: Some("Forbid".to_owned()),
                 job_template: JobTemplateSpec {
                     metadata: None,
@@ -172,7 +172,7 @@ impl Schedule<'_> {
         PodSpec {
             containers: vec![self.container()],
             image_pull_secrets: pull_secrets(settings),
-            node_selector: some(placement.node_selector.clone()),
+            node_selector: non_empty(placement.node_selector.clone()),
             tolerations: scheduling::tolerations(placement),
             restart_policy: Some("Never".to_owned()),
             security_context: Some(pod_security(placement.run_as_user)),
@@ -202,8 +202,8 @@ impl Schedule<'_> {
 
     fn container(&self) -> Container {
         let (place, mount) = match self.store {
-            Store::Claim(_) => (FOLDER, FOLDER),
-            Store::Bucket(folder) => (folder.as_str(), SCRATCH),
+            Store::Claim(_) => (BACKUP_DIR, BACKUP_DIR),
+            Store::Bucket(folder) => (folder.as_str(), TEMP_DIR),
         };
         let ensemble = self.ensemble.as_str();
         let command = [
@@ -227,7 +227,13 @@ impl Schedule<'_> {
         Container {
             name: "backup".to_owned(),
             image: Some(self.image.to_owned()),
-            command: Some(command.into_iter().chain(flags).map(literal).collect()),
+            command: Some(
+                command
+                    .into_iter()
+                    .chain(flags)
+                    .map(escape_expansion)
+                    .collect(),
+            ),
             env_from: self.secret.map(|it| vec![keys(it)]),
             resources: Some(resources(self.ephemeral_storage)),
             security_context: Some(container_security()),

@@ -21,7 +21,7 @@ pub(crate) const INTENT: &str = "ensemble.json";
 pub const BEFORE: &str = "before.json";
 
 /// The servers' start script.
-pub(crate) const START: &str = include_str!("files/start.sh");
+pub(crate) const START_SCRIPT: &str = include_str!("files/start.sh");
 
 /// The logging configuration, which suppresses probe requests.
 const LOGBACK: &str = include_str!("files/logback.xml");
@@ -35,7 +35,7 @@ pub fn intent(ensemble: &Ensemble, before: Option<&Ensemble>) -> ConfigMap {
     let before = before.map(|before| (BEFORE.to_owned(), text(before)));
     let now = (INTENT.to_owned(), text(ensemble));
     config_map(
-        labels::with_record(
+        labels::tracked_metadata(
             ensemble,
             ensemble.name.intent(),
             labels::versioned(ensemble),
@@ -45,7 +45,7 @@ pub fn intent(ensemble: &Ensemble, before: Option<&Ensemble>) -> ConfigMap {
 }
 
 /// Sets the [`CHANGE`](labels::CHANGE) annotation of the intent to the serialised announcement.
-pub(crate) fn announcing(mut intent: ConfigMap, change: &str) -> ConfigMap {
+pub(crate) fn with_announcement(mut intent: ConfigMap, change: &str) -> ConfigMap {
     let annotations = intent.metadata.annotations.get_or_insert_default();
     annotations.insert(labels::CHANGE.to_owned(), change.to_owned());
     intent
@@ -57,14 +57,14 @@ pub fn config(ensemble: &Ensemble) -> ConfigMap {
     let files = [
         ("zoo.cfg", zoo_cfg(ensemble)),
         ("logback.xml", LOGBACK.to_owned()),
-        ("start", START.to_owned()),
+        ("start", START_SCRIPT.to_owned()),
     ];
     let data = files.map(|(name, text)| (name.to_owned(), text)).into();
     let name = ensemble.name.config_prefix() + &hash(&data);
     ConfigMap {
         immutable: Some(true),
         ..config_map(
-            labels::with_owners(ensemble, name, labels::common(&ensemble.name)),
+            labels::applied_metadata(ensemble, name, labels::common(&ensemble.name)),
             data,
         )
     }
@@ -75,7 +75,7 @@ pub fn seal(ensemble: &Ensemble) -> ConfigMap {
     let name = &ensemble.name;
     let text = "This ensemble has had a quorum. Never delete this: without it a server that lost its disk would vote with an empty memory.\n";
     config_map(
-        labels::with_record(ensemble, name.seal(), labels::common(name)),
+        labels::tracked_metadata(ensemble, name.seal(), labels::common(name)),
         [("founded".to_owned(), text.to_owned())].into(),
     )
 }
@@ -91,7 +91,7 @@ fn zoo_cfg(ensemble: &Ensemble) -> String {
 }
 
 /// Whether the content of a configuration ConfigMap does not match the hash in its name.
-pub(crate) fn is_replaced(map: &ConfigMap) -> bool {
+pub(crate) fn has_hash_mismatch(map: &ConfigMap) -> bool {
     let name = map.metadata.name.as_deref().unwrap_or_default();
     let digits = name.rsplit_once("-config-").map(|(_, digits)| digits);
     let is_hash = |it: &str| it.len() == HASH_DIGITS && it.bytes().all(|it| it.is_ascii_hexdigit());

@@ -10,10 +10,10 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::manifest::addresses;
 use crate::manifest::identity;
-use crate::manifest::literal::literal;
+use crate::manifest::literal::escape_expansion;
 
 /// Builds a server's environment. `founders` are the ids in the bootstrap member list.
-pub(crate) fn of(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) -> Vec<EnvVar> {
+pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) -> Vec<EnvVar> {
     let ids: Vec<String> = founders.iter().map(ToString::to_string).collect();
     let mut variables = vec![
         variable("ZK_SERVER_ID", id.to_string()),
@@ -34,7 +34,10 @@ pub(crate) fn of(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) -> Ve
         variables.push(variable("ZK_LINGER", seconds.to_string()));
     }
     if !ensemble.jvm_flags.is_empty() {
-        variables.push(variable("SERVER_JVMFLAGS", literal(&ensemble.jvm_flags)));
+        variables.push(variable(
+            "SERVER_JVMFLAGS",
+            escape_expansion(&ensemble.jvm_flags),
+        ));
     }
     variables
 }

@@ -18,7 +18,7 @@ use crate::manifest::services;
 pub fn budget(ensemble: &Ensemble, servers: usize) -> PodDisruptionBudget {
     let kept = i32::try_from(servers).unwrap_or(i32::MAX) - 1;
     PodDisruptionBudget {
-        metadata: labels::with_owners(
+        metadata: labels::applied_metadata(
             ensemble,
             ensemble.name.intent(),
             labels::versioned(ensemble),
@@ -42,7 +42,7 @@ pub(crate) fn network_policy(ensemble: &Ensemble) -> Option<NetworkPolicy> {
     let open = rule(None, &[services::CLIENT, services::METRICS]);
     let closed = rule(Some(members), &[services::PEER, services::ELECTION]);
     ensemble.network_policy.then(|| NetworkPolicy {
-        metadata: labels::with_owners(
+        metadata: labels::applied_metadata(
             ensemble,
             ensemble.name.intent(),
             labels::versioned(ensemble),

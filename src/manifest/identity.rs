@@ -48,10 +48,10 @@ pub fn secret(ensemble: &Ensemble, uuid: &str, password: &str) -> Secret {
     let mut metadata = labels::metadata(name.identity(), labels::common(name));
     metadata.annotations = Some(BTreeMap::from([(
         labels::VOTERS.to_owned(),
-        id_list(ensemble.founding()),
+        id_list(ensemble.bootstrap_ids()),
     )]));
     Secret {
-        metadata: labels::with_added(ensemble, metadata),
+        metadata: labels::with_user_metadata(ensemble, metadata),
         data: Some(
             data.map(|(key, text)| (key.to_owned(), ByteString(text.into_bytes())))
                 .into(),

@@ -45,14 +45,14 @@ pub struct Objects {
 
 /// Builds the objects for the desired state.
 pub fn build(ensemble: &Ensemble) -> Objects {
-    let founders: Vec<ServerId> = ensemble.founding().collect();
+    let founders: Vec<ServerId> = ensemble.bootstrap_ids().collect();
     let servers: Vec<ServerId> = ensemble.roles().into_keys().collect();
     let config = config_map::config(ensemble);
     let config_name = config.metadata.name.clone().unwrap_or_default();
     let server = |&id: &ServerId| {
         stateful_set::build(
             ensemble,
-            &pod::Role {
+            &pod::ServerParams {
                 id,
                 founders: &founders,
                 config: &config_name,

@@ -40,13 +40,13 @@ pub const DATA: &str = "data";
 /// quorum is live but not ready. The probe needs one process while the server is serving. Otherwise
 /// it retries for up to 4 s, which outlasts an election and makes a starting server ready without
 /// delay.
-const READY: &str = "while ((SECONDS < 4)); do exec 3<>/dev/tcp/127.0.0.1/2181 && printf srvr >&3 && while read -r line <&3; do [[ $line != Mode:* ]] || exit 0; done; sleep 0.3; done; exit 1";
+const READINESS_SCRIPT: &str = "while ((SECONDS < 4)); do exec 3<>/dev/tcp/127.0.0.1/2181 && printf srvr >&3 && while read -r line <&3; do [[ $line != Mode:* ]] || exit 0; done; sleep 0.3; done; exit 1";
 
 /// The writable volumes other than the data disk, with their mount paths.
 const SCRATCH: [(&str, &str); 2] = [("tmp", "/tmp"), ("logs", "/logs")];
 
 /// The per-server parameters of a pod.
-pub struct Role<'a> {
+pub struct ServerParams<'a> {
     /// The server id.
     pub id: ServerId,
     /// The ids in the bootstrap member list.
@@ -64,10 +64,10 @@ pub(crate) fn pod_labels(ensemble: &Ensemble, id: ServerId) -> labels::Labels {
 }
 
 /// The template of a server's pod.
-pub fn template(ensemble: &Ensemble, role: &Role<'_>) -> PodTemplateSpec {
-    let own = own(ensemble, role);
+pub fn template(ensemble: &Ensemble, role: &ServerParams<'_>) -> PodTemplateSpec {
+    let own = base_template(ensemble, role);
     match &ensemble.pod_template {
-        Some(more) => additions::joined(own, &container_name(role.id), more),
+        Some(more) => additions::merge(own, &container_name(role.id), more),
         None => own,
     }
 }
@@ -76,12 +76,12 @@ fn container_name(id: ServerId) -> String {
     format!("zookeeper-server-{id}")
 }
 
-fn own(ensemble: &Ensemble, role: &Role<'_>) -> PodTemplateSpec {
+fn base_template(ensemble: &Ensemble, role: &ServerParams<'_>) -> PodTemplateSpec {
     let placement = &ensemble.placement;
     PodTemplateSpec {
         metadata: Some(ObjectMeta {
             labels: Some(pod_labels(ensemble, role.id)),
-            annotations: some(ensemble.pod_annotations.clone()),
+            annotations: non_empty(ensemble.pod_annotations.clone()),
             ..ObjectMeta::default()
         }),
         spec: Some(PodSpec {
@@ -92,7 +92,7 @@ fn own(ensemble: &Ensemble, role: &Role<'_>) -> PodTemplateSpec {
             // process.
             enable_service_links: Some(false),
             image_pull_secrets: pull_secrets(ensemble),
-            node_selector: some(placement.node_selector.clone()),
+            node_selector: non_empty(placement.node_selector.clone()),
             priority_class_name: placement.priority_class.clone(),
             security_context: Some(pod_security(placement.run_as_user)),
             termination_grace_period_seconds: Some(60),
@@ -118,13 +118,13 @@ pub(super) fn helper_metadata(ensemble: &Ensemble) -> ObjectMeta {
     let own = PodTemplateSpec {
         metadata: Some(ObjectMeta {
             labels: Some(labels),
-            annotations: some(ensemble.pod_annotations.clone()),
+            annotations: non_empty(ensemble.pod_annotations.clone()),
             ..ObjectMeta::default()
         }),
         spec: None,
     };
     let template = match &ensemble.pod_template {
-        Some(more) => additions::joined(own, SERVER, more),
+        Some(more) => additions::merge(own, SERVER, more),
         None => own,
     };
     let mut metadata = template.metadata.unwrap_or_default();
@@ -133,7 +133,7 @@ pub(super) fn helper_metadata(ensemble: &Ensemble) -> ObjectMeta {
     metadata
 }
 
-fn container(ensemble: &Ensemble, role: &Role<'_>) -> Container {
+fn container(ensemble: &Ensemble, role: &ServerParams<'_>) -> Container {
     let ports = [
         services::CLIENT,
         services::PEER,
@@ -147,25 +147,25 @@ fn container(ensemble: &Ensemble, role: &Role<'_>) -> Container {
             .image_pull_policy
             .map(|policy| format!("{policy:?}")),
         command: Some(["bash", "/zk/start"].map(str::to_owned).to_vec()),
-        env: Some(environment::of(ensemble, role.id, role.founders)),
+        env: Some(environment::build(ensemble, role.id, role.founders)),
         ports: Some(ports.map(container_port).to_vec()),
         resources: Some(resources(ensemble)),
         security_context: Some(container_security()),
         startup_probe: Some(Probe {
-            tcp_socket: Some(port_accepts()),
+            tcp_socket: Some(tcp_probe_action()),
             period_seconds: Some(1),
             failure_threshold: Some(3600),
             ..Probe::default()
         }),
         readiness_probe: Some(Probe {
-            exec: Some(asks_itself()),
+            exec: Some(readiness_action()),
             period_seconds: Some(5),
             timeout_seconds: Some(7),
             failure_threshold: Some(1),
             ..Probe::default()
         }),
         liveness_probe: Some(Probe {
-            tcp_socket: Some(port_accepts()),
+            tcp_socket: Some(tcp_probe_action()),
             period_seconds: Some(15),
             timeout_seconds: Some(5),
             failure_threshold: Some(8),
@@ -200,16 +200,16 @@ fn resources(ensemble: &Ensemble) -> ResourceRequirements {
     }
 }
 
-fn port_accepts() -> TCPSocketAction {
+fn tcp_probe_action() -> TCPSocketAction {
     TCPSocketAction {
         port: IntOrString::String(services::CLIENT.0.to_owned()),
         host: None,
     }
 }
 
-fn asks_itself() -> ExecAction {
+fn readiness_action() -> ExecAction {
     ExecAction {
-        command: Some(["bash", "-c", READY].map(str::to_owned).to_vec()),
+        command: Some(["bash", "-c", READINESS_SCRIPT].map(str::to_owned).to_vec()),
     }
 }
 
@@ -257,7 +257,7 @@ fn mounts() -> Vec<VolumeMount> {
     fixed.into_iter().chain(scratch).map(mount).collect()
 }
 
-fn volumes(ensemble: &Ensemble, role: &Role<'_>) -> Vec<Volume> {
+fn volumes(ensemble: &Ensemble, role: &ServerParams<'_>) -> Vec<Volume> {
     let empty = |name: &str| Volume {
         name: name.to_owned(),
         empty_dir: Some(EmptyDirVolumeSource::default()),
@@ -283,6 +283,10 @@ fn volumes(ensemble: &Ensemble, role: &Role<'_>) -> Vec<Volume> {
     volumes
 }
 
-pub(super) fn some(map: BTreeMap<String, String>) -> Option<BTreeMap<String, String>> {
+pub(super) fn non_empty(map: BTreeMap<String, String>) -> Option<BTreeMap<String, String>> {
     Some(map).filter(|map| !map.is_empty())
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::ServerParams as Role;

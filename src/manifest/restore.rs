@@ -18,9 +18,9 @@ use crate::manifest::first_pod;
 use crate::manifest::pod::DATA;
 use crate::manifest::pod::helper_metadata;
 
-const FILL: &str = include_str!("files/fill.sh");
-const READ: &str = include_str!("files/read.sh");
-const SWAP: &str = include_str!("files/swap.sh");
+const FILL_SCRIPT: &str = include_str!("files/fill.sh");
+const READ_SCRIPT: &str = include_str!("files/read.sh");
+const SWAP_SCRIPT: &str = include_str!("files/swap.sh");
 
 /// The loopback port on which the helper pod listens.
 pub const PORT: u16 = 9000;
@@ -34,20 +34,20 @@ pub(crate) const GO: &[u8] = b"go\n";
 
 /// The margin added to the epoch. Clients and servers of the old ensemble may have seen elections
 /// after the backup.
-pub(crate) const JUMP: i64 = 1000;
+pub(crate) const EPOCH_MARGIN: i64 = 1000;
 
 /// Computes the new epoch from the last zxid and the time in Unix seconds. No client may have seen
 /// a later epoch, even in an earlier restore of the same backup, so the epoch is at least the
 /// number of minutes since 1970.
 fn epoch(zxid: i64, now: i64) -> i64 {
-    (zxid >> 32).max(now / 60) + JUMP
+    (zxid >> 32).max(now / 60) + EPOCH_MARGIN
 }
 
 /// The helper pod's deadline in seconds, in case it is never deleted.
-const LONGEST: i64 = 24 * 60 * 60;
+const DEADLINE_SECS: i64 = 24 * 60 * 60;
 
 /// The parameters for writing a snapshot to a disk.
-pub struct Filling<'a> {
+pub struct FillParams<'a> {
     /// The new ensemble's UUID.
     pub uuid: &'a str,
     /// The last transaction in the data.
@@ -67,7 +67,7 @@ pub struct Filling<'a> {
 pub(crate) const CONTAINER: &str = "restore";
 
 pub(crate) fn pod_name(name: &EnsembleName) -> String {
-    name.restoring_pod()
+    name.restore_pod()
 }
 
 /// Builds the first server's claim, annotated as being restored for `uuid`. Returns `None` for
@@ -88,7 +88,7 @@ pub(crate) fn empty_claim(ensemble: &Ensemble) -> Option<PersistentVolumeClaim> 
 }
 
 /// Builds the helper pod that fills the first disk.
-pub fn pod(ensemble: &Ensemble, filling: &Filling<'_>) -> Option<Pod> {
+pub fn pod(ensemble: &Ensemble, filling: &FillParams<'_>) -> Option<Pod> {
     let seen = i64::from(filling.beside.unwrap_or(0)) << 32;
     let env = [
         ("BESIDE", filling.beside.map_or("", |_| "yes")),
@@ -101,21 +101,31 @@ pub fn pod(ensemble: &Ensemble, filling: &Filling<'_>) -> Option<Pod> {
         ("SIZE", &filling.size.to_string()),
         ("ZXID", &format!("{:x}", filling.zxid)),
     ];
-    helper(ensemble, ServerId::any(1), FILL, &env)
+    helper_pod(ensemble, ServerId::any(1), FILL_SCRIPT, &env)
 }
 
 /// Builds the helper pod that replaces the old data with the data staged for `uuid`.
-pub(crate) fn swapping(ensemble: &Ensemble, uuid: &str) -> Option<Pod> {
-    helper(ensemble, ServerId::any(1), SWAP, &[("ENSEMBLE", uuid)])
+pub(crate) fn swap_pod(ensemble: &Ensemble, uuid: &str) -> Option<Pod> {
+    helper_pod(
+        ensemble,
+        ServerId::any(1),
+        SWAP_SCRIPT,
+        &[("ENSEMBLE", uuid)],
+    )
 }
 
 /// Builds the helper pod that sends a server's data, provided that it belongs to `uuid`.
-pub(crate) fn reading(ensemble: &Ensemble, id: ServerId, uuid: &str) -> Option<Pod> {
-    helper(ensemble, id, READ, &[("ENSEMBLE", uuid)])
+pub(crate) fn reader_pod(ensemble: &Ensemble, id: ServerId, uuid: &str) -> Option<Pod> {
+    helper_pod(ensemble, id, READ_SCRIPT, &[("ENSEMBLE", uuid)])
 }
 
 /// Builds a helper pod with a server's image, user, node constraints and privileges.
-fn helper(ensemble: &Ensemble, id: ServerId, script: &str, env: &[(&str, &str)]) -> Option<Pod> {
+fn helper_pod(
+    ensemble: &Ensemble,
+    id: ServerId,
+    script: &str,
+    env: &[(&str, &str)],
+) -> Option<Pod> {
     let set = manifest::build(ensemble).stateful_sets.into_iter().next()?;
     let disk = ensemble.name.claim(id);
     let server = set.spec?.template.spec?;
@@ -127,13 +137,13 @@ fn helper(ensemble: &Ensemble, id: ServerId, script: &str, env: &[(&str, &str)])
             ..helper_metadata(ensemble)
         },
         spec: Some(PodSpec {
-            active_deadline_seconds: Some(LONGEST),
+            active_deadline_seconds: Some(DEADLINE_SECS),
             // The volume must be provisioned where the server can run.
             affinity: node_affinity.map(|nodes| Affinity {
                 node_affinity: Some(nodes),
                 ..Affinity::default()
             }),
-            containers: vec![running(container, script, env)],
+            containers: vec![helper_container(container, script, env)],
             init_containers: None,
             restart_policy: Some("Never".to_owned()),
             termination_grace_period_seconds: Some(1),
@@ -145,7 +155,7 @@ fn helper(ensemble: &Ensemble, id: ServerId, script: &str, env: &[(&str, &str)])
     })
 }
 
-fn running(server: Container, script: &str, env: &[(&str, &str)]) -> Container {
+fn helper_container(server: Container, script: &str, env: &[(&str, &str)]) -> Container {
     let mounts = server.volume_mounts.unwrap_or_default();
     let data = mounts.into_iter().filter(|mount| mount.name == DATA);
     let variable = |&(name, value): &(&str, &str)| EnvVar {
@@ -167,6 +177,10 @@ fn running(server: Container, script: &str, env: &[(&str, &str)]) -> Container {
     }
 }
 
+// Released names.
+#[doc(hidden)]
+pub use self::FillParams as Filling;
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -177,7 +191,11 @@ mod tests {
         let config = manifest::build(&Ensemble::new("zk".parse().unwrap())).config;
         let files = config.data.unwrap();
         assert!(files.values().any(|text| text.starts_with("#!")));
-        let scripts = [("fill.sh", FILL), ("read.sh", READ), ("swap.sh", SWAP)];
+        let scripts = [
+            ("fill.sh", FILL_SCRIPT),
+            ("read.sh", READ_SCRIPT),
+            ("swap.sh", SWAP_SCRIPT),
+        ];
         let files = files.iter().map(|(name, text)| (&**name, &**text));
         for (name, text) in files.chain(scripts) {
             assert!(!text.contains('\r'), "{name} has a carriage return");
@@ -195,7 +213,7 @@ mod tests {
         ensemble.placement.tolerations = serde_json::from_str(r#"[{"key": "zk"}]"#).unwrap();
         let template = r#"{"metadata": {"labels": {"template": "yes"}}}"#;
         ensemble.pod_template = serde_json::from_str(template).unwrap();
-        let pod = serde_json::to_value(swapping(&ensemble, "uuid")).unwrap();
+        let pod = serde_json::to_value(swap_pod(&ensemble, "uuid")).unwrap();
         let labels = pod["metadata"]["labels"].as_object().unwrap();
         let keys: Vec<&String> = labels.keys().collect();
         assert_eq!(keys, [labels::MANAGED_BY, "object", "pod", "template"]);

@@ -26,7 +26,7 @@ pub(crate) const METRICS: (&str, i32) = ("metrics", 7000);
 /// host, and the client port for clients that follow the dynamic configuration. `peer` comes first
 /// because `ZK_PEER_N_SERVICE_PORT` is a Service's first port.
 pub fn peer(ensemble: &Ensemble, id: ServerId) -> Service {
-    own(
+    server_service(
         ensemble,
         id,
         ensemble.name.peer_service(id),
@@ -37,7 +37,7 @@ pub fn peer(ensemble: &Ensemble, id: ServerId) -> Service {
 /// Builds `zk-election-N`, the convention's second Service, which defines
 /// `ZK_ELECTION_N_SERVICE_PORT`.
 pub fn election(ensemble: &Ensemble, id: ServerId) -> Service {
-    own(
+    server_service(
         ensemble,
         id,
         ensemble.name.election_service(id),
@@ -59,7 +59,7 @@ pub fn client(ensemble: &Ensemble) -> Service {
                 labels::selector(&ensemble.name),
             )),
             ports: Some(vec![port(CLIENT)]),
-            load_balancer_source_ranges: some(exposure.source_ranges.clone()),
+            load_balancer_source_ranges: non_empty(exposure.source_ranges.clone()),
             ..ServiceSpec::default()
         },
     );
@@ -75,7 +75,12 @@ pub fn client(ensemble: &Ensemble) -> Service {
 
 /// Builds a per-server Service. It publishes unready addresses because servers must reach each
 /// other to become ready.
-fn own(ensemble: &Ensemble, id: ServerId, name: String, ports: &[(&str, i32)]) -> Service {
+fn server_service(
+    ensemble: &Ensemble,
+    id: ServerId,
+    name: String,
+    ports: &[(&str, i32)],
+) -> Service {
     let mut labels = labels::versioned(ensemble);
     labels.insert(labels::SERVER.to_owned(), id.to_string());
     service(
@@ -97,7 +102,7 @@ fn own(ensemble: &Ensemble, id: ServerId, name: String, ports: &[(&str, i32)]) -
 
 fn service(ensemble: &Ensemble, name: String, labels: Labels, spec: ServiceSpec) -> Service {
     Service {
-        metadata: labels::with_owners(ensemble, name, labels),
+        metadata: labels::applied_metadata(ensemble, name, labels),
         spec: Some(spec),
         status: None,
     }
@@ -123,7 +128,7 @@ pub fn kind(kind: ServiceType) -> &'static str {
     }
 }
 
-fn some<T>(list: Vec<T>) -> Option<Vec<T>> {
+fn non_empty<T>(list: Vec<T>) -> Option<Vec<T>> {
     Some(list).filter(|list| !list.is_empty())
 }
 

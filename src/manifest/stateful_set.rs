@@ -14,16 +14,16 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::labels;
 use crate::manifest::pod;
-use crate::manifest::pod::Role;
+use crate::manifest::pod::ServerParams;
 
 /// Builds the StatefulSet of one server.
-pub fn build(ensemble: &Ensemble, role: &Role<'_>) -> StatefulSet {
+pub fn build(ensemble: &Ensemble, role: &ServerParams<'_>) -> StatefulSet {
     let name = &ensemble.name;
     let id = role.id;
     let mut labels = labels::versioned(ensemble);
     labels.insert(labels::SERVER.to_owned(), id.to_string());
     StatefulSet {
-        metadata: labels::with_owners(ensemble, name.stateful_set(id), labels),
+        metadata: labels::applied_metadata(ensemble, name.stateful_set(id), labels),
         spec: Some(StatefulSetSpec {
             replicas: Some(1),
             service_name: Some(name.peer_service(id)),
@@ -52,7 +52,7 @@ fn claim(ensemble: &Ensemble, id: ServerId) -> Option<PersistentVolumeClaim> {
     let mut labels = labels::common(&ensemble.name);
     labels.insert(labels::SERVER.to_owned(), id.to_string());
     Some(PersistentVolumeClaim {
-        metadata: labels::with_record(ensemble, pod::DATA.to_owned(), labels),
+        metadata: labels::tracked_metadata(ensemble, pod::DATA.to_owned(), labels),
         spec: Some(PersistentVolumeClaimSpec {
             access_modes: Some(vec!["ReadWriteOnce".to_owned()]),
             storage_class_name: class.clone(),

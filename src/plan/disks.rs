@@ -25,29 +25,29 @@ fn voters(seen: &Observed) -> BTreeSet<ServerId> {
 }
 
 /// Voters whose disks are being deleted.
-pub(crate) fn going(seen: &Observed) -> BTreeSet<ServerId> {
+pub(crate) fn affected_voters(seen: &Observed) -> BTreeSet<ServerId> {
     let losing = seen.losing_disks();
     losing.intersection(&voters(seen)).copied().collect()
 }
 
 /// Returns the voters that are in sync with a leader and are not losing their disks.
-pub(crate) fn lasting(seen: &Observed) -> BTreeSet<ServerId> {
+pub(crate) fn durable_voters(seen: &Observed) -> BTreeSet<ServerId> {
     let losing = seen.losing_disks();
-    let stays = |id: &ServerId| !losing.contains(id) && seen.is_in_step(*id, Role::Participant);
+    let stays = |id: &ServerId| !losing.contains(id) && seen.is_converged(*id, Role::Participant);
     voters(seen).into_iter().filter(stays).collect()
 }
 
 /// Returns whether a majority of voters is in sync and not losing its disks.
-pub(crate) fn are_safe(seen: &Observed) -> bool {
-    size::quorum(voters(seen).len()) <= lasting(seen).len()
+pub(crate) fn has_durable_majority(seen: &Observed) -> bool {
+    size::quorum(voters(seen).len()) <= durable_voters(seen).len()
 }
 
 /// Returns a refusal if voters are losing their disks, unless all of them are in `spared` and a
 /// majority is in sync without them. `spared` holds the servers being restarted, which lose those
 /// disks in any case.
-pub(crate) fn refused(seen: &Observed, spared: &BTreeSet<ServerId>) -> Option<Refusal> {
-    let going = going(seen);
-    let (voters, lasting) = (voters(seen).len(), lasting(seen).len());
+pub(crate) fn change_refusal(seen: &Observed, spared: &BTreeSet<ServerId>) -> Option<Refusal> {
+    let going = affected_voters(seen);
+    let (voters, lasting) = (voters(seen).len(), durable_voters(seen).len());
     let rests_on_them = lasting < size::quorum(voters);
     let refused = !going.is_empty() && (rests_on_them || !going.is_subset(spared));
     refused.then_some(Refusal::DisksGo {
@@ -59,8 +59,8 @@ pub(crate) fn refused(seen: &Observed, spared: &BTreeSet<ServerId>) -> Option<Re
 
 /// Refuses to retain an ensemble's data if fewer than a majority of the voters' disks will remain.
 /// Any majority holds every acknowledged write, whether or not it is in sync.
-pub(crate) fn not_kept(seen: &Observed) -> Option<Refusal> {
-    let (going, voters) = (going(seen), voters(seen).len());
+pub(crate) fn retention_refusal(seen: &Observed) -> Option<Refusal> {
+    let (going, voters) = (affected_voters(seen), voters(seen).len());
     let lasting = voters - going.len();
     let refused = !going.is_empty() && lasting < size::quorum(voters);
     refused.then_some(Refusal::DisksGo {
@@ -109,13 +109,13 @@ mod tests {
                 let gone: Vec<u8> = (1..=size).filter(|id| mask & 1 << (id - 1) != 0).collect();
                 let seen = losing(size, size, &gone);
                 let majority = usize::from(size) - gone.len() >= size::quorum(size.into());
-                let spared = refused(&seen, &ids(&gone));
+                let spared = change_refusal(&seen, &ids(&gone));
                 assert_eq!(
                     spared.is_none(),
                     gone.is_empty() || majority,
                     "{size} {gone:?}"
                 );
-                assert_eq!(refused(&seen, &ids(&[])).is_none(), gone.is_empty());
+                assert_eq!(change_refusal(&seen, &ids(&[])).is_none(), gone.is_empty());
             }
         }
     }
@@ -123,7 +123,7 @@ mod tests {
     #[test]
     fn who_lags_does_not_count_and_a_lost_volume_is_no_disk() {
         let seen = losing(3, 2, &[1]);
-        let refusal = refused(&seen, &ids(&[1])).unwrap();
+        let refusal = change_refusal(&seen, &ids(&[1])).unwrap();
         assert_eq!(
             refusal.to_string(),
             "the disk of server 1 is being deleted, and will be gone with its pod: 1 of 3 voters is in sync on a disk that stays, a majority is 2"
@@ -131,7 +131,7 @@ mod tests {
         let mut seen = losing(3, 3, &[]);
         let first = seen.members.values_mut().next().unwrap();
         first.claim.as_mut().unwrap().phase = "Lost".to_owned();
-        assert_eq!(going(&seen), ids(&[1]));
-        assert_eq!(lasting(&seen), ids(&[2, 3]));
+        assert_eq!(affected_voters(&seen), ids(&[1]));
+        assert_eq!(durable_voters(&seen), ids(&[2, 3]));
     }
 }

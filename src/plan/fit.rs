@@ -87,7 +87,7 @@ pub(crate) fn mismatches(data: &DataProfile, ensemble: &Ensemble) -> Vec<Mismatc
 
 /// A server reads records of up to `jute.maxbuffer` plus its `extrasize` from its disk (`BinaryInputArchive.checkLength`).
 fn check_max_buffer(data: &DataProfile, ensemble: &Ensemble) -> Option<(Severity, String)> {
-    let limit = max_buffer::among(&ensemble.jvm_flags).unwrap_or(max_buffer::DEFAULT);
+    let limit = max_buffer::from_jvm_flags(&ensemble.jvm_flags).unwrap_or(max_buffer::DEFAULT);
     let extra = ensemble
         .property("jute.maxbuffer.extrasize")
         .and_then(max_buffer::parse);
@@ -119,7 +119,7 @@ fn check_max_buffer(data: &DataProfile, ensemble: &Ensemble) -> Option<(Severity
 }
 
 fn check_heap(data: &DataProfile, ensemble: &Ensemble) -> Option<(Severity, String)> {
-    let heap = ensemble.real_heap_mebibytes();
+    let heap = ensemble.effective_heap_mebibytes();
     let likely = likely_heap(data);
     let severity = if heap < BASE_HEAP + mebibytes(data.heap_bytes) {
         Severity::Fatal
@@ -186,7 +186,7 @@ pub(crate) fn resolved(
         match mismatch.setting {
             Setting::MaxBuffer => {
                 let longest = data.largest_znode.0.max(data.largest_transaction);
-                ensemble.jvm_flags = max_buffer::raised(
+                ensemble.jvm_flags = max_buffer::raised_jvm_flags(
                     &ensemble.jvm_flags,
                     u32::try_from(longest).unwrap_or(u32::MAX),
                 );
@@ -195,17 +195,17 @@ pub(crate) fn resolved(
                 // The heap is 60 % of the memory, and the data should fill half of the heap.
                 let memory =
                     round_up(likely_heap(data) * 10 / 3, 256).max(ensemble.memory.mebibytes());
-                ensemble.memory = Quantity::of_mebibytes(memory);
+                ensemble.memory = Quantity::from_mebibytes(memory);
                 ensemble.heap = ensemble
                     .heap
-                    .map(|_| Quantity::of_mebibytes(memory * 6 / 10));
-                if heap::given(&ensemble.jvm_flags).is_some() {
+                    .map(|_| Quantity::from_mebibytes(memory * 6 / 10));
+                if heap::max_from_flags(&ensemble.jvm_flags).is_some() {
                     ensemble.jvm_flags = heap::without_maximum(&ensemble.jvm_flags);
                 }
             }
             Setting::Storage => {
                 if let Storage::Claim { size, .. } = &mut ensemble.storage {
-                    *size = Quantity::of_mebibytes(round_up(2 * disk_to_run(data), 1024));
+                    *size = Quantity::from_mebibytes(round_up(2 * disk_to_run(data), 1024));
                 }
             }
             Setting::Ttl => drop(ensemble.config.insert(TTL.to_owned(), "true".to_owned())),
@@ -225,7 +225,7 @@ pub(crate) fn flags(data: &DataProfile, old: &Ensemble, mismatches: &[Mismatch])
     };
     let flags = [
         (new.jvm_flags != old.jvm_flags)
-            .then(|| format!("--jvm-flags={}", shell::word(&new.jvm_flags))),
+            .then(|| format!("--jvm-flags={}", shell::quote(&new.jvm_flags))),
         (new.memory != old.memory).then(|| format!("--memory {}", new.memory)),
         new.heap
             .as_ref()
@@ -338,7 +338,7 @@ mod tests {
         #[test]
         fn the_resolved_ensemble_is_valid_and_fits(znode in 0..64_u64 << 20, bytes in 0..9_u64 << 30, heap in proptest::option::of(20..900_i128)) {
             let data = DataProfile { largest_znode: (znode, String::new()), heap_bytes: bytes, snapshot_bytes: bytes, ..DataProfile::default() };
-            let old = Ensemble { heap: heap.map(Quantity::of_mebibytes), ..ensemble("") };
+            let old = Ensemble { heap: heap.map(Quantity::from_mebibytes), ..ensemble("") };
             let new = resolved(&data, &old, &mismatches(&data, &old));
             assert_eq!((new.validate(), mismatches(&data, &new)), (Ok(()), Vec::new()));
         }

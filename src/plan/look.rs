@@ -10,7 +10,7 @@ use crate::plan::step::Next;
 use crate::plan::step::Reason;
 
 /// Waits for a server, giving the cause of the delay. Refuses if the cause is not transient.
-pub(crate) fn waits(
+pub(crate) fn wait_for_server(
     seen: &Observed,
     id: ServerId,
     reason: impl Fn(ServerId, Option<String>) -> Reason,

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::size::quorum;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::ensemble::right::listed;
-use crate::ensemble::text::counted;
+use crate::ensemble::text::format_member_counts;
 use crate::ensemble::text::servers;
 
 /// A reason for refusing a change.
@@ -15,7 +15,7 @@ use crate::ensemble::text::servers;
 pub enum Refusal {
     /// Missing permissions leave the observation too incomplete for a safe change.
     #[error("not everything can be seen; these rights are missing: {}", listed(.0))]
-    Unseen(Vec<Right>),
+    Unseen(Vec<Permission>),
     /// This many objects have another ensemble's label, so a change would miss them.
     #[error("{} labelled as another ensemble's", match .0 { 1 => "one of its objects is".to_owned(), count => format!("{count} of its objects are") })]
     Relabelled(usize),
@@ -23,7 +23,7 @@ pub enum Refusal {
     #[error("its intent cannot be read: {0}")]
     Unreadable(String),
     /// A later command set a different size.
-    #[error("someone else set the goal to {} while this command was running", counted(*voters, *observers))]
+    #[error("someone else set the goal to {} while this command was running", format_member_counts(*voters, *observers))]
     Superseded {
         /// The new number of voters.
         voters: usize,
@@ -34,7 +34,7 @@ pub enum Refusal {
     #[error("{}: {}", if matches!(.0, Unverified::Unasked(_)) { "it is not known whether the ensemble has a quorum" } else { "the ensemble has no quorum" }, .0)]
     NoQuorum(Unverified),
     /// Remaining voters are out of sync, so the new quorum could lack committed writes.
-    #[error("{} must stay but {} not in sync: {}", servers(.missing.iter().copied()), if .missing.len() == 1 { "is" } else { "are" }, arithmetic(*.voters, *.synced))]
+    #[error("{} must stay but {} not in sync: {}", servers(.missing.iter().copied()), if .missing.len() == 1 { "is" } else { "are" }, quorum_summary(*.voters, *.synced))]
     Unsynced {
         /// The remaining voters that are out of sync.
         missing: BTreeSet<ServerId>,
@@ -45,7 +45,7 @@ pub enum Refusal {
     },
     /// Servers other than the restart's targets are out of sync, so no further server may be taken
     /// down.
-    #[error("{} not in sync, so no other server may be taken down: {}", are(.missing), arithmetic(*.voters, *.synced))]
+    #[error("{} not in sync, so no other server may be taken down: {}", are(.missing), quorum_summary(*.voters, *.synced))]
     Beside {
         /// The servers that are out of sync.
         missing: BTreeSet<ServerId>,
@@ -61,7 +61,7 @@ pub enum Refusal {
     #[error("it has no {}", servers(.0.iter().copied()))]
     NoServer(BTreeSet<ServerId>),
     /// No majority is in sync without this server.
-    #[error("without server {id} there is no majority in sync: {}", arithmetic(*.voters, *.synced))]
+    #[error("without server {id} there is no majority in sync: {}", quorum_summary(*.voters, *.synced))]
     NoMajority {
         /// The server whose data would be deleted.
         id: ServerId,
@@ -71,7 +71,7 @@ pub enum Refusal {
         synced: usize,
     },
     /// The majority without this server depends on terminating pods.
-    #[error("without server {id} no majority remains: {}", end(.ending))]
+    #[error("without server {id} no majority remains: {}", pods_stopping(.ending))]
     Ending {
         /// The server whose data would be deleted.
         id: ServerId,
@@ -124,7 +124,7 @@ pub enum Refusal {
     #[error("server {0} is the only voter, and can take its new address only when it starts")]
     Alone(ServerId),
     /// These servers' Services do not route to them, so a restarted server could not reach them.
-    #[error("{}: a server that restarts could not reach {}", misled(.0), if .0.len() == 1 { "it" } else { "them" })]
+    #[error("{}: a server that restarts could not reach {}", broken_services(.0), if .0.len() == 1 { "it" } else { "them" })]
     Misled(BTreeSet<ServerId>),
     /// These servers' StatefulSets have an image that is neither the desired nor the running one.
     #[error("someone else changed the image of {}, and a new pod would run it", servers(.0.iter().copied()))]
@@ -160,7 +160,7 @@ fn on_disks_that_stay(voters: usize, lasting: usize) -> String {
     )
 }
 
-fn end(ids: &BTreeSet<ServerId>) -> String {
+fn pods_stopping(ids: &BTreeSet<ServerId>) -> String {
     let who = servers(ids.iter().copied());
     match ids.len() {
         1 => format!("the pod of {who} is stopping"),
@@ -173,7 +173,7 @@ fn are(ids: &BTreeSet<ServerId>) -> String {
     format!("{} {verb}", servers(ids.iter().copied()))
 }
 
-fn misled(ids: &BTreeSet<ServerId>) -> String {
+fn broken_services(ids: &BTreeSet<ServerId>) -> String {
     let whose = servers(ids.iter().copied());
     match ids.len() {
         1 => format!("the Service of {whose} is missing, has other labels, or does not lead to it"),
@@ -189,7 +189,7 @@ fn have(ids: &BTreeSet<ServerId>) -> String {
 }
 
 /// `2 of 3 voters are in sync, a majority is 2, no more may be lost`
-fn arithmetic(voters: usize, synced: usize) -> String {
+fn quorum_summary(voters: usize, synced: usize) -> String {
     let needed = quorum(voters);
     let spare = synced.saturating_sub(needed);
     let left = match spare {
@@ -203,7 +203,7 @@ fn arithmetic(voters: usize, synced: usize) -> String {
 impl Refusal {
     /// Returns whether the refusal may clear by itself: after an election, a server's recovery, or
     /// a recent fix.
-    pub(crate) fn may_pass(&self) -> bool {
+    pub(crate) fn is_transient(&self) -> bool {
         matches!(
             self,
             Self::NoQuorum(_)
@@ -235,7 +235,7 @@ mod tests {
             refusal.to_string(),
             "server 2 must stay but is not in sync: 4 of 5 voters are in sync, a majority is 3, 1 more may be lost"
         );
-        assert!(arithmetic(3, 1).ends_with("there is no quorum"));
-        assert!(arithmetic(3, 2).ends_with("no more may be lost"));
+        assert!(quorum_summary(3, 1).ends_with("there is no quorum"));
+        assert!(quorum_summary(3, 2).ends_with("no more may be lost"));
     }
 }

@@ -23,7 +23,7 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::plan::disks;
 use crate::plan::look::voters;
-use crate::plan::look::waits;
+use crate::plan::look::wait_for_server;
 use crate::plan::members::addresses;
 use crate::plan::refusal::Refusal;
 use crate::plan::step::Next;
@@ -31,23 +31,26 @@ use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
 /// The inputs of the rollout rules.
-pub(crate) struct Roll<'a> {
+pub(crate) struct Rollout<'a> {
     pub(crate) seen: &'a Observed,
     /// The servers that must run the newest template.
-    pub(crate) whom: BTreeSet<ServerId>,
+    pub(crate) targets: BTreeSet<ServerId>,
     /// The time without an observed leader, in seconds.
     pub(crate) leaderless: i64,
 }
 
 /// The time after which an unready pod counts as stuck, in seconds. Allows for loading a large data
 /// set.
-const UNREADY: i64 = 120;
+const UNREADY_TIMEOUT_SECONDS: i64 = 120;
 
-impl Roll<'_> {
+impl Rollout<'_> {
     /// Refuses an unsafe start. Serving servers may be restarted only if all non-target servers are
     /// in sync.
-    pub(crate) fn may_begin(&self) -> Option<Next> {
-        let unknown = self.whom.iter().filter(|id| !self.runs(**id));
+    pub(crate) fn check_preconditions(&self) -> Option<Next> {
+        let unknown = self
+            .targets
+            .iter()
+            .filter(|id| !self.has_stateful_set(**id));
         let unknown: BTreeSet<ServerId> = unknown.copied().collect();
         if !unknown.is_empty() {
             return Some(Next::Refuse(Refusal::NoServer(unknown)));
@@ -55,14 +58,16 @@ impl Roll<'_> {
         if self.seen.is_scaling() {
             return Some(Next::Refuse(Refusal::Scaling));
         }
-        if let Some(refusal) = disks::refused(self.seen, &self.whom) {
+        if let Some(refusal) = disks::change_refusal(self.seen, &self.targets) {
             return Some(Next::Refuse(refusal));
         }
-        if !self.whom.iter().any(|id| self.serves(*id)) {
+        if !self.targets.iter().any(|id| self.serves(*id)) {
             return None;
         }
         let Some((_, leader)) = self.seen.leader() else {
-            return Some(Next::Refuse(Refusal::NoQuorum(self.seen.unverified())));
+            return Some(Next::Refuse(Refusal::NoQuorum(
+                self.seen.no_quorum_reason(),
+            )));
         };
         // A single server picks up its address at startup, and has no peers to reach.
         let list = leader
@@ -73,24 +78,24 @@ impl Roll<'_> {
         if let Some(drifted) = drifted.filter(|ids| !ids.is_empty()) {
             return Some(Next::Refuse(Refusal::Drifted(drifted)));
         }
-        let mut missing = self.seen.out_of_step();
-        missing.retain(|id| !self.whom.contains(id));
-        (!missing.is_empty()).then(|| Next::Refuse(self.beside(missing)))
+        let mut missing = self.seen.unconverged_members();
+        missing.retain(|id| !self.targets.contains(id));
+        (!missing.is_empty()).then(|| Next::Refuse(self.unsynced_refusal(missing)))
     }
 
     /// Refuses to restart a serving server while a broken Service would keep it from reaching a
     /// peer.
-    pub(crate) fn misled(&self) -> Option<Next> {
-        let misled = self.seen.misled();
-        let serves = self.whom.iter().any(|id| self.serves(*id));
+    pub(crate) fn check_services(&self) -> Option<Next> {
+        let misled = self.seen.misrouted_voters();
+        let serves = self.targets.iter().any(|id| self.serves(*id));
         (serves && !misled.is_empty()).then_some(Next::Refuse(Refusal::Misled(misled)))
     }
 
     /// Refuses to restart a serving voter of an ephemeral ensemble of one or two, which would lose
     /// data.
-    pub(crate) fn loses(&self) -> Option<Next> {
-        let mut serving = self.whom.iter().filter(|id| self.serves(**id));
-        serving.find_map(|id| self.alone(*id))
+    pub(crate) fn check_data_loss(&self) -> Option<Next> {
+        let mut serving = self.targets.iter().filter(|id| self.serves(**id));
+        serving.find_map(|id| self.check_ephemeral_majority(*id))
     }
 
     /// Seals before any change, so that a server which loses its disk meanwhile cannot vote with no
@@ -106,68 +111,70 @@ impl Roll<'_> {
             let workload = member.workload.as_ref();
             workload.is_some_and(|workload| workload.revision.is_none())
         };
-        let mut members = self.chosen();
+        let mut members = self.target_members();
         if let Some(member) = members.find(|member| has_no_revision(member)) {
             return Some(Next::Wait(Reason::Template(member.id)));
         }
-        let old: BTreeSet<ServerId> = self.old().collect();
+        let old: BTreeSet<ServerId> = self.outdated().collect();
         if old.is_empty() {
             return None;
         }
-        if let Some(refusal) = disks::refused(self.seen, &old) {
+        if let Some(refusal) = disks::change_refusal(self.seen, &old) {
             return Some(Next::Refuse(refusal));
         }
         Some(
-            self.ending()
-                .or_else(|| self.stuck(&old))
-                .or_else(|| self.coming(&old))
-                .or_else(|| self.silent(&old))
-                .unwrap_or_else(|| self.serving(&old)),
+            self.wait_for_termination()
+                .or_else(|| self.check_stuck(&old))
+                .or_else(|| self.wait_for_startup(&old))
+                .or_else(|| self.next_unresponsive(&old))
+                .unwrap_or_else(|| self.next_serving(&old)),
         )
     }
 
     /// Waits until the servers themselves confirm the result.
-    pub(crate) fn settled(&self) -> Option<Next> {
-        if let Some(refusal) = self.stuck(&BTreeSet::new()) {
+    pub(crate) fn wait_until_settled(&self) -> Option<Next> {
+        if let Some(refusal) = self.check_stuck(&BTreeSet::new()) {
             return Some(refusal);
         }
-        let silent = self.whom.iter().find(|id| !self.serves(**id));
-        let late = self.seen.out_of_step();
-        let late = silent.or_else(|| late.intersection(&self.whom).next());
+        let silent = self.targets.iter().find(|id| !self.serves(**id));
+        let late = self.seen.unconverged_members();
+        let late = silent.or_else(|| late.intersection(&self.targets).next());
         if let Some(id) = late {
-            return Some(waits(self.seen, *id, Reason::Unsynced));
+            return Some(wait_for_server(self.seen, *id, Reason::Unsynced));
         }
-        let is_all = voters(self.seen).is_subset(&self.whom);
+        let is_all = voters(self.seen).is_subset(&self.targets);
         if let Some(why) = self.seen.verify().err().filter(|_| is_all) {
             return Some(Next::Wait(Reason::Quorum(why)));
         }
         let unready = self.unready(&BTreeSet::new());
         let is_ready = |member: &Member| member.pod.as_ref().is_some_and(|pod| pod.ready);
         let any_ready = self.seen.serving().any(|(member, _)| is_ready(member));
-        let waits = |id: &ServerId| !any_ready || !self.stays_unready(*id);
-        let unready = unready.filter(|id| self.whom.contains(id) && waits(id));
+        let waits = |id: &ServerId| !any_ready || !self.is_stuck_unready(*id);
+        let unready = unready.filter(|id| self.targets.contains(id) && waits(id));
         unready.map(|id| Next::Wait(Reason::Unready(id)))
     }
 
     /// Returns the targets whose pods have an outdated template.
-    pub(crate) fn old(&self) -> impl Iterator<Item = ServerId> {
-        let old = self.chosen().filter(|member| member.is_old());
+    pub(crate) fn outdated(&self) -> impl Iterator<Item = ServerId> {
+        let old = self
+            .target_members()
+            .filter(|member| member.has_outdated_pod());
         old.map(|member| member.id)
     }
 
-    fn chosen(&self) -> impl Iterator<Item = &Member> {
+    fn target_members(&self) -> impl Iterator<Item = &Member> {
         let members = self.seen.members.values();
-        members.filter(|member| self.whom.contains(&member.id))
+        members.filter(|member| self.targets.contains(&member.id))
     }
 
-    fn runs(&self, id: ServerId) -> bool {
+    fn has_stateful_set(&self, id: ServerId) -> bool {
         let member = self.seen.members.get(&id);
         member.is_some_and(|member| member.workload.is_some())
     }
 
     /// Waits for terminating pods, because the remaining quorum is uncertain if two servers stop at
     /// once.
-    fn ending(&self) -> Option<Next> {
+    fn wait_for_termination(&self) -> Option<Next> {
         let ends = |member: &Member| member.pod.as_ref().is_some_and(|pod| pod.deleting);
         let ending = self.seen.members.values().filter(|it| ends(it));
         let ending: BTreeSet<ServerId> = ending.map(|member| member.id).collect();
@@ -176,35 +183,38 @@ impl Roll<'_> {
 
     /// Refuses if a server cannot start with its latest template, because the next one would fail
     /// too.
-    fn stuck(&self, old: &BTreeSet<ServerId>) -> Option<Next> {
-        let renewed = self.chosen().filter(|member| !old.contains(&member.id));
-        let mut waits = renewed.map(|member| waits(self.seen, member.id, Reason::Unsynced));
+    fn check_stuck(&self, old: &BTreeSet<ServerId>) -> Option<Next> {
+        let renewed = self
+            .target_members()
+            .filter(|member| !old.contains(&member.id));
+        let mut waits =
+            renewed.map(|member| wait_for_server(self.seen, member.id, Reason::Unsynced));
         waits.find(|next| matches!(next, Next::Refuse(_)))
     }
 
     /// Waits for a recreated pod to start before restarting the next down server. Does not wait for
     /// it to serve, which may require the servers that are still down.
-    fn coming(&self, old: &BTreeSet<ServerId>) -> Option<Next> {
+    fn wait_for_startup(&self, old: &BTreeSet<ServerId>) -> Option<Next> {
         old.iter().find(|id| !self.serves(**id))?;
         let comes = |member: &Member| {
             let up = matches!(member.probe, Probe::NotServing) || self.serves(member.id);
-            let is_late = |pod: &Pod| pod.is_late(self.seen.now);
+            let is_late = |pod: &Pod| pod.is_overdue(self.seen.now);
             let is_awaited =
                 member.waits_for_cluster() || !member.pod.as_ref().is_some_and(is_late);
             !up && !old.contains(&member.id) && is_awaited
         };
-        let first = self.chosen().find(|it| comes(it));
-        first.map(|member| waits(self.seen, member.id, Reason::Unsynced))
+        let first = self.target_members().find(|it| comes(it));
+        first.map(|member| wait_for_server(self.seen, member.id, Reason::Unsynced))
     }
 
     /// Picks the next serving server to restart, only while all are in sync, and the leader last.
-    fn serving(&self, old: &BTreeSet<ServerId>) -> Next {
+    fn next_serving(&self, old: &BTreeSet<ServerId>) -> Next {
         let Some((leader, answer)) = self.seen.leader() else {
             let why = self.seen.verify().err().unwrap_or(Unverified::NoLeader);
             return Next::Wait(Reason::Quorum(why));
         };
-        if let Some(id) = self.seen.out_of_step().into_iter().next() {
-            return waits(self.seen, id, Reason::Unsynced);
+        if let Some(id) = self.seen.unconverged_members().into_iter().next() {
+            return wait_for_server(self.seen, id, Reason::Unsynced);
         }
         let Some(monitor) = answer.voting_followers().and(answer.monitor.as_ref()) else {
             return Next::Refuse(Refusal::NoMonitor);
@@ -218,13 +228,14 @@ impl Roll<'_> {
         if let Some(id) = self.unready(old) {
             return Next::Wait(Reason::Unready(id));
         }
-        let going = disks::going(self.seen);
-        let urgent = |id: &ServerId| (!going.contains(id), !self.stays_unready(*id));
+        let going = disks::affected_voters(self.seen);
+        let urgent = |id: &ServerId| (!going.contains(id), !self.is_stuck_unready(*id));
         let next = old
             .iter()
             .min_by_key(|id| (urgent(id), **id == leader.id, **id));
         next.map_or(Next::Done, |id| {
-            self.alone(*id).unwrap_or_else(|| self.restart(*id, true))
+            self.check_ephemeral_majority(*id)
+                .unwrap_or_else(|| self.restart(*id, true))
         })
     }
 
@@ -233,7 +244,7 @@ impl Roll<'_> {
     }
 
     /// Refuses to restart an ephemeral voter if the other voters are too few to form a majority.
-    fn alone(&self, id: ServerId) -> Option<Next> {
+    fn check_ephemeral_majority(&self, id: ServerId) -> Option<Next> {
         let all = voters(self.seen);
         let (voters, synced) = (all.len(), all.len().saturating_sub(1));
         let lost = self.is_ephemeral() && all.contains(&id) && synced < size::quorum(voters);
@@ -241,7 +252,7 @@ impl Roll<'_> {
     }
 
     fn serves(&self, id: ServerId) -> bool {
-        self.seen.answer_of(id).is_some()
+        self.seen.response_of(id).is_some()
     }
 
     /// Finds a serving server whose pod is not ready. Skips one that is stuck unready and due for a
@@ -250,14 +261,14 @@ impl Roll<'_> {
         let is_unready = |member: &Member| member.pod.as_ref().is_some_and(|pod| !pod.ready);
         let serving = self.seen.serving().map(|(member, _)| member);
         let mut unready = serving.filter(|member| is_unready(member));
-        let waits = |id: &ServerId| !old.contains(id) || !self.stays_unready(*id);
+        let waits = |id: &ServerId| !old.contains(id) || !self.is_stuck_unready(*id);
         unready.find(|it| waits(&it.id)).map(|member| member.id)
     }
 
-    fn stays_unready(&self, id: ServerId) -> bool {
+    fn is_stuck_unready(&self, id: ServerId) -> bool {
         let pod = self.seen.members.get(&id).and_then(|it| it.pod.as_ref());
         let since = pod.and_then(|pod| pod.unready_since);
-        since.is_some_and(|since| since + UNREADY < self.seen.now)
+        since.is_some_and(|since| since + UNREADY_TIMEOUT_SECONDS < self.seen.now)
     }
 
     fn restart(&self, id: ServerId, serves: bool) -> Next {
@@ -272,27 +283,27 @@ impl Roll<'_> {
         })
     }
 
-    fn beside(&self, missing: BTreeSet<ServerId>) -> Refusal {
+    fn unsynced_refusal(&self, missing: BTreeSet<ServerId>) -> Refusal {
         Refusal::Beside {
             missing,
             voters: voters(self.seen).len(),
-            synced: synced(self.seen).len(),
+            synced: synced_voters(self.seen).len(),
         }
     }
 }
 
 /// Returns the voters that are in sync.
-pub(crate) fn synced(seen: &Observed) -> BTreeSet<ServerId> {
+pub(crate) fn synced_voters(seen: &Observed) -> BTreeSet<ServerId> {
     let voters = voters(seen).into_iter();
     voters
-        .filter(|id| seen.is_in_step(*id, Role::Participant))
+        .filter(|id| seen.is_converged(*id, Role::Participant))
         .collect()
 }
 
 /// Returns whether the other voters are a majority in sync and the leader counts only them. If so,
 /// `id` is not part of the quorum, even if it cannot be probed.
-pub(crate) fn goes_on_without(seen: &Observed, id: ServerId) -> bool {
-    let (mut others, all) = (synced(seen), voters(seen));
+pub(crate) fn has_quorum_without(seen: &Observed, id: ServerId) -> bool {
+    let (mut others, all) = (synced_voters(seen), voters(seen));
     others.remove(&id);
     let followers = seen
         .leader()

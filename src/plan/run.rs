@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use crate::ensemble::Observed;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::Size;
 use crate::ensemble::observed::Intent;
@@ -93,12 +93,12 @@ impl Run {
 
 /// Returns a refusal if permissions are missing, objects were relabelled, or the intent cannot be
 /// read. Listing events is optional, because they only explain failures.
-pub(crate) fn readable(seen: &Observed) -> Option<Refusal> {
+pub(crate) fn observation_refusal(seen: &Observed) -> Option<Refusal> {
     let needed = seen
         .missing_rights
         .iter()
         .filter(|right| !right.is("list", "events"));
-    let missing: Vec<Right> = needed.cloned().collect();
+    let missing: Vec<Permission> = needed.cloned().collect();
     match &seen.intent {
         _ if !missing.is_empty() => Some(Refusal::Unseen(missing)),
         _ if !seen.relabelled.is_empty() => Some(Refusal::Relabelled(seen.relabelled.len())),

@@ -10,21 +10,21 @@ use std::collections::BTreeSet;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Change;
+use crate::ensemble::change::Announcement;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
 use crate::ensemble::change::Seeded;
-use crate::ensemble::change::Verb;
-use crate::ensemble::observed::standing::Stand;
-use crate::ensemble::observed::standing::stand;
+use crate::ensemble::observed::standing::ChangeState;
+use crate::ensemble::observed::standing::classify_change;
 use crate::ensemble::text::servers;
 
 /// The time after an interruption, in seconds, during which rerunning the command resumes a restore
 /// that finished by itself instead of starting a new one.
-const SAME_RUN: i64 = 3_600;
+const RESUME_WINDOW: i64 = 3_600;
 
 /// The ensemble's existing objects, as far as they matter to a restore.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Site {
+pub struct RestoreState {
     /// Whether any StatefulSet exists.
     pub has_sets: bool,
     /// The server pods, in the format of `-o name`.
@@ -35,7 +35,7 @@ pub struct Site {
     pub identity: Option<String>,
 }
 
-impl Site {
+impl RestoreState {
     /// Returns the ensemble's UUID, if the Secret and at least one disk agree on it.
     pub(crate) fn uuid(&self) -> Option<String> {
         let is_marked = self
@@ -101,7 +101,7 @@ pub enum Next {
 }
 
 /// Decides the next step.
-pub fn next(change: &Change, site: &Site, data: &Data) -> Next {
+pub fn next(change: &Announcement, site: &RestoreState, data: &Data) -> Next {
     let first = site.disks.get(&ServerId::any(1));
     let holds = |it: &Seeded| {
         it.aim == change.aim
@@ -116,7 +116,7 @@ pub fn next(change: &Change, site: &Site, data: &Data) -> Next {
     if let Some(seeded) = change.seeded.as_ref().filter(|it| holds(it)) {
         return finish(seeded, site);
     }
-    if change.seeded.is_some() && change.aim.verb == Verb::Quorum {
+    if change.seeded.is_some() && change.aim.verb == Operation::Quorum {
         return Next::GiveUp;
     }
     let is_given_up = change.aim.servers.contains(&ServerId::any(1)) && *data != Data::Made;
@@ -131,13 +131,13 @@ pub fn next(change: &Change, site: &Site, data: &Data) -> Next {
         (Data::Sent(seeded), _) if holds(seeded) => Next::Commit(seeded.clone()),
         (_, None) => Next::Make,
         (_, Some(disk)) if disk.going || disk.lost || is_given_up => {
-            dropped(site, [ServerId::any(1)].into())
+            delete_disks(site, [ServerId::any(1)].into())
         }
         (_, Some(disk)) => Next::Send(disk.uid.clone()),
     }
 }
 
-fn finish(seeded: &Seeded, site: &Site) -> Next {
+fn finish(seeded: &Seeded, site: &RestoreState) -> Next {
     let is_new = |uuid: &String| *uuid == seeded.uuid;
     let mut others = site.disks.clone();
     let first = others.remove(&ServerId::any(1)).and_then(|it| it.founded);
@@ -148,11 +148,11 @@ fn finish(seeded: &Seeded, site: &Site) -> Next {
     } else if others.is_empty() {
         Next::Start(seeded.uuid.clone())
     } else {
-        dropped(site, others.into_keys().collect())
+        delete_disks(site, others.into_keys().collect())
     }
 }
 
-fn dropped(site: &Site, ids: BTreeSet<ServerId>) -> Next {
+fn delete_disks(site: &RestoreState, ids: BTreeSet<ServerId>) -> Next {
     if ids.iter().all(|id| site.disks[id].going) {
         Next::Wait(format!("the disk of {}", servers(ids.into_iter().take(1))))
     } else {
@@ -165,15 +165,19 @@ fn dropped(site: &Site, ids: BTreeSet<ServerId>) -> Next {
 ///
 /// A single server finishes by itself, so a rerun then counts as a new restore only after
 /// `RESUME_WINDOW`.
-pub(crate) fn only_starts(aim: &Aim, seen: &Observed, site: &Site) -> Option<String> {
+pub(crate) fn resumable_uuid(
+    aim: &ChangeGoal,
+    seen: &Observed,
+    site: &RestoreState,
+) -> Option<String> {
     let change = seen
         .change
         .as_ref()
-        .filter(|it| it.aim.verb == Verb::Create)?;
+        .filter(|it| it.aim.verb == Operation::Create)?;
     let seeded = change.seeded.as_ref().filter(|it| it.aim == *aim)?;
     let is_there = site.disks.values().any(|it| it.uid == seeded.disk) || seen.leader().is_some();
-    let is_open = stand(change, seen) != Stand::Over || seen.is_scaling();
-    (is_there && (is_open || seen.now < change.seen + SAME_RUN)).then(|| seeded.uuid.clone())
+    let is_open = classify_change(change, seen) != ChangeState::Over || seen.is_scaling();
+    (is_there && (is_open || seen.now < change.seen + RESUME_WINDOW)).then(|| seeded.uuid.clone())
 }
 
 /// A reason not to stop the servers for a restore or quorum repair.
@@ -193,10 +197,10 @@ pub(crate) enum Refusal {
     Runs(ServerId),
     /// A failed probe does not prove that the server is down.
     #[error("server {0} could not be asked whether it serves")]
-    Silent(ServerId),
+    Unreachable(ServerId),
     /// Stopping the server would destroy its data.
     #[error("the disk of server {0} is being deleted, or has lost its volume")]
-    Going(ServerId),
+    LosingDisk(ServerId),
     /// Every server that is given up must be named explicitly.
     #[error("server {0} has no disk, and is not named by --lost")]
     Unnamed(ServerId),
@@ -209,7 +213,7 @@ pub(crate) enum Refusal {
 }
 
 /// Returns the first reason to refuse `aim`, if any.
-pub(crate) fn refusal(aim: &Aim, seen: &Observed) -> Option<Refusal> {
+pub(crate) fn refusal(aim: &ChangeGoal, seen: &Observed) -> Option<Refusal> {
     let Some(ensemble) = seen.ensemble().filter(|it| !it.is_ephemeral()) else {
         return Some(Refusal::NoDisks);
     };
@@ -219,18 +223,18 @@ pub(crate) fn refusal(aim: &Aim, seen: &Observed) -> Option<Refusal> {
         .difference(lost)
         .next()
         .copied()
-        .map(Refusal::Going);
+        .map(Refusal::LosingDisk);
     let any =
         |is: &dyn Fn(&Member) -> bool| seen.members.values().find(|it| is(it)).map(|it| it.id);
-    let silent = silent(seen);
-    if aim.verb == Verb::Restore {
+    let silent = unreachable_refusal(seen);
+    if aim.verb == Operation::Restore {
         let deleted = any(&|it| it.claim.as_ref().is_some_and(|claim| claim.deleting));
         let is_unfinished = seen.leader().is_some() && (seen.is_scaling() || seen.updating);
         return silent
-            .or(deleted.map(Refusal::Going))
+            .or(deleted.map(Refusal::LosingDisk))
             .or(is_unfinished.then_some(Refusal::Unfinished));
     }
-    let may_run = lost - &seen.refused_disks();
+    let may_run = lost - &seen.mismatched_disks();
     let runs =
         |it: &Member| may_run.contains(&it.id) && it.pod.as_ref().is_some_and(|pod| pod.running);
     let wished: BTreeSet<ServerId> = ensemble.roles().into_keys().collect();
@@ -253,10 +257,14 @@ pub(crate) fn refusal(aim: &Aim, seen: &Observed) -> Option<Refusal> {
 
 /// Refuses if a server cannot be probed: it may be serving and would not be backed up. This is the
 /// only refusal that applies after the point of no return.
-pub(crate) fn silent(seen: &Observed) -> Option<Refusal> {
-    let silent = seen.members.values().find(|it| it.probe.is_silence());
-    silent.map(|it| Refusal::Silent(it.id))
+pub(crate) fn unreachable_refusal(seen: &Observed) -> Option<Refusal> {
+    let silent = seen.members.values().find(|it| it.probe.is_inconclusive());
+    silent.map(|it| Refusal::Unreachable(it.id))
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::RestoreState as Site;
 
 #[cfg(test)]
 mod tests;

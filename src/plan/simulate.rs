@@ -15,7 +15,7 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
-use crate::plan::members::scale::GUARD;
+use crate::plan::members::scale::PERSIST_DELAY;
 use crate::plan::refusal::Refusal;
 use crate::plan::run::Run;
 pub use crate::plan::simulate::alone::settle;
@@ -25,7 +25,7 @@ use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
 /// An upper bound on the steps and waits of any plan.
-const MOST: usize = 200;
+const MAX_ITERATIONS: usize = 200;
 
 /// The result of a dry run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -47,7 +47,7 @@ pub fn plan(
     next: impl Fn(&Observed, &Run) -> Next,
 ) -> Result<Plan, Refusal> {
     let (mut steps, mut waits, mut list) = (Vec::new(), None, None);
-    for _ in 0..MOST {
+    for _ in 0..MAX_ITERATIONS {
         list = committed(&seen).or(list);
         run.look(&seen, run.elapsed);
         let decided = next(&seen, &run);
@@ -59,9 +59,9 @@ pub fn plan(
                 waits = Some(reason);
                 match &list {
                     Some(list) => settle_by(&mut seen, list),
-                    None => come_up(&mut seen),
+                    None => start_without_quorum(&mut seen),
                 }
-                run.elapsed += GUARD;
+                run.elapsed += PERSIST_DELAY;
             }
             Next::Do(step) => {
                 perform(&mut seen, &step);
@@ -91,7 +91,7 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
             list.servers.retain(|id, _| !leave.contains(id));
             for (id, role) in join {
                 let line = list.servers.remove(id);
-                let line = line.unwrap_or_else(|| ServerLine::of_convention(addresses(*id)));
+                let line = line.unwrap_or_else(|| ServerLine::with_default_ports(addresses(*id)));
                 list.servers.insert(
                     *id,
                     ServerLine {
@@ -108,18 +108,18 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
         }),
         Step::Barrier { .. } | Step::Grow { .. } => {}
         Step::WriteIntent { desired, .. } => seen.intent = Intent::Known(desired.clone()),
-        Step::Mark { servers } => renew(seen, servers),
+        Step::Mark { servers } => bump_revision(seen, servers),
         Step::Apply { servers, same, .. } => {
-            renew(seen, servers);
+            bump_revision(seen, servers);
             let members = seen.members.values_mut();
             let back = members.filter(|member| same.contains(&member.id));
-            back.for_each(come_back);
+            back.for_each(revert_template);
         }
         Step::Restart { server, .. } | Step::Empty { server, .. } => {
             let Some(member) = seen.members.get_mut(server) else {
                 return;
             };
-            make_again(member);
+            recreate_pod(member);
             let emptied = matches!(step, Step::Empty { .. });
             if let Some(claim) = member.claim.as_mut().filter(|it| emptied || !it.lasts()) {
                 (claim.marked, claim.deleting) = (false, false);
@@ -142,7 +142,7 @@ pub(crate) fn perform(seen: &mut Observed, step: &Step) {
 
 /// Gives the servers a new template revision. Clears pod creation failures, which the new template
 /// may fix.
-fn renew(seen: &mut Observed, servers: &BTreeSet<ServerId>) {
+fn bump_revision(seen: &mut Observed, servers: &BTreeSet<ServerId>) {
     let members = seen.members.values_mut();
     let renewed = members.filter(|member| servers.contains(&member.id));
     for workload in renewed.filter_map(|member| member.workload.as_mut()) {
@@ -153,7 +153,7 @@ fn renew(seen: &mut Observed, servers: &BTreeSet<ServerId>) {
 }
 
 /// Reverts the template to the revision of the server's pod.
-fn come_back(member: &mut Member) {
+fn revert_template(member: &mut Member) {
     let revision = member.pod.as_ref().and_then(|pod| pod.revision.clone());
     if let Some(workload) = &mut member.workload {
         workload.revision = revision;
@@ -161,7 +161,7 @@ fn come_back(member: &mut Member) {
 }
 
 /// Replaces the pod with one that has the latest template and is not serving yet.
-fn make_again(member: &mut Member) {
+fn recreate_pod(member: &mut Member) {
     let revision = member.workload.as_ref().and_then(|it| it.revision.clone());
     member.probe = Probe::NotAsked;
     if let Some(pod) = &mut member.pod {
@@ -172,7 +172,7 @@ fn make_again(member: &mut Member) {
 }
 
 /// Starts new pods when no member list is known. They run and look for a quorum.
-fn come_up(seen: &mut Observed) {
+fn start_without_quorum(seen: &mut Observed) {
     let new = |member: &Member| matches!(member.probe, Probe::NotAsked);
     for member in seen.members.values_mut().filter(|it| new(it)) {
         member.probe = Probe::NotServing;

@@ -195,7 +195,7 @@ impl Reason {
 
     /// Returns whether the wait may end at any moment, seconds before the pod shows it: a joining
     /// server is running and syncing.
-    pub(crate) fn is_near(&self, seen: &Observed) -> bool {
+    pub(crate) fn may_end_soon(&self, seen: &Observed) -> bool {
         let runs = |id| seen.members.get(id).is_some_and(Member::is_about_to_serve);
         matches!(self, Self::Joining(id, _) if runs(id))
     }
@@ -224,7 +224,7 @@ impl Step {
     }
 
     /// Returns whether the step removes votes or data, and so needs confirmation.
-    pub(crate) fn takes_away(&self, seen: &Observed) -> bool {
+    pub(crate) fn is_destructive(&self, seen: &Observed) -> bool {
         let votes = |id: &ServerId| {
             let config = seen.committed();
             config.is_some_and(|config| config.voters().any(|(voter, _)| voter == *id))

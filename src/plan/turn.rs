@@ -5,15 +5,15 @@
 //! acquired.
 
 use crate::ensemble::Observed;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Change;
-use crate::ensemble::change::Verb;
-use crate::ensemble::observed::standing::Stand;
-use crate::ensemble::observed::standing::stand;
+use crate::ensemble::change::Announcement;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
+use crate::ensemble::observed::standing::ChangeState;
+use crate::ensemble::observed::standing::classify_change;
 
 /// Whether a change may acquire the change lease.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Turn {
+pub enum Resolution {
     /// Nothing is announced, or the announced change is finished.
     Free,
     /// The same change is already announced, and this command resumes it.
@@ -25,24 +25,30 @@ pub enum Turn {
 }
 
 /// Resolves `aim` against the announcement in an observation.
-pub fn turn(aim: &Aim, seen: &Observed) -> Turn {
-    beside(aim, seen.change.as_ref(), |change| stand(change, seen))
+pub fn resolve_observed(aim: &ChangeGoal, seen: &Observed) -> Resolution {
+    resolve(aim, seen.change.as_ref(), |change| {
+        classify_change(change, seen)
+    })
 }
 
 /// Resolves `aim` against an announcement, without requiring an observation of the servers.
-pub fn beside(aim: &Aim, announced: Option<&Change>, stand: impl Fn(&Change) -> Stand) -> Turn {
+pub fn resolve(
+    aim: &ChangeGoal,
+    announced: Option<&Announcement>,
+    stand: impl Fn(&Announcement) -> ChangeState,
+) -> Resolution {
     let Some(change) = announced else {
-        return Turn::Free;
+        return Resolution::Free;
     };
     if change.aim.is_same(aim) {
-        return Turn::GoesOn;
+        return Resolution::GoesOn;
     }
-    if aim.verb == Verb::Quorum && change.aim.verb.seeds() && change.seeded.is_some() {
-        return Turn::Refused("its disks no longer have the data of one ensemble");
+    if aim.verb == Operation::Quorum && change.aim.verb.reseeds_data() && change.seeded.is_some() {
+        return Resolution::Refused("its disks no longer have the data of one ensemble");
     }
     match stand(change) {
-        Stand::Over => Turn::Free,
-        stand => cell(aim, &change.aim, stand),
+        ChangeState::Over => Resolution::Free,
+        stand => rule_for(aim, &change.aim, stand),
     }
 }
 
@@ -51,53 +57,63 @@ pub fn beside(aim: &Aim, announced: Option<&Change>, stand: impl Fn(&Change) -> 
 /// A preempted command notices before its next step and stops. Its in-flight requests fail, because
 /// the objects' versions have changed.
 #[expect(clippy::match_same_arms, reason = "each cell has a reason of its own")]
-fn cell(mine: &Aim, theirs: &Aim, stand: Stand) -> Turn {
-    use Turn::Overtakes;
-    use Turn::Refused;
-    let driven = stand == Stand::Driven;
+fn rule_for(mine: &ChangeGoal, theirs: &ChangeGoal, stand: ChangeState) -> Resolution {
+    use Resolution::Overtakes;
+    use Resolution::Refused;
+    let driven = stand == ChangeState::Driven;
     match (mine.verb, theirs.verb) {
         // A delete may be escalated to delete the data, but not the reverse while it is running.
-        (Verb::Delete, Verb::Delete) if mine.delete_data => Overtakes,
-        (Verb::Delete, Verb::Delete) if driven => {
+        (Operation::Delete, Operation::Delete) if mine.delete_data => Overtakes,
+        (Operation::Delete, Operation::Delete) if driven => {
             Refused("its data is being deleted, and cannot be kept any more")
         }
         // The disks may belong to two ensembles, so the next change must replace or delete all
         // data.
-        (verb, Verb::Restore | Verb::Quorum)
-            if !(verb.seeds() || verb == Verb::Delete && mine.delete_data) =>
+        (verb, Operation::Restore | Operation::Quorum)
+            if !(verb.reseeds_data() || verb == Operation::Delete && mine.delete_data) =>
         {
             Refused("its data is being replaced")
         }
         // A delete need not wait for another change. Retained disks are written to first.
-        (Verb::Delete, _) => Overtakes,
-        (Verb::Create, Verb::Delete) if driven => {
+        (Operation::Delete, _) => Overtakes,
+        (Operation::Create, Operation::Delete) if driven => {
             Refused("it cannot be created while it is being deleted")
         }
         // `create` reuses the remaining objects.
-        (Verb::Create, Verb::Delete) => Overtakes,
-        (_, Verb::Delete) => Refused("a delete was begun, and must be finished or reverted first"),
+        (Operation::Create, Operation::Delete) => Overtakes,
+        (_, Operation::Delete) => {
+            Refused("a delete was begun, and must be finished or reverted first")
+        }
 
         // The later goal wins. The member list has one version at a time, and any goal is reachable
         // from any state.
-        (Verb::Scale, Verb::Scale) => Overtakes,
+        (Operation::Scale, Operation::Scale) => Overtakes,
         // An update can be undone at any time.
-        (Verb::Undo, Verb::Update) => Overtakes,
+        (Operation::Undo, Operation::Update) => Overtakes,
 
-        (Verb::Restore, Verb::Restore) if driven => {
+        (Operation::Restore, Operation::Restore) if driven => {
             Refused("that restore uses a different backup; one change at a time")
         }
         _ if driven => Refused("one change at a time"),
 
         // A newer release may have left state that this one does not understand.
-        (_, Verb::Other) => Refused("this release does not know what it left behind"),
+        (_, Operation::Other) => Refused("this release does not know what it left behind"),
         // A syncing server is down, so no other may be taken down while waiting is an option.
-        (_, Verb::Replace) if stand == Stand::Settling && !mine.verb.seeds() => {
+        (_, Operation::Replace) if stand == ChangeState::Settling && !mine.verb.reseeds_data() => {
             Refused("a server with an empty disk must get in sync first")
         }
         // The change is abandoned and its effects are observable, so the planners decide.
         _ => Overtakes,
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::Resolution as Turn;
+#[doc(hidden)]
+pub use self::resolve as beside;
+#[doc(hidden)]
+pub use self::resolve_observed as turn;
 
 #[cfg(test)]
 mod tests;

@@ -25,7 +25,7 @@ pub async fn signal() -> Ended {
     let Some([mut interrupt, mut terminate]) = listeners() else {
         return std::future::pending().await;
     };
-    if let Some(ended) = missed() {
+    if let Some(ended) = take_pending_signal() {
         return ended;
     }
     let ended = tokio::select! {
@@ -33,7 +33,7 @@ pub async fn signal() -> Ended {
         _ = terminate.recv() => Ended::Terminated,
     };
     // Consume the signal, so that the next wait does not see it again.
-    missed();
+    take_pending_signal();
     ended
 }
 
@@ -55,7 +55,7 @@ fn listeners() -> Option<[tokio::signal::unix::Signal; 2]> {
 /// Takes a signal that arrived between two waits. After the first wait, signals no longer terminate
 /// the process by default.
 #[cfg(unix)]
-fn missed() -> Option<Ended> {
+fn take_pending_signal() -> Option<Ended> {
     static KEPT: std::sync::Mutex<Option<[tokio::signal::unix::Signal; 2]>> =
         std::sync::Mutex::new(None);
     let mut kept = KEPT.lock().ok()?;

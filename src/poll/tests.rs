@@ -14,14 +14,14 @@ async fn looks_until_it_is_done() {
 }
 
 /// Returns the times of `count` polls in milliseconds. The polls in `changes` see a new state.
-async fn looks(count: usize, changes: &[usize]) -> Vec<u128> {
+async fn poll_times(count: usize, changes: &[usize]) -> Vec<u128> {
     let (pace, began) = (Pace::default(), Instant::now());
     let (looks, seen) = (RefCell::new(Vec::new()), Cell::new(0));
-    let done: Result<(), Ended> = until_at(&pace, Duration::from_secs(99), || async {
+    let done: Result<(), Ended> = until_with_pace(&pace, Duration::from_secs(99), || async {
         looks.borrow_mut().push(began.elapsed().as_millis());
         let number = looks.borrow().len();
         seen.set(seen.get() + usize::from(changes.contains(&number)));
-        pace.saw(seen.get().to_string());
+        pace.record_state(seen.get().to_string());
         Ok((number == count).then_some(()))
     })
     .await;
@@ -31,17 +31,17 @@ async fn looks(count: usize, changes: &[usize]) -> Vec<u128> {
 
 #[tokio::test(start_paused = true)]
 async fn it_looks_less_often_until_something_changes() {
-    let still = looks(20, &[]).await;
+    let still = poll_times(20, &[]).await;
     assert_eq!(still[..4], [0, 150, 338, 573]);
     assert_eq!(still[19] - still[18], 1000);
-    let changed = looks(20, &[19]).await;
+    let changed = poll_times(20, &[19]).await;
     assert_eq!(changed[19] - changed[18], 150);
 }
 
 /// Returns the lengths of `count` waits in milliseconds, calling `tell` before each.
 async fn waits(count: usize, tell: impl Fn(&Pace, usize)) -> Vec<u128> {
     let (pace, mut waits) = (
-        Pace::told_by(futures::stream::pending().boxed()),
+        Pace::with_notifications(futures::stream::pending().boxed()),
         Vec::new(),
     );
     for number in 0..count {
@@ -57,7 +57,7 @@ async fn waits(count: usize, tell: impl Fn(&Pace, usize)) -> Vec<u128> {
 async fn after_a_step_it_looks_at_once_and_then_as_after_a_change() {
     let fifth = |pace: &Pace, number| {
         if number == 4 {
-            pace.go_on();
+            pace.skip_wait();
         }
     };
     assert_eq!(waits(7, fifth).await, [150, 300, 600, 1000, 5, 150, 300]);
@@ -75,14 +75,14 @@ async fn it_waits_longer_only_while_the_end_is_far() {
 
 #[tokio::test(start_paused = true)]
 async fn what_is_expected_is_looked_for_often_but_not_for_ever() {
-    let waits = waits(44, |pace, _| pace.expect()).await;
+    let waits = waits(44, |pace, _| pace.expect_change()).await;
     assert_eq!(waits[..3], [150, 250, 250]);
     assert_eq!(waits[40..], [250, 500, 1000, 1000]);
 }
 
 /// Returns the poll times in milliseconds, with notifications at `times`. With `ends`, the stream
 /// then ends.
-async fn told(count: usize, times: &'static [u64], ends: bool) -> Vec<u128> {
+async fn notified_poll_times(count: usize, times: &'static [u64], ends: bool) -> Vec<u128> {
     let began = Instant::now();
     let tell = move |at: &u64| tokio::time::sleep_until(began + Duration::from_millis(*at));
     let news = futures::stream::iter(times).then(tell).boxed();
@@ -91,8 +91,8 @@ async fn told(count: usize, times: &'static [u64], ends: bool) -> Vec<u128> {
     } else {
         news.chain(futures::stream::pending()).boxed()
     };
-    let (pace, looks) = (Pace::told_by(news), RefCell::new(Vec::new()));
-    let done: Result<(), Ended> = until_at(&pace, Duration::from_secs(99), || async {
+    let (pace, looks) = (Pace::with_notifications(news), RefCell::new(Vec::new()));
+    let done: Result<(), Ended> = until_with_pace(&pace, Duration::from_secs(99), || async {
         looks.borrow_mut().push(began.elapsed().as_millis());
         Ok((looks.borrow().len() == count).then_some(()))
     })
@@ -103,16 +103,16 @@ async fn told(count: usize, times: &'static [u64], ends: bool) -> Vec<u128> {
 
 #[tokio::test(start_paused = true)]
 async fn news_end_the_wait_and_what_comes_together_is_one() {
-    let quiet = told(7, &[], false).await;
+    let quiet = notified_poll_times(7, &[], false).await;
     assert_eq!(quiet, [0, 150, 450, 1050, 2050, 3050, 4050]);
-    let busy = told(7, &[1200, 1210, 1220, 2000], false).await;
+    let busy = notified_poll_times(7, &[1200, 1210, 1220, 2000], false).await;
     assert_eq!(busy, [0, 150, 450, 1050, 1200, 1350, 2000]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn it_is_quiet_only_where_news_could_have_come() {
     let one = futures::stream::iter([()]).chain(futures::stream::pending());
-    let (told, untold) = (Pace::told_by(one.boxed()), Pace::default());
+    let (told, untold) = (Pace::with_notifications(one.boxed()), Pace::default());
     assert!(!told.is_quiet());
     for is_quiet in [false, true] {
         join(told.wait(), untold.wait()).await;
@@ -122,8 +122,8 @@ async fn it_is_quiet_only_where_news_could_have_come() {
 
 #[tokio::test(start_paused = true)]
 async fn where_nobody_can_tell_it_is_as_without_news() {
-    let none = told(5, &[], true).await;
-    assert_eq!(none, looks(5, &[]).await);
+    let none = notified_poll_times(5, &[], true).await;
+    assert_eq!(none, poll_times(5, &[]).await);
 }
 
 #[tokio::test(start_paused = true)]

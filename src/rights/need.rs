@@ -1,14 +1,14 @@
 //! A permission that a verb needs, its purpose, and the effect of a denial.
 
-pub(crate) const SETS: &str = "statefulsets.apps";
+pub(crate) const STATEFUL_SETS: &str = "statefulsets.apps";
 pub(crate) const BUDGETS: &str = "poddisruptionbudgets.policy";
-pub(crate) const POLICIES: &str = "networkpolicies.networking.k8s.io";
+pub(crate) const NETWORK_POLICIES: &str = "networkpolicies.networking.k8s.io";
 pub(crate) const DISKS: &str = "persistentvolumeclaims";
-pub(crate) const FORWARD: &str = "pods/portforward";
-pub(crate) const ASKS: &str = "queries the servers over a port-forward";
-pub(crate) const ANNOUNCED: &str = "the announced change";
-pub(crate) const ANNOUNCES: &str = "announces the change, so that only one runs at a time";
-pub(crate) const RELIES: &str =
+pub(crate) const PORT_FORWARD: &str = "pods/portforward";
+pub(crate) const WHY_PROBE: &str = "queries the servers over a port-forward";
+pub(crate) const WHY_READ_LEASE: &str = "the announced change";
+pub(crate) const WHY_ACQUIRE_LEASE: &str = "announces the change, so that only one runs at a time";
+pub(crate) const WHY_FENCE: &str =
     "writes to the disks that it relies on, so that changes decided earlier fail";
 
 /// A permission and the reason why a verb needs it.
@@ -19,14 +19,14 @@ pub struct Need {
     /// RBAC's verb, such as `list`.
     pub right: &'static str,
     /// The verb's behaviour if the permission is denied.
-    pub without: Without,
+    pub without: IfDenied,
     /// The purpose, as a clause.
     pub why: &'static str,
 }
 
 /// The behaviour of a verb that lacks a permission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Without {
+pub enum IfDenied {
     /// The verb fails and names the permission.
     Fails,
     /// The verb reports less, and names the permission where output is missing.
@@ -49,61 +49,73 @@ impl Need {
 }
 
 /// Declares a permission without which the verb fails.
-pub(crate) const fn fails(resource: &'static str, right: &'static str, why: &'static str) -> Need {
+pub(crate) const fn required(
+    resource: &'static str,
+    right: &'static str,
+    why: &'static str,
+) -> Need {
     Need {
         resource,
         right,
-        without: Without::Fails,
+        without: IfDenied::Fails,
         why,
     }
 }
 
 /// Declares a permission without which the verb reports less.
-pub(crate) const fn less(resource: &'static str, right: &'static str, why: &'static str) -> Need {
+pub(crate) const fn optional(
+    resource: &'static str,
+    right: &'static str,
+    why: &'static str,
+) -> Need {
     Need {
         resource,
         right,
-        without: Without::Less,
+        without: IfDenied::Less,
         why,
     }
 }
 
 /// The permission for discovering manually created ensembles.
-pub(crate) const BY_HAND: Need = less(
+pub(crate) const DISCOVER_UNMANAGED: Need = optional(
     "services",
     "list",
     "ensembles made by hand, which are found by their Services",
 );
 
 /// The permission for keeping connections to a stopping server from hanging.
-pub(crate) const ENDPOINTS: Need = less(
+pub(crate) const REMOVE_FROM_ENDPOINTS: Need = optional(
     "pods",
     "patch",
     "removes a terminating pod from its Services, so that no connection to it hangs",
 );
 
 /// The permissions for assessing an ensemble's health.
-pub(crate) const JUDGES: &[Need] = &[
-    fails("pods", "list", "the servers"),
-    less(FORWARD, "get", ASKS),
-    less(FORWARD, "create", ASKS),
-    less("configmaps", "list", "intent and seal"),
-    less(SETS, "list", "servers without a pod"),
-    less(DISKS, "list", "the disks"),
-    less(
+pub(crate) const HEALTH_NEEDS: &[Need] = &[
+    required("pods", "list", "the servers"),
+    optional(PORT_FORWARD, "get", WHY_PROBE),
+    optional(PORT_FORWARD, "create", WHY_PROBE),
+    optional("configmaps", "list", "intent and seal"),
+    optional(STATEFUL_SETS, "list", "servers without a pod"),
+    optional(DISKS, "list", "the disks"),
+    optional(
         "services",
         "list",
         "the servers' addresses; ensembles made by hand",
     ),
-    less(BUDGETS, "list", "whether it limits a drain"),
-    less(
+    optional(BUDGETS, "list", "whether it limits a drain"),
+    optional(
         "events",
         "list",
         "why a server has no pod, or no disk; evictions",
     ),
-    less(
+    optional(
         "pods/log",
         "get",
         "what a server that does not serve logged last",
     ),
 ];
+
+// Released names.
+#[doc(hidden)]
+pub use self::IfDenied as Without;

@@ -2,8 +2,8 @@
 
 use super::*;
 
-use crate::rights::need::ENDPOINTS;
 use crate::rights::need::Need;
+use crate::rights::need::REMOVE_FROM_ENDPOINTS;
 use crate::verbs::ALL;
 
 fn grant(names: &[&str], holder: Option<Holder>) -> Grant {
@@ -19,14 +19,14 @@ fn grant(names: &[&str], holder: Option<Holder>) -> Grant {
 }
 
 fn binding_of(holder: Holder) -> String {
-    match grant(&["exec"], Some(holder)).rights() {
-        Rights::Here(_, Some(binding)) => binding.metadata.name.unwrap(),
+    match grant(&["exec"], Some(holder)).rbac_objects() {
+        RbacObjects::Here(_, Some(binding)) => binding.metadata.name.unwrap(),
         other => panic!("{other:?}"),
     }
 }
 
 fn all_needs() -> impl Iterator<Item = (&'static str, &'static Need)> {
-    let of = |verb: &'static Verb| verb.needs.iter().map(|need| (verb.name, need));
+    let of = |verb: &'static VerbSpec| verb.needs.iter().map(|need| (verb.name, need));
     ALL.iter().copied().flat_map(of)
 }
 
@@ -59,7 +59,7 @@ fn what_is_never_needed() {
         let is_safe = rule != "list secrets" && need.resource != "pods/exec";
         let makes = ["restore", "clone"].contains(&verb) && need.right == "create";
         let stops = ["restart", "update", "replace", "scale"].contains(&verb);
-        let is_exception = stops && *need == ENDPOINTS;
+        let is_exception = stops && *need == REMOVE_FROM_ENDPOINTS;
         let is_for_pods = makes || is_exception || ["list", "get", "delete"].contains(&need.right);
         assert!(
             is_safe && (need.resource != "pods" || is_for_pods),

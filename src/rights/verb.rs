@@ -4,7 +4,7 @@ use crate::rights::need::Need;
 
 /// The metadata of a plugin verb.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Verb {
+pub struct VerbSpec {
     /// The name on the command line.
     pub name: &'static str,
     /// The help heading under which the verb is listed.
@@ -31,9 +31,9 @@ pub enum Group {
 }
 
 /// The formats of the verbs that change an ensemble step by step.
-pub(crate) const STEPS: &[&str] = &["json", "yaml", "name", "jsonpath=", "custom-columns="];
+pub(crate) const STEP_FORMATS: &[&str] = &["json", "yaml", "name", "jsonpath=", "custom-columns="];
 
-impl Verb {
+impl VerbSpec {
     /// Whether the verb patches or deletes objects.
     pub fn changes(&self) -> bool {
         self.needs
@@ -41,3 +41,7 @@ impl Verb {
             .any(|need| ["patch", "delete"].contains(&need.right))
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::VerbSpec as Verb;

@@ -82,12 +82,12 @@ pub enum FormatError {
 
 impl Format {
     /// Whether the output is meant for people, and so may include additional text.
-    pub(crate) fn is_for_people(&self) -> bool {
+    pub(crate) fn is_human_readable(&self) -> bool {
         matches!(self, Self::Table | Self::Wide)
     }
 
     /// Returns the error for using this format where only `allowed` are supported.
-    pub(crate) fn unfit(&self, allowed: &'static str) -> FormatError {
+    pub(crate) fn unsupported_error(&self, allowed: &'static str) -> FormatError {
         let format = match self {
             Self::Table => "table",
             Self::Wide => "wide",
@@ -140,9 +140,9 @@ impl FromStr for Format {
             ("jsonpath" | "jsonpath-file", "") => Err(FormatError::NoTemplate),
             ("jsonpath-file", path) => Ok(Self::JsonPath(read(path)?.trim_end().parse()?)),
             ("custom-columns-file", "") => Err(ColumnsError::None.into()),
-            ("custom-columns-file", path) => {
-                Ok(Self::CustomColumns(CustomColumns::of_file(&read(path)?)?))
-            }
+            ("custom-columns-file", path) => Ok(Self::CustomColumns(CustomColumns::parse_file(
+                &read(path)?,
+            )?)),
             ("jsonpath", template) => Ok(Self::JsonPath(template.parse()?)),
             ("custom-columns", columns) => Ok(Self::CustomColumns(columns.parse()?)),
             _ => match text {
@@ -182,6 +182,6 @@ mod tests {
             "error parsing jsonpath {, unclosed action"
         );
         assert!(error("custom-columns").starts_with("custom-columns format specified"));
-        assert!(Format::default().is_for_people() && !Format::Json.is_for_people());
+        assert!(Format::default().is_human_readable() && !Format::Json.is_human_readable());
     }
 }

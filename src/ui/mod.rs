@@ -10,7 +10,7 @@ pub mod terminal;
 pub(crate) use format::Format;
 pub(crate) use format::FormatError;
 pub(crate) use format::nearest::nearest;
-pub(crate) use format::render::Look;
+pub(crate) use format::render::TextOptions;
 pub(crate) use format::render::View;
 pub(crate) use format::render::render;
 pub(crate) use format::sort_by::SortBy;

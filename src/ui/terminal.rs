@@ -14,7 +14,7 @@ use std::sync::Mutex;
 use std::sync::MutexGuard;
 use std::sync::PoisonError;
 
-use crate::ui::format::table::Paper;
+use crate::ui::format::table::TableStyle;
 use crate::ui::format::wrap;
 use crate::ui::terminal::capture::Capture;
 use crate::ui::terminal::color::ColorChoice;
@@ -67,7 +67,7 @@ pub enum PromptError {
 impl Ui {
     /// Uses the process's standard streams.
     pub fn new(options: UiOptions) -> Self {
-        Self::with(options, Environment::of_process(), Console::process())
+        Self::with(options, Environment::from_process(), Console::process())
     }
 
     /// Uses in-memory streams and default options, for tests.
@@ -111,8 +111,13 @@ impl Ui {
 
     /// Writes an escaped line to stdout after the prefix `whose`. `number` selects the prefix's
     /// colour.
-    pub(crate) fn line_of(&self, number: usize, whose: &str, text: &str) -> Result<(), UiError> {
-        let whose = voice::whose(number, whose, self.stdout_color());
+    pub(crate) fn prefixed_line(
+        &self,
+        number: usize,
+        whose: &str,
+        text: &str,
+    ) -> Result<(), UiError> {
+        let whose = voice::colored_prefix(number, whose, self.stdout_color());
         self.data(&format!("{whose}{}\n", escape::text(text)))
     }
 
@@ -131,25 +136,25 @@ impl Ui {
     /// Prints a status message to stderr, unless `--quiet` is set.
     pub fn status(&self, text: &str) {
         if !self.options.quiet {
-            self.say("", text);
+            self.print_message("", text);
         }
     }
 
     /// Warns on stderr: `Warning: …`.
     pub fn warning(&self, text: &str) {
-        self.say("Warning:", text);
+        self.print_message("Warning:", text);
     }
 
     /// Prints a suggested next step to stderr: `hint: …`.
     pub fn hint(&self, text: &str) {
-        self.say("hint:", text);
+        self.print_message("hint:", text);
     }
 
     /// Prints an error and its causes in kubectl's style, followed by the hints.
     pub fn error(&self, error: &dyn Error, hints: &[String]) {
-        let chain = voice::chain(error);
-        let own = voice::is_kubectls_own(&chain);
-        self.say(if own { "" } else { "error:" }, &chain);
+        let chain = voice::error_chain(error);
+        let own = voice::has_standard_prefix(&chain);
+        self.print_message(if own { "" } else { "error:" }, &chain);
         for hint in hints {
             self.hint(hint);
         }
@@ -163,14 +168,14 @@ impl Ui {
             return Ok(true);
         }
         let answer = self
-            .ask(&format!("{question} (y/N):"))?
+            .prompt(&format!("{question} (y/N):"))?
             .ok_or(PromptError::NotATerminal)?;
         Ok(matches!(answer.to_lowercase().as_str(), "y" | "yes"))
     }
 
     /// Prompts for a line of text. Returns `None` without a terminal, or with `--yes`.
-    pub(crate) fn ask(&self, question: &str) -> Result<Option<String>, PromptError> {
-        let prompt = format!("{} ", self.fitted("", question).trim_end());
+    pub(crate) fn prompt(&self, question: &str) -> Result<Option<String>, PromptError> {
+        let prompt = format!("{} ", self.format_message("", question).trim_end());
         let mut screen = self.screen();
         if self.options.yes
             || !screen.console.is_terminal(Stream::In)
@@ -204,9 +209,9 @@ impl Ui {
     }
 
     /// Returns the table style for stdout.
-    pub(crate) fn paper(&self) -> Paper {
+    pub(crate) fn table_style(&self) -> TableStyle {
         let width = self.stdout_is_terminal().then(|| self.width());
-        Paper {
+        TableStyle {
             color: self.stdout_color(),
             width,
         }
@@ -229,13 +234,13 @@ impl Ui {
     }
 
     /// Leaves the progress block on screen permanently.
-    pub(crate) fn settle(&self) {
-        self.screen().settle();
+    pub(crate) fn keep_progress(&self) {
+        self.screen().keep_block();
     }
 
-    fn say(&self, label: &str, text: &str) {
+    fn print_message(&self, label: &str, text: &str) {
         let plain = voice::label(label, false);
-        let line = self.fitted(&plain, text).replacen(
+        let line = self.format_message(&plain, text).replacen(
             label,
             voice::label(label, self.stderr_color()).trim_end(),
             1,
@@ -246,7 +251,7 @@ impl Ui {
     }
 
     /// Escapes a message, ends each line with a newline, and wraps it on a terminal.
-    fn fitted(&self, label: &str, text: &str) -> String {
+    fn format_message(&self, label: &str, text: &str) -> String {
         let width = self.stderr_is_terminal().then(|| self.width());
         let labels = std::iter::once(label).chain(std::iter::repeat(""));
         let text = escape::text(text.trim_end());

@@ -14,7 +14,7 @@ mod verb;
 
 use jiff::Timestamp;
 
-use crate::backup::capture::Copying;
+use crate::backup::capture::BackupCapture;
 use crate::backup::capture::require_leaders_digest;
 use crate::backup::source::BackupSource;
 use crate::engine::Context;
@@ -26,7 +26,7 @@ use crate::error::Kind;
 use crate::ui::format::age::size;
 pub(crate) use crate::verbs::backup::args::BackupArgs;
 pub(crate) use crate::verbs::backup::offline::offline;
-use crate::verbs::backup::output::Place;
+use crate::verbs::backup::output::BackupDestination;
 use crate::verbs::backup::prune::prune;
 pub use crate::verbs::backup::verb::VERB;
 use crate::view::backup::BackupView;
@@ -55,25 +55,25 @@ async fn back_up(
     args: &BackupArgs,
 ) -> Result<Exit, Error> {
     let (ui, now) = (context.ui, Timestamp::now());
-    let mut place = Place::new(ui, args, name.as_str(), now).await?;
-    let copying = Copying {
+    let mut place = BackupDestination::new(ui, args, name.as_str(), now).await?;
+    let copying = BackupCapture {
         context,
         name,
         verb: &VERB,
-        folder: &place.room,
+        folder: &place.temp_dir,
         now,
     };
     let (mut backup, disk) = match &args.from {
         Some(path) => {
             let (backup, summary) = copying
-                .of_disk(&BackupSource::new(ui, path, &args.endpoint).await?)
+                .copy_disk(&BackupSource::new(ui, path, &args.endpoint).await?)
                 .await?;
             (backup, Some(summary))
         }
-        None => (copying.of_leader(args.timeout).await?, None),
+        None => (copying.copy_leader(args.timeout).await?, None),
     };
     let written = place.write(&mut backup, now).await?;
-    say(context, &backup.manifest, written.map(|_| &place));
+    print_summary(context, &backup.manifest, written.map(|_| &place));
     // A possibly incomplete backup is saved unless its name is taken, but the command fails.
     match disk {
         Some(summary) => summary.require_complete(ui)?,
@@ -100,7 +100,11 @@ async fn back_up(
     Ok(Exit::Success)
 }
 
-fn say(context: &Context<'_>, manifest: &BackupView, place: Option<&Place<'_>>) {
+fn print_summary(
+    context: &Context<'_>,
+    manifest: &BackupView,
+    place: Option<&BackupDestination<'_>>,
+) {
     let Some(place) = place else { return };
     let (nodes, data, zxid) = (manifest.nodes, size(manifest.bytes), &manifest.zxid);
     let moment = if manifest.exact {
@@ -117,7 +121,7 @@ fn say(context: &Context<'_>, manifest: &BackupView, place: Option<&Place<'_>>) 
     }
 }
 
-fn not_replaced(place: &Place<'_>) -> Error {
+fn not_replaced(place: &BackupDestination<'_>) -> Error {
     let path = place.path.display();
     let text = format!("{path} is not replaced: it is an exact backup, and the new copy is not");
     Error::new(Kind::Refused, text).hint("run the same command again, or name another file")
@@ -128,7 +132,7 @@ fn not_replaced(place: &Place<'_>) -> Error {
 async fn record(
     context: &Context<'_>,
     name: &EnsembleName,
-    place: &Place<'_>,
+    place: &BackupDestination<'_>,
     now: Timestamp,
     size: u64,
 ) {

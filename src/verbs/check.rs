@@ -3,25 +3,25 @@
 use clap::Args;
 
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::inspect::measured;
-use crate::engine::log::last_words;
-use crate::engine::target::whole;
+use crate::engine::inspect::with_volume_usage;
+use crate::engine::log::down_server_warnings;
+use crate::engine::target::observe_fully;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::ensemble::EnsembleFlags;
-use crate::flags::fail_on::Fails;
+use crate::flags::fail_on::ExitCodeFlags;
 use crate::flags::parse;
-use crate::flags::planned::Planned;
+use crate::flags::planned::PreflightFlags;
 use crate::health::assess;
 use crate::health::review::Outcome;
 use crate::health::review::review;
-use crate::rights::need::JUDGES;
+use crate::rights::need::HEALTH_NEEDS;
 use crate::rights::verb::Group;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 use crate::ui::Format;
 use crate::ui::View;
 use crate::ui::render;
@@ -29,7 +29,7 @@ use crate::view::check::CheckView;
 use crate::view::preflight::PreflightView;
 
 /// Examples and required permissions of `check`.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "check",
     group: Group::Look,
     place: 1,
@@ -45,7 +45,7 @@ pub const VERB: Verb = Verb {
             "check zk --pre --replicas 5 --storage-class fast",
         ),
     ],
-    needs: JUDGES,
+    needs: HEALTH_NEEDS,
     formats: &["wide", "json", "yaml", "jsonpath=", "custom-columns="],
 };
 
@@ -64,7 +64,7 @@ pub struct CheckArgs {
     #[arg(long, conflicts_with = "pre")]
     df: bool,
     #[command(flatten)]
-    planned: Planned,
+    planned: PreflightFlags,
     /// Output format: table, wide, json, yaml, jsonpath=…, custom-columns=…
     #[arg(
         short = 'o',
@@ -75,7 +75,7 @@ pub struct CheckArgs {
     )]
     output: Format,
     #[command(flatten)]
-    fails: Fails,
+    fails: ExitCodeFlags,
 }
 
 /// Checks an ensemble. With `--pre`, calls `before` to run the preflight checks of `create`.
@@ -89,14 +89,19 @@ pub async fn run(
 ) -> Result<Exit, Error> {
     let name = match args.name {
         Some(name) => name,
-        None => the_only(context).await?,
+        None => sole_ensemble(context).await?,
     };
     if args.pre {
         let view = before(context, &name, args.planned.0).await?;
-        return show(context, &view, &args.output, args.fails.before(&view));
+        return show(
+            context,
+            &view,
+            &args.output,
+            args.fails.fails_preflight(&view),
+        );
     }
-    let seen = whole(context, &name).await?;
-    let seen = measured(context, seen, args.df).await;
+    let seen = observe_fully(context, &name).await?;
+    let seen = with_volume_usage(context, seen, args.df).await;
     let (reviewed, mut health) = (review(&seen), assess(&seen));
     let found = reviewed.iter().filter_map(|it| match &it.outcome {
         Outcome::Found(findings) => Some(findings.clone()),
@@ -104,22 +109,27 @@ pub async fn run(
     });
     health.findings = found.flatten().collect();
     let view = CheckView::new(&seen, &health.summary, &reviewed);
-    let view = if args.output.is_for_people() {
-        view.with_log(&last_words(context, &seen, &health.findings).await)
+    let view = if args.output.is_human_readable() {
+        view.with_log(&down_server_warnings(context, &seen, &health.findings).await)
     } else {
         view
     };
-    show(context, &view, &args.output, args.fails.at(&health))
+    show(
+        context,
+        &view,
+        &args.output,
+        args.fails.fails_health(&health),
+    )
 }
 
-async fn the_only(context: &Context<'_>) -> Result<EnsembleName, Error> {
+async fn sole_ensemble(context: &Context<'_>) -> Result<EnsembleName, Error> {
     let (cluster, namespace) = (context.cluster, &context.cluster.namespace);
     let scope = Scope {
         namespace: Some(namespace.clone()),
         ..Scope::default()
     };
-    let mut all = cluster.observe_all(&scope, Asking::nobody()).await?;
-    all.extend(Box::pin(cluster.observe_others(&scope, Asking::default())).await?);
+    let mut all = cluster.observe_all(&scope, ProbeOptions::nobody()).await?;
+    all.extend(Box::pin(cluster.observe_all_third_party(&scope, ProbeOptions::default())).await?);
     let names: Vec<&str> = all.iter().map(|it| it.name.as_str()).collect();
     match all.as_slice() {
         [one] => Ok(one.name.clone()),
@@ -141,8 +151,8 @@ fn show(
     output: &Format,
     fails: bool,
 ) -> Result<Exit, Error> {
-    context.pass_on_warnings();
-    let text = render(view, output, true, context.ui.paper())?;
+    context.print_api_warnings();
+    let text = render(view, output, true, context.ui.table_style())?;
     context.ui.data(&text)?;
     Ok(if fails {
         Exit::Unhealthy

@@ -6,7 +6,7 @@ use clap::Args;
 use jiff::Timestamp;
 
 use crate::backup::archive::Backup;
-use crate::backup::capture::Copying;
+use crate::backup::capture::BackupCapture;
 use crate::backup::capture::require_leaders_digest;
 use crate::cluster::Connection;
 use crate::engine::Context;
@@ -17,22 +17,22 @@ use crate::error::Kind;
 use crate::flags::ensemble::EnsembleFlags;
 use crate::flags::parse;
 use crate::flags::parse::duration;
-use crate::rights::need::ASKS;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
-use crate::rights::need::FORWARD;
-use crate::rights::need::POLICIES;
-use crate::rights::need::SETS;
-use crate::rights::need::fails;
+use crate::rights::need::NETWORK_POLICIES;
+use crate::rights::need::PORT_FORWARD;
+use crate::rights::need::STATEFUL_SETS;
+use crate::rights::need::WHY_PROBE;
+use crate::rights::need::required;
 use crate::rights::verb::Group;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 
-const FREE: &str = "whether the new name is free";
-const MADE: &str = "the new ensemble's objects";
-const FILLS: &str = "a pod that fills the first disk";
+const CHECKS_NAME: &str = "whether the new name is free";
+const CREATES_OBJECTS: &str = "the new ensemble's objects";
+const RUNS_HELPER_POD: &str = "a pod that fills the first disk";
 
 /// Examples and required permissions of `clone`.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "clone",
     group: Group::Change,
     place: 5,
@@ -48,36 +48,36 @@ pub const VERB: Verb = Verb {
         ),
     ],
     needs: &[
-        fails("pods", "list", "the servers"),
-        fails(FORWARD, "get", ASKS),
-        fails(FORWARD, "create", ASKS),
-        fails("configmaps", "get", "the settings of the original"),
-        fails(SETS, "list", FREE),
-        fails("services", "list", FREE),
-        fails(POLICIES, "list", FREE),
-        fails(POLICIES, "get", FREE),
-        fails(BUDGETS, "list", FREE),
-        fails(BUDGETS, "get", FREE),
-        fails(DISKS, "list", FREE),
-        fails("secrets", "get", FREE),
-        fails("configmaps", "list", FREE),
-        fails(DISKS, "get", "whether an earlier run made the first disk"),
-        fails(DISKS, "create", "the first disk"),
-        fails("pods", "get", FILLS),
-        fails("pods", "create", FILLS),
-        fails("pods", "delete", FILLS),
-        fails(DISKS, "patch", "marks the disks"),
-        fails("configmaps", "create", MADE),
-        fails("configmaps", "patch", MADE),
-        fails(BUDGETS, "patch", MADE),
-        fails(BUDGETS, "create", MADE),
-        fails(POLICIES, "patch", MADE),
-        fails(POLICIES, "create", MADE),
-        fails("services", "patch", MADE),
-        fails("services", "create", MADE),
-        fails("secrets", "create", MADE),
-        fails(SETS, "patch", MADE),
-        fails(SETS, "create", MADE),
+        required("pods", "list", "the servers"),
+        required(PORT_FORWARD, "get", WHY_PROBE),
+        required(PORT_FORWARD, "create", WHY_PROBE),
+        required("configmaps", "get", "the settings of the original"),
+        required(STATEFUL_SETS, "list", CHECKS_NAME),
+        required("services", "list", CHECKS_NAME),
+        required(NETWORK_POLICIES, "list", CHECKS_NAME),
+        required(NETWORK_POLICIES, "get", CHECKS_NAME),
+        required(BUDGETS, "list", CHECKS_NAME),
+        required(BUDGETS, "get", CHECKS_NAME),
+        required(DISKS, "list", CHECKS_NAME),
+        required("secrets", "get", CHECKS_NAME),
+        required("configmaps", "list", CHECKS_NAME),
+        required(DISKS, "get", "whether an earlier run made the first disk"),
+        required(DISKS, "create", "the first disk"),
+        required("pods", "get", RUNS_HELPER_POD),
+        required("pods", "create", RUNS_HELPER_POD),
+        required("pods", "delete", RUNS_HELPER_POD),
+        required(DISKS, "patch", "marks the disks"),
+        required("configmaps", "create", CREATES_OBJECTS),
+        required("configmaps", "patch", CREATES_OBJECTS),
+        required(BUDGETS, "patch", CREATES_OBJECTS),
+        required(BUDGETS, "create", CREATES_OBJECTS),
+        required(NETWORK_POLICIES, "patch", CREATES_OBJECTS),
+        required(NETWORK_POLICIES, "create", CREATES_OBJECTS),
+        required("services", "patch", CREATES_OBJECTS),
+        required("services", "create", CREATES_OBJECTS),
+        required("secrets", "create", CREATES_OBJECTS),
+        required(STATEFUL_SETS, "patch", CREATES_OBJECTS),
+        required(STATEFUL_SETS, "create", CREATES_OBJECTS),
     ],
     formats: &[],
 };
@@ -112,7 +112,7 @@ pub(crate) struct CloneArgs {
 }
 
 /// The captured data from which the clone is created.
-pub(crate) struct Original {
+pub(crate) struct CloneSource {
     pub(crate) backup: Backup,
     pub(crate) allow_inexact: bool,
 }
@@ -143,7 +143,7 @@ pub(crate) async fn run(
     from: &Context<'_>,
     to: &Context<'_>,
     args: CloneArgs,
-    create: impl AsyncFnOnce(&EnsembleName, Original, EnsembleFlags, Duration) -> Result<Exit, Error>,
+    create: impl AsyncFnOnce(&EnsembleName, CloneSource, EnsembleFlags, Duration) -> Result<Exit, Error>,
 ) -> Result<Exit, Error> {
     let place = |it: &Context<'_>| format!("{}/{}", it.cluster.context, it.cluster.namespace);
     if place(from) == place(to) && args.name == args.new {
@@ -155,30 +155,30 @@ pub(crate) async fn run(
     }
     // Fail if the source's settings cannot be fetched, because the clone would get different ones.
     from.cluster.intent(&args.name).await?;
-    let original = Original {
+    let original = CloneSource {
         backup: copy(from, &args).await?,
         allow_inexact: args.allow_inexact,
     };
     let created = create(&args.new, original, args.desired, args.timeout).await;
-    created.map_err(|error| in_context(error, args.to_context.as_deref()))
+    created.map_err(|error| with_context_flag(error, args.to_context.as_deref()))
 }
 
 async fn copy(context: &Context<'_>, args: &CloneArgs) -> Result<Backup, Error> {
-    let copying = Copying {
+    let copying = BackupCapture {
         context,
         name: &args.name,
         verb: &VERB,
         folder: &std::env::temp_dir(),
         now: Timestamp::now(),
     };
-    let backup = copying.of_leader(args.timeout).await?;
+    let backup = copying.copy_leader(args.timeout).await?;
     require_leaders_digest(&backup)?;
     Ok(backup)
 }
 
 /// Adds `--context` to the hints. Otherwise they would target the source cluster, which may have an
 /// ensemble of the same name.
-fn in_context(error: Error, context: Option<&str>) -> Error {
+fn with_context_flag(error: Error, context: Option<&str>) -> Error {
     let mut error = error.with_role_for(&VERB);
     error.lacks = None;
     let Some(context) = context else { return error };

@@ -14,13 +14,13 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::rights::verb::Group;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 use crate::ui::Ui;
-use crate::verbs::completion::link::Found;
 use crate::verbs::completion::link::LINK;
+use crate::verbs::completion::link::LinkState;
 
 /// Examples of `completion`, which needs no permissions.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "completion",
     group: Group::Other,
     place: 0,
@@ -42,16 +42,16 @@ pub const VERB: Verb = Verb {
 #[derive(Args, Debug)]
 pub(crate) struct CompletionArgs {
     #[command(subcommand)]
-    pub(crate) what: What,
+    pub(crate) what: CompletionCommand,
 }
 
 /// What to do.
 #[derive(Subcommand, Clone, Debug)]
-pub(crate) enum What {
+pub(crate) enum CompletionCommand {
     /// Install the link that kubectl uses for tab completion
-    Install(Place),
+    Install(LinkLocation),
     /// Remove the link
-    Uninstall(Place),
+    Uninstall(LinkLocation),
     /// Print a script for bash, for typing kubectl-zk instead of kubectl zk
     Bash,
     /// Print a script for zsh, for typing kubectl-zk instead of kubectl zk
@@ -64,52 +64,52 @@ pub(crate) enum What {
 
 /// Where the link is.
 #[derive(Args, Clone, Debug)]
-pub(crate) struct Place {
+pub(crate) struct LinkLocation {
     /// The directory; krew's or the plugin's own if not given
     #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
     dir: Option<PathBuf>,
 }
 
 /// Installs the link. Fails if an unrelated file has its name.
-pub(crate) fn install(ui: &Ui, place: Place) -> Result<Exit, Error> {
+pub(crate) fn install(ui: &Ui, place: LinkLocation) -> Result<Exit, Error> {
     let program = program()?;
     let dir = directory(place, &program)?;
-    let at = link::at(&dir, LINK);
-    let beside = link::at(&dir, "kubectl-zk");
+    let at = link::executable_path(&dir, LINK);
+    let beside = link::executable_path(&dir, "kubectl-zk");
     // A bare file name stays valid after a package upgrade; a path may not.
     let target = if link::is_same(&beside, &program) {
         PathBuf::from(beside.file_name().unwrap_or_default())
     } else {
         program.clone()
     };
-    let did = match link::look(&at, &program) {
-        Found::Ours(old) if old == target => "unchanged",
-        Found::Ours(_) => {
+    let did = match link::inspect(&at, &program) {
+        LinkState::Ours(old) if old == target => "unchanged",
+        LinkState::Ours(_) => {
             link::remove(&at).map_err(|error| failed("replace", &at, error))?;
-            link::make(&target, &at).map_err(|error| failed("replace", &at, error))?;
+            link::create(&target, &at).map_err(|error| failed("replace", &at, error))?;
             "replaced"
         }
-        Found::Nothing => {
-            link::make(&target, &at).map_err(|error| failed("make", &at, error))?;
+        LinkState::Absent => {
+            link::create(&target, &at).map_err(|error| failed("make", &at, error))?;
             "installed"
         }
-        Found::Others(what) => return Err(not_ours(&at, &what)),
+        LinkState::Unrelated(what) => return Err(not_ours(&at, &what)),
     };
     ui.data(&format!("{} {did}\n", at.display()))?;
-    say_whether_it_is_found(ui, &dir, &at);
+    warn_unless_in_path(ui, &dir, &at);
     ui.hint("tab completion then works wherever kubectl's own does: see `kubectl completion --help` for how to enable it in the shell");
     Ok(Exit::Success)
 }
 
 /// Removes the link. Fails if an unrelated file has its name.
-pub(crate) fn uninstall(ui: &Ui, place: Place) -> Result<Exit, Error> {
+pub(crate) fn uninstall(ui: &Ui, place: LinkLocation) -> Result<Exit, Error> {
     let program = program()?;
     let dir = directory(place, &program)?;
-    let at = link::at(&dir, LINK);
-    let did = match link::look(&at, &program) {
-        Found::Nothing => "does not exist",
-        Found::Others(what) => return Err(not_ours(&at, &what)),
-        Found::Ours(_) => {
+    let at = link::executable_path(&dir, LINK);
+    let did = match link::inspect(&at, &program) {
+        LinkState::Absent => "does not exist",
+        LinkState::Unrelated(what) => return Err(not_ours(&at, &what)),
+        LinkState::Ours(_) => {
             link::remove(&at).map_err(|error| failed("remove", &at, error))?;
             "removed"
         }
@@ -128,10 +128,13 @@ fn program() -> Result<PathBuf, Error> {
 
 /// Chooses the link's directory: `--dir`, krew's `bin` for a krew install, the plugin's directory
 /// in `PATH`, or the executable's directory, in that order.
-fn directory(place: Place, program: &Path) -> Result<PathBuf, Error> {
+fn directory(place: LinkLocation, program: &Path) -> Result<PathBuf, Error> {
     let beside = program.parent().unwrap_or(Path::new("."));
-    let krews = || krew(program).map(|root| root.join("bin"));
-    let dir = place.dir.or_else(krews).or_else(|| found(program));
+    let krews = || krew_root(program).map(|root| root.join("bin"));
+    let dir = place
+        .dir
+        .or_else(krews)
+        .or_else(|| directory_in_path(program));
     let dir = dir.unwrap_or(beside.to_owned());
     if dir.is_dir() {
         Ok(dir)
@@ -145,23 +148,23 @@ fn directory(place: Place, program: &Path) -> Result<PathBuf, Error> {
 }
 
 /// The first directory of `PATH` whose `kubectl-zk` is this program.
-fn found(program: &Path) -> Option<PathBuf> {
+fn directory_in_path(program: &Path) -> Option<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let mut dirs = std::env::split_paths(&path);
-    dirs.find(|dir| link::is_same(&link::at(dir, "kubectl-zk"), program))
+    dirs.find(|dir| link::is_same(&link::executable_path(dir, "kubectl-zk"), program))
 }
 
 /// krew's root, if this is a plugin that it installed: `ROOT/store/zk/VERSION/kubectl-zk` (krew's `Paths`).
-fn krew(program: &Path) -> Option<PathBuf> {
+fn krew_root(program: &Path) -> Option<PathBuf> {
     let root = program.ancestors().nth(4)?;
     let store = root.join("store").join("zk");
     (program.starts_with(store) && root.join("bin").is_dir()).then(|| root.to_owned())
 }
 
-fn say_whether_it_is_found(ui: &Ui, dir: &Path, at: &Path) {
+fn warn_unless_in_path(ui: &Ui, dir: &Path, at: &Path) {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let name = at.file_name().unwrap_or(OsStr::new(LINK));
-    let first = std::env::split_paths(&path).find(|dir| link::is_there(&dir.join(name)));
+    let first = std::env::split_paths(&path).find(|dir| link::exists(&dir.join(name)));
     let dir = dir.display();
     match first {
         None => ui.warning(&format!("kubectl does not find it: {dir} is not in $PATH")),

@@ -26,10 +26,10 @@ use crate::error::Kind;
 use crate::flags::parse;
 use crate::flags::parse::dns_name;
 use crate::flags::parse::duration;
-use crate::rights::need::FORWARD;
-use crate::rights::need::fails;
+use crate::rights::need::PORT_FORWARD;
+use crate::rights::need::required;
 use crate::rights::verb::Group;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 use crate::ui::Format;
 use crate::ui::format::value;
 use crate::ui::render;
@@ -39,7 +39,7 @@ use crate::view::connection::software;
 use crate::view::connection::software::Software;
 
 /// Examples and required permissions of `connection-string`.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "connection-string",
     group: Group::Look,
     place: 1,
@@ -51,18 +51,18 @@ pub const VERB: Verb = Verb {
         ),
     ],
     needs: &[
-        fails("services", "list", "the Services of clients and servers"),
-        fails(
+        required("services", "list", "the Services of clients and servers"),
+        required(
             "pods",
             "list",
             "the servers, with --servers, --create-chroot or --verify; their nodes, with --external",
         ),
-        fails(
-            FORWARD,
+        required(
+            PORT_FORWARD,
             "get",
             "queries the servers, with --servers, --create-chroot or --verify",
         ),
-        fails(FORWARD, "create", "the same"),
+        required(PORT_FORWARD, "create", "the same"),
     ],
     formats: &[
         "wide",
@@ -100,7 +100,7 @@ pub struct ConnectionStringArgs {
     cluster_domain: Option<String>,
     /// The format to print it in
     #[arg(long = "for", value_enum, value_name = "FORM")]
-    form: Option<Form>,
+    form: Option<ClientFormat>,
     /// Open a session through every address first; print nothing if one fails
     #[arg(long)]
     verify: bool,
@@ -123,7 +123,7 @@ pub struct ConnectionStringArgs {
 
 /// `--for`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum Form {
+enum ClientFormat {
     /// Kafka 3 and older: server.properties
     Kafka,
     /// Solr: solr.in.sh
@@ -156,7 +156,7 @@ enum Form {
 }
 
 /// A connection string and the cluster state that it was derived from.
-struct Found {
+struct Resolved {
     string: ConnectString,
     /// The Services behind the addresses, and their pods.
     services: Vec<ClientService>,
@@ -170,14 +170,14 @@ struct Found {
 /// The ensemble does not exist, has no address of the requested kind, or fails verification.
 /// Nothing is printed in these cases.
 pub async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Result<Exit, Error> {
-    check(&args)?;
+    validate_args(&args)?;
     let began = Instant::now();
     let found = if args.external {
         external::find(context, &args).await?
     } else if args.servers {
-        addresses::of_servers(context, &args).await?
+        addresses::resolve_servers(context, &args).await?
     } else {
-        addresses::of_all(context, &args).await?
+        addresses::resolve_client_service(context, &args).await?
     };
     let (text, notes) = text(context, &args, &found.string)?;
     if args.create_chroot {
@@ -187,7 +187,7 @@ pub async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Result<Ex
         let patience = args.timeout.saturating_sub(began.elapsed());
         verify::verify(context, &args, &found, patience).await?;
     }
-    context.pass_on_warnings();
+    context.print_api_warnings();
     context.ui.data(&text)?;
     for note in notes {
         context.ui.status(&format!("note: {note}"));
@@ -197,7 +197,7 @@ pub async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Result<Ex
 }
 
 /// Rejects invalid combinations, before the cluster is touched.
-fn check(args: &ConnectionStringArgs) -> Result<(), Error> {
+fn validate_args(args: &ConnectionStringArgs) -> Result<(), Error> {
     let root = args
         .chroot
         .as_ref()
@@ -215,11 +215,11 @@ fn check(args: &ConnectionStringArgs) -> Result<(), Error> {
         )
         .hint("--external, --verify, or both"));
     }
-    match (args.form.map(Form::software), &args.output) {
+    match (args.form.map(ClientFormat::software), &args.output) {
         (None, _) | (Some(_), Format::Table) | (Some(Err(_)), Format::Yaml | Format::Json) => {
             Ok(())
         }
-        (Some(Err(_)), output) => Err(output.unfit("json,yaml").into()),
+        (Some(Err(_)), output) => Err(output.unsupported_error("json,yaml").into()),
         (Some(Ok(_)), _) => Err(Error::new(
             Kind::Usage,
             "--output cannot be used with --for, which has its own format",
@@ -243,8 +243,8 @@ fn text(
             _ => value::yaml(&object),
         }
     };
-    let text = match args.form.map(Form::software) {
-        None => render(&view, &args.output, true, context.ui.paper())?,
+    let text = match args.form.map(ClientFormat::software) {
+        None => render(&view, &args.output, true, context.ui.table_style())?,
         Some(Ok(software)) => {
             let rendered = software::render(software, string)
                 .map_err(|misfit| Error::new(Kind::Refused, misfit.to_string()))?;
@@ -255,7 +255,7 @@ fn text(
     Ok((text, Vec::new()))
 }
 
-impl Form {
+impl ClientFormat {
     /// The software with this format, or the kind of object.
     fn software(self) -> Result<Software, objects::Kind> {
         match self {
@@ -278,24 +278,24 @@ impl Form {
 }
 
 /// Warns that a client which tracks the member list stops using its configured addresses.
-fn warn_of_trackers(context: &Context<'_>, args: &ConnectionStringArgs, found: &Found) {
+fn warn_of_trackers(context: &Context<'_>, args: &ConnectionStringArgs, found: &Resolved) {
     let follows = !matches!(
         args.form,
         Some(
-            Form::Kafka
-                | Form::Hbase
-                | Form::Clickhouse
-                | Form::Pinot
-                | Form::Pulsar
-                | Form::Patroni
+            ClientFormat::Kafka
+                | ClientFormat::Hbase
+                | ClientFormat::Clickhouse
+                | ClientFormat::Pinot
+                | ClientFormat::Pulsar
+                | ClientFormat::Patroni
         )
     );
     if args.external && follows {
         context.ui.warning("Curator follows the servers' own list, whose addresses answer only inside the cluster: outside, build its client with .ensembleTracker(false)");
         return;
     }
-    let is_exposed = |service: &ClientService| !service.exposure.is_inside();
-    if args.form == Some(Form::Curator) && found.services.iter().any(is_exposed) {
+    let is_exposed = |service: &ClientService| !service.exposure.is_internal();
+    if args.form == Some(ClientFormat::Curator) && found.services.iter().any(is_exposed) {
         context.ui.status("note: this ensemble is exposed: a client outside the cluster needs --external, and .ensembleTracker(false)");
     }
 }

@@ -25,16 +25,16 @@ use crate::engine::Context;
 use crate::engine::address::client_address;
 use crate::engine::manifests;
 use crate::engine::quorum;
-use crate::engine::target::defaults::fitted;
-use crate::engine::turn::Taken;
+use crate::engine::target::defaults::with_cluster_defaults;
+use crate::engine::turn::ChangeLease;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::connect_string::CLIENT_PORT;
-use crate::ensemble::intent::defaults::Omitted;
+use crate::ensemble::intent::defaults::OmittedFlags;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::backup::Reading;
+use crate::flags::backup::BackupReadFlags;
 use crate::flags::common::DryRun;
 use crate::flags::ensemble::EnsembleFlags;
 use crate::flags::parse::duration;
@@ -42,14 +42,14 @@ use crate::health;
 use crate::ui::Format;
 use crate::ui::Ui;
 use crate::ui::render;
-use crate::verbs::create::again::finished_by_another;
-use crate::verbs::create::begin::settle;
-use crate::verbs::create::finish::complete;
-use crate::verbs::create::finish::stop;
-use crate::verbs::create::make::make;
-use crate::verbs::create::options::Options;
+use crate::verbs::create::again::require_sealed_and_idle;
+use crate::verbs::create::begin::reserve;
+use crate::verbs::create::finish::add_missing_members;
+use crate::verbs::create::finish::exit_without_waiting;
+use crate::verbs::create::make::apply_objects;
+use crate::verbs::create::options::CreateOptions;
 pub use crate::verbs::create::print::print;
-use crate::verbs::create::restored::still_has_the_backup;
+use crate::verbs::create::restored::require_restored_uuid;
 pub use crate::verbs::create::verb::VERB;
 use crate::view::status::EnsembleStatus;
 
@@ -70,7 +70,7 @@ pub struct CreateArgs {
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with_all = ["discard_data", "dry_run", "ephemeral", "no_wait", "with_identity"])]
     from: Option<PathBuf>,
     #[command(flatten)]
-    reading: Reading,
+    reading: BackupReadFlags,
     /// Throw away the data of a deleted ensemble of this name, and start over
     #[arg(long)]
     discard_data: bool,
@@ -105,7 +105,7 @@ pub struct CreateArgs {
 
 impl CreateArgs {
     /// Builds the desired state, and warns about settings that are valid but unwise.
-    fn into_intent(self, ui: &Ui) -> Result<(Ensemble, Options), Error> {
+    fn into_intent(self, ui: &Ui) -> Result<(Ensemble, CreateOptions), Error> {
         let Self {
             name,
             desired,
@@ -127,15 +127,15 @@ impl CreateArgs {
                 "--with-identity needs --dry-run=client",
             ));
         }
-        let (says_nothing, omitted) = (desired.says_nothing(), desired.omitted());
+        let (says_nothing, omitted) = (desired.is_empty(), desired.omitted());
         let ensemble = desired.intent(name)?;
-        for advice in ensemble.advice() {
+        for advice in ensemble.warnings() {
             ui.warning(&advice);
         }
         Ok((
             ensemble,
-            Options {
-                says_nothing,
+            CreateOptions {
+                name_only: says_nothing,
                 omitted,
                 restored: None,
                 must_exist: false,
@@ -160,7 +160,7 @@ pub(crate) async fn run(
         &Context<'_>,
         &EnsembleName,
         &Path,
-        &Reading,
+        &BackupReadFlags,
         EnsembleFlags,
         Duration,
     ) -> Result<(Ensemble, String), Error>,
@@ -181,25 +181,25 @@ pub(crate) async fn run(
             options.timeout,
         ))
         .await?;
-        (ensemble, options.says_nothing, options.restored) = (meant, false, Some(uuid));
-        options.omitted = Omitted::default();
+        (ensemble, options.name_only, options.restored) = (meant, false, Some(uuid));
+        options.omitted = OmittedFlags::default();
     }
-    let ensemble = fitted(context, ensemble, options.omitted).await?;
-    towards(context, ensemble, options).await
+    let ensemble = with_cluster_defaults(context, ensemble, options.omitted).await?;
+    converge(context, ensemble, options).await
 }
 
 /// Creates or completes the ensemble for a known desired state.
-pub(crate) async fn towards(
+pub(crate) async fn converge(
     context: &Context<'_>,
     ensemble: Ensemble,
-    mut options: Options,
+    mut options: CreateOptions,
 ) -> Result<Exit, Error> {
     loop {
         if let Some(exit) = Box::pin(attempt(context, &ensemble, &options)).await? {
             return Ok(exit);
         }
         // The other command may not have created all missing objects.
-        Box::pin(finished_by_another(context, &ensemble.name)).await?;
+        Box::pin(require_sealed_and_idle(context, &ensemble.name)).await?;
         (options.discard_data, options.must_exist) = (false, true);
     }
 }
@@ -208,34 +208,36 @@ pub(crate) async fn towards(
 async fn attempt(
     context: &Context<'_>,
     ensemble: &Ensemble,
-    options: &Options,
+    options: &CreateOptions,
 ) -> Result<Option<Exit>, Error> {
     let making = ApplyOptions {
         force: options.force_conflicts,
         dry_run: options.dry_run == DryRun::Server,
         ..ApplyOptions::default()
     };
-    let settled = Box::pin(settle(context, ensemble, options, making)).await?;
-    let Some(taken) = &settled.taken else {
-        make(context, &settled, options, making).await?;
+    let settled = Box::pin(reserve(context, ensemble, options, making)).await?;
+    let Some(taken) = &settled.lease else {
+        apply_objects(context, &settled, options, making).await?;
         return Ok(Some(Exit::Success));
     };
     let id = taken.id();
     let making = ApplyOptions {
-        held: Some(taken.held(&id)),
+        held: Some(taken.fence_token(&id)),
         ..making
     };
     let work = async {
-        let Some(since) = make(context, &settled, options, making).await? else {
+        let Some(since) = apply_objects(context, &settled, options, making).await? else {
             return Ok(None);
         };
         if !options.wait {
-            return stop(context, &settled.found, taken).await.map(Some);
+            return exit_without_waiting(context, &settled.found, taken)
+                .await
+                .map(Some);
         }
         let finished = Box::pin(finish(context, &settled.found, since, options, taken));
         finished.await.map(Some)
     };
-    taken.leaving_on_error(Box::pin(work)).await
+    taken.abandon_on_error(Box::pin(work)).await
 }
 
 /// Waits for the quorum and prints the status. An existing quorum is verified by the first
@@ -244,22 +246,22 @@ async fn finish(
     context: &Context<'_>,
     found: &Preflight,
     since: i64,
-    options: &Options,
-    taken: &Taken<'_>,
+    options: &CreateOptions,
+    taken: &ChangeLease<'_>,
 ) -> Result<Exit, Error> {
     let ensemble = &found.ensemble;
     let seen = quorum::wait(context, taken, &ensemble.name, since, options.timeout).await?;
-    if !taken.is_in(&seen) {
-        still_has_the_backup(context, &ensemble.name, options).await?;
+    if !taken.is_held_in(&seen) {
+        require_restored_uuid(context, &ensemble.name, options).await?;
     }
-    let mut seen = Box::pin(complete(context, taken, seen, options.timeout)).await?;
+    let mut seen = Box::pin(add_missing_members(context, taken, seen, options.timeout)).await?;
     if found.existing.claims.values().any(|disk| disk.restored) {
-        context.cluster.forget_backup(&ensemble.name).await?;
+        context.cluster.clear_restored_mark(&ensemble.name).await?;
     }
-    taken.end(&mut seen).await?;
-    if options.output.is_for_people() {
+    taken.release_and_update(&mut seen).await?;
+    if options.output.is_human_readable() {
         let view = EnsembleStatus::new(&seen, &health::assess(&seen));
-        let text = render(&view, &Format::Table, true, context.ui.paper())?;
+        let text = render(&view, &Format::Table, true, context.ui.table_style())?;
         let address = client_address(context, &ensemble.name, CLIENT_PORT)?;
         let text = format!("{text}\nclients connect to {address}\n");
         context.ui.data(&text)?;

@@ -8,24 +8,24 @@ use std::time::Duration;
 
 use clap::Args;
 
-use crate::cluster::change::announce::Relied;
-use crate::cluster::change::remove::Thing;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::change::announce::FenceScope;
+use crate::cluster::change::remove::OwnedObject;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::by_hand;
 use crate::engine::quorum;
 use crate::engine::refused::Attempt;
-use crate::engine::refused::refused;
+use crate::engine::refused::refusal_error;
 use crate::engine::relabelled;
+use crate::engine::target::missing_permissions_hint;
 use crate::engine::target::not_found;
-use crate::engine::target::unless_gone;
-use crate::engine::target::unseen;
+use crate::engine::target::unless_deleted;
 use crate::engine::turn;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
-use crate::ensemble::Right;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Verb;
+use crate::ensemble::Permission;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
 use crate::ensemble::observed::Probe;
 use crate::error::Error;
 use crate::error::Exit;
@@ -68,33 +68,36 @@ pub struct DeleteArgs {
 /// deleted, a request fails, or the timeout expires.
 pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error> {
     let name = &args.name;
-    let seen = context.cluster.observe(name, Asking::default()).await?;
-    let things = context.cluster.things(name).await?;
-    relabelled::refuse(context, name, "delete").await?;
-    let goes = |thing: &Thing| args.delete_data || !thing.is_data();
+    let seen = context
+        .cluster
+        .observe(name, ProbeOptions::default())
+        .await?;
+    let things = context.cluster.owned_objects(name).await?;
+    relabelled::refuse_relabelled(context, name, "delete").await?;
+    let goes = |thing: &OwnedObject| args.delete_data || !thing.is_data();
     let seen = match (seen, things.iter().any(goes)) {
-        (Some(seen), _) if !seen.is_ours() && things.is_empty() => {
-            return Err(unless_gone(context, name, by_hand::not_deleted(context, &seen)).await);
+        (Some(seen), _) if !seen.is_managed() && things.is_empty() => {
+            return Err(unless_deleted(context, name, by_hand::delete_error(context, &seen)).await);
         }
-        (_, false) => return Err(nothing(context, name, &things).await),
+        (_, false) => return Err(nothing_to_delete(context, name, &things).await),
         (seen, true) => seen,
     };
-    if let Some(right) = seen.as_ref().and_then(forbidden) {
-        context.ui.warning(&unseen(vec![right]));
+    if let Some(right) = seen.as_ref().and_then(missing_probe_permission) {
+        context.ui.warning(&missing_permissions_hint(vec![right]));
     }
-    let aim = Aim {
+    let aim = ChangeGoal {
         delete_data: args.delete_data,
-        ..Aim::of(Verb::Delete)
+        ..ChangeGoal::of(Operation::Delete)
     };
     let attempt = Attempt::deletion();
     if let Some(seen) = &seen {
-        turn::check(context, seen, &aim, &attempt).await?;
-        keeps(context, seen, args.delete_data, &attempt).await?;
+        turn::check_conflict(context, seen, &aim, &attempt).await?;
+        require_data_retained(context, seen, args.delete_data, &attempt).await?;
     }
-    let has_schedule = seen.as_ref().is_some_and(Observed::has_schedule);
+    let has_schedule = seen.as_ref().is_some_and(Observed::has_backup_schedule);
     let (going, staying): (Vec<_>, Vec<_>) = things.into_iter().partition(goes);
     if args.dry_run == DryRun::None {
-        ask(context, name, seen.as_ref(), &going, &staying)?;
+        confirm(context, name, seen.as_ref(), &going, &staying)?;
         delete(context, &args, seen, &aim, &attempt).await?;
     } else if args.dry_run == DryRun::Server {
         for thing in &going {
@@ -107,7 +110,7 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
             .data(&format!("{thing} deleted{}\n", args.dry_run.suffix()))?;
     }
     if !staying.is_empty() && args.dry_run == DryRun::None {
-        say_kept(context, name, &staying).await;
+        report_retained(context, name, &staying).await;
     }
     if has_schedule {
         let end = context.in_namespace(&format!("kubectl zk backup {name} --schedule none"));
@@ -124,50 +127,50 @@ async fn delete(
     context: &Context<'_>,
     args: &DeleteArgs,
     seen: Option<Observed>,
-    aim: &Aim,
+    aim: &ChangeGoal,
     attempt: &Attempt<'_>,
 ) -> Result<(), Error> {
-    let Some(seen) = seen.filter(Observed::is_ours) else {
+    let Some(seen) = seen.filter(Observed::is_managed) else {
         return removal::run(context, args, None, &BTreeSet::new()).await;
     };
-    let taken = turn::take(context, &seen.name, aim, Relied::Disks, attempt).await?;
-    taken.begins();
+    let taken = turn::acquire(context, &seen.name, aim, FenceScope::Disks, attempt).await?;
+    taken.mark_begun();
     let work = async {
         let now = context
             .cluster
-            .observe(&args.name, Asking::default())
+            .observe(&args.name, ProbeOptions::default())
             .await?;
         if let Some(now) = &now {
-            keeps(context, now, args.delete_data, attempt).await?;
+            require_data_retained(context, now, args.delete_data, attempt).await?;
         }
-        keep_safe(context, now.as_ref(), args.delete_data).await?;
+        seal_retained_disks(context, now.as_ref(), args.delete_data).await?;
         let going = now.map(|now| now.losing_disks()).unwrap_or_default();
         removal::run(context, args, Some(&taken), &going).await
     };
-    taken.leaving_on_error(Box::pin(work)).await
+    taken.abandon_on_error(Box::pin(work)).await
 }
 
 /// Fails if data that should be retained would be lost.
-async fn keeps(
+async fn require_data_retained(
     context: &Context<'_>,
     seen: &Observed,
     delete_data: bool,
     attempt: &Attempt<'_>,
 ) -> Result<(), Error> {
-    match disks::not_kept(seen) {
-        Some(refusal) if !delete_data => Err(refused(context, seen, &refusal, attempt).await),
+    match disks::retention_refusal(seen) {
+        Some(refusal) if !delete_data => Err(refusal_error(context, seen, &refusal, attempt).await),
         _ => Ok(()),
     }
 }
 
 /// Explains how to reuse or delete the retained data. Warns if it is being deleted anyway, for
 /// example with the namespace.
-async fn say_kept(context: &Context<'_>, name: &EnsembleName, staying: &[Thing]) {
+async fn report_retained(context: &Context<'_>, name: &EnsembleName, staying: &[OwnedObject]) {
     // Print nothing if the objects cannot be listed.
-    let Ok(there) = context.cluster.things(name).await else {
+    let Ok(there) = context.cluster.owned_objects(name).await else {
         return;
     };
-    let stays = |thing: &Thing| there.iter().any(|now| now.uid == thing.uid && !now.going);
+    let stays = |thing: &OwnedObject| there.iter().any(|now| now.uid == thing.uid && !now.going);
     let lost: Vec<String> = staying
         .iter()
         .filter(|thing| !stays(thing))
@@ -188,11 +191,17 @@ async fn say_kept(context: &Context<'_>, name: &EnsembleName, staying: &[Thing])
 }
 
 /// Builds the error for an ensemble that does not exist, is third-party, or has only its data left.
-async fn nothing(context: &Context<'_>, name: &EnsembleName, things: &[Thing]) -> Error {
+async fn nothing_to_delete(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    things: &[OwnedObject],
+) -> Error {
     if things.is_empty() {
-        let other = context.cluster.observe_other(name, Asking::default());
+        let other = context
+            .cluster
+            .observe_third_party(name, ProbeOptions::default());
         return match other.await {
-            Ok(Some(seen)) => by_hand::refused(context, &seen, "delete"),
+            Ok(Some(seen)) => by_hand::change_error(context, &seen, "delete"),
             _ => not_found(context, name).await,
         };
     }
@@ -215,12 +224,12 @@ async fn nothing(context: &Context<'_>, name: &EnsembleName, things: &[Thing]) -
 }
 
 /// Lists the objects to delete and retain and the number of clients, then prompts for confirmation.
-fn ask(
+fn confirm(
     context: &Context<'_>,
     name: &EnsembleName,
     seen: Option<&Observed>,
-    going: &[Thing],
-    staying: &[Thing],
+    going: &[OwnedObject],
+    staying: &[OwnedObject],
 ) -> Result<(), Error> {
     context.ui.status("to be deleted:");
     list(context, going);
@@ -229,7 +238,7 @@ fn ask(
         list(context, staying);
     }
     let clients = clients(seen);
-    let data = if going.iter().any(Thing::is_data) {
+    let data = if going.iter().any(OwnedObject::is_data) {
         " AND ITS DATA"
     } else {
         ""
@@ -253,7 +262,8 @@ fn clients(seen: Option<&Observed>) -> String {
     let known: u64 = seen.serving().map(|(_, answer)| answer.connections).sum();
     let silent = seen.members.values().any(|member| {
         let runs = member.pod.as_ref().is_some_and(|pod| pod.running);
-        runs && (member.probe.silence().is_some() || matches!(member.probe, Probe::Forbidden(_)))
+        runs && (member.probe.failure_reason().is_some()
+            || matches!(member.probe, Probe::Forbidden(_)))
     });
     match (silent, known) {
         (true, 0) => "an unknown number of".to_owned(),
@@ -262,7 +272,7 @@ fn clients(seen: Option<&Observed>) -> String {
     }
 }
 
-fn forbidden(seen: &Observed) -> Option<Right> {
+fn missing_probe_permission(seen: &Observed) -> Option<Permission> {
     seen.members
         .values()
         .find_map(|member| match &member.probe {
@@ -271,7 +281,7 @@ fn forbidden(seen: &Observed) -> Option<Right> {
         })
 }
 
-fn list(context: &Context<'_>, things: &[Thing]) {
+fn list(context: &Context<'_>, things: &[OwnedObject]) {
     for thing in things {
         context.ui.status(&format!("  {thing}"));
     }
@@ -279,7 +289,7 @@ fn list(context: &Context<'_>, things: &[Thing]) {
 
 /// Marks the disks before retaining them, so that a later `create` never bootstraps a second quorum
 /// on them.
-async fn keep_safe(
+async fn seal_retained_disks(
     context: &Context<'_>,
     seen: Option<&Observed>,
     delete_data: bool,

@@ -2,38 +2,38 @@
 
 use clap::Args;
 
-use crate::cluster::change::compare::By;
+use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::Compared;
 use crate::cluster::change::compare::State;
 use crate::cluster::fault::Fault;
 use crate::engine::Context;
-use crate::engine::target::ours;
-use crate::engine::target::unseen;
+use crate::engine::target::missing_permissions_hint;
+use crate::engine::target::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::ensemble::Change;
 use crate::flags::ensemble::Unset;
-use crate::flags::merge::over;
+use crate::flags::ensemble::UpdateFlags;
+use crate::flags::merge::apply_update;
 use crate::flags::parse;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
-use crate::rights::need::POLICIES;
-use crate::rights::need::SETS;
-use crate::rights::need::fails;
-use crate::rights::need::less;
+use crate::rights::need::NETWORK_POLICIES;
+use crate::rights::need::STATEFUL_SETS;
+use crate::rights::need::optional;
+use crate::rights::need::required;
 use crate::rights::verb::Group;
-use crate::rights::verb::STEPS;
-use crate::rights::verb::Verb;
+use crate::rights::verb::STEP_FORMATS;
+use crate::rights::verb::VerbSpec;
 use crate::ui::Format;
 use crate::ui::render;
 use crate::view::diff::DiffView;
 
 /// Examples and required permissions of `diff`.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "diff",
     group: Group::Look,
     place: 3,
@@ -45,15 +45,19 @@ pub const VERB: Verb = Verb {
         ),
     ],
     needs: &[
-        fails("pods", "list", "the servers"),
-        fails("configmaps", "list", "the intent"),
-        fails(SETS, "list", "the existing servers"),
-        fails(DISKS, "list", "whether everything can be seen"),
-        fails("services", "list", "whether everything can be seen"),
-        fails(BUDGETS, "list", "whether everything can be seen"),
-        less(POLICIES, "get", "its current state, with --network-policy"),
+        required("pods", "list", "the servers"),
+        required("configmaps", "list", "the intent"),
+        required(STATEFUL_SETS, "list", "the existing servers"),
+        required(DISKS, "list", "whether everything can be seen"),
+        required("services", "list", "whether everything can be seen"),
+        required(BUDGETS, "list", "whether everything can be seen"),
+        optional(
+            NETWORK_POLICIES,
+            "get",
+            "its current state, with --network-policy",
+        ),
     ],
-    formats: STEPS,
+    formats: STEP_FORMATS,
 };
 
 /// Show how an ensemble's objects differ from its intent, including changes made by others
@@ -66,7 +70,7 @@ pub struct DiffArgs {
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
     #[command(flatten)]
-    change: Change,
+    change: UpdateFlags,
     /// Reset a flag to its default (can be repeated)
     #[arg(long, value_enum, value_name = "FLAG")]
     unset: Vec<Unset>,
@@ -83,20 +87,23 @@ pub struct DiffArgs {
 
 /// Prints the differences, and exits with a failure if there are any.
 pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
-    let seen = ours(context, &args.name, "diff").await?;
+    let seen = require_managed(context, &args.name, "diff").await?;
     let Some(have) = seen.ensemble() else {
         let text = format!("the intent of ensemble {} cannot be read", args.name);
         return Err(Error::new(Kind::Refused, text));
     };
-    let desired = over(have.clone(), args.change, &args.unset)?;
+    let desired = apply_update(have.clone(), args.change, &args.unset)?;
     let compared = compare(context, &desired).await?;
     let shows = |it: &Compared| it.state != State::Differs || !it.fields.is_empty();
     let compared = compared.into_iter().filter(shows).collect();
     let view = DiffView::new(&seen, have.differences(&desired), compared);
     let differs = view.differs();
-    context
-        .ui
-        .data(&render(&view, &args.output, true, context.ui.paper())?)?;
+    context.ui.data(&render(
+        &view,
+        &args.output,
+        true,
+        context.ui.table_style(),
+    )?)?;
     if differs {
         Ok(Exit::Failure)
     } else {
@@ -107,7 +114,9 @@ pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
 /// Compares by server-side dry run. That needs write permissions, so without them it falls back to
 /// reading the objects.
 async fn compare(context: &Context<'_>, desired: &Ensemble) -> Result<Vec<Compared>, Fault> {
-    let asked = context.cluster.compare(desired, By::DryRun { force: true });
+    let asked = context
+        .cluster
+        .compare(desired, CompareMethod::DryRun { force: true });
     match Box::pin(asked).await {
         Err(fault) if fault.is_forbidden() => {
             let policies = ("networking.k8s.io", "networkpolicies");
@@ -119,9 +128,12 @@ async fn compare(context: &Context<'_>, desired: &Ensemble) -> Result<Vec<Compar
             {
                 context
                     .ui
-                    .warning(&unseen(vec![Right::new("get", POLICIES)]));
+                    .warning(&missing_permissions_hint(vec![Permission::new(
+                        "get",
+                        NETWORK_POLICIES,
+                    )]));
             }
-            Box::pin(context.cluster.compare(desired, By::Reading)).await
+            Box::pin(context.cluster.compare(desired, CompareMethod::Reading)).await
         }
         asked => asked,
     }

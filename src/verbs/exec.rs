@@ -8,9 +8,9 @@ use serde_json::Value;
 
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
-use crate::engine::ask::Asker;
-use crate::engine::target::not_found_by;
-use crate::engine::target::with_pods;
+use crate::engine::ask::FourLetterClient;
+use crate::engine::target::not_found_for_verb;
+use crate::engine::target::servers_with_pods;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -19,12 +19,12 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::parse;
-use crate::rights::need::ASKS;
-use crate::rights::need::BY_HAND;
-use crate::rights::need::FORWARD;
-use crate::rights::need::fails;
+use crate::rights::need::DISCOVER_UNMANAGED;
+use crate::rights::need::PORT_FORWARD;
+use crate::rights::need::WHY_PROBE;
+use crate::rights::need::required;
 use crate::rights::verb::Group;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 use crate::ui::Format;
 use crate::ui::format::value;
 use crate::view::answers::AnswerList;
@@ -34,10 +34,10 @@ use crate::zookeeper::four_letter::parse_json;
 use crate::zookeeper::four_letter::word::Word;
 
 /// The response timeout. Some words iterate over all sessions or watches.
-const SLOWEST: Duration = Duration::from_secs(5);
+const QUERY_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Examples and required permissions of `exec`.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "exec",
     group: Group::Look,
     place: 2,
@@ -46,10 +46,10 @@ pub const VERB: Verb = Verb {
         ("One server's metrics", "exec zk mntr --id 2"),
     ],
     needs: &[
-        fails("pods", "list", "the servers"),
-        fails(FORWARD, "get", ASKS),
-        fails(FORWARD, "create", ASKS),
-        BY_HAND,
+        required("pods", "list", "the servers"),
+        required(PORT_FORWARD, "get", WHY_PROBE),
+        required(PORT_FORWARD, "create", WHY_PROBE),
+        DISCOVER_UNMANAGED,
     ],
     formats: &["json", "yaml"],
 };
@@ -95,23 +95,23 @@ struct Reply {
 /// The ensemble or server does not exist, or a word that resets statistics lacks `--id` or `--all`.
 /// If a server does not respond, the other responses are still printed.
 pub async fn run(context: &Context<'_>, args: ExecArgs) -> Result<Exit, Error> {
-    check(&args)?;
+    validate_args(&args)?;
     let Some(seen) = context.cluster.observe_pods(&args.name).await? else {
-        return Err(not_found_by(context, &args.name, &VERB).await);
+        return Err(not_found_for_verb(context, &args.name, &VERB).await);
     };
-    let servers = with_pods(&seen, &args.ids)?;
+    let servers = servers_with_pods(&seen, &args.ids)?;
     confirm(context, &args, &servers)?;
-    let replies = ask_all(context, &seen, &args, &servers).await;
+    let replies = query_all(context, &seen, &args, &servers).await;
     match args.output {
         Format::Json | Format::Yaml => show_parsed(context, &args, &replies)?,
         _ => show(context, &replies)?,
     }
-    report(context, replies)
+    report_failures(context, replies)
 }
 
-fn check(args: &ExecArgs) -> Result<(), Error> {
+fn validate_args(args: &ExecArgs) -> Result<(), Error> {
     if !matches!(args.output, Format::Table | Format::Json | Format::Yaml) {
-        return Err(args.output.unfit("json,yaml").into());
+        return Err(args.output.unsupported_error("json,yaml").into());
     }
     let resets = args.words.iter().find(|word| word.changes_state());
     match resets {
@@ -150,7 +150,7 @@ fn confirm(context: &Context<'_>, args: &ExecArgs, servers: &[ServerId]) -> Resu
 }
 
 /// Sends all queries concurrently. Responses are ordered by word, then by server.
-async fn ask_all(
+async fn query_all(
     context: &Context<'_>,
     seen: &Observed,
     args: &ExecArgs,
@@ -169,16 +169,20 @@ async fn ask_all(
             .and_then(|member| member.pod.clone())
             .unwrap_or_default();
         async move {
-            let asker = Asker {
+            let asker = FourLetterClient {
                 seen,
                 context,
-                server: Access::seen(&*dial, &pod, context.cluster.patience.of(SLOWEST)),
+                server: Access::observed_pod(
+                    &*dial,
+                    &pod,
+                    context.cluster.patience.of(QUERY_TIMEOUT),
+                ),
                 id,
             };
             Reply {
                 id,
                 word,
-                answer: asker.ask(word).await,
+                answer: asker.query(word).await,
             }
         }
     });
@@ -209,7 +213,7 @@ fn show(context: &Context<'_>, replies: &[Reply]) -> Result<(), Error> {
 fn show_parsed(context: &Context<'_>, args: &ExecArgs, replies: &[Reply]) -> Result<(), Error> {
     let item = |reply: &Reply| {
         let said = match &reply.answer {
-            Ok(bytes) => Said::Answer(parsed(reply.word, bytes)),
+            Ok(bytes) => Said::Answer(response_to_json(reply.word, bytes)),
             Err(error) => Said::Error(error.to_string()),
         };
         AnswerView::new(reply.id, reply.word, said)
@@ -223,7 +227,7 @@ fn show_parsed(context: &Context<'_>, args: &ExecArgs, replies: &[Reply]) -> Res
 }
 
 /// Converts a response to JSON. A response in an unknown format becomes a string.
-fn parsed(word: Word, bytes: &[u8]) -> Value {
+fn response_to_json(word: Word, bytes: &[u8]) -> Value {
     if bytes.first() == Some(&b'{')
         && let Ok(value) = serde_json::from_slice(bytes)
     {
@@ -233,7 +237,7 @@ fn parsed(word: Word, bytes: &[u8]) -> Value {
 }
 
 /// Prints the failures, except for the last, which is returned as the command's error.
-fn report(context: &Context<'_>, replies: Vec<Reply>) -> Result<Exit, Error> {
+fn report_failures(context: &Context<'_>, replies: Vec<Reply>) -> Result<Exit, Error> {
     let mut errors: Vec<Error> = replies
         .into_iter()
         .filter_map(|reply| reply.answer.err())

@@ -13,12 +13,12 @@ use futures::future::join_all;
 use regex::Regex;
 
 use crate::cluster::Fault;
+use crate::cluster::observe::logs::LogOptions;
 use crate::cluster::observe::logs::Since;
-use crate::cluster::observe::logs::Wanted;
 use crate::engine::Context;
 use crate::engine::log::Level;
-use crate::engine::target::not_found_by;
-use crate::engine::target::with_pods;
+use crate::engine::target::not_found_for_verb;
+use crate::engine::target::servers_with_pods;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::error::Error;
@@ -27,22 +27,22 @@ use crate::flags::parse;
 use crate::flags::parse::count;
 use crate::flags::parse::duration;
 use crate::poll;
-use crate::rights::need::BY_HAND;
-use crate::rights::need::fails;
+use crate::rights::need::DISCOVER_UNMANAGED;
+use crate::rights::need::required;
 use crate::rights::verb::Group;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 use crate::ui::Format;
 use crate::ui::format::value;
 use crate::verbs::logs::line::Line;
-use crate::verbs::logs::merged::Merged;
-use crate::verbs::logs::source::Source;
+use crate::verbs::logs::merged::LogMerger;
+use crate::verbs::logs::source::ServerLog;
 use crate::view::log::LogLine;
 
 /// With `--follow`, how long a line is held back in case another server has an older one.
-const PATIENCE: Duration = Duration::from_millis(200);
+const MERGE_WINDOW: Duration = Duration::from_millis(200);
 
 /// Examples and required permissions of `logs`.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "logs",
     group: Group::Look,
     place: 1,
@@ -61,9 +61,9 @@ pub const VERB: Verb = Verb {
         ),
     ],
     needs: &[
-        fails("pods", "list", "the servers"),
-        fails("pods/log", "get", "their logs"),
-        BY_HAND,
+        required("pods", "list", "the servers"),
+        required("pods/log", "get", "their logs"),
+        DISCOVER_UNMANAGED,
     ],
     formats: &["json"],
 };
@@ -114,22 +114,23 @@ pub struct LogsArgs {
 /// The ensemble or server does not exist. If a log cannot be read, the others are still printed.
 pub async fn run(context: &Context<'_>, args: LogsArgs) -> Result<Exit, Error> {
     if !matches!(args.output, Format::Table | Format::Json) {
-        return Err(args.output.unfit("json").into());
+        return Err(args.output.unsupported_error("json").into());
     }
     let Some(seen) = context.cluster.observe_pods(&args.name).await? else {
-        return Err(not_found_by(context, &args.name, &VERB).await);
+        return Err(not_found_for_verb(context, &args.name, &VERB).await);
     };
-    let ids = with_pods(&seen, &args.ids)?;
+    let ids = servers_with_pods(&seen, &args.ids)?;
     let faults = RefCell::new(Vec::new());
-    let source = |id: &ServerId| Source::new(context, &seen, *id, wanted(&args)).opened();
+    let source =
+        |id: &ServerId| ServerLog::new(context, &seen, *id, log_options(&args)).open_eagerly();
     let sources = join_all(ids.iter().map(source)).await;
     let logs = sources
         .into_iter()
         .map(|it| it.lines(&faults).boxed_local());
-    let mut merged = Merged::new(logs, args.follow.then_some(PATIENCE));
+    let mut merged = LogMerger::new(logs, args.follow.then_some(MERGE_WINDOW));
     let print = async {
         while let Some(line) = merged.next().await {
-            if is_wanted(&args, &line) {
+            if matches_filters(&args, &line) {
                 show(context, &args, &line, 1 < ids.len())?;
             }
         }
@@ -143,11 +144,11 @@ pub async fn run(context: &Context<'_>, args: LogsArgs) -> Result<Exit, Error> {
     if args.follow {
         return Ok(Exit::Failure);
     }
-    report(context, &args, faults.into_inner(), ids.len())
+    report_failures(context, &args, faults.into_inner(), ids.len())
 }
 
-fn wanted(args: &LogsArgs) -> Wanted {
-    Wanted {
+fn log_options(args: &LogsArgs) -> LogOptions {
+    LogOptions {
         follow: args.follow,
         previous: args.previous,
         tail: args.tail.map(i64::from),
@@ -156,7 +157,7 @@ fn wanted(args: &LogsArgs) -> Wanted {
 }
 
 /// Lines without a level pass any level filter.
-fn is_wanted(args: &LogsArgs, line: &Line) -> bool {
+fn matches_filters(args: &LogsArgs, line: &Line) -> bool {
     let severe = |level| line.level.is_none_or(|own| own <= level);
     args.level.is_none_or(severe) && args.grep.as_ref().is_none_or(|it| it.is_match(&line.text))
 }
@@ -176,13 +177,13 @@ fn show(context: &Context<'_>, args: &LogsArgs, line: &Line, of_many: bool) -> R
     };
     context
         .ui
-        .line_of(usize::from(server.get()), &whose, text)?;
+        .prefixed_line(usize::from(server.get()), &whose, text)?;
     Ok(())
 }
 
 /// Prints the read failures, except for the last, which is returned as the command's error. It is
 /// not an error if only some servers have a previous container.
-fn report(
+fn report_failures(
     context: &Context<'_>,
     args: &LogsArgs,
     mut faults: Vec<(ServerId, Fault)>,

@@ -33,12 +33,12 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::ensemble::EnsembleFlags;
 use crate::rights::verb::Group;
-use crate::rights::verb::Verb;
-use crate::verbs::clone::Original;
-use crate::verbs::create::options::Options;
-use crate::verbs::restore::in_place::InPlace;
+use crate::rights::verb::VerbSpec;
+use crate::verbs::clone::CloneSource;
+use crate::verbs::create::options::CreateOptions;
+use crate::verbs::restore::in_place::InPlaceRestore;
 use crate::verbs::restore::in_place::Others;
-use crate::verbs::restore::whole::Unpacked;
+use crate::verbs::restore::whole::PreparedSnapshot;
 
 /// What can be done.
 #[derive(Subcommand, Debug)]
@@ -68,7 +68,7 @@ pub(crate) enum Command {
 }
 
 /// `options`, which prints the global flags.
-const OPTIONS: Verb = Verb {
+const OPTIONS: VerbSpec = VerbSpec {
     name: "options",
     group: Group::Other,
     place: 0,
@@ -78,7 +78,7 @@ const OPTIONS: Verb = Verb {
 };
 
 /// All verbs, in command-line order.
-pub const ALL: &[&Verb] = &[
+pub const ALL: &[&VerbSpec] = &[
     &create::VERB,
     &status::VERB,
     &check::VERB,
@@ -107,12 +107,12 @@ const FOR_RESTORE: Others = Others {
     back_up: |context, name, folder, timeout| {
         Box::pin(backup::run(
             context,
-            backup::BackupArgs::of(name, folder, timeout),
+            backup::BackupArgs::for_safety_backup(name, folder, timeout),
         ))
     },
     start: |context, name, uuid, timeout| {
-        let options = Options::continuing(uuid, timeout);
-        Box::pin(create::towards(
+        let options = CreateOptions::for_resume(uuid, timeout);
+        Box::pin(create::converge(
             context,
             Ensemble::new(name.clone()),
             options,
@@ -125,25 +125,25 @@ const FOR_RESTORE: Others = Others {
 async fn create_copy(
     context: &Context<'_>,
     name: &EnsembleName,
-    of: Original,
+    of: CloneSource,
     desired: EnsembleFlags,
     timeout: Duration,
 ) -> Result<Exit, Error> {
-    let data = Unpacked::of(context.ui, of.backup, of.allow_inexact)?;
-    let (ensemble, uuid) = Box::pin(restore::for_create::first_disk(
+    let data = PreparedSnapshot::from_capture(context.ui, of.backup, of.allow_inexact)?;
+    let (ensemble, uuid) = Box::pin(restore::for_create::restore_first_disk(
         context, name, data, desired, timeout,
     ))
     .await?;
-    let options = Options {
-        says_nothing: false,
+    let options = CreateOptions {
+        name_only: false,
         must_exist: false,
-        ..Options::continuing(Some(uuid), timeout)
+        ..CreateOptions::for_resume(Some(uuid), timeout)
     };
-    Box::pin(create::towards(context, ensemble, options)).await
+    Box::pin(create::converge(context, ensemble, options)).await
 }
 
 impl Command {
-    pub(crate) fn verb(&self) -> &'static Verb {
+    pub(crate) fn verb(&self) -> &'static VerbSpec {
         match self {
             Self::Create(_) => &create::VERB,
             Self::Status(_) => &status::VERB,
@@ -177,16 +177,18 @@ impl Command {
     ) -> LocalBoxFuture<'a, Result<Exit, Error>> {
         // A future of a concrete type is recompiled in every crate that awaits it, which takes
         // minutes.
-        Box::pin(self.running(context, elsewhere))
+        Box::pin(self.dispatch(context, elsewhere))
     }
 
-    async fn running(self, context: &Context<'_>, elsewhere: &Context<'_>) -> Result<Exit, Error> {
+    async fn dispatch(self, context: &Context<'_>, elsewhere: &Context<'_>) -> Result<Exit, Error> {
         match self {
             Self::Create(args) => {
                 Box::pin(create::run(context, *args, restore::for_create::from_file)).await
             }
             Self::Status(args) => status::run(context, args).await,
-            Self::Check(args) => Box::pin(check::run(context, *args, create::before::look)).await,
+            Self::Check(args) => {
+                Box::pin(check::run(context, *args, create::before::run_checks)).await
+            }
             Self::Exec(args) => exec::run(context, args).await,
             Self::Logs(args) => Box::pin(logs::run(context, *args)).await,
             Self::Report(args) => Box::pin(report::run(context, args)).await,
@@ -197,7 +199,7 @@ impl Command {
             Self::Diff(args) => Box::pin(diff::run(context, *args)).await,
             Self::Replace(args) => Box::pin(replace::run(context, *args)).await,
             Self::Repair(args) if args.quorum => {
-                let in_place = InPlace {
+                let in_place = InPlaceRestore {
                     context,
                     name: &args.name,
                     flags: &args.replacing,
@@ -205,7 +207,7 @@ impl Command {
                     backs_up: true,
                     others: &FOR_RESTORE,
                 };
-                in_place.repair(args.giving_up()).await
+                in_place.repair(args.quorum_aim()).await
             }
             Self::Repair(args) => Box::pin(repair::run(context, *args)).await,
             Self::Restore(args) => Box::pin(restore::run(context, *args, &FOR_RESTORE)).await,
@@ -226,6 +228,6 @@ impl Command {
 }
 
 /// Looks up a verb by name.
-pub fn named(name: &str) -> Option<&'static Verb> {
+pub fn named(name: &str) -> Option<&'static VerbSpec> {
     ALL.iter().copied().find(|verb| verb.name == name)
 }

@@ -17,16 +17,16 @@ use crate::flags::parse;
 use crate::rights;
 use crate::rights::Grant;
 use crate::rights::Holder;
-use crate::rights::Rights;
+use crate::rights::RbacObjects;
 use crate::rights::verb::Group;
-use crate::rights::verb::STEPS;
-use crate::rights::verb::Verb;
+use crate::rights::verb::STEP_FORMATS;
+use crate::rights::verb::VerbSpec;
 use crate::ui::Format;
 use crate::ui::Ui;
 use crate::ui::nearest;
 
 /// Examples of `rbac`, which needs no permissions.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "rbac",
     group: Group::Other,
     place: 0,
@@ -41,7 +41,7 @@ pub const VERB: Verb = Verb {
         ),
     ],
     needs: &[],
-    formats: STEPS,
+    formats: STEP_FORMATS,
 };
 
 /// The kinds of subjects of `--for`.
@@ -87,13 +87,13 @@ pub struct RbacArgs {
 pub fn run(
     ui: &Ui,
     args: RbacArgs,
-    all: &[&'static Verb],
+    all: &[&'static VerbSpec],
     namespace: impl FnOnce() -> Result<String, BadConfig>,
 ) -> Result<Exit, Error> {
     manifests::check(&args.output)?;
     let mut verbs = args.verbs;
-    let holder = split(&args.holder, &mut verbs)?;
-    let verbs = needing(&verbs, all)?;
+    let holder = parse_subject(&args.holder, &mut verbs)?;
+    let verbs = resolve_verbs(&verbs, all)?;
     let name = args.name.map(role_name).transpose()?;
     let namespace = namespace().map_err(Fault::from)?;
     let holder = holder.map(|(kind, name)| subject(kind, name, &namespace));
@@ -106,7 +106,10 @@ pub fn run(
         ensemble: args.ensemble,
         name,
     };
-    ui.data(&manifests::show(&documents(&grant)?, &args.output)?)?;
+    ui.data(&manifests::render_documents(
+        &documents(&grant)?,
+        &args.output,
+    )?)?;
     if grant.holder.is_none() {
         ui.hint(
             "this grants nothing yet: --for user|group|serviceaccount NAME also prints the binding",
@@ -117,7 +120,7 @@ pub fn run(
 
 /// Parses `--for` into kind and name. A word after `KIND/NAME` is a verb, and is appended to
 /// `verbs`.
-fn split<'a>(
+fn parse_subject<'a>(
     words: &'a [String],
     verbs: &mut Vec<String>,
 ) -> Result<Option<(&'a str, &'a str)>, Error> {
@@ -128,12 +131,12 @@ fn split<'a>(
             verbs.extend_from_slice(rest);
             word.split_once('/')
                 .map(Some)
-                .ok_or_else(|| no_holder(word))
+                .ok_or_else(|| invalid_subject(word))
         }
     }
 }
 
-fn no_holder(word: &str) -> Error {
+fn invalid_subject(word: &str) -> Error {
     let text = if KINDS.contains(&word) {
         format!("--for {word}: a name is missing")
     } else {
@@ -145,13 +148,13 @@ fn no_holder(word: &str) -> Error {
 
 fn subject(kind: &str, name: &str, namespace: &str) -> Result<Holder, Error> {
     if name.is_empty() {
-        return Err(no_holder(kind));
+        return Err(invalid_subject(kind));
     }
     match kind {
         "user" => Ok(Holder::User(name.to_owned())),
         "group" => Ok(Holder::Group(name.to_owned())),
         "serviceaccount" => account(name, namespace),
-        _ => Err(no_holder(kind)),
+        _ => Err(invalid_subject(kind)),
     }
 }
 
@@ -182,7 +185,10 @@ fn role_name(name: String) -> Result<String, Error> {
 }
 
 /// Resolves verb names, keeping the verbs that need permissions.
-fn needing(names: &[String], all: &[&'static Verb]) -> Result<Vec<&'static Verb>, Error> {
+fn resolve_verbs(
+    names: &[String],
+    all: &[&'static VerbSpec],
+) -> Result<Vec<&'static VerbSpec>, Error> {
     let known = || all.iter().map(|verb| verb.name);
     let verbs = rights::verbs(names, all).map_err(|unknown| {
         let error = Error::new(Kind::Usage, format!("unknown verb {unknown:?}"));
@@ -208,14 +214,14 @@ fn needing(names: &[String], all: &[&'static Verb]) -> Result<Vec<&'static Verb>
 }
 
 fn documents(grant: &Grant) -> Result<Vec<Value>, Error> {
-    let values = match grant.rights() {
-        Rights::Here(role, binding) => both(&role, binding.as_ref()),
-        Rights::Everywhere(role, binding) => both(&role, binding.as_ref()),
+    let values = match grant.rbac_objects() {
+        RbacObjects::Here(role, binding) => role_and_binding(&role, binding.as_ref()),
+        RbacObjects::Everywhere(role, binding) => role_and_binding(&role, binding.as_ref()),
     };
     values.map_err(|error| Error::new(Kind::Internal, "cannot write the Role").caused_by(error))
 }
 
-fn both(
+fn role_and_binding(
     role: &impl Serialize,
     binding: Option<&impl Serialize>,
 ) -> Result<Vec<Value>, serde_json::Error> {

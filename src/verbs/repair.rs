@@ -4,45 +4,45 @@ use std::time::Duration;
 
 use clap::Args;
 
-use crate::cluster::change::announce::Relied;
+use crate::cluster::change::announce::FenceScope;
 use crate::cluster::change::making::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
-use crate::engine::drive::Driven;
+use crate::engine::drive::DriveResult;
 use crate::engine::drive::is_idle;
-use crate::engine::outcome::done;
-use crate::engine::outcome::planned;
-use crate::engine::outcome::whole;
+use crate::engine::outcome::print_dry_run;
+use crate::engine::outcome::print_result;
+use crate::engine::outcome::require_complete_plan;
 use crate::engine::refused::Attempt;
-use crate::engine::target::ours;
+use crate::engine::target::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::flags::backup::Replacing;
+use crate::flags::backup::ReplaceDataFlags;
 use crate::flags::common::DryRun;
 use crate::flags::parse;
 use crate::flags::parse::duration;
 use crate::plan::members::addresses;
-use crate::rights::need::ANNOUNCED;
-use crate::rights::need::ANNOUNCES;
-use crate::rights::need::ASKS;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
-use crate::rights::need::FORWARD;
-use crate::rights::need::RELIES;
-use crate::rights::need::SETS;
-use crate::rights::need::fails;
+use crate::rights::need::PORT_FORWARD;
+use crate::rights::need::STATEFUL_SETS;
+use crate::rights::need::WHY_ACQUIRE_LEASE;
+use crate::rights::need::WHY_FENCE;
+use crate::rights::need::WHY_PROBE;
+use crate::rights::need::WHY_READ_LEASE;
+use crate::rights::need::required;
 use crate::rights::verb;
 use crate::rights::verb::Group;
-use crate::rights::verb::STEPS;
+use crate::rights::verb::STEP_FORMATS;
 use crate::ui::Format;
 
 /// Examples and required permissions of `repair`.
-pub const VERB: verb::Verb = verb::Verb {
+pub const VERB: verb::VerbSpec = verb::VerbSpec {
     name: "repair",
     group: Group::Change,
     place: 5,
@@ -57,24 +57,24 @@ pub const VERB: verb::Verb = verb::Verb {
         ),
     ],
     needs: &[
-        fails("pods", "list", "the servers"),
-        fails("configmaps", "list", "intent and seal"),
-        fails(SETS, "list", "the existing servers"),
-        fails(DISKS, "list", "the disks"),
-        fails("services", "list", "the servers' addresses"),
-        fails(BUDGETS, "list", "whether everything is there"),
-        fails(FORWARD, "get", ASKS),
-        fails(FORWARD, "create", ASKS),
-        fails("configmaps", "get", ANNOUNCED),
-        fails("configmaps", "patch", ANNOUNCES),
-        fails(DISKS, "patch", RELIES),
-        fails(
+        required("pods", "list", "the servers"),
+        required("configmaps", "list", "intent and seal"),
+        required(STATEFUL_SETS, "list", "the existing servers"),
+        required(DISKS, "list", "the disks"),
+        required("services", "list", "the servers' addresses"),
+        required(BUDGETS, "list", "whether everything is there"),
+        required(PORT_FORWARD, "get", WHY_PROBE),
+        required(PORT_FORWARD, "create", WHY_PROBE),
+        required("configmaps", "get", WHY_READ_LEASE),
+        required("configmaps", "patch", WHY_ACQUIRE_LEASE),
+        required(DISKS, "patch", WHY_FENCE),
+        required(
             "secrets",
             "get",
             "the superuser's password, needed to reconfigure",
         ),
     ],
-    formats: STEPS,
+    formats: STEP_FORMATS,
 };
 
 /// Fix a lost quorum or the addresses in the member list
@@ -106,7 +106,7 @@ pub struct RepairArgs {
     )]
     lost: Vec<ServerId>,
     #[command(flatten)]
-    pub(crate) replacing: Replacing,
+    pub(crate) replacing: ReplaceDataFlags,
     /// Only show the steps that would be taken, and change nothing; not with --quorum
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     dry_run: DryRun,
@@ -126,20 +126,20 @@ pub struct RepairArgs {
 
 impl RepairArgs {
     /// Returns the change that `--quorum` announces.
-    pub(crate) fn giving_up(&self) -> Aim {
-        Aim {
+    pub(crate) fn quorum_aim(&self) -> ChangeGoal {
+        ChangeGoal {
             servers: self.lost.iter().copied().collect(),
-            ..Aim::of(Verb::Quorum)
+            ..ChangeGoal::of(Operation::Quorum)
         }
     }
 }
 
 /// Runs `repair --addresses`.
 pub async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error> {
-    let first = ours(context, &args.name, "repair").await?;
+    let first = require_managed(context, &args.name, "repair").await?;
     let announced = first.change.as_ref().map(|it| it.aim.verb);
     let next = match announced {
-        Some(Verb::Repair) => addresses::next_again,
+        Some(Operation::Repair) => addresses::next_again,
         _ => addresses::next,
     };
     let drive = Drive {
@@ -148,28 +148,33 @@ pub async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error>
         attempt: Attempt::members(),
         next,
         desired: &Ensemble::clone,
-        making: ApplyOptions::default(),
+        apply_options: ApplyOptions::default(),
         timeout: args.timeout,
         output: &args.output,
     };
-    let aim = Aim::of(Verb::Repair);
+    let aim = ChangeGoal::of(Operation::Repair);
     let (seen, plan) = drive.preview(&aim, &first).await?;
     if args.dry_run != DryRun::None {
-        let steps = whole(context, &seen, plan)?;
+        let steps = require_complete_plan(context, &seen, plan)?;
         let what = ("repaired", args.dry_run);
-        planned(context, &args.output, &seen, steps, what)?;
+        print_dry_run(context, &args.output, &seen, steps, what)?;
         return Ok(Exit::Success);
     }
     if is_idle(&seen, &plan) {
-        done(context, &args.output, &Driven::nothing(seen), "repaired")?;
+        print_result(
+            context,
+            &args.output,
+            &DriveResult::unchanged(seen),
+            "repaired",
+        )?;
         return Ok(Exit::Success);
     }
-    let taken = drive.take(&aim, Relied::Disks).await?;
+    let taken = drive.acquire_lease(&aim, FenceScope::Disks).await?;
     let work = async {
         let mut driven = drive.run(&taken).await?;
-        taken.end(&mut driven.seen).await?;
-        done(context, &args.output, &driven, "repaired")?;
+        taken.release_and_update(&mut driven.seen).await?;
+        print_result(context, &args.output, &driven, "repaired")?;
         Ok(Exit::Success)
     };
-    taken.leaving_on_error(Box::pin(work)).await
+    taken.abandon_on_error(Box::pin(work)).await
 }

@@ -5,25 +5,25 @@ use std::cell::Cell;
 
 use clap::Args;
 
-use crate::cluster::change::announce::Relied;
+use crate::cluster::change::announce::FenceScope;
 use crate::cluster::change::making::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
-use crate::engine::drive::Driven;
-use crate::engine::outcome::done;
+use crate::engine::drive::DriveResult;
+use crate::engine::outcome::print_result;
 use crate::engine::quorum;
 use crate::engine::refused::Attempt;
 use crate::engine::refused::RUN_AGAIN;
-use crate::engine::rolling::Rolling;
-use crate::engine::target::ours;
-use crate::engine::turn::Taken;
-use crate::engine::turn::passing::Passing;
+use crate::engine::rolling::RollingFlags;
+use crate::engine::target::require_managed;
+use crate::engine::turn::ChangeLease;
+use crate::engine::turn::passing::LastTransientFault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
 use crate::ensemble::text::join;
 use crate::error::Error;
 use crate::error::Exit;
@@ -34,50 +34,50 @@ use crate::plan::rolling::replace::Goal;
 use crate::plan::run::Run;
 use crate::plan::step::Step;
 use crate::poll;
-use crate::rights::need::ANNOUNCED;
-use crate::rights::need::ANNOUNCES;
-use crate::rights::need::ASKS;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
-use crate::rights::need::ENDPOINTS;
-use crate::rights::need::FORWARD;
-use crate::rights::need::SETS;
-use crate::rights::need::fails;
-use crate::rights::need::less;
+use crate::rights::need::PORT_FORWARD;
+use crate::rights::need::REMOVE_FROM_ENDPOINTS;
+use crate::rights::need::STATEFUL_SETS;
+use crate::rights::need::WHY_ACQUIRE_LEASE;
+use crate::rights::need::WHY_PROBE;
+use crate::rights::need::WHY_READ_LEASE;
+use crate::rights::need::optional;
+use crate::rights::need::required;
 use crate::rights::verb;
 use crate::rights::verb::Group;
-use crate::rights::verb::STEPS;
+use crate::rights::verb::STEP_FORMATS;
 
 /// Examples and required permissions of `replace`.
-pub const VERB: verb::Verb = verb::Verb {
+pub const VERB: verb::VerbSpec = verb::VerbSpec {
     name: "replace",
     group: Group::Change,
     place: 4,
     examples: &[("A server whose disk or node is gone", "replace zk --id 2")],
     needs: &[
-        fails("pods", "list", "the servers"),
-        fails("configmaps", "list", "intent and seal"),
-        fails(SETS, "list", "the existing servers"),
-        fails(DISKS, "list", "the disks"),
-        fails("services", "list", "the servers' addresses"),
-        fails(BUDGETS, "list", "whether everything is there"),
-        fails(FORWARD, "get", ASKS),
-        fails(FORWARD, "create", ASKS),
-        fails("configmaps", "get", ANNOUNCED),
-        fails("configmaps", "patch", ANNOUNCES),
-        fails("configmaps", "create", "the seal, if it is missing"),
-        fails("secrets", "get", "the identity of the disks"),
-        fails(DISKS, "delete", "the disk to be deleted"),
-        fails("pods", "delete", "its pod"),
-        fails(
+        required("pods", "list", "the servers"),
+        required("configmaps", "list", "intent and seal"),
+        required(STATEFUL_SETS, "list", "the existing servers"),
+        required(DISKS, "list", "the disks"),
+        required("services", "list", "the servers' addresses"),
+        required(BUDGETS, "list", "whether everything is there"),
+        required(PORT_FORWARD, "get", WHY_PROBE),
+        required(PORT_FORWARD, "create", WHY_PROBE),
+        required("configmaps", "get", WHY_READ_LEASE),
+        required("configmaps", "patch", WHY_ACQUIRE_LEASE),
+        required("configmaps", "create", "the seal, if it is missing"),
+        required("secrets", "get", "the identity of the disks"),
+        required(DISKS, "delete", "the disk to be deleted"),
+        required("pods", "delete", "its pod"),
+        required(
             DISKS,
             "patch",
             "writes to the disks that it relies on; marks the new one",
         ),
-        less("events", "list", "why the server does not come up"),
-        ENDPOINTS,
+        optional("events", "list", "why the server does not come up"),
+        REMOVE_FROM_ENDPOINTS,
     ],
-    formats: STEPS,
+    formats: STEP_FORMATS,
 };
 
 /// Replace a server whose disk or node is gone: it returns with an empty disk and copies the data from the others
@@ -93,35 +93,35 @@ pub struct ReplaceArgs {
     #[arg(long, value_name = "ID")]
     id: ServerId,
     #[command(flatten)]
-    how: Rolling,
+    how: RollingFlags,
 }
 
 /// Replaces the server's disk after confirmation, and waits for the server to rejoin.
 pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error> {
-    let first = ours(context, &args.name, "replace a server of").await?;
+    let first = require_managed(context, &args.name, "replace a server of").await?;
     let id = args.id;
     let what = format!("replace server {id} of");
     let may_empty = Cell::new(true);
-    let aim = Aim {
+    let aim = ChangeGoal {
         servers: [id].into(),
-        ..Aim::of(Verb::Replace)
+        ..ChangeGoal::of(Operation::Replace)
     };
     let goal = |seen: &Observed| Goal {
         id,
         may_empty: may_empty.get(),
-        made_since: made_since(seen, id, &aim),
+        made_since: is_disk_replaced(seen, id, &aim),
     };
     let drive = Drive {
         context,
         name: &args.name,
         attempt: Attempt {
-            what: &what,
-            stuck: "once the cause is fixed, run the same command again".to_owned(),
-            again: RUN_AGAIN.to_owned(),
+            action: &what,
+            stuck_hint: "once the cause is fixed, run the same command again".to_owned(),
+            resume_hint: RUN_AGAIN.to_owned(),
         },
         next: |seen: &Observed, run: &Run| replace::next(goal(seen), seen, run),
         desired: &Ensemble::clone,
-        making: ApplyOptions::default(),
+        apply_options: ApplyOptions::default(),
         timeout: args.how.timeout,
         output: &args.how.output,
     };
@@ -129,22 +129,22 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
     if args.how.is_dry_run() {
         return args
             .how
-            .planned(context, &seen, plan, &format!("server {id} replaced"));
+            .print_dry_run(context, &seen, plan, &format!("server {id} replaced"));
     }
-    may_empty.set(plan.steps.iter().any(|step| step.takes_away(&seen)));
+    may_empty.set(plan.steps.iter().any(|step| step.is_destructive(&seen)));
     if may_empty.get() {
-        ask(context, &args, &seen, &plan.steps)?;
+        confirm(context, &args, &seen, &plan.steps)?;
     }
-    let taken = drive.take(&aim, Relied::Disks).await?;
+    let taken = drive.acquire_lease(&aim, FenceScope::Disks).await?;
     let work = async {
         let driven = drive.run(&taken).await?;
         finish(context, &args, &taken, driven).await
     };
-    taken.leaving_on_error(Box::pin(work)).await
+    taken.abandon_on_error(Box::pin(work)).await
 }
 
 /// Whether this change has already deleted the disk that existed when it was announced.
-fn made_since(seen: &Observed, id: ServerId, aim: &Aim) -> bool {
+fn is_disk_replaced(seen: &Observed, id: ServerId, aim: &ChangeGoal) -> bool {
     let change = seen.change.as_ref().filter(|change| change.aim == *aim);
     let member = seen.members.get(&id);
     let claim = member.and_then(|member| member.claim.as_ref());
@@ -153,14 +153,14 @@ fn made_since(seen: &Observed, id: ServerId, aim: &Aim) -> bool {
 }
 
 /// Prints the server's state and the planned steps, then prompts for confirmation.
-fn ask(
+fn confirm(
     context: &Context<'_>,
     args: &ReplaceArgs,
     seen: &Observed,
     steps: &[Step],
 ) -> Result<(), Error> {
     let ReplaceArgs { id, name, .. } = args;
-    context.ui.status(&found(seen, *id));
+    context.ui.status(&describe_server(seen, *id));
     for step in steps {
         context.ui.status(&format!("  {step}"));
     }
@@ -178,11 +178,11 @@ fn ask(
 }
 
 /// Describes the server's state and lists the servers that have all the data.
-fn found(seen: &Observed, id: ServerId) -> String {
+fn describe_server(seen: &Observed, id: ServerId) -> String {
     let member = seen.members.get(&id);
     let trouble = member.and_then(|member| member.trouble(seen));
     let losing = seen.losing_disks();
-    let state = match (trouble, seen.answer_of(id)) {
+    let state = match (trouble, seen.response_of(id)) {
         (Some(trouble), _) => trouble.what,
         (None, Some(_)) if losing.contains(&id) => {
             "it is serving, and its disk is being deleted".to_owned()
@@ -209,18 +209,20 @@ fn found(seen: &Observed, id: ServerId) -> String {
 async fn finish(
     context: &Context<'_>,
     args: &ReplaceArgs,
-    taken: &Taken<'_>,
-    mut driven: Driven,
+    taken: &ChangeLease<'_>,
+    mut driven: DriveResult,
 ) -> Result<Exit, Error> {
     // Retry the marking: without the mark, the next run would mistake the new disk for an old one
     // and delete it.
-    let passing = Passing::default();
+    let passing = LastTransientFault::default();
     let marked = poll::within(args.how.timeout, || async {
-        passing.tried(quorum::sealed(context, &driven.seen).await.map(Some))
+        passing.record(quorum::seal_and_mark(context, &driven.seen).await.map(Some))
     });
-    driven.seen = marked.await.map_err(|error| passing.behind(error))?;
-    taken.end(&mut driven.seen).await?;
-    done(
+    driven.seen = marked
+        .await
+        .map_err(|error| passing.attach_to_timeout(error))?;
+    taken.release_and_update(&mut driven.seen).await?;
+    print_result(
         context,
         &args.how.output,
         &driven,

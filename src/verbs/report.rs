@@ -16,31 +16,31 @@ use crate::cluster::observe::logs::Container;
 use crate::cluster::observe::logs::Tail;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
-use crate::engine::ask::Asker;
-use crate::engine::output_file::Target;
-use crate::engine::target::unseen;
-use crate::engine::target::whole;
+use crate::engine::ask::FourLetterClient;
+use crate::engine::output_file::OutputKind;
+use crate::engine::target::missing_permissions_hint;
+use crate::engine::target::observe_fully;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::flags::file::unwritten;
+use crate::flags::file::write_error;
 use crate::flags::parse;
 use crate::health::assess;
 use crate::health::review::review;
-use crate::rights::need::ASKS;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
-use crate::rights::need::FORWARD;
-use crate::rights::need::SETS;
-use crate::rights::need::fails;
-use crate::rights::need::less;
+use crate::rights::need::PORT_FORWARD;
+use crate::rights::need::STATEFUL_SETS;
+use crate::rights::need::WHY_PROBE;
+use crate::rights::need::optional;
+use crate::rights::need::required;
 use crate::rights::verb::Group;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 use crate::ui::Format;
 use crate::ui::render;
 use crate::verbs::report::archive::Archive;
@@ -58,29 +58,29 @@ const WORDS: [Word; 6] = [
     Word::Wchs,
 ];
 
-const SLOWEST: Duration = Duration::from_secs(5);
+const QUERY_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Size limits for each log.
-const LINES: i64 = 20_000;
-const BYTES: i64 = 8 << 20;
+const MAX_LOG_LINES: i64 = 20_000;
+const MAX_LOG_BYTES: i64 = 8 << 20;
 
 /// Examples and required permissions of `report`.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "report",
     group: Group::Look,
     place: 3,
     examples: &[("For somebody who helps from elsewhere", "report zk")],
     needs: &[
-        fails("pods", "list", "the servers"),
-        less("pods/log", "get", "their logs"),
-        less(FORWARD, "get", ASKS),
-        less(FORWARD, "create", ASKS),
-        less("configmaps", "list", "intent, seal and settings"),
-        less(SETS, "list", "their templates"),
-        less(DISKS, "list", "the disks"),
-        less("services", "list", "their addresses"),
-        less(BUDGETS, "list", "whether it limits a drain"),
-        less("events", "list", "what happened lately"),
+        required("pods", "list", "the servers"),
+        optional("pods/log", "get", "their logs"),
+        optional(PORT_FORWARD, "get", WHY_PROBE),
+        optional(PORT_FORWARD, "create", WHY_PROBE),
+        optional("configmaps", "list", "intent, seal and settings"),
+        optional(STATEFUL_SETS, "list", "their templates"),
+        optional(DISKS, "list", "the disks"),
+        optional("services", "list", "their addresses"),
+        optional(BUDGETS, "list", "whether it limits a drain"),
+        optional("events", "list", "what happened lately"),
     ],
     formats: &[],
 };
@@ -104,7 +104,7 @@ pub struct ReportArgs {
 /// # Errors
 /// The pods cannot be listed, the ensemble does not exist, or the file cannot be written.
 pub async fn run(context: &Context<'_>, args: ReportArgs) -> Result<Exit, Error> {
-    let seen = whole(context, &args.name).await?;
+    let seen = observe_fully(context, &args.name).await?;
     let now = Timestamp::from_second(seen.now).unwrap_or_default();
     let folder = format!("{}-report-{}", args.name, now.strftime("%Y%m%d-%H%M%S"));
     let (path, target) = output::destination(
@@ -120,13 +120,13 @@ pub async fn run(context: &Context<'_>, args: ReportArgs) -> Result<Exit, Error>
         faults: Vec::new(),
     };
     let bytes = report
-        .filled()
+        .collect()
         .await
-        .map_err(|error| unwritten(&path, error))?;
-    if target == Target::Stdout {
+        .map_err(|error| write_error(&path, error))?;
+    if target == OutputKind::Stdout {
         context.ui.bytes(&bytes)?;
     } else {
-        output::write(&path, target, &bytes).map_err(|error| unwritten(&path, error))?;
+        output::write(&path, target, &bytes).map_err(|error| write_error(&path, error))?;
         context.ui.status(&format!(
             "wrote {}: look through it before you send it",
             path.display()
@@ -140,27 +140,27 @@ struct Report<'a> {
     context: &'a Context<'a>,
     seen: &'a Observed,
     archive: Archive,
-    missing: Vec<Right>,
+    missing: Vec<Permission>,
     faults: Vec<String>,
 }
 
 impl Report<'_> {
-    async fn filled(mut self) -> io::Result<Vec<u8>> {
-        self.judgement()?;
-        self.versions().await?;
-        self.objects().await?;
+    async fn collect(mut self) -> io::Result<Vec<u8>> {
+        self.add_health()?;
+        self.add_versions().await?;
+        self.add_objects().await?;
         let pods = self.seen.members.values();
         let pods: Vec<(ServerId, &Pod)> = pods
             .filter_map(|it| Some((it.id, it.pod.as_ref()?)))
             .collect();
-        self.answers(&pods).await?;
-        self.logs(&pods).await?;
-        self.rest()?;
-        self.archive.finished()
+        self.add_responses(&pods).await?;
+        self.add_logs(&pods).await?;
+        self.add_omissions()?;
+        self.archive.finish()
     }
 
     /// Adds the output of `status` and `check`.
-    fn judgement(&mut self) -> io::Result<()> {
+    fn add_health(&mut self) -> io::Result<()> {
         let health = assess(self.seen);
         let check = CheckView::new(self.seen, &health.summary, &review(self.seen));
         let status = EnsembleStatus::new(self.seen, &health);
@@ -170,7 +170,7 @@ impl Report<'_> {
         self.archive.json("check.json", &check)
     }
 
-    async fn versions(&mut self) -> io::Result<()> {
+    async fn add_versions(&mut self) -> io::Result<()> {
         let server = self.context.cluster.version().await.unwrap_or_default();
         let versions = serde_json::json!({
             "kubectl-zk": env!("CARGO_PKG_VERSION"),
@@ -179,18 +179,18 @@ impl Report<'_> {
         self.archive.yaml("versions.yaml", &versions)
     }
 
-    async fn objects(&mut self) -> io::Result<()> {
+    async fn add_objects(&mut self) -> io::Result<()> {
         for documents in self.context.cluster.documents(self.seen).await {
             let kind = documents.resource.split('.').next().unwrap_or_default();
             match documents.list {
                 Ok(list) => self.archive.yaml(&format!("objects/{kind}.yaml"), &list)?,
-                Err(fault) => self.lacks("list", documents.resource, &fault),
+                Err(fault) => self.record_failure("list", documents.resource, &fault),
             }
         }
         Ok(())
     }
 
-    async fn answers(&mut self, pods: &[(ServerId, &Pod)]) -> io::Result<()> {
+    async fn add_responses(&mut self, pods: &[(ServerId, &Pod)]) -> io::Result<()> {
         let dial = self.context.cluster.dial(&self.seen.namespace);
         let context = self.context;
         for (id, pod) in pods {
@@ -199,13 +199,17 @@ impl Report<'_> {
                 continue;
             }
             let asked = WORDS.map(|word| {
-                let asker = Asker {
+                let asker = FourLetterClient {
                     seen: self.seen,
                     context,
-                    server: Access::seen(&*dial, pod, context.cluster.patience.of(SLOWEST)),
+                    server: Access::observed_pod(
+                        &*dial,
+                        pod,
+                        context.cluster.patience.of(QUERY_TIMEOUT),
+                    ),
                     id: *id,
                 };
-                async move { (word, asker.ask(word).await) }
+                async move { (word, asker.query(word).await) }
             });
             for (word, answer) in join_all(asked).await {
                 match answer {
@@ -222,7 +226,7 @@ impl Report<'_> {
     }
 
     /// Adds the logs of the current and any previous containers.
-    async fn logs(&mut self, pods: &[(ServerId, &Pod)]) -> io::Result<()> {
+    async fn add_logs(&mut self, pods: &[(ServerId, &Pod)]) -> io::Result<()> {
         for (id, pod) in pods {
             for previous in [false, true] {
                 let container = Container {
@@ -230,8 +234,8 @@ impl Report<'_> {
                     name: &pod.container,
                 };
                 let tail = Tail {
-                    lines: LINES,
-                    bytes: BYTES,
+                    lines: MAX_LOG_LINES,
+                    bytes: MAX_LOG_BYTES,
                     since: None,
                     previous,
                 };
@@ -239,26 +243,26 @@ impl Report<'_> {
                 match self.context.cluster.log(container, tail).await {
                     Ok(log) => self.archive.text(&format!("logs/{id}{before}.log"), &log)?,
                     Err(Fault::Server { code: 400, .. }) if previous => {}
-                    Err(fault) => self.lacks("get", "pods/log", &fault),
+                    Err(fault) => self.record_failure("get", "pods/log", &fault),
                 }
             }
         }
         Ok(())
     }
 
-    fn lacks(&mut self, right: &str, resource: &str, fault: &Fault) {
+    fn record_failure(&mut self, right: &str, resource: &str, fault: &Fault) {
         if fault.is_forbidden() {
-            self.missing.push(Right::new(right, resource));
+            self.missing.push(Permission::new(right, resource));
         } else {
             self.faults.push(format!("{resource}: {fault}"));
         }
     }
 
     /// Lists the omissions in `missing.txt` for the recipient, and as warnings for the sender.
-    fn rest(&mut self) -> io::Result<()> {
+    fn add_omissions(&mut self) -> io::Result<()> {
         let mut missing = std::mem::take(&mut self.faults);
         if !self.missing.is_empty() {
-            missing.push(unseen(std::mem::take(&mut self.missing)));
+            missing.push(missing_permissions_hint(std::mem::take(&mut self.missing)));
         }
         for text in &missing {
             self.context.ui.warning(text);

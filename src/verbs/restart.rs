@@ -4,46 +4,46 @@ use std::collections::BTreeSet;
 
 use clap::Args;
 
-use crate::cluster::change::announce::Relied;
+use crate::cluster::change::announce::FenceScope;
 use crate::cluster::change::making::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
-use crate::engine::outcome::done;
+use crate::engine::outcome::print_result;
 use crate::engine::refused::Attempt;
 use crate::engine::refused::RUN_AGAIN;
-use crate::engine::rolling::Rolling;
-use crate::engine::rolling::warn_of_others;
+use crate::engine::rolling::RollingFlags;
+use crate::engine::rolling::warn_of_drift;
 use crate::engine::rolling::warn_of_outage;
-use crate::engine::target::ours;
+use crate::engine::target::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::parse;
 use crate::plan::rolling::restart;
-use crate::plan::rolling::restart::Whom;
+use crate::plan::rolling::restart::Targets;
 use crate::plan::run::Run;
-use crate::rights::need::ANNOUNCED;
-use crate::rights::need::ANNOUNCES;
-use crate::rights::need::ASKS;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
-use crate::rights::need::ENDPOINTS;
-use crate::rights::need::FORWARD;
-use crate::rights::need::RELIES;
-use crate::rights::need::SETS;
-use crate::rights::need::fails;
-use crate::rights::need::less;
+use crate::rights::need::PORT_FORWARD;
+use crate::rights::need::REMOVE_FROM_ENDPOINTS;
+use crate::rights::need::STATEFUL_SETS;
+use crate::rights::need::WHY_ACQUIRE_LEASE;
+use crate::rights::need::WHY_FENCE;
+use crate::rights::need::WHY_PROBE;
+use crate::rights::need::WHY_READ_LEASE;
+use crate::rights::need::optional;
+use crate::rights::need::required;
 use crate::rights::verb;
 use crate::rights::verb::Group;
-use crate::rights::verb::STEPS;
+use crate::rights::verb::STEP_FORMATS;
 
 /// Examples and required permissions of `restart`.
-pub const VERB: verb::Verb = verb::Verb {
+pub const VERB: verb::VerbSpec = verb::VerbSpec {
     name: "restart",
     group: Group::Change,
     place: 3,
@@ -53,34 +53,38 @@ pub const VERB: verb::Verb = verb::Verb {
         ("One server", "restart zk --id 2"),
     ],
     needs: &[
-        fails("pods", "list", "the servers"),
-        fails("configmaps", "list", "intent and seal"),
-        fails(SETS, "list", "the existing servers"),
-        fails(DISKS, "list", "the disks"),
-        fails("services", "list", "the servers' addresses"),
-        fails(BUDGETS, "list", "whether everything is there"),
-        fails(FORWARD, "get", ASKS),
-        fails(FORWARD, "create", ASKS),
-        fails("configmaps", "get", ANNOUNCED),
-        fails("configmaps", "patch", ANNOUNCES),
-        fails("configmaps", "create", "the seal, if it is missing"),
-        fails(
+        required("pods", "list", "the servers"),
+        required("configmaps", "list", "intent and seal"),
+        required(STATEFUL_SETS, "list", "the existing servers"),
+        required(DISKS, "list", "the disks"),
+        required("services", "list", "the servers' addresses"),
+        required(BUDGETS, "list", "whether everything is there"),
+        required(PORT_FORWARD, "get", WHY_PROBE),
+        required(PORT_FORWARD, "create", WHY_PROBE),
+        required("configmaps", "get", WHY_READ_LEASE),
+        required("configmaps", "patch", WHY_ACQUIRE_LEASE),
+        required("configmaps", "create", "the seal, if it is missing"),
+        required(
             "secrets",
             "get",
             "the identity of the disks, if the seal is missing",
         ),
-        fails(DISKS, "patch", RELIES),
-        fails(SETS, "patch", "marks the pod templates for a restart"),
-        fails(
+        required(DISKS, "patch", WHY_FENCE),
+        required(
+            STATEFUL_SETS,
+            "patch",
+            "marks the pod templates for a restart",
+        ),
+        required(
             "pods/eviction",
             "create",
             "to restart a server that is serving",
         ),
-        fails("pods", "delete", "to restart a server that is not serving"),
-        less("events", "list", "why a server does not come up"),
-        ENDPOINTS,
+        required("pods", "delete", "to restart a server that is not serving"),
+        optional("events", "list", "why a server does not come up"),
+        REMOVE_FROM_ENDPOINTS,
     ],
-    formats: STEPS,
+    formats: STEP_FORMATS,
 };
 
 /// Restart the servers one at a time, the leader last: no acknowledged write is lost, and clients hardly notice
@@ -96,51 +100,51 @@ pub struct RestartArgs {
     #[arg(long, value_name = "ID")]
     id: Vec<ServerId>,
     #[command(flatten)]
-    how: Rolling,
+    how: RollingFlags,
 }
 
 /// Performs the rolling restart. Stops at the first server that does not come back.
 pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error> {
-    let first = ours(context, &args.name, "restart").await?;
+    let first = require_managed(context, &args.name, "restart").await?;
     let ids: BTreeSet<ServerId> = args.id.iter().copied().collect();
-    let aim = Aim {
+    let aim = ChangeGoal {
         servers: ids.clone(),
-        ..Aim::of(Verb::Restart)
+        ..ChangeGoal::of(Operation::Restart)
     };
     let whom = if ids.is_empty() {
-        Whom::All
+        Targets::All
     } else {
-        Whom::These(ids)
+        Targets::These(ids)
     };
     let drive = Drive {
         context,
         name: &args.name,
         attempt: Attempt {
-            what: "restart",
-            stuck: "once the cause is fixed, run the same command again".to_owned(),
-            again: RUN_AGAIN.to_owned(),
+            action: "restart",
+            stuck_hint: "once the cause is fixed, run the same command again".to_owned(),
+            resume_hint: RUN_AGAIN.to_owned(),
         },
         next: |seen: &Observed, run: &Run| restart::next(&whom, seen, run),
         desired: &Ensemble::clone,
-        making: ApplyOptions::default(),
+        apply_options: ApplyOptions::default(),
         timeout: args.how.timeout,
         output: &args.how.output,
     };
     let (seen, plan) = drive.preview(&aim, &first).await?;
     let restarted = whom.ids(&first);
-    warn_of_others(context, &first, |finding| {
+    warn_of_drift(context, &first, |finding| {
         finding.servers.iter().any(|id| restarted.contains(id))
     });
     if args.how.is_dry_run() {
-        return args.how.planned(context, &seen, plan, "restarted");
+        return args.how.print_dry_run(context, &seen, plan, "restarted");
     }
     warn_of_outage(context, &first, &plan.steps);
-    let taken = drive.take(&aim, Relied::Servers).await?;
+    let taken = drive.acquire_lease(&aim, FenceScope::Servers).await?;
     let work = async {
         let mut driven = drive.run(&taken).await?;
-        taken.end(&mut driven.seen).await?;
-        done(context, &args.how.output, &driven, "restarted")?;
+        taken.release_and_update(&mut driven.seen).await?;
+        print_result(context, &args.how.output, &driven, "restarted")?;
         Ok(Exit::Success)
     };
-    taken.leaving_on_error(Box::pin(work)).await
+    taken.abandon_on_error(Box::pin(work)).await
 }

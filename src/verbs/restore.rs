@@ -25,42 +25,42 @@ use clap::Args;
 
 use crate::backup::source::BackupSource;
 use crate::cluster::change::remove::Kind as Of;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::target::defaults::fitted;
+use crate::engine::target::defaults::with_cluster_defaults;
 use crate::ensemble::Chroot;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::Size;
 use crate::ensemble::intent::Storage;
-use crate::ensemble::intent::defaults::Omitted;
+use crate::ensemble::intent::defaults::OmittedFlags;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::backup::Reading;
-use crate::flags::backup::Replacing;
+use crate::flags::backup::BackupReadFlags;
+use crate::flags::backup::ReplaceDataFlags;
 use crate::flags::parse;
 use crate::flags::parse::duration;
 use crate::plan::fit::Setting;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
-use crate::rights::need::FORWARD;
-use crate::rights::need::POLICIES;
-use crate::rights::need::SETS;
-use crate::rights::need::fails;
+use crate::rights::need::NETWORK_POLICIES;
+use crate::rights::need::PORT_FORWARD;
+use crate::rights::need::STATEFUL_SETS;
+use crate::rights::need::required;
 use crate::rights::verb::Group;
-use crate::rights::verb::Verb;
-use crate::verbs::restore::fit::Explicit;
-use crate::verbs::restore::in_place::InPlace;
+use crate::rights::verb::VerbSpec;
+use crate::verbs::restore::fit::ExplicitSettings;
+use crate::verbs::restore::in_place::InPlaceRestore;
 use crate::verbs::restore::in_place::Others;
-use crate::verbs::restore::whole::Unpacked;
+use crate::verbs::restore::whole::PreparedSnapshot;
 
-const FREE: &str = "whether the name is free";
+const CHECKS_NAME: &str = "whether the name is free";
 const SENDS: &str = "sends the data over a port-forward";
 
 /// Examples and required permissions of `restore`.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "restore",
     group: Group::Change,
     place: 5,
@@ -79,22 +79,22 @@ pub const VERB: Verb = Verb {
         ),
     ],
     needs: &[
-        fails("pods", "list", "the servers, with --path"),
-        fails(SETS, "list", FREE),
-        fails("services", "list", FREE),
-        fails(POLICIES, "list", FREE),
-        fails(BUDGETS, "list", FREE),
-        fails(DISKS, "list", FREE),
-        fails("secrets", "get", FREE),
-        fails("configmaps", "list", FREE),
-        fails(DISKS, "create", "the disk"),
-        fails(DISKS, "get", "whether an earlier run made the disk"),
-        fails("pods", "get", "how far the pod is that fills the disk"),
-        fails("pods", "create", "a pod that fills the disk"),
-        fails(FORWARD, "get", SENDS),
-        fails(FORWARD, "create", SENDS),
-        fails("pods", "delete", "removes that pod"),
-        fails(DISKS, "patch", "marks the disk as filled"),
+        required("pods", "list", "the servers, with --path"),
+        required(STATEFUL_SETS, "list", CHECKS_NAME),
+        required("services", "list", CHECKS_NAME),
+        required(NETWORK_POLICIES, "list", CHECKS_NAME),
+        required(BUDGETS, "list", CHECKS_NAME),
+        required(DISKS, "list", CHECKS_NAME),
+        required("secrets", "get", CHECKS_NAME),
+        required("configmaps", "list", CHECKS_NAME),
+        required(DISKS, "create", "the disk"),
+        required(DISKS, "get", "whether an earlier run made the disk"),
+        required("pods", "get", "how far the pod is that fills the disk"),
+        required("pods", "create", "a pod that fills the disk"),
+        required(PORT_FORWARD, "get", SENDS),
+        required(PORT_FORWARD, "create", SENDS),
+        required("pods", "delete", "removes that pod"),
+        required(DISKS, "patch", "marks the disk as filled"),
     ],
     formats: &[],
 };
@@ -119,9 +119,9 @@ pub(crate) struct RestoreArgs {
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, required_unless_present_any = ["undo", "discard"])]
     from: Option<PathBuf>,
     #[command(flatten)]
-    reading: Reading,
+    reading: BackupReadFlags,
     #[command(flatten)]
-    replacing: Replacing,
+    replacing: ReplaceDataFlags,
     /// Do not take that copy
     #[arg(long, conflicts_with_all = ["save_to", "path"])]
     no_backup: bool,
@@ -166,7 +166,7 @@ pub(crate) async fn run(
     args: RestoreArgs,
     others: &Others,
 ) -> Result<Exit, Error> {
-    let in_place = InPlace {
+    let in_place = InPlaceRestore {
         context,
         name: &args.name,
         flags: &args.replacing,
@@ -184,18 +184,18 @@ pub(crate) async fn run(
     if let Some(path) = &args.path {
         return subtree::run(context, &args, &from, path).await;
     }
-    let unpacked = Unpacked::new(context.ui, &from, args.reading.allow_inexact)?;
-    let things = context.cluster.things(&args.name).await?;
+    let unpacked = PreparedSnapshot::new(context.ui, &from, args.reading.allow_inexact)?;
+    let things = context.cluster.owned_objects(&args.name).await?;
     if things
         .iter()
         .any(|it| it.kind == Of::ConfigMap && it.name == args.name.intent())
     {
-        keeps_settings(&args)?;
+        reject_settings_flags(&args)?;
         return in_place.restore(unpacked).await;
     }
     if let Some(other) = context
         .cluster
-        .observe_other(&args.name, Asking::nobody())
+        .observe_third_party(&args.name, ProbeOptions::nobody())
         .await?
     {
         let text = format!(
@@ -208,24 +208,24 @@ pub(crate) async fn run(
     let former = if args.default_settings {
         Ensemble::new(args.name.clone())
     } else {
-        unpacked.former(context.ui, &args.name)?
+        unpacked.stored_settings(context.ui, &args.name)?
     };
-    let explicit = Explicit(args.storage.iter().map(|_| Setting::Storage).collect());
-    let ensemble = fit::adapt(
+    let explicit = ExplicitSettings(args.storage.iter().map(|_| Setting::Storage).collect());
+    let ensemble = fit::adapt_settings(
         context.ui,
         &unpacked.profile,
-        &wished(&args, former),
+        &apply_flags(&args, former),
         &explicit,
     )?;
     // Only a warning, because no server starts before `create`.
     if let Err(missing) = fit::require_references(context, &ensemble).await {
         context.ui.warning(&missing.message);
     }
-    let omitted = Omitted {
+    let omitted = OmittedFlags {
         image: args.image.is_none(),
         user: true,
     };
-    let ensemble = fitted(context, ensemble, omitted).await?;
+    let ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
     unpacked.write(context, &ensemble, args.timeout).await?;
     let create = context.in_namespace(&format!("kubectl zk create {}", args.name));
     context
@@ -235,7 +235,7 @@ pub(crate) async fn run(
 }
 
 /// Rejects flags for settings, because an in-place restore changes only the data.
-fn keeps_settings(args: &RestoreArgs) -> Result<(), Error> {
+fn reject_settings_flags(args: &RestoreArgs) -> Result<(), Error> {
     let given = [
         args.default_settings,
         args.replicas.is_some(),
@@ -252,7 +252,7 @@ fn keeps_settings(args: &RestoreArgs) -> Result<(), Error> {
 }
 
 /// Applies the flags to the settings from the backup.
-fn wished(args: &RestoreArgs, mut ensemble: Ensemble) -> Ensemble {
+fn apply_flags(args: &RestoreArgs, mut ensemble: Ensemble) -> Ensemble {
     if let Some(image) = &args.image {
         ensemble.image.clone_from(image);
     }
@@ -266,5 +266,5 @@ fn wished(args: &RestoreArgs, mut ensemble: Ensemble) -> Ensemble {
         None => Storage::Ephemeral,
     };
     ensemble.replicas = args.replicas.unwrap_or(ensemble.replicas);
-    ensemble.founded_by_one()
+    ensemble.with_single_bootstrap_server()
 }

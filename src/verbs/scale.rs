@@ -7,28 +7,28 @@ use std::time::Duration;
 use clap::Args;
 
 use crate::cluster::Fault;
-use crate::cluster::change::announce::Relied;
+use crate::cluster::change::announce::FenceScope;
 use crate::cluster::change::making::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
-use crate::engine::drive::Driven;
+use crate::engine::drive::DriveResult;
 use crate::engine::drive::is_idle;
-use crate::engine::outcome::done;
-use crate::engine::outcome::planned;
-use crate::engine::outcome::whole;
+use crate::engine::outcome::print_dry_run;
+use crate::engine::outcome::print_result;
+use crate::engine::outcome::require_complete_plan;
 use crate::engine::quorum;
 use crate::engine::refused::Attempt;
 use crate::engine::refused::create;
-use crate::engine::target::ours;
-use crate::engine::turn::Taken;
+use crate::engine::target::require_managed;
+use crate::engine::turn::ChangeLease;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Size;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Verb;
-use crate::ensemble::intent::roles::MOST_OBSERVERS;
-use crate::ensemble::text::counted;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
+use crate::ensemble::intent::roles::MAX_OBSERVERS;
+use crate::ensemble::text::format_member_counts;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -58,7 +58,7 @@ pub struct ScaleArgs {
     #[arg(long, value_name = "N", required_unless_present = "observers")]
     replicas: Option<Size>,
     /// How many additional servers observe: they serve clients and never vote; as many as now if not given
-    #[arg(long, value_name = "K", value_parser = clap::value_parser!(u8).range(0..=i64::from(MOST_OBSERVERS)))]
+    #[arg(long, value_name = "K", value_parser = clap::value_parser!(u8).range(0..=i64::from(MAX_OBSERVERS)))]
     observers: Option<u8>,
     /// Only if exactly this many servers vote now
     #[arg(long, value_name = "N")]
@@ -88,20 +88,20 @@ pub struct ScaleArgs {
 
 /// Scales the ensemble. Prompts for confirmation before removing servers or disks.
 pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> {
-    let first = ours(context, &args.name, "scale").await?;
+    let first = require_managed(context, &args.name, "scale").await?;
     let goal = goal(&args, &first);
-    if let Some(advice) = goal.voters.advice() {
+    if let Some(advice) = goal.voters.even_size_warning() {
         context.ui.warning(&advice);
     }
     let desired = move |have: &Ensemble| have.scaled(goal.voters, goal.observers);
-    nothing_in_the_way(context, &first, &desired).await?;
+    check_name_conflicts(context, &first, &desired).await?;
     let drive = Drive {
         context,
         name: &args.name,
         attempt: Attempt::members(),
         next: move |seen: &Observed, run: &Run| scale::next(&goal, seen, run),
         desired: &desired,
-        making: ApplyOptions {
+        apply_options: ApplyOptions {
             force: args.force_conflicts,
             ..ApplyOptions::default()
         },
@@ -114,32 +114,37 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     if args.dry_run != DryRun::None {
         return dry_run(context, &args, &seen, &desired, plan).await;
     }
-    if plan.steps.iter().any(|step| step.takes_away(&seen)) {
-        ask(context, &args, &plan.steps)?;
+    if plan.steps.iter().any(|step| step.is_destructive(&seen)) {
+        confirm(context, &args, &plan.steps)?;
     }
     if is_idle(&seen, &plan) {
-        done(context, &args.output, &Driven::nothing(seen), "scaled")?;
+        print_result(
+            context,
+            &args.output,
+            &DriveResult::unchanged(seen),
+            "scaled",
+        )?;
         return Ok(Exit::Success);
     }
     // The new size is written first, so detect conflicts with other field managers before that.
     let is_budget = |step: &Step| matches!(step, Step::Budget { .. });
     let budget = plan.steps.into_iter().find(is_budget);
-    let tried = try_out(context, &args, &seen, &desired, budget.as_slice()).await;
-    tried.or_else(|fault| fault.may_pass().then_some(()).ok_or(fault))?;
-    let taken = drive.take(&aim, Relied::All).await?;
+    let tried = validate_on_server(context, &args, &seen, &desired, budget.as_slice()).await;
+    tried.or_else(|fault| fault.is_transient().then_some(()).ok_or(fault))?;
+    let taken = drive.acquire_lease(&aim, FenceScope::All).await?;
     let work = async {
         let driven = drive.run(&taken).await?;
         finish(context, &args, goal, &taken, driven).await
     };
-    taken.leaving_on_error(Box::pin(work)).await
+    taken.abandon_on_error(Box::pin(work)).await
 }
 
-fn aim(goal: Goal) -> Aim {
-    Aim {
+fn aim(goal: Goal) -> ChangeGoal {
+    ChangeGoal {
         voters: Some(goal.voters.get()),
         observers: Some(goal.observers),
         delete_data: goal.delete_data,
-        ..Aim::of(Verb::Scale)
+        ..ChangeGoal::of(Operation::Scale)
     }
 }
 
@@ -156,7 +161,7 @@ fn goal(args: &ScaleArgs, seen: &Observed) -> Goal {
 }
 
 /// The names of new servers must be free, and no other Service may select their pods.
-async fn nothing_in_the_way(
+async fn check_name_conflicts(
     context: &Context<'_>,
     seen: &Observed,
     desired: &impl Fn(&Ensemble) -> Ensemble,
@@ -169,8 +174,10 @@ async fn nothing_in_the_way(
         .cluster
         .preflight(&seen.name, |_| wished.clone())
         .await?;
-    match begin::in_the_way(&wished, &preflight.existing) {
-        Some(found) => Err(create::in_the_way(context, "scale", &wished, found)),
+    match begin::object_conflict(&wished, &preflight.existing) {
+        Some(found) => Err(create::conflicting_objects_error(
+            context, "scale", &wished, found,
+        )),
         None => Ok(()),
     }
 }
@@ -184,7 +191,7 @@ fn check_current(args: &ScaleArgs, seen: &Observed) -> Result<(), Error> {
             format!(
                 "ensemble {} has {}, not {wanted}",
                 args.name,
-                counted(now, 0)
+                format_member_counts(now, 0)
             ),
         )),
         _ => Ok(()),
@@ -199,17 +206,17 @@ async fn dry_run(
     desired: &impl Fn(&Ensemble) -> Ensemble,
     plan: Plan,
 ) -> Result<Exit, Error> {
-    let steps = whole(context, seen, plan)?;
+    let steps = require_complete_plan(context, seen, plan)?;
     if args.dry_run == DryRun::Server {
-        try_out(context, args, seen, desired, &steps).await?;
+        validate_on_server(context, args, seen, desired, &steps).await?;
     }
     let what = ("scaled", args.dry_run);
-    planned(context, &args.output, seen, steps, what)?;
+    print_dry_run(context, &args.output, seen, steps, what)?;
     Ok(Exit::Success)
 }
 
 /// Validates the steps' objects with a server-side dry run.
-async fn try_out(
+async fn validate_on_server(
     context: &Context<'_>,
     args: &ScaleArgs,
     seen: &Observed,
@@ -238,7 +245,7 @@ async fn try_out(
 }
 
 /// Prints the steps and prompts for confirmation.
-fn ask(context: &Context<'_>, args: &ScaleArgs, steps: &[Step]) -> Result<(), Error> {
+fn confirm(context: &Context<'_>, args: &ScaleArgs, steps: &[Step]) -> Result<(), Error> {
     for step in steps {
         context.ui.status(&format!("  {step}"));
     }
@@ -264,19 +271,19 @@ async fn finish(
     context: &Context<'_>,
     args: &ScaleArgs,
     goal: Goal,
-    taken: &Taken<'_>,
-    mut driven: Driven,
+    taken: &ChangeLease<'_>,
+    mut driven: DriveResult,
 ) -> Result<Exit, Error> {
     driven.seen = quorum::seal(context, &driven.seen).await?;
-    taken.end(&mut driven.seen).await?;
-    let size = counted(goal.voters.get().into(), goal.observers.into());
-    done(context, &args.output, &driven, &format!("scaled: {size}"))?;
-    say_kept(context, &driven, goal);
+    taken.release_and_update(&mut driven.seen).await?;
+    let size = format_member_counts(goal.voters.get().into(), goal.observers.into());
+    print_result(context, &args.output, &driven, &format!("scaled: {size}"))?;
+    report_retained(context, &driven, goal);
     Ok(Exit::Success)
 }
 
 /// Explains how to delete the retained disks of removed servers.
-fn say_kept(context: &Context<'_>, Driven { seen, steps }: &Driven, goal: Goal) {
+fn report_retained(context: &Context<'_>, DriveResult { seen, steps }: &DriveResult, goal: Goal) {
     let wanted = goal.roles();
     let kept = seen.disks.iter().filter(|id| !wanted.contains_key(id));
     let stopped = steps.iter().any(|step| matches!(step, Step::Stop { .. }));

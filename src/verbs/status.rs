@@ -10,18 +10,18 @@ use jiff::Timestamp;
 
 use crate::cluster::observe::lists::CHUNK;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::server::asking::Asking;
 use crate::cluster::server::asking::Depth;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::log::last_words;
-use crate::engine::target::unseen;
-use crate::engine::target::with_identity;
+use crate::engine::log::down_server_warnings;
+use crate::engine::target::missing_permissions_hint;
+use crate::engine::target::observe_with_identity;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::fail_on::Fails;
+use crate::flags::fail_on::ExitCodeFlags;
 use crate::flags::parse;
 use crate::flags::parse::count;
 use crate::flags::parse::duration;
@@ -29,9 +29,9 @@ use crate::flags::selector::selector;
 use crate::health;
 use crate::health::Health;
 use crate::poll;
-use crate::rights::need::JUDGES;
+use crate::rights::need::HEALTH_NEEDS;
 use crate::rights::verb::Group;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 use crate::ui::Format;
 use crate::ui::SortBy;
 use crate::ui::format::wrap;
@@ -42,7 +42,7 @@ use crate::view::status::EnsembleStatus;
 use crate::view::status_list::EnsembleList;
 
 /// Examples and required permissions of `status`.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "status",
     group: Group::Look,
     place: 0,
@@ -58,7 +58,7 @@ pub const VERB: Verb = Verb {
             "status zk --wait=quorum --timeout 60s",
         ),
     ],
-    needs: JUDGES,
+    needs: HEALTH_NEEDS,
     formats: &[
         "table",
         "wide",
@@ -72,7 +72,7 @@ pub const VERB: Verb = Verb {
     ],
 };
 
-const WATCH_PACE: Duration = Duration::from_secs(2);
+const WATCH_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Show the health of ensembles: the verdict, the servers, the problems and how to fix them
 ///
@@ -114,7 +114,7 @@ pub struct StatusArgs {
     #[arg(short = 'w', long)]
     pub watch: bool,
     #[command(flatten)]
-    fails: Fails,
+    fails: ExitCodeFlags,
     /// Wait until the ensemble is healthy, has a quorum, or has all voters in sync
     #[arg(
         long,
@@ -137,7 +137,7 @@ pub struct StatusArgs {
 /// The pods cannot be listed, the ensemble does not exist, or `--wait` times out.
 pub async fn run(context: &Context<'_>, args: StatusArgs) -> Result<Exit, Error> {
     if let (Some(name), Some(goal)) = (&args.name, args.wait) {
-        wait(context, name, goal, Asking::default(), args.timeout).await?;
+        wait(context, name, goal, ProbeOptions::default(), args.timeout).await?;
     }
     if !args.watch {
         return show(context, &args).await;
@@ -146,10 +146,10 @@ pub async fn run(context: &Context<'_>, args: StatusArgs) -> Result<Exit, Error>
         // A failure of the first refresh is fatal. Later ones may be transient.
         show(context, &args).await?;
         loop {
-            tokio::time::sleep(WATCH_PACE).await;
+            tokio::time::sleep(WATCH_INTERVAL).await;
             match context.ui.stdout_is_terminal() {
                 true => context.ui.data("\x1b[H\x1b[2J")?,
-                false if args.output.is_for_people() => context.ui.data("\n")?,
+                false if args.output.is_human_readable() => context.ui.data("\n")?,
                 false => {}
             }
             match show(context, &args).await {
@@ -166,57 +166,62 @@ pub async fn run(context: &Context<'_>, args: StatusArgs) -> Result<Exit, Error>
 }
 
 async fn show(context: &Context<'_>, args: &StatusArgs) -> Result<Exit, Error> {
-    let asking = Asking {
+    let asking = ProbeOptions {
         depth: depth(&args.output),
-        ..Asking::default()
+        ..ProbeOptions::default()
     };
     let (text, judged) = match &args.name {
-        Some(name) => one(context, args, name, asking).await?,
-        None => all(context, args, asking).await?,
+        Some(name) => render_one(context, args, name, asking).await?,
+        None => render_all(context, args, asking).await?,
     };
-    context.pass_on_warnings();
+    context.print_api_warnings();
     context.ui.data(&text)?;
-    Ok(if judged.iter().any(|it| args.fails.at(it)) {
+    Ok(if judged.iter().any(|it| args.fails.fails_health(it)) {
         Exit::Unhealthy
     } else {
         Exit::Success
     })
 }
 
-async fn one(
+async fn render_one(
     context: &Context<'_>,
     args: &StatusArgs,
     name: &EnsembleName,
-    asking: Asking,
+    asking: ProbeOptions,
 ) -> Result<(String, Vec<Health>), Error> {
-    let seen = with_identity(context, name, asking).await?;
-    let (view, health) = judge(&seen);
-    let view = if args.no_logs || !args.output.is_for_people() {
+    let seen = observe_with_identity(context, name, asking).await?;
+    let (view, health) = assess_status(&seen);
+    let view = if args.no_logs || !args.output.is_human_readable() {
         view
     } else {
-        view.with_log(&last_words(context, &seen, &health.findings).await)
+        view.with_log(&down_server_warnings(context, &seen, &health.findings).await)
     };
-    let text = render(&view, &args.output, !args.no_headers, context.ui.paper())?;
-    Ok((head(context, args, &seen) + &text, vec![health]))
+    let text = render(
+        &view,
+        &args.output,
+        !args.no_headers,
+        context.ui.table_style(),
+    )?;
+    Ok((header_line(context, args, &seen) + &text, vec![health]))
 }
 
 /// Returns a header with the ensemble's location and the time, for terminals and `--watch`.
-fn head(context: &Context<'_>, args: &StatusArgs, seen: &Observed) -> String {
+fn header_line(context: &Context<'_>, args: &StatusArgs, seen: &Observed) -> String {
     let looks = args.watch || context.ui.stdout_is_terminal();
-    if !looks || args.no_headers || !args.output.is_for_people() {
+    if !looks || args.no_headers || !args.output.is_human_readable() {
         return String::new();
     }
     let now = Timestamp::from_second(seen.now).unwrap_or_default();
     let now = now.strftime("%H:%M:%S UTC");
     let (name, namespace, cluster) = (&seen.name, &seen.namespace, &context.cluster.context);
     let head = format!("{name} · namespace {namespace} · context {cluster} · {now}");
-    wrap::prose("", "  ", &head, context.ui.paper().width)
+    wrap::prose("", "  ", &head, context.ui.table_style().width)
 }
 
-async fn all(
+async fn render_all(
     context: &Context<'_>,
     args: &StatusArgs,
-    asking: Asking,
+    asking: ProbeOptions,
 ) -> Result<(String, Vec<Health>), Error> {
     let namespace = (!args.all_namespaces).then(|| context.cluster.namespace.clone());
     let scope = Scope {
@@ -227,21 +232,22 @@ async fn all(
     };
     let (seen, others, identities) = join!(
         context.cluster.observe_all(&scope, asking),
-        context.cluster.observe_others(&scope, asking),
+        context.cluster.observe_all_third_party(&scope, asking),
         context.cluster.identities(&scope)
     );
     let (mut seen, others) = (seen?, others?);
     context
         .cluster
-        .add_guarded(&mut seen, identities.as_ref())
+        .add_restricted_facts(&mut seen, identities.as_ref())
         .await;
-    say_unseen(context, args, &scope, &seen).await?;
+    warn_of_missing_permissions(context, args, &scope, &seen).await?;
     seen.extend(others);
     context.cluster.add_stalled(&mut seen).await;
     context.cluster.add_exceptions(&mut seen).await;
     seen.sort_by(|one, other| (&one.namespace, &one.name).cmp(&(&other.namespace, &other.name)));
-    let (views, judged): (Vec<_>, Vec<_>) = seen.into_iter().map(|seen| judge(&seen)).unzip();
-    if views.is_empty() && args.output.is_for_people() {
+    let (views, judged): (Vec<_>, Vec<_>) =
+        seen.into_iter().map(|seen| assess_status(&seen)).unzip();
+    if views.is_empty() && args.output.is_human_readable() {
         let place = if args.all_namespaces {
             String::new()
         } else {
@@ -256,35 +262,40 @@ async fn all(
     };
     let list = EnsembleList::new(views, args.all_namespaces);
     Ok((
-        render(&list, &args.output, !args.no_headers, context.ui.paper())?,
+        render(
+            &list,
+            &args.output,
+            !args.no_headers,
+            context.ui.table_style(),
+        )?,
         judged,
     ))
 }
 
 /// Warns that missing permissions may hide ensembles or facts, which the table does not show.
-async fn say_unseen(
+async fn warn_of_missing_permissions(
     context: &Context<'_>,
     args: &StatusArgs,
     scope: &Scope,
     seen: &[Observed],
 ) -> Result<(), Error> {
-    if !args.output.is_for_people() {
+    if !args.output.is_human_readable() {
         return Ok(());
     }
     let missing = match seen {
-        [] => context.cluster.unseen(scope).await?,
+        [] => context.cluster.missing_list_permissions(scope).await?,
         seen => seen
             .iter()
             .flat_map(|seen| seen.missing_rights.clone())
             .collect(),
     };
     if !missing.is_empty() {
-        context.ui.warning(&unseen(missing));
+        context.ui.warning(&missing_permissions_hint(missing));
     }
     Ok(())
 }
 
-fn judge(seen: &Observed) -> (EnsembleStatus, Health) {
+fn assess_status(seen: &Observed) -> (EnsembleStatus, Health) {
     let health = health::assess(seen);
     (EnsembleStatus::new(seen, &health), health)
 }

@@ -14,51 +14,51 @@ use ring::digest::SHA256;
 use ring::digest::digest;
 
 use crate::cluster::Fault;
-use crate::cluster::change::announce::Relied;
-use crate::cluster::change::compare::By;
+use crate::cluster::change::announce::FenceScope;
+use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::Compared;
 use crate::cluster::change::making::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::drive::Drive;
-use crate::engine::drive::Driven;
+use crate::engine::drive::DriveResult;
 use crate::engine::drive::is_idle;
-use crate::engine::outcome::done;
+use crate::engine::outcome::print_result;
 use crate::engine::quorum;
 use crate::engine::refused::Attempt;
 use crate::engine::refused::RUN_AGAIN;
-use crate::engine::rolling::warn_of_others;
+use crate::engine::rolling::warn_of_drift;
 use crate::engine::rolling::warn_of_outage;
-use crate::engine::target::ours;
-use crate::engine::turn::Taken;
-use crate::engine::turn::overtaken;
+use crate::engine::target::require_managed;
+use crate::engine::turn::ChangeLease;
+use crate::engine::turn::preempted_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
 use crate::ensemble::text::hex;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::merge::disk;
+use crate::flags::merge::disk_size;
 use crate::health::checks::foreign::removed::REMOVED_FIELD;
 use crate::plan::rolling::update;
 use crate::plan::rolling::update::Changes;
 use crate::plan::run::Run;
 pub(crate) use crate::verbs::update::args::UpdateArgs;
 pub use crate::verbs::update::verb::VERB;
-pub(crate) use crate::verbs::update::wished::wished;
+pub(crate) use crate::verbs::update::wished::desired_ensemble;
 
 /// Applies the update. Stops at the first server that does not come back.
 pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error> {
-    let first = ours(context, &args.name, "update").await?;
-    let desired = wished(context, &args, &first).await?;
+    let first = require_managed(context, &args.name, "update").await?;
+    let desired = desired_ensemble(context, &args, &first).await?;
     release::check(context, &first, &desired)?;
     advise(context, &first, &desired);
     if !args.force_conflicts {
         // The update restores removed fields, so they need no warning.
-        warn_of_others(context, &first, |it| it.id != REMOVED_FIELD.id);
+        warn_of_drift(context, &first, |it| it.id != REMOVED_FIELD.id);
     }
     let found = Box::pin(changes(context, &args, &first, &desired)).await?;
     // If no setting changes, `--undo` would revert the previous update.
@@ -70,17 +70,20 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         context,
         name: &args.name,
         attempt: Attempt {
-            what: "update",
-            stuck: if args.undo || !has_way_back {
-                format!("once the cause is fixed: {}", by_name(context, &args))
+            action: "update",
+            stuck_hint: if args.undo || !has_way_back {
+                format!(
+                    "once the cause is fixed: {}",
+                    resume_command(context, &args)
+                )
             } else {
                 format!("to go back: {undo}")
             },
-            again: again(context, &args),
+            resume_hint: resume_hint(context, &args),
         },
         next: |seen: &Observed, run: &Run| update::next(&changes.borrow(), seen, run),
         desired: &Ensemble::clone,
-        making: ApplyOptions {
+        apply_options: ApplyOptions {
             force: args.force_conflicts,
             ..ApplyOptions::default()
         },
@@ -89,50 +92,56 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
     };
     let (seen, plan) = drive.preview(&aim, &first).await?;
     if args.how.is_dry_run() {
-        return args.how.planned(context, &seen, plan, done_as(&args));
+        return args
+            .how
+            .print_dry_run(context, &seen, plan, result_word(&args));
     }
     warn_of_outage(context, &first, &plan.steps);
     if is_idle(&seen, &plan) {
-        done(
+        print_result(
             context,
             &args.how.output,
-            &Driven::nothing(seen),
-            done_as(&args),
+            &DriveResult::unchanged(seen),
+            result_word(&args),
         )?;
         return Ok(Exit::Success);
     }
-    let taken = drive.take(&aim, Relied::All).await?;
+    let taken = drive.acquire_lease(&aim, FenceScope::All).await?;
     let work = async {
-        let fresh = look_again(context, &args, &changes, &desired).await?;
+        let fresh = recompute_changes(context, &args, &changes, &desired).await?;
         changes.replace(fresh);
         let mut driven = drive.run(&taken).await?;
-        ending::end(context, &args, &desired, &mut driven.seen).await?;
+        ending::record_completion(context, &args, &desired, &mut driven.seen).await?;
         finish(context, &args, &desired, &taken, driven).await
     };
-    taken.leaving_on_error(Box::pin(work)).await
+    taken.abandon_on_error(Box::pin(work)).await
 }
 
 /// Identifies the change by a hash of the desired state, so that equivalent commands announce the
 /// same change.
-fn aim(args: &UpdateArgs, desired: &Ensemble) -> Aim {
-    let verb = if args.undo { Verb::Undo } else { Verb::Update };
+fn aim(args: &UpdateArgs, desired: &Ensemble) -> ChangeGoal {
+    let verb = if args.undo {
+        Operation::Undo
+    } else {
+        Operation::Update
+    };
     let text = serde_json::to_string(desired).unwrap_or_default();
     let hash = digest(&SHA256, text.as_bytes());
-    Aim {
+    ChangeGoal {
         desired: Some(hex(&hash.as_ref()[..5])),
-        ..Aim::of(verb)
+        ..ChangeGoal::of(verb)
     }
 }
 
 /// Recomputes the differences under the lease. Keeps the intent from the first observation, so that
 /// a concurrent change to it is detected.
-async fn look_again(
+async fn recompute_changes(
     context: &Context<'_>,
     args: &UpdateArgs,
     found: &RefCell<Changes>,
     desired: &Ensemble,
 ) -> Result<Changes, Error> {
-    let seen = ours(context, &args.name, "update").await?;
+    let seen = require_managed(context, &args.name, "update").await?;
     let fresh = Box::pin(changes(context, args, &seen, desired)).await?;
     Ok(Changes {
         have: found.borrow().have.clone(),
@@ -141,32 +150,32 @@ async fn look_again(
 }
 
 /// Returns the hint for resuming. Running `--undo` again would revert the undo.
-fn again(context: &Context<'_>, args: &UpdateArgs) -> String {
+fn resume_hint(context: &Context<'_>, args: &UpdateArgs) -> String {
     if args.undo {
-        go_on(context, args)
+        continue_hint(context, args)
     } else {
         RUN_AGAIN.to_owned()
     }
 }
 
-fn go_on(context: &Context<'_>, args: &UpdateArgs) -> String {
-    format!("to continue: {}", by_name(context, args))
+fn continue_hint(context: &Context<'_>, args: &UpdateArgs) -> String {
+    format!("to continue: {}", resume_command(context, args))
 }
 
 /// The command that continues any update.
-fn by_name(context: &Context<'_>, args: &UpdateArgs) -> String {
+fn resume_command(context: &Context<'_>, args: &UpdateArgs) -> String {
     context.in_namespace(&format!("kubectl zk update {}", args.name))
 }
 
 /// Completes "ensemble/zk WHAT".
-fn done_as(args: &UpdateArgs) -> &'static str {
+fn result_word(args: &UpdateArgs) -> &'static str {
     if args.undo { "rolled back" } else { "updated" }
 }
 
 /// Warns about new settings that are valid but unwise.
 fn advise(context: &Context<'_>, seen: &Observed, desired: &Ensemble) {
-    let before = seen.ensemble().map(Ensemble::advice).unwrap_or_default();
-    for advice in desired.advice().iter().filter(|it| !before.contains(it)) {
+    let before = seen.ensemble().map(Ensemble::warnings).unwrap_or_default();
+    for advice in desired.warnings().iter().filter(|it| !before.contains(it)) {
         context.ui.warning(advice);
     }
 }
@@ -181,7 +190,9 @@ async fn changes(
     let have = seen.ensemble().map(|have| have.differences(desired));
     let intent = have.unwrap_or_default();
     let force = args.force_conflicts;
-    let compared = context.cluster.compare(desired, By::DryRun { force });
+    let compared = context
+        .cluster
+        .compare(desired, CompareMethod::DryRun { force });
     let compared = Box::pin(compared).await?;
     if let Some(set) = compared.iter().find(|it| it.loses_fields && !force) {
         let text = format!(
@@ -220,25 +231,25 @@ async fn changes(
         left,
         templates,
         same,
-        disks: disks(context, desired).await?,
+        disks: disks_to_grow(context, desired).await?,
     })
 }
 
 /// The servers whose disks must grow.
-async fn disks(
+async fn disks_to_grow(
     context: &Context<'_>,
     desired: &Ensemble,
 ) -> Result<Option<(BTreeSet<ServerId>, String)>, Error> {
-    let Some(size) = disk(desired) else {
+    let Some(size) = disk_size(desired) else {
         return Ok(None);
     };
-    let small = context.cluster.small_disks(desired, size).await;
-    let small = small.map_err(|fault| no_growth(fault, size))?;
+    let small = context.cluster.undersized_disks(desired, size).await;
+    let small = small.map_err(|fault| resize_error(fault, size))?;
     Ok((!small.is_empty()).then(|| (small, size.to_string())))
 }
 
 /// Adds a hint if the StorageClass does not allow resizing (Kubernetes: `allowVolumeExpansion`).
-fn no_growth(fault: Fault, size: &Quantity) -> Error {
+fn resize_error(fault: Fault, size: &Quantity) -> Error {
     let fixed = fault.to_string().contains("must support resize");
     let error = Error::from(fault);
     if fixed {
@@ -255,8 +266,8 @@ async fn finish(
     context: &Context<'_>,
     args: &UpdateArgs,
     desired: &Ensemble,
-    taken: &Taken<'_>,
-    mut driven: Driven,
+    taken: &ChangeLease<'_>,
+    mut driven: DriveResult,
 ) -> Result<Exit, Error> {
     driven.seen = quorum::seal(context, &driven.seen).await?;
     for gone in remove_old_configs(context, desired, taken).await? {
@@ -264,8 +275,8 @@ async fn finish(
             .ui
             .status(&format!("{gone} deleted: no server runs it any more"));
     }
-    taken.end(&mut driven.seen).await?;
-    done(context, &args.how.output, &driven, done_as(args))?;
+    taken.release_and_update(&mut driven.seen).await?;
+    print_result(context, &args.how.output, &driven, result_word(args))?;
     Ok(Exit::Success)
 }
 
@@ -274,16 +285,16 @@ async fn finish(
 async fn remove_old_configs(
     context: &Context<'_>,
     desired: &Ensemble,
-    taken: &Taken<'_>,
+    taken: &ChangeLease<'_>,
 ) -> Result<Vec<String>, Error> {
     let (cluster, id) = (context.cluster, taken.id());
-    let held = taken.held(&id);
+    let held = taken.fence_token(&id);
     match cluster.remove_old_configs(desired, held).await {
         Err(fault) if fault.is_stale() && cluster.has_ended(Some(held)).await => {}
         removed => return Ok(removed?),
     }
     match cluster.announced(&desired.name).await {
         Ok(None) => Ok(Vec::new()),
-        _ => Err(overtaken(context, &desired.name, "update").await),
+        _ => Err(preempted_error(context, &desired.name, "update").await),
     }
 }

@@ -9,14 +9,14 @@ use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::rights::verb::Group;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 use crate::ui::Ui;
 use crate::ui::format::value;
 use crate::view::version::ClientVersion;
 use crate::view::version::VersionView;
 
 /// Examples of `version`, which needs no permissions.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "version",
     group: Group::Other,
     place: 0,
@@ -39,12 +39,12 @@ pub struct VersionArgs {
         value_name = "FORMAT",
         hide_possible_values = true
     )]
-    output: Option<Written>,
+    output: Option<VersionFormat>,
 }
 
 /// How the versions are written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum Written {
+enum VersionFormat {
     /// As JSON
     Json,
     /// As YAML
@@ -58,7 +58,7 @@ pub async fn run(
     reach: impl AsyncFnOnce() -> Result<Cluster, Error>,
 ) -> Result<Exit, Error> {
     let mut view = VersionView {
-        client_version: ours(),
+        client_version: client_version(),
         zookeeper_version: DEFAULT_IMAGE
             .rsplit(':')
             .next()
@@ -69,24 +69,24 @@ pub async fn run(
     let server = if args.client {
         Ok(None)
     } else {
-        theirs(reach).await.map(Some)
+        server_version(reach).await.map(Some)
     };
     let failed = server.map(|server| view.server_version = server).err();
     ui.data(&match args.output {
         None => view.lines(),
-        Some(Written::Json) => value::json(&view)?,
-        Some(Written::Yaml) => value::yaml(&view)?,
+        Some(VersionFormat::Json) => value::json(&view)?,
+        Some(VersionFormat::Yaml) => value::yaml(&view)?,
     })?;
     failed.map_or(Ok(Exit::Success), Err)
 }
 
-async fn theirs(
+async fn server_version(
     reach: impl AsyncFnOnce() -> Result<Cluster, Error>,
 ) -> Result<serde_json::Value, Error> {
     Ok(reach().await?.version().await?)
 }
 
-fn ours() -> ClientVersion {
+fn client_version() -> ClientVersion {
     ClientVersion {
         major: env!("CARGO_PKG_VERSION_MAJOR").to_owned(),
         minor: env!("CARGO_PKG_VERSION_MINOR").to_owned(),

@@ -11,13 +11,13 @@ use crate::ui::format::age::age;
 use crate::ui::format::age::size;
 use crate::view::API_VERSION;
 use crate::zookeeper::copy::contents::Contents;
-use crate::zookeeper::copy::exact::Exact;
+use crate::zookeeper::copy::exact::SnapshotSummary;
 
 /// The `kind` of a backup manifest.
 pub const KIND: &str = "Backup";
 
 /// The number of largest top-level znodes that a manifest lists.
-const TOP: usize = 20;
+const MAX_TOP_LEVEL: usize = 20;
 
 /// The manifest of a backup.
 #[derive(Clone, Debug, JsonSchema, Serialize, Deserialize)]
@@ -176,7 +176,7 @@ impl BackupView {
     /// Creates the manifest for a written snapshot. `leader` is the leader's digest.
     pub(crate) fn new(
         source: Source<'_>,
-        exact: &Exact,
+        exact: &SnapshotSummary,
         leader: Option<u64>,
         snapshot: FileView,
     ) -> Self {
@@ -205,7 +205,7 @@ impl BackupView {
             top: parts(contents)
                 .into_iter()
                 .filter(is_short)
-                .take(TOP)
+                .take(MAX_TOP_LEVEL)
                 .collect(),
             snapshot,
             ensemble: source.ensemble,

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::health::checks::figures::figure;
+use crate::health::checks::figures::measurement;
 use crate::health::checks::servers::SERVER_DOWN;
 use crate::health::finding::Finding;
 use crate::health::review::Outcome;
@@ -15,15 +15,15 @@ use crate::health::review::Reviewed;
 use crate::health::verdict::Summary;
 use crate::health::verdict::Verdict;
 use crate::ui::Cell;
-use crate::ui::Look;
 use crate::ui::Table;
+use crate::ui::TextOptions;
 use crate::ui::Tone;
 use crate::ui::View;
 use crate::ui::format::wrap;
 use crate::view::API_VERSION;
 use crate::view::backup::LastBackupView;
-use crate::view::log::LastWords;
-use crate::view::log::below;
+use crate::view::log::RecentWarnings;
+use crate::view::log::finding_details;
 
 pub use crate::view::check::result::CheckResult;
 
@@ -79,7 +79,7 @@ pub struct CheckedView {
     log: Vec<String>,
     /// The measured value and limit of a threshold rule that passed. Text output only.
     #[serde(skip)]
-    figure: Option<String>,
+    measurement: Option<String>,
 }
 
 impl CheckView {
@@ -101,7 +101,7 @@ impl CheckView {
 
     /// Attaches the servers' latest log warnings to the `server-down` results.
     #[must_use]
-    pub(crate) fn with_log(mut self, words: &LastWords) -> Self {
+    pub(crate) fn with_log(mut self, words: &RecentWarnings) -> Self {
         let down = self.checks.iter_mut().filter(|it| it.id == SERVER_DOWN.id);
         down.for_each(|it| it.log = words.of(&it.servers));
         self
@@ -120,7 +120,7 @@ pub(crate) fn counts(checks: &[CheckedView]) -> String {
 }
 
 /// Renders the checks under their group headings.
-pub(crate) fn sections(checks: &[CheckedView], look: Look) -> String {
+pub(crate) fn sections(checks: &[CheckedView], look: TextOptions) -> String {
     groups(checks).map(|it| section(it, look)).collect()
 }
 
@@ -128,14 +128,14 @@ fn groups(checks: &[CheckedView]) -> impl Iterator<Item = &[CheckedView]> {
     checks.chunk_by(|one, next| one.group == next.group)
 }
 
-fn section(group: &[CheckedView], look: Look) -> String {
+fn section(group: &[CheckedView], look: TextOptions) -> String {
     let lines: String = group.iter().map(|it| it.lines(look)).collect();
     format!("\n{}\n{lines}", group[0].group)
 }
 
 /// Renders one line for each group that is entirely ok or skipped, then the other groups in full.
 /// Returns `None` if no group can be folded.
-fn folded(checks: &[CheckedView], look: Look) -> Option<String> {
+fn folded(checks: &[CheckedView], look: TextOptions) -> Option<String> {
     let passed = |it: &CheckedView| matches!(it.result, CheckResult::Ok | CheckResult::Skipped);
     let (quiet, others): (Vec<_>, Vec<_>) = groups(checks).partition(|it| it.iter().all(passed));
     let width = quiet.iter().map(|it| it[0].group.len()).max()?;
@@ -180,7 +180,7 @@ impl CheckedView {
             fix,
             documentation: "docs/commands/check.md#before-create".to_owned(),
             log: Vec::new(),
-            figure: None,
+            measurement: None,
         }
     }
 
@@ -192,7 +192,7 @@ impl CheckedView {
                 .map(|it| Self::found(reviewed, it))
                 .collect(),
             Outcome::Fine => vec![Self {
-                figure: figure(reviewed.rule, seen),
+                measurement: measurement(reviewed.rule, seen),
                 ..Self::new(reviewed, CheckResult::Ok, fine.to_owned())
             }],
             Outcome::Unknown(why) => {
@@ -222,7 +222,7 @@ impl CheckedView {
             fix: None,
             documentation: reviewed.rule.anchor(),
             log: Vec::new(),
-            figure: None,
+            measurement: None,
         }
     }
 
@@ -235,14 +235,14 @@ impl CheckedView {
     }
 
     /// Renders the result and message, with the fix below.
-    fn lines(&self, look: Look) -> String {
+    fn lines(&self, look: TextOptions) -> String {
         let result = format!("{:<8}", self.result.as_str());
         let result = self.result.tone().paint(&result, look.color);
         let indent = " ".repeat(12);
-        let figure = self.figure.as_ref().map(|it| format!(" ({it})"));
+        let figure = self.measurement.as_ref().map(|it| format!(" ({it})"));
         let message = self.message.clone() + &figure.unwrap_or_default();
         let message = wrap::prose(&indent, &indent, &message, look.width);
-        let below = below(&indent, self.fix.as_deref(), &self.log, look.width);
+        let below = finding_details(&indent, self.fix.as_deref(), &self.log, look.width);
         format!("  {result}  {}{below}", &message[indent.len()..])
     }
 }
@@ -258,7 +258,7 @@ impl View for CheckView {
 
     /// Renders the verdict, the groups and the totals. Only `-o wide` expands the groups that
     /// passed.
-    fn text(&self, look: Look) -> String {
+    fn text(&self, look: TextOptions) -> String {
         let line = |text: &str| wrap::prose("", "  ", text, look.width);
         let (groups, more) = match folded(&self.checks, look).filter(|_| !look.wide) {
             Some(folded) => (folded, "; -o wide lists them all"),

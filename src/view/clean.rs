@@ -7,13 +7,13 @@ use regex::Regex;
 use serde_json::Value;
 
 /// The placeholder for a redacted value.
-const LEFT_OUT: &str = "(left out)";
+const REDACTED: &str = "(left out)";
 
 /// The pattern for names that suggest a secret.
 const NAMES: &str = "passw|secret|token|credential|superdigest|apikey|api_key|private_?key";
 
 /// `-Dzookeeper.ssl.keyStore.password=…`, `"ssl.keyStore.password": "…"`.
-static ASSIGNED: LazyLock<Regex> = LazyLock::new(|| {
+static SECRET_ASSIGNMENT: LazyLock<Regex> = LazyLock::new(|| {
     // An unquoted value may contain spaces, so it extends to the end of the line.
     let value = r#""(?:[^"\\]|\\.)*"|'[^']*'|[^\n]+"#;
     let text = format!(r#"(?i)(?:{NAMES})[\w.-]*\\?["']?[ \t]*[=:][ \t]*({value})"#);
@@ -21,30 +21,30 @@ static ASSIGNED: LazyLock<Regex> = LazyLock::new(|| {
 });
 
 /// `postgres://user:…@host`, `--password …`.
-static PLACED: LazyLock<Regex> = LazyLock::new(|| {
+static POSITIONAL_SECRET: LazyLock<Regex> = LazyLock::new(|| {
     let text = format!(r"(?i)://[^\s/:@]*:(\S+)@|(?:^|\s)-[\w.-]*(?:{NAMES})[\w.-]*[ \t]+([^\n]+)");
     Regex::new(&text).expect("a regular expression")
 });
 
 /// The prefixes of the environment variables of ZooKeeper images, Java and the start script. Any
 /// other variable may hold a secret.
-const VARIABLES: [&str; 6] = ["ZK_", "ZOO", "JVM", "JMX", "JAVA_", "SERVER_JVM"];
+const KNOWN_ENV_PREFIXES: [&str; 6] = ["ZK_", "ZOO", "JVM", "JMX", "JAVA_", "SERVER_JVM"];
 
-static NAMED: LazyLock<Regex> =
+static SECRET_NAME: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(&format!("(?i){NAMES}")).expect("a regular expression"));
 
 /// Returns `text` with secret values redacted.
 pub(crate) fn text(text: &str) -> String {
-    let found = ASSIGNED
+    let found = SECRET_ASSIGNMENT
         .captures_iter(text)
-        .chain(PLACED.captures_iter(text));
+        .chain(POSITIONAL_SECRET.captures_iter(text));
     let mut values: Vec<_> = found.filter_map(|it| it.get(1).or(it.get(2))).collect();
     values.sort_by_key(Match::start);
     let (mut clean, mut end) = (String::new(), 0);
     for value in values {
         // Matches may overlap.
         if let Some(before) = text.get(end..value.start()) {
-            clean.extend([before, LEFT_OUT]);
+            clean.extend([before, REDACTED]);
         }
         end = end.max(value.end());
     }
@@ -62,14 +62,15 @@ pub(crate) fn object(value: &mut Value) {
             });
             let name = fields.get("name").and_then(Value::as_str);
             let is_secret = name.is_some_and(|name| {
-                NAMED.is_match(name) || !VARIABLES.iter().any(|it| name.starts_with(it))
+                SECRET_NAME.is_match(name)
+                    || !KNOWN_ENV_PREFIXES.iter().any(|it| name.starts_with(it))
             });
             for (key, value) in fields.iter_mut() {
                 // Keys such as `secretName` only refer to a secret.
-                let own = NAMED.is_match(key) && !key.ends_with("Name");
+                let own = SECRET_NAME.is_match(key) && !key.ends_with("Name");
                 match value {
                     Value::String(text) if own || is_secret && key == "value" => {
-                        LEFT_OUT.clone_into(text);
+                        REDACTED.clone_into(text);
                     }
                     value => object(value),
                 }
@@ -84,33 +85,33 @@ pub(crate) fn object(value: &mut Value) {
 fn document(text: &str) -> Option<String> {
     let mut value = serde_json::from_str(text).ok().filter(Value::is_object)?;
     object(&mut value);
-    without_named(&mut value);
+    redact_by_key(&mut value);
     serde_json::to_string_pretty(&value).ok()
 }
 
 /// Redacts values of any type, because a secret in an arbitrary document may be a number or a list.
-fn without_named(value: &mut Value) {
+fn redact_by_key(value: &mut Value) {
     value
         .as_array_mut()
         .into_iter()
         .flatten()
-        .for_each(without_named);
+        .for_each(redact_by_key);
     for (key, value) in value.as_object_mut().into_iter().flatten() {
-        if NAMED.is_match(key) {
-            *value = LEFT_OUT.into();
+        if SECRET_NAME.is_match(key) {
+            *value = REDACTED.into();
         } else {
-            without_named(value);
+            redact_by_key(value);
         }
     }
 }
 
 /// In a container's `args`, a value follows its flag.
 fn list(items: &mut [Value]) {
-    let is_flag = |it: &str| it.starts_with('-') && !it.contains('=') && NAMED.is_match(it);
+    let is_flag = |it: &str| it.starts_with('-') && !it.contains('=') && SECRET_NAME.is_match(it);
     let mut is_secret = false;
     for item in items {
         if std::mem::replace(&mut is_secret, item.as_str().is_some_and(is_flag)) {
-            *item = LEFT_OUT.into();
+            *item = REDACTED.into();
         } else {
             object(item);
         }

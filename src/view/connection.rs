@@ -13,11 +13,11 @@ use crate::ensemble::ConnectString;
 use crate::ensemble::ServerId;
 use crate::ensemble::connect_string::Route;
 use crate::ui::Cell;
-use crate::ui::Look;
 use crate::ui::Table;
+use crate::ui::TextOptions;
 use crate::ui::View;
 use crate::view::API_VERSION;
-use crate::view::server::text;
+use crate::view::server::optional_cell;
 
 /// A connection string and its components.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
@@ -95,7 +95,7 @@ impl View for Connection {
                 Cell::new(&host.host),
                 Cell::new(host.port.to_string()),
                 Cell::new(&host.service),
-                text(host.server.map(|id| id.to_string())),
+                optional_cell(host.server.map(|id| id.to_string())),
             ]);
         }
         table
@@ -113,9 +113,9 @@ impl View for Connection {
 
     /// Prints only the string, for scripts. It needs no escaping: hosts were validated when read,
     /// and the chroot is the user's input.
-    fn text(&self, look: Look) -> String {
+    fn text(&self, look: TextOptions) -> String {
         if look.wide {
-            return self.table(true).render(look.headers, look.paper());
+            return self.table(true).render(look.headers, look.table_style());
         }
         format!("{}\n", self.connection_string)
     }

@@ -10,8 +10,8 @@ use serde::Serialize;
 
 use crate::ensemble::text::count;
 use crate::ui::Cell;
-use crate::ui::Look;
 use crate::ui::Table;
+use crate::ui::TextOptions;
 use crate::ui::View;
 use crate::ui::format::age::bytes;
 use crate::ui::format::age::size;
@@ -25,10 +25,10 @@ use crate::view::clean;
 use crate::zookeeper::copy::child_lists::ChildList;
 use crate::zookeeper::copy::child_lists::ChildLists;
 use crate::zookeeper::copy::contents::Contents;
-use crate::zookeeper::copy::node::Node;
+use crate::zookeeper::copy::node::StoredZnode;
 use crate::zookeeper::message::record::Acl;
 
-const HEADS: [&str; 3] = ["PATH", "NODES", "DATA"];
+const HEADERS: [&str; 3] = ["PATH", "NODES", "DATA"];
 
 /// The number of largest znodes that `-o wide` lists.
 const LARGE: usize = 5;
@@ -119,12 +119,12 @@ pub(crate) struct NodeView {
 }
 
 impl NodeView {
-    pub(crate) fn new(node: &Node, acl: Option<Vec<Acl>>) -> Self {
+    pub(crate) fn new(node: &StoredZnode, acl: Option<Vec<Acl>>) -> Self {
         let time = |it| format!("{:.3}", Timestamp::from_millisecond(it).unwrap_or_default());
         Self {
             path: node.name().to_owned(),
             data: node.data.as_ref().map(|it| BASE64_STANDARD.encode(it)),
-            acl: acl.map(|list| list.iter().map(entry).collect()),
+            acl: acl.map(|list| list.iter().map(format_acl).collect()),
             created: time(node.stat.ctime),
             modified: time(node.stat.mtime),
             version: node.stat.version,
@@ -135,7 +135,7 @@ impl NodeView {
 
 /// Formats an ACL entry. Masks the password digest, as a server does for clients that may not
 /// change the ACL.
-fn entry(acl: &Acl) -> String {
+fn format_acl(acl: &Acl) -> String {
     let all = [Acl::CREATE, Acl::DELETE, Acl::READ, Acl::WRITE, Acl::ADMIN];
     let allowed = all.iter().zip("cdrwa".chars());
     let allowed = allowed.filter_map(|(bit, letter)| (acl.perms & bit != 0).then_some(letter));
@@ -155,7 +155,7 @@ pub(crate) struct SubtreeSizes {
 }
 
 impl SubtreeSizes {
-    pub(crate) fn count(&mut self, node: &Node) {
+    pub(crate) fn count(&mut self, node: &StoredZnode) {
         match self.children.last_mut() {
             None if self.contents.nodes == 0 => {}
             Some(child) if node.is_within(&child.path) => {
@@ -211,7 +211,7 @@ impl ContentsView {
     /// The table of children, line by line.
     pub(crate) fn table_lines(&self) -> impl Iterator<Item = String> {
         table::lines(
-            [HEADS.map(str::to_owned)]
+            [HEADERS.map(str::to_owned)]
                 .into_iter()
                 .chain(self.children.iter().map(row)),
         )
@@ -220,7 +220,7 @@ impl ContentsView {
     /// The text above the table of `-o wide`.
     pub(crate) fn heading(&self, width: Option<usize>) -> String {
         let line = |it: &String| wrap::prose(&it[..10], &" ".repeat(10), &it[10..], width);
-        self.about().iter().map(line).collect::<String>() + "\n"
+        self.heading_lines().iter().map(line).collect::<String>() + "\n"
     }
 
     /// Lists the largest responses that clients can request, ranking data and child lists together,
@@ -251,7 +251,7 @@ impl ContentsView {
     }
 
     /// Returns the unwrapped lines of the heading.
-    fn about(&self) -> Vec<String> {
+    fn heading_lines(&self) -> Vec<String> {
         let of = |it: &BackupView| {
             let when = format!("{} at {}", it.name, it.taken_at);
             let exact = if it.exact { "" } else { ", not exact" };
@@ -281,7 +281,7 @@ impl ContentsView {
 
 impl View for ContentsView {
     fn table(&self, _: bool) -> Table {
-        let mut table = Table::new(HEADS);
+        let mut table = Table::new(HEADERS);
         for it in &self.children {
             table.row(row(it).map(Cell::new));
         }
@@ -292,8 +292,10 @@ impl View for ContentsView {
         self.children.iter().map(|it| it.path.clone()).collect()
     }
 
-    fn text(&self, look: Look) -> String {
-        let table = self.table(look.wide).render(look.headers, look.paper());
+    fn text(&self, look: TextOptions) -> String {
+        let table = self
+            .table(look.wide)
+            .render(look.headers, look.table_style());
         if !look.wide {
             return table;
         }
@@ -305,17 +307,17 @@ impl View for ContentsView {
 mod tests {
     use super::*;
 
-    use crate::zookeeper::copy::node::Persisted;
+    use crate::zookeeper::copy::node::StatPersisted;
 
     #[test]
     fn a_long_list_ranks_above_small_data_and_a_high_counter_is_named() {
-        let node = |path: String, cversion| Node {
+        let node = |path: String, cversion| StoredZnode {
             path,
             data: Some(vec![b'v']),
             acl: -1,
-            stat: Persisted {
+            stat: StatPersisted {
                 cversion,
-                ..Persisted::default()
+                ..StatPersisted::default()
             },
         };
         let log = node("/log".to_owned(), i32::MAX - 600);
@@ -341,7 +343,7 @@ mod tests {
             scheme: "digest".to_owned(),
             id: "ada:c2VjcmV0".to_owned(),
         };
-        assert_eq!(entry(&acl), "digest:ada:x:ra");
-        assert_eq!(entry(&Acl::world(Acl::ALL)), "world:anyone:cdrwa");
+        assert_eq!(format_acl(&acl), "digest:ada:x:ra");
+        assert_eq!(format_acl(&Acl::world(Acl::ALL)), "world:anyone:cdrwa");
     }
 }

@@ -7,10 +7,10 @@ use crate::cluster::change::compare::Compared;
 use crate::cluster::change::compare::State;
 use crate::ensemble::Observed;
 use crate::ensemble::difference::Difference;
-use crate::ensemble::difference::shown;
+use crate::ensemble::difference::format_diff_value;
 use crate::ui::Cell;
-use crate::ui::Look;
 use crate::ui::Table;
+use crate::ui::TextOptions;
 use crate::ui::View;
 use crate::ui::terminal::escape;
 use crate::view::API_VERSION;
@@ -131,7 +131,7 @@ impl View for DiffView {
     }
 
     /// Renders each object with one line per field below it.
-    fn text(&self, _: Look) -> String {
+    fn text(&self, _: TextOptions) -> String {
         let mut text = String::new();
         let mut last = "";
         for [object, field, have, want] in self.rows() {
@@ -141,7 +141,11 @@ impl View for DiffView {
             }
             let line = match (have, want) {
                 ("", "") => format!("  {field}"),
-                _ => format!("  {field}: {} -> {}", shown(have), shown(want)),
+                _ => format!(
+                    "  {field}: {} -> {}",
+                    format_diff_value(have),
+                    format_diff_value(want)
+                ),
             };
             text += &(escape::line(&line) + "\n");
         }

@@ -12,9 +12,9 @@ use crate::view::API_VERSION;
 
 /// The latest log warnings of the servers that are not serving.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct LastWords(pub BTreeMap<ServerId, Vec<String>>);
+pub(crate) struct RecentWarnings(pub BTreeMap<ServerId, Vec<String>>);
 
-impl LastWords {
+impl RecentWarnings {
     /// Returns the warnings of the first of `servers` that has an entry.
     pub(crate) fn of(&self, servers: &[u8]) -> Vec<String> {
         let mut all = self.0.iter();
@@ -62,7 +62,7 @@ impl LogLine {
 }
 
 /// Renders the fix and the log excerpt that follow a finding.
-pub(crate) fn below(
+pub(crate) fn finding_details(
     indent: &str,
     fix: Option<&str>,
     log: &[String],

@@ -5,8 +5,8 @@ use serde::Serialize;
 
 use crate::ensemble::Ensemble;
 use crate::health::finding::Severity;
-use crate::ui::Look;
 use crate::ui::Table;
+use crate::ui::TextOptions;
 use crate::ui::Tone;
 use crate::ui::View;
 use crate::ui::format::wrap;
@@ -67,7 +67,7 @@ impl View for PreflightView {
         self.checks.iter().map(|it| it.id.to_owned()).collect()
     }
 
-    fn text(&self, look: Look) -> String {
+    fn text(&self, look: TextOptions) -> String {
         let (tone, verdict) = match self.ready {
             true if self.has(Severity::Warning) => {
                 (Tone::Warning, "read the warnings before you run")

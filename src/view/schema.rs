@@ -41,13 +41,13 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
 /// Generates the schema for serializing `T`.
 fn schema<T: JsonSchema>() -> Schema {
     let settings = SchemaSettings::draft2020_12().for_serialize();
-    let settings = settings.with_transform(RecursiveTransform(plain));
+    let settings = settings.with_transform(RecursiveTransform(normalize));
     settings.into_generator().into_root_schema_for::<T>()
 }
 
 /// Removes schemars' number formats, which strict validators reject, and unwraps the lines of
 /// descriptions.
-fn plain(schema: &mut Schema) {
+fn normalize(schema: &mut Schema) {
     schema.remove("format");
     if let Some(Value::String(text)) = schema.get_mut("description") {
         let paragraphs = text.split("\n\n").map(|lines| lines.replace('\n', " "));

@@ -11,8 +11,8 @@ use crate::ensemble::ServerId;
 use crate::ensemble::Version;
 use crate::ensemble::Zxid;
 use crate::ensemble::membership::Role;
-use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::observed::stage::Stage;
 use crate::ui::Cell;
 use crate::ui::Tone;
@@ -83,7 +83,7 @@ impl ServerStatus {
         let monitor = answer.and_then(|answer| answer.monitor.as_ref());
         let pod = member.pod.as_ref();
         // The pod may exist outside this namespace.
-        let elsewhere = seen.elsewhere().remove(&member.id);
+        let elsewhere = seen.external_members().remove(&member.id);
         Self {
             id: member.id.get(),
             role: answer.map(|answer| answer.mode.as_str()),
@@ -108,7 +108,7 @@ impl ServerStatus {
             znodes: answer.map(|answer| answer.znodes),
             data_bytes: monitor.and_then(|monitor| monitor.data_size),
             version: answer
-                .and_then(|answer: &Answer| answer.version)
+                .and_then(|answer: &ProbeResponse| answer.version)
                 .map(|version| version.to_string()),
             uptime_ms: monitor.and_then(|monitor| monitor.uptime),
             disk_bytes: monitor.and_then(|monitor| monitor.disk),
@@ -118,31 +118,31 @@ impl ServerStatus {
 
     /// Returns the server's table row.
     pub(crate) fn cells(&self, wide: bool) -> Vec<Cell> {
-        let number = |number: Option<u64>| text(number.map(|number| number.to_string()));
+        let number = |number: Option<u64>| optional_cell(number.map(|number| number.to_string()));
         let seconds = |seconds: Option<i64>| age::age(seconds.map(SignedDuration::from_secs));
         let mut cells = vec![
             Cell::new(self.id.to_string()),
-            text(self.role),
+            optional_cell(self.role),
             Cell::new(&self.state).tone(self.tone()),
-            text(self.pod.clone()),
-            text(self.node.clone()),
+            optional_cell(self.pod.clone()),
+            optional_cell(self.node.clone()),
             number(self.lag),
             number(self.clients),
-            text(self.latency_ms.map(|latency| format!("{latency:.1}ms"))),
+            optional_cell(self.latency_ms.map(|latency| format!("{latency:.1}ms"))),
             Cell::new(seconds(self.age_seconds)),
         ];
         if wide {
             cells.extend([
-                text(self.zxid.clone()),
+                optional_cell(self.zxid.clone()),
                 number(self.epoch.map(u64::from)),
                 number(self.outstanding),
                 number(self.watches),
                 number(self.znodes),
-                text(self.data_bytes.map(age::bytes)),
-                text(self.version.clone()),
-                text(self.uptime()),
-                text(self.disk_bytes.map(age::bytes)),
-                text(self.capacity.as_ref()),
+                optional_cell(self.data_bytes.map(age::bytes)),
+                optional_cell(self.version.clone()),
+                optional_cell(self.uptime()),
+                optional_cell(self.disk_bytes.map(age::bytes)),
+                optional_cell(self.capacity.as_ref()),
             ]);
         }
         cells
@@ -195,7 +195,7 @@ fn membership(seen: &Observed, member: &Member) -> Option<&'static str> {
 }
 
 /// Returns a cell with `value`, or with the placeholder for an unknown value.
-pub(crate) fn text(value: Option<impl AsRef<str>>) -> Cell {
+pub(crate) fn optional_cell(value: Option<impl AsRef<str>>) -> Cell {
     value.map_or_else(Cell::unknown, Cell::new)
 }
 

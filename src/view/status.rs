@@ -11,19 +11,19 @@ use crate::health::checks::servers::SERVER_DOWN;
 use crate::health::finding::Finding;
 use crate::health::finding::Severity;
 use crate::health::verdict::Verdict;
-use crate::ui::Look;
 use crate::ui::Table;
+use crate::ui::TextOptions;
 use crate::ui::Tone;
 use crate::ui::View;
 use crate::ui::format::wrap;
 use crate::view::API_VERSION;
 use crate::view::backup::LastBackupView;
-use crate::view::log::LastWords;
-use crate::view::log::below;
+use crate::view::log::RecentWarnings;
+use crate::view::log::finding_details;
 use crate::view::server::ServerStatus;
 
 /// The columns without `-o wide`.
-const HEADS: [&str; 9] = [
+const HEADERS: [&str; 9] = [
     "server", "role", "state", "pod", "node", "lag", "clients", "latency", "age",
 ];
 
@@ -85,7 +85,7 @@ pub struct EnsembleStatus {
     pub findings: Vec<FindingView>,
 }
 
-fn sees_intents(seen: &Observed) -> bool {
+fn can_list_config_maps(seen: &Observed) -> bool {
     !seen
         .missing_rights
         .iter()
@@ -143,14 +143,14 @@ impl EnsembleStatus {
                 .filter_map(|(_, answer)| answer.version)
                 .min()
                 .map(|version| version.to_string()),
-            managed: (seen.is_ours() || sees_intents(seen)).then(|| seen.is_ours()),
+            managed: (seen.is_managed() || can_list_config_maps(seen)).then(|| seen.is_managed()),
             made_by: seen.maker.as_ref().map(|maker| {
                 let name = maker.name.as_deref().unwrap_or("hand");
                 name.to_owned()
             }),
             age_seconds: seen.created.map(|created| seen.now - created),
             last_backup: LastBackupView::of(seen),
-            has_schedule: seen.has_schedule(),
+            has_schedule: seen.has_backup_schedule(),
             servers: seen
                 .members
                 .values()
@@ -162,7 +162,7 @@ impl EnsembleStatus {
 
     /// Attaches the servers' latest log warnings to the `server-down` findings.
     #[must_use]
-    pub(crate) fn with_log(mut self, words: &LastWords) -> Self {
+    pub(crate) fn with_log(mut self, words: &RecentWarnings) -> Self {
         let down = self
             .findings
             .iter_mut()
@@ -172,12 +172,12 @@ impl EnsembleStatus {
     }
 
     /// On a terminal the columns of `-o wide` are a second table.
-    fn tables(&self, look: Look) -> String {
+    fn tables(&self, look: TextOptions) -> String {
         let (table, render) = (self.table(look.wide), |it: Table| {
-            it.render(look.headers, look.paper())
+            it.render(look.headers, look.table_style())
         });
         if look.wide && look.headers && look.width.is_some() {
-            table.split_at(HEADS.len()).map(render).join("\n")
+            table.split_at(HEADERS.len()).map(render).join("\n")
         } else {
             render(table)
         }
@@ -185,7 +185,7 @@ impl EnsembleStatus {
 
     /// Returns the lines below the verdict: the managing tool, the last backup and, with `-o wide`
     /// on a terminal, the leader's term.
-    fn notes(&self, look: Look) -> impl Iterator<Item = String> {
+    fn notes(&self, look: TextOptions) -> impl Iterator<Item = String> {
         let whose = |maker| format!("made by {maker}: kubectl zk reads it and does not change it");
         let leader = self.servers.iter().find(|it| Some(it.id) == self.leader);
         let leader = leader.filter(|_| look.wide && look.width.is_some());
@@ -227,13 +227,13 @@ impl FindingView {
     fn lines(&self, width: Option<usize>) -> String {
         let label = format!("{}: ", self.severity);
         let what = wrap::prose(&label, &" ".repeat(label.len()), &self.message, width);
-        what + &below("  ", self.fix.as_deref(), &self.log, width)
+        what + &finding_details("  ", self.fix.as_deref(), &self.log, width)
     }
 }
 
 impl View for EnsembleStatus {
     fn table(&self, wide: bool) -> Table {
-        let mut heads = HEADS.to_vec();
+        let mut heads = HEADERS.to_vec();
         if wide {
             heads.extend([
                 "zxid",
@@ -248,7 +248,7 @@ impl View for EnsembleStatus {
                 "capacity",
             ]);
         }
-        let mut table = Table::new(heads).keyed(1);
+        let mut table = Table::new(heads).with_key_columns(1);
         for server in &self.servers {
             table.row(server.cells(wide));
         }
@@ -262,7 +262,7 @@ impl View for EnsembleStatus {
             .collect()
     }
 
-    fn text(&self, look: Look) -> String {
+    fn text(&self, look: TextOptions) -> String {
         let line = |text: &str| wrap::prose("", "  ", text, look.width);
         let verdict = self
             .verdict_tone()

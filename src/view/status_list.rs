@@ -5,12 +5,12 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::ui::Cell;
-use crate::ui::Look;
 use crate::ui::Table;
+use crate::ui::TextOptions;
 use crate::ui::View;
 use crate::ui::format::age;
 use crate::view::API_VERSION;
-use crate::view::server::text;
+use crate::view::server::optional_cell;
 use crate::view::status::EnsembleStatus;
 
 /// The status of several ensembles.
@@ -43,7 +43,7 @@ impl EnsembleList {
 }
 
 /// Counts the servers that should be ready: all voters and observers in this namespace.
-fn wanted(item: &EnsembleStatus) -> usize {
+fn expected_ready(item: &EnsembleStatus) -> usize {
     let members = item.servers.iter().filter(|server| {
         let member = server.member;
         member.is_some_and(|member| member != "none")
@@ -55,7 +55,7 @@ fn wanted(item: &EnsembleStatus) -> usize {
 }
 
 /// Returns the value of the "made by" column.
-fn maker(item: &EnsembleStatus) -> &str {
+fn made_by_label(item: &EnsembleStatus) -> &str {
     let ours = match item.managed {
         Some(false) => "hand",
         _ => "kubectl zk",
@@ -85,12 +85,12 @@ impl EnsembleList {
             let cells = [
                 Cell::new(&item.name),
                 Cell::new(format!("{}{mark}", item.verdict)).tone(item.verdict_tone()),
-                Cell::new(format!("{}/{}", item.ready, wanted(item))),
-                text(item.leader.map(|id| id.to_string())),
-                text(item.version.clone()),
+                Cell::new(format!("{}/{}", item.ready, expected_ready(item))),
+                optional_cell(item.leader.map(|id| id.to_string())),
+                optional_cell(item.version.clone()),
                 Cell::new(age::age(item.age_seconds.map(SignedDuration::from_secs))),
             ];
-            let made_by = others.then(|| Cell::new(maker(item)));
+            let made_by = others.then(|| Cell::new(made_by_label(item)));
             table.row(
                 namespace
                     .into_iter()
@@ -99,7 +99,7 @@ impl EnsembleList {
                     .chain(made_by),
             );
         }
-        table.keyed(1 + usize::from(self.with_namespace))
+        table.with_key_columns(1 + usize::from(self.with_namespace))
     }
 }
 
@@ -109,7 +109,7 @@ impl View for EnsembleList {
     }
 
     /// Adds the mark only on a terminal, because scripts compare the verdict.
-    fn text(&self, look: Look) -> String {
+    fn text(&self, look: TextOptions) -> String {
         let any = self.items.iter().any(|it| !it.findings.is_empty());
         let (mark, note) = if any && look.width.is_some() && look.headers && !look.wide {
             (
@@ -120,7 +120,7 @@ impl View for EnsembleList {
             ("", "")
         };
         self.rows(look.wide, mark)
-            .render(look.headers, look.paper())
+            .render(look.headers, look.table_style())
             + note
     }
 

@@ -7,8 +7,8 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::plan::step::Step;
 use crate::ui::Cell;
-use crate::ui::Look;
 use crate::ui::Table;
+use crate::ui::TextOptions;
 use crate::ui::View;
 use crate::ui::terminal::escape;
 use crate::view::API_VERSION;
@@ -91,7 +91,7 @@ impl View for StepsView {
         vec![format!("ensemble/{}", self.name)]
     }
 
-    fn text(&self, _: Look) -> String {
+    fn text(&self, _: TextOptions) -> String {
         let lines = self
             .steps
             .iter()

@@ -16,7 +16,7 @@ use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWrite;
 use tokio::io::AsyncWriteExt as _;
 
-use crate::ensemble::zxid::hexadecimal;
+use crate::ensemble::zxid::parse_hex;
 use crate::zookeeper::http::NotHttp;
 use crate::zookeeper::http::Response;
 use crate::zookeeper::http::field;
@@ -24,11 +24,11 @@ use crate::zookeeper::http::head;
 use crate::zookeeper::http::response;
 
 /// The response size limit, the same as for four-letter words.
-const LONGEST_RESPONSE: usize = 8 << 20;
+const MAX_RESPONSE_SIZE: usize = 8 << 20;
 /// The read buffer size for snapshots.
-const PIECE: usize = 64 << 10;
+const BUFFER_SIZE: usize = 64 << 10;
 /// The number of characters of an unexpected body that an error quotes.
-const SHOWN: usize = 200;
+const EXCERPT_LENGTH: usize = 200;
 
 /// An AdminServer command failed.
 #[derive(Debug, thiserror::Error)]
@@ -73,12 +73,12 @@ pub async fn command<S>(stream: S, name: &str, deadline: Duration) -> Result<Val
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
-    let (result, _) = dated(stream, name, deadline).await?;
+    let (result, _) = command_with_date(stream, name, deadline).await?;
     Ok(result)
 }
 
 /// Like `command`, but also returns the server's time, to the second.
-pub(crate) async fn dated<S>(
+pub(crate) async fn command_with_date<S>(
     mut stream: S,
     name: &str,
     deadline: Duration,
@@ -96,7 +96,7 @@ where
         .map_err(|_| AdminError::TimedOut(deadline))??;
     let date = response.date.as_deref();
     let date = date.and_then(|date| DateTimeParser::new().parse_timestamp(date).ok());
-    Ok((result(response)?, date))
+    Ok((parse_result(response)?, date))
 }
 
 async fn get<S>(stream: &mut S, name: &str) -> Result<Response, AdminError>
@@ -120,7 +120,7 @@ async fn read(
         match response(&bytes, ended) {
             _ if ended && bytes.is_empty() => return Err(AdminError::Empty),
             Ok(Some(response)) => return Ok(response),
-            Ok(None) if bytes.len() < LONGEST_RESPONSE => {}
+            Ok(None) if bytes.len() < MAX_RESPONSE_SIZE => {}
             Ok(None) => return Err(io::Error::other("a response without an end").into()),
             Err(error) => return Err(error.into()),
         }
@@ -145,7 +145,7 @@ pub async fn snapshot(
     stream.write_all(request.as_bytes()).await?;
     stream.flush().await?;
     let late = |_| AdminError::TimedOut(silence);
-    let began = tokio::time::timeout(silence, announced(&mut stream)).await;
+    let began = tokio::time::timeout(silence, read_snapshot_head(&mut stream)).await;
     let (zxid, mut left, mut piece) = began.map_err(late)??;
     loop {
         output.write_all(&piece)?;
@@ -154,7 +154,7 @@ pub async fn snapshot(
             return Ok(zxid);
         }
         piece.clear();
-        piece.reserve(PIECE);
+        piece.reserve(BUFFER_SIZE);
         let count = tokio::time::timeout(silence, stream.read_buf(&mut piece)).await;
         if count.map_err(late)?? == 0 {
             return Err(io::Error::from(io::ErrorKind::UnexpectedEof).into());
@@ -164,14 +164,16 @@ pub async fn snapshot(
 
 /// Reads the response head, and returns the snapshot's zxid, size and first bytes. Only the size
 /// can reveal a truncated transfer.
-async fn announced(
+async fn read_snapshot_head(
     stream: &mut (impl AsyncRead + Unpin),
 ) -> Result<(i64, u64, Vec<u8>), AdminError> {
     let mut bytes = Vec::new();
-    while head(&bytes)?.is_none() && bytes.len() < PIECE && 0 < stream.read_buf(&mut bytes).await? {
-    }
+    while head(&bytes)?.is_none()
+        && bytes.len() < BUFFER_SIZE
+        && 0 < stream.read_buf(&mut bytes).await?
+    {}
     let told = head(&bytes)?.and_then(|(head, first)| {
-        let zxid = hexadecimal(field(head, "last_zxid")?.trim_start_matches("0x"))?.cast_signed();
+        let zxid = parse_hex(field(head, "last_zxid")?.trim_start_matches("0x"))?.cast_signed();
         Some((
             zxid,
             field(head, "snapshot_size")?.parse().ok()?,
@@ -181,16 +183,16 @@ async fn announced(
     if let Some(told) = told {
         return Ok(told);
     }
-    result(read(stream, bytes).await?)?;
+    parse_result(read(stream, bytes).await?)?;
     Err(AdminError::Command("no snapshot".to_owned()))
 }
 
-fn result(response: Response) -> Result<Value, AdminError> {
+fn parse_result(response: Response) -> Result<Value, AdminError> {
     let Response { status, body, .. } = response;
     if status != 200 {
         return Err(AdminError::Status {
             status,
-            text: beginning(&body),
+            text: excerpt(&body),
         });
     }
     let json: Value = serde_json::from_slice(&body)?;
@@ -204,7 +206,7 @@ fn result(response: Response) -> Result<Value, AdminError> {
 }
 
 /// Returns the start of an HTML page, on one line and without tags.
-fn beginning(page: &[u8]) -> String {
+fn excerpt(page: &[u8]) -> String {
     let page = String::from_utf8_lossy(page);
     let pieces = page
         .split('<')
@@ -214,7 +216,7 @@ fn beginning(page: &[u8]) -> String {
         .collect::<Vec<_>>()
         .join(" ")
         .chars()
-        .take(SHOWN)
+        .take(EXCERPT_LENGTH)
         .collect()
 }
 

@@ -126,14 +126,14 @@ pub enum CreateMode {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reconfig {
     /// The change to the member list.
-    pub change: Change,
+    pub change: MembershipChange,
     /// The expected configuration version ([`Membership::version`]).
     pub expected_version: Option<u64>,
 }
 
 /// A change to the member list.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Change {
+pub enum MembershipChange {
     /// Adds, updates or removes individual servers.
     Incremental {
         /// The servers to add. An existing member's line is replaced.
@@ -247,7 +247,7 @@ impl Reconfig {
     }
 }
 
-impl Change {
+impl MembershipChange {
     /// Returns the joining, leaving and full member lists.
     fn texts(&self) -> [Option<String>; 3] {
         match self {
@@ -296,6 +296,10 @@ impl Connect<'_> {
         encoder.frame()
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::MembershipChange as Change;
 
 #[cfg(test)]
 mod tests;

@@ -3,7 +3,7 @@
 
 use crate::ensemble::ServerId;
 use crate::ensemble::Zxid;
-use crate::ensemble::zxid::hexadecimal;
+use crate::ensemble::zxid::parse_hex;
 
 /// A server's proposal in a leader election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,15 +16,15 @@ pub(crate) struct Vote {
 
 /// Updates the last known vote for this server from a log line. A new election resets it: a voter
 /// starts by voting for itself, but an observer or a server without data has no vote.
-pub(crate) fn after(last: Option<Vote>, id: ServerId, line: &str) -> Option<Vote> {
-    of(id, line).or(last.filter(|_| !line.contains("New election. My id")))
+pub(crate) fn update_vote(last: Option<Vote>, id: ServerId, line: &str) -> Option<Vote> {
+    parse_vote(id, line).or(last.filter(|_| !line.contains("New election. My id")))
 }
 
-fn of(id: ServerId, line: &str) -> Option<Vote> {
+fn parse_vote(id: ServerId, line: &str) -> Option<Vote> {
     let (_, line) = line.split_once(&format!("n.state:LOOKING, n.leader:{id},"))?;
     let number = |name: &str| {
         let (digits, _) = line.split_once(name)?.1.split_once(',')?;
-        hexadecimal(digits).filter(|it| 0 <= it.cast_signed())
+        parse_hex(digits).filter(|it| 0 <= it.cast_signed())
     };
     Some(Vote {
         epoch: number("n.peerEpoch:0x")?,
@@ -44,11 +44,11 @@ mod tests {
             )
         };
         let log = [(1, "500000342"), (12, "500000999"), (1, "ffffffffffffffff")];
-        let votes = log.map(|(id, zxid)| of(ServerId::any(1), &line(id, zxid)));
+        let votes = log.map(|(id, zxid)| parse_vote(ServerId::any(1), &line(id, zxid)));
         let votes = votes.map(|it| it.map(|it| (it.epoch, it.zxid.0)));
         assert_eq!(votes, [Some((5, 0x5_0000_0342)), None, None]);
-        let vote = of(ServerId::any(1), &line(1, "7"));
-        let later = |line| after(vote, ServerId::any(1), line);
+        let vote = parse_vote(ServerId::any(1), &line(1, "7"));
+        let later = |line| update_vote(vote, ServerId::any(1), line);
         assert_eq!(
             ["Cannot open channel", "New election. My id = 1"].map(later),
             [vote, None]

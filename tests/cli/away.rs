@@ -6,8 +6,8 @@ use tokio::time::Instant;
 
 use crate::fake::Outcome;
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 /// The request timeout plus the longest wait of any verb here, in seconds.
 const PATIENCE: u64 = 30 + 40;
@@ -37,14 +37,14 @@ async fn away(verb: &str, step: usize) {
     world.zk(verb).await.succeeded();
     let (wanted, requests) = (world.api.names(), world.api.count());
     for k in (1..=requests).step_by(step) {
-        for how in [How::Hangs, How::Drop] {
+        for how in [ApiFault::Hangs, ApiFault::Drop] {
             let what = format!("{verb}, {how:?} at {k} of {requests}");
             let world = before(verb).await;
-            world.api.fault(When::At(k), how);
+            world.api.fault(Trigger::At(k), how);
             let began = Instant::now();
             went_on_or_told(&world.zk(verb).await, &what);
             assert!(began.elapsed().as_secs() <= PATIENCE, "{what}");
-            world.api.forget();
+            world.api.reset();
             let again = world.zk(verb).await;
             let done = again.stderr.contains("already deleted");
             assert!(again.exit == Exit::Success || done, "{what}: {again}");
@@ -78,16 +78,16 @@ async fn delete() {
 async fn what_only_looks_goes_on_by_itself() {
     let world = World::default();
     world.zk("create zk").await.succeeded();
-    let making = world.api.before_the_wait();
+    let making = world.api.requests_before_wait();
     for k in making + 1..making + 7 {
         let world = World::default();
-        world.api.fault(When::At(k), How::Hangs);
+        world.api.fault(Trigger::At(k), ApiFault::Hangs);
         world.zk("create zk").await.succeeded();
     }
     let world = World::with_zk().await;
     world.api.fault(
-        When::Once("list pods labelSelector=name=zookeeper-pod,instance=zk"),
-        How::Drop,
+        Trigger::Once("list pods labelSelector=name=zookeeper-pod,instance=zk"),
+        ApiFault::Drop,
     );
     let cut = world.zk("status zk").await;
     insta::assert_snapshot!(cut.failed().stderr, @"Unable to connect to the server: connection reset");

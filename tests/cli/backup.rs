@@ -23,9 +23,9 @@ use serde_json::Value;
 use simd_adler32::Adler32;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 fn place(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name)
@@ -58,7 +58,7 @@ fn read(snapshot: &[u8]) -> (Vec<String>, Option<Digest>) {
 #[tokio::test(start_paused = true)]
 async fn a_snapshot_and_what_it_is() {
     let world = World::with_zk().await;
-    world.api.forget();
+    world.api.reset();
     let path = place("a-snapshot.tgz");
     let outcome = world.zk(&format!("backup zk -o {}", path.display())).await;
     let said = format!(
@@ -92,9 +92,9 @@ async fn to_standard_output() {
 #[tokio::test(start_paused = true)]
 async fn without_a_leader_there_is_none() {
     let world = World::with_zk().await;
-    world
-        .zoo
-        .change("zk-server-2-0", |server| server.mood = Mood::Looks(99));
+    world.servers.change("zk-server-2-0", |server| {
+        server.behaviour = Behaviour::Electing(99)
+    });
     let path = place("without-a-leader.tgz");
     let outcome = world.zk(&format!("backup zk -o {}", path.display())).await;
     insta::assert_snapshot!(outcome.failed().stderr, @r"
@@ -140,7 +140,7 @@ async fn of_what_a_server_has_on_its_disk() {
     std::fs::write(own.join("snapshot.100000005"), snapshot).unwrap();
     std::fs::write(own.join("snapshot.100000006"), &snapshot[..99]).unwrap();
     std::fs::write(own.join("log.100000006"), log(0x1_0000_0006)).unwrap();
-    world.api.forget();
+    world.api.reset();
     let (from, path) = (folder.path().display(), place("of-a-disk.tgz"));
     let line = format!("backup zk --from {from} -o {}", path.display());
     let said = format!(
@@ -205,7 +205,7 @@ async fn the_settings_are_left_out_where_they_may_not_be_seen() {
     let world = World::with_zk().await;
     world
         .api
-        .fault(When::Always("get configmaps/zk"), How::Forbidden);
+        .fault(Trigger::Always("get configmaps/zk"), ApiFault::Forbidden);
     let path = place("without-settings.tgz");
     let outcome = world.zk(&format!("backup zk -o {}", path.display())).await;
     let warning = "Warning: the ensemble's settings are not in the backup: not everything could be seen; these rights are missing: get configmaps\n";
@@ -222,7 +222,7 @@ async fn the_settings_are_left_out_where_they_may_not_be_seen() {
 #[tokio::test(start_paused = true)]
 async fn a_folder_that_is_not_there_is_found_first() {
     let world = World::with_zk().await;
-    world.api.forget();
+    world.api.reset();
     let outcome = world.zk("backup zk -o /nowhere/zk.tgz").await;
     assert_eq!(outcome.exit, Exit::Usage);
     assert!(

@@ -5,7 +5,7 @@ mod summary;
 use serde_json::Value;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 
 /// The fake servers do not report everything. A live test shows that real ones leave nothing
 /// unknown.
@@ -123,8 +123,8 @@ async fn a_healthy_ensemble() {
 #[tokio::test(start_paused = true)]
 async fn what_is_wrong_and_what_is_unknown() {
     let world = World::with_zk().await;
-    world.zoo.mood(2, Mood::Hangs);
-    world.api.lacks("list poddisruptionbudgets.policy");
+    world.servers.set_behaviour(2, Behaviour::Hangs);
+    world.api.deny("list poddisruptionbudgets.policy");
     let said = world.zk("check zk -o wide").await;
     let not_ok = said
         .stdout
@@ -205,10 +205,10 @@ async fn what_is_wrong_and_what_is_unknown() {
 #[tokio::test(start_paused = true)]
 async fn by_hand_and_as_json() {
     let world = World::default();
-    world.by_hand("old");
+    world.add_manual_ensemble("old");
     let said = world.zk("check old -o json").await;
     let view: Value = serde_json::from_str(&said.succeeded().stdout).unwrap();
-    assert_eq!(crate::fake::schema::faults("Check", &view), [""; 0]);
+    assert_eq!(crate::fake::schema::schema_errors("Check", &view), [""; 0]);
     let checks = view["checks"].as_array().unwrap();
     let of = |id: &str| checks.iter().find(|it| it["id"] == id).unwrap();
     assert_eq!(of("no-budget")["result"], "skipped");
@@ -242,12 +242,12 @@ async fn what_it_tells_to_type_mends_it() {
 async fn znodes_that_anyone_may_change() {
     let world = World::with_zk().await;
     let nodes = ["/app", "/app/a"].map(str::to_owned);
-    world.zoo.tree(|tree| tree.nodes.extend(nodes));
+    world.servers.tree(|tree| tree.nodes.extend(nodes));
     let said = world.zk("check zk").await;
     let wanted = "  info      anyone who can reach a server may change or delete /app\n";
     assert!(said.succeeded().stdout.contains(wanted), "{said}");
     // An unreadable znode hides only itself.
-    world.zoo.tree(|tree| {
+    world.servers.tree(|tree| {
         tree.nodes.insert("/a".to_owned());
         tree.hidden = Some("/a");
     });
@@ -257,12 +257,12 @@ async fn znodes_that_anyone_may_change() {
     assert!(said.stdout.contains(unknown), "{said}");
     // More znodes than the scan's limit.
     let many = (0..300).map(|number| format!("/app/{number}"));
-    world.zoo.tree(|tree| tree.nodes.extend(many));
+    world.servers.tree(|tree| tree.nodes.extend(many));
     let said = world.zk("check zk").await;
     let unknown = "forbids reading it; only 200 znodes could be looked at";
     assert!(said.stdout.contains(unknown), "{said}");
     let many = (0..1100).map(|number| format!("/{number}"));
-    world.zoo.tree(|tree| tree.nodes.extend(many));
+    world.servers.tree(|tree| tree.nodes.extend(many));
     let said = world.zk("check zk").await;
     assert!(
         said.stdout
@@ -279,7 +279,7 @@ async fn without_a_name_the_only_one() {
         world.zk("check zk").await.stdout
     );
     world.zk("check -n empty").await.failed();
-    world.by_hand("old");
+    world.add_manual_ensemble("old");
     assert_eq!(
         world.zk("check").await.stderr,
         "error: name one of the ensembles: old, zk\n"

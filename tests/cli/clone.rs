@@ -4,8 +4,8 @@
 use kubectl_zk::error::Exit;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 
 /// The source `zk`, with a custom setting. A clone's first server has the data and votes; the
@@ -17,13 +17,13 @@ pub(crate) async fn original() -> World {
         .await
         .succeeded();
     ready(&world);
-    world.api.forget();
+    world.api.reset();
     world
 }
 
 pub(crate) fn ready(world: &World) {
-    world.zoo.size(3);
-    world.zoo.goes_by(Members::new(1, 0, 1));
+    world.servers.size(3);
+    world.servers.set_members(Members::new(1, 0, 1));
 }
 
 #[tokio::test(start_paused = true)]
@@ -33,7 +33,11 @@ async fn with_its_settings_unless_flags_say_otherwise() {
     assert!(said.succeeded().stdout.contains("3 of 3 voters"), "{said}");
     let intent = world.api.object("configmaps", "new").unwrap()["data"].to_string();
     assert!(intent.contains("3Gi") && intent.contains("777"), "{intent}");
-    assert!(!world.api.done().contains("/zk"), "{}", world.api.done());
+    assert!(
+        !world.api.applied_changes().contains("/zk"),
+        "{}",
+        world.api.applied_changes()
+    );
     insta::assert_snapshot!(world.zk("clone zk new --to-context b").await.failed().stderr, @"
     error: cannot restore ensemble new: statefulset.apps/new-server-1 exists, and no existing data is replaced
     hint: choose another name
@@ -47,11 +51,15 @@ async fn with_its_settings_unless_flags_say_otherwise() {
 async fn cut_off_anywhere_it_continues_and_fills_the_disk_once() {
     for request in ["create pods", "create configmaps", "patch statefulsets"] {
         let world = original().await;
-        world.api.fault(When::Always(request), How::Drop);
+        world.api.fault(Trigger::Always(request), ApiFault::Drop);
         world.zk("clone zk new").await.failed();
-        world.api.forget();
+        world.api.reset();
         world.zk("clone zk new").await.succeeded();
-        assert_eq!(world.zoo.times_asked("new-restore filled"), 1, "{request}");
+        assert_eq!(
+            world.servers.query_count("new-restore filled"),
+            1,
+            "{request}"
+        );
     }
 }
 

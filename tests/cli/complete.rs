@@ -10,8 +10,8 @@ use kubectl_zk::error::Error;
 use kubectl_zk::error::Kind;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 /// Returns the completions for a command line. A trailing space, as in `status zk `, starts an
 /// empty word.
@@ -87,7 +87,7 @@ async fn ensembles_by_one_request() {
 #[tokio::test(start_paused = true)]
 async fn those_made_by_hand_too() {
     let world = World::with_zk().await;
-    world.by_hand("old");
+    world.add_manual_ensemble("old");
     assert_eq!(values(&world, "exec ").await, ["old", "zk"]);
 }
 
@@ -220,10 +220,10 @@ async fn beside_what_makes_no_sense() {
 /// On failure there are no completions and no error output.
 #[tokio::test(start_paused = true)]
 async fn silent_where_it_fails() {
-    let broken = How::Status(500, "InternalError");
-    for how in [How::Forbidden, broken, How::Drop, How::Hangs] {
+    let broken = ApiFault::Status(500, "InternalError");
+    for how in [ApiFault::Forbidden, broken, ApiFault::Drop, ApiFault::Hangs] {
         let world = World::with_zk().await;
-        world.api.fault(When::Always("list"), how);
+        world.api.fault(Trigger::Always("list"), how);
         assert_eq!(tab(&world, "status ").await, ":4\n");
         assert_eq!(tab(&world, "create zk --storage-class ").await, ":4\n");
     }

@@ -3,10 +3,10 @@
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::controllers::Fate;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::controllers::PodOutcome;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 #[tokio::test(start_paused = true)]
 async fn asks_and_keeps_the_data() {
@@ -133,8 +133,8 @@ async fn the_data_goes_where_it_is_said() {
 async fn what_was_changed_meanwhile_is_looked_at_again() {
     let world = World::with_zk().await;
     world.api.fault(
-        When::Once("delete services/zk-client"),
-        How::Status(409, "Conflict"),
+        Trigger::Once("delete services/zk-client"),
+        ApiFault::Status(409, "Conflict"),
     );
     world.zk("delete zk --yes -q").await.succeeded();
     let again = "delete services/zk-client ";
@@ -182,7 +182,7 @@ async fn what_is_not_there() {
 #[tokio::test(start_paused = true)]
 async fn what_others_made_is_not_ours_to_delete() {
     let world = World::default();
-    world.by_hand("old");
+    world.add_manual_ensemble("old");
     insta::assert_snapshot!(world.zk("delete old --yes").await.failed(), @r"
     exit 1
     --- stdout
@@ -236,11 +236,11 @@ async fn disks_are_marked_before_they_are_left() {
 #[tokio::test(start_paused = true)]
 async fn an_ensemble_that_never_came_up() {
     let world = World::default();
-    world.zoo.mood(1, Mood::Refuses);
-    world.zoo.mood(2, Mood::Hangs);
+    world.servers.set_behaviour(1, Behaviour::Refuses);
+    world.servers.set_behaviour(2, Behaviour::Hangs);
     world.api.store(|store| {
-        let fate = Fate::Denied("exceeded quota");
-        store.controllers.decide("zk-server-3", fate);
+        let fate = PodOutcome::Denied("exceeded quota");
+        store.controllers.set_outcome("zk-server-3", fate);
     });
     world.zk("create zk --no-wait").await.succeeded();
     world.zk("delete zk --yes --delete-data").await.succeeded();
@@ -253,18 +253,22 @@ async fn faults() {
     let world = World::with_zk().await;
     world
         .api
-        .fault(When::Always("delete statefulsets"), How::Forbidden);
+        .fault(Trigger::Always("delete statefulsets"), ApiFault::Forbidden);
     insta::assert_snapshot!(world.zk("delete zk --yes -q").await.failed().stderr, @r#"
     Error from server (Forbidden): statefulsets "zk-server-1" is forbidden: User "dev" cannot delete resource "statefulsets" in API group "apps" in the namespace "default"
     hint: this needs the verb delete on statefulsets.apps in the namespace default
     hint: an administrator can grant all rights that delete needs: kubectl zk rbac delete --for user dev -n default | kubectl apply -f -
     hint: then run the same command again
     "#);
-    world.api.forget();
-    world.api.fault(When::Always("delete services"), How::Drop);
+    world.api.reset();
+    world
+        .api
+        .fault(Trigger::Always("delete services"), ApiFault::Drop);
     insta::assert_snapshot!(world.zk("delete zk --yes -q").await.failed().stderr, @"Unable to connect to the server: connection reset");
-    world.api.forget();
-    world.api.fault(When::Always("delete services"), How::Gone);
+    world.api.reset();
+    world
+        .api
+        .fault(Trigger::Always("delete services"), ApiFault::Gone);
     world.zk("delete zk --yes").await.succeeded();
 }
 
@@ -272,9 +276,9 @@ async fn faults() {
 async fn a_deletion_whose_connection_breaks_is_sent_again() {
     let whole = World::with_zk().await;
     whole.zk("delete zk --yes").await.succeeded();
-    for how in [How::Drop, How::DropAnswer] {
+    for how in [ApiFault::Drop, ApiFault::DropResponse] {
         let world = World::with_zk().await;
-        world.api.fault(When::Once("delete services"), how);
+        world.api.fault(Trigger::Once("delete services"), how);
         world.zk("delete zk --yes").await.succeeded();
         assert_eq!(world.api.names(), whole.api.names());
     }
@@ -288,11 +292,11 @@ async fn cut_off_anywhere_and_run_again() {
     let (left, requests) = (world.api.names(), world.api.count());
     for k in (0..requests).step_by(2) {
         let world = World::with_zk().await;
-        world.api.fault(When::After(k), How::Drop);
+        world.api.fault(Trigger::After(k), ApiFault::Drop);
         let cut = world.zk("delete zk --yes --timeout 9s").await;
         // The final observation (seven requests) only serves the message about the disks.
         assert!(cut.exit as u8 != 0 || requests - 7 <= k, "{k}: {cut}");
-        world.api.forget();
+        world.api.reset();
         let outcome = world.zk("delete zk --yes").await;
         assert!(
             outcome.exit as u8 == 0 || outcome.stderr.contains("already deleted"),

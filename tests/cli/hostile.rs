@@ -6,9 +6,9 @@ use serde_json::json;
 
 use crate::fake::Outcome;
 use crate::fake::World;
-use crate::fake::controllers::Fate;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::controllers::PodOutcome;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 /// Clear screen, carriage return, bell, colour, bidi overrides, delete, and a forged line.
 pub(crate) const EVIL: &str =
@@ -75,16 +75,16 @@ async fn check_status(world: &World) -> String {
 #[tokio::test(start_paused = true)]
 async fn what_kubernetes_tells_of_pods() {
     for fate in [
-        Fate::Waits(EVIL, EVIL),
-        Fate::Unschedulable(EVIL),
-        Fate::Denied(EVIL),
+        PodOutcome::Waits(EVIL, EVIL),
+        PodOutcome::Unschedulable(EVIL),
+        PodOutcome::Denied(EVIL),
         // Only the last line of a termination message is shown.
-        Fate::Ended(1, EVIL.split('\n').next().unwrap()),
+        PodOutcome::Ended(1, EVIL.split('\n').next().unwrap()),
     ] {
         let world = World::default();
         world.api.store(|store| {
             store.log = EVIL;
-            store.controllers.decide("zk-server-1", fate.clone());
+            store.controllers.set_outcome("zk-server-1", fate.clone());
         });
         let created = world.zk("create zk --timeout 1s").await;
         harmless("create", &created);
@@ -158,9 +158,9 @@ async fn what_restarts_servers_and_what_differs() {
             intent["podAnnotations"] = json!({EVIL: EVIL});
             map["data"]["ensemble.json"] = intent.to_string().into();
         });
-        store.controllers.decide(
+        store.controllers.set_outcome(
             "zk-server-1",
-            Fate::Ended(78, EVIL.split('\n').next().unwrap()),
+            PodOutcome::Ended(78, EVIL.split('\n').next().unwrap()),
         );
     });
     let mut said = String::new();
@@ -202,8 +202,10 @@ async fn the_api_servers_errors() {
     let world = World::with_zk().await;
     for words in ["list pods", "list services", "get version"] {
         for code in [401, 404, 422, 500] {
-            world.api.forget();
-            world.api.fault(When::Always(words), How::Says(code, EVIL));
+            world.api.reset();
+            world
+                .api
+                .fault(Trigger::Always(words), ApiFault::Message(code, EVIL));
             for line in [
                 "status",
                 "status zk",
@@ -218,13 +220,16 @@ async fn the_api_servers_errors() {
         }
     }
     let world = World::default();
-    world.api.fault(When::Always("patch"), How::Says(500, EVIL));
-    let outcome = check(&world, "create zk").await;
-    assert!(outcome.stderr.contains("^[[2J"), "{outcome}");
-    world.api.forget();
     world
         .api
-        .fault(When::Always("patch"), How::Owned(EVIL, EVIL));
+        .fault(Trigger::Always("patch"), ApiFault::Message(500, EVIL));
+    let outcome = check(&world, "create zk").await;
+    assert!(outcome.stderr.contains("^[[2J"), "{outcome}");
+    world.api.reset();
+    world.api.fault(
+        Trigger::Always("patch"),
+        ApiFault::FieldConflict(EVIL, EVIL),
+    );
     let outcome = check(&world, "create zk").await;
     assert!(outcome.stderr.contains("^[[2J"), "{outcome}");
 }
@@ -234,7 +239,7 @@ async fn the_servers_answers() {
     let world = World::with_zk().await;
     for id in 1..=3 {
         world
-            .zoo
+            .servers
             .change(&format!("zk-server-{id}-0"), |server| server.tail = EVIL);
     }
     check_status(&world).await;

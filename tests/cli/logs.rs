@@ -4,9 +4,9 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 const FIRST: &str = "\
 2026-12-18T21:13:04.1Z zookeeper: server 1 starts
@@ -92,7 +92,7 @@ async fn an_object_for_each_line() {
         .map(|line| serde_json::from_str(line).unwrap())
         .collect();
     for line in &lines {
-        assert_eq!(crate::fake::schema::faults("LogLine", line), [""; 0]);
+        assert_eq!(crate::fake::schema::schema_errors("LogLine", line), [""; 0]);
     }
     insta::assert_snapshot!(said.stdout, @r#"
     {"apiVersion":"kubectl-zk/v1","kind":"LogLine","server":1,"time":"2026-12-18T21:13:04.1Z","text":"zookeeper: server 1 starts"}
@@ -104,8 +104,8 @@ async fn an_object_for_each_line() {
 #[tokio::test(start_paused = true)]
 async fn one_that_cannot_be_read() {
     let world = logged().await;
-    let waits = When::Always("get pods/zk-server-1-0/log");
-    world.api.fault(waits, How::Status(400, "BadRequest"));
+    let waits = Trigger::Always("get pods/zk-server-1-0/log");
+    world.api.fault(waits, ApiFault::Status(400, "BadRequest"));
     insta::assert_snapshot!(world.zk("logs zk").await, @"
     exit 1
     --- stdout
@@ -141,8 +141,8 @@ async fn one_that_cannot_be_read() {
 #[tokio::test(start_paused = true)]
 async fn followed_over_a_connection_that_breaks() {
     let world = logged().await;
-    world.api.fault(When::At(3), How::Drop);
-    world.api.fault(When::After(6), How::Forbidden);
+    world.api.fault(Trigger::At(3), ApiFault::Drop);
+    world.api.fault(Trigger::After(6), ApiFault::Forbidden);
     insta::assert_snapshot!(world.zk("logs zk -f --id 1 --tail 9").await, @r#"
     exit 1
     --- stdout
@@ -176,7 +176,7 @@ async fn each_server_has_its_colour() {
 #[tokio::test(start_paused = true)]
 async fn status_shows_an_event_of_this_pod_until_a_newer_one_comes() {
     let world = World::with_zk().await;
-    world.zoo.mood(3, Mood::Refuses);
+    world.servers.set_behaviour(3, Behaviour::Refuses);
     let uid = &world.api.object("pods", "zk-server-3-0").unwrap()["metadata"]["uid"];
     for (second, uid, kind, shown) in [
         (1, &json!("old"), "Warning", false),

@@ -10,9 +10,9 @@ use serde_json::json;
 use tokio::time::Instant;
 
 use crate::fake::World;
-use crate::fake::controllers::Fate;
+use crate::fake::controllers::PodOutcome;
 use crate::fake::controllers::status;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 use crate::fake::server::Server;
 use crate::hostile::EVIL;
 use crate::hostile::check;
@@ -31,11 +31,11 @@ fn make(world: &World, name: &str) {
         json!({"name": "zookeeper", "ports": [{"name": "client", "containerPort": 2181}]});
     for number in 0..3 {
         let pod = format!("{name}-{number}");
-        world.zoo.change(&pod, |it| {
+        world.servers.change(&pod, |it| {
             (it.leads, it.lines) = (number == 1, Some(list(name, 3)));
         });
         let pod = json!({"metadata": {"name": pod, "labels": labels},
-            "spec": {"containers": [container]}, "status": status(&container["name"], &Fate::Runs)});
+            "spec": {"containers": [container]}, "status": status(&container["name"], &PodOutcome::Runs)});
         world.api.store(|store| store.put("pods", "default", pod));
     }
     let service = json!({"metadata": {"name": name},
@@ -109,20 +109,20 @@ async fn the_conventions_own_comes_first_and_both_are_offered() {
 type Harm = (&'static str, fn(&mut Server));
 
 const HARMS: [Harm; 7] = [
-    ("garbage", |it| it.raves = Some(b"\xff\0Mode: \n\xfe")),
-    ("9 MB", |it| it.raves = Some(vec![b'x'; 9 << 20].leak())),
+    ("garbage", |it| it.garbage = Some(b"\xff\0Mode: \n\xfe")),
+    ("9 MB", |it| it.garbage = Some(vec![b'x'; 9 << 20].leak())),
     ("escapes", |it| {
-        it.raves = Some(
+        it.garbage = Some(
             format!("Zookeeper version: {EVIL}\nMode: {EVIL}\n")
                 .leak()
                 .as_bytes(),
         );
     }),
     ("byte by byte", |it| {
-        it.drips = Some(Duration::from_millis(1));
+        it.byte_delay = Some(Duration::from_millis(1));
     }),
     ("a byte a second", |it| {
-        it.drips = Some(Duration::from_secs(1));
+        it.byte_delay = Some(Duration::from_secs(1));
     }),
     ("the other's list", |it| it.lines = Some(list("b", 3))),
     ("2,000 servers", |it| it.lines = Some(list("a", 2_000))),
@@ -135,7 +135,7 @@ async fn pods_that_mean_harm() {
     for (what, harm) in HARMS {
         for count in [1, 3] {
             let world = two();
-            (0..count).for_each(|number| world.zoo.change(&format!("a-{number}"), harm));
+            (0..count).for_each(|number| world.servers.change(&format!("a-{number}"), harm));
             table.push(format!(
                 "{what}, {count} of 3: {}",
                 judged(&world, "a").await
@@ -167,10 +167,10 @@ async fn a_follower_down_and_the_leader_down() {
     for (down, leads) in [(2, 1), (1, 0)] {
         let world = two();
         world
-            .zoo
-            .change(&format!("a-{down}"), |it| it.mood = Mood::Refuses);
+            .servers
+            .change(&format!("a-{down}"), |it| it.behaviour = Behaviour::Refuses);
         world
-            .zoo
+            .servers
             .change(&format!("a-{leads}"), |it| (it.leads, it.late) = (true, 1));
         let said = world.zk("status a").await;
         assert!(
@@ -188,12 +188,12 @@ async fn deployments_are_one_ensemble_by_their_list() {
     let container = json!({"name": "c", "ports": [{"containerPort": 2181}, {"containerPort": 2888}, {"containerPort": 3888}]});
     for (id, name) in (1..).zip(["east", "north", "west"]) {
         let pod = format!("{name}-5f6-{id}");
-        world.zoo.change(&pod, |it| {
+        world.servers.change(&pod, |it| {
             (it.leads, it.lines) = (id == 2, Some(format!("serverId={id}\n{}", list("svc", 3))));
         });
         let owner = json!({"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": format!("{name}-5f6"), "uid": "u", "controller": true});
         let pod = json!({"metadata": {"name": pod, "labels": {"pod-template-hash": "5f6"}, "ownerReferences": [owner]},
-            "spec": {"containers": [container]}, "status": status(&container["name"], &Fate::Runs)});
+            "spec": {"containers": [container]}, "status": status(&container["name"], &PodOutcome::Runs)});
         world.api.store(|store| store.put("pods", "default", pod));
     }
     insta::assert_snapshot!(world.zk("status").await.succeeded().stdout, @r"

@@ -17,7 +17,7 @@ const END: &str = "<!-- Up to here written from the command line by `make docs`;
 
 /// Asserts that a file has this text, or writes it if `UPDATE` is set.
 #[track_caller]
-pub(crate) fn hold(path: &str, text: &str) {
+pub(crate) fn assert_generated(path: &str, text: &str) {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
     if std::env::var_os("UPDATE").is_some() {
         fs::create_dir_all(file.parent().unwrap()).unwrap();
@@ -29,9 +29,9 @@ pub(crate) fn hold(path: &str, text: &str) {
 
 /// The same for a directory, which must contain no other files.
 #[track_caller]
-pub(crate) fn hold_all(folder: &str, files: &BTreeMap<String, String>) {
+pub(crate) fn assert_generated_dir(folder: &str, files: &BTreeMap<String, String>) {
     for (name, text) in files {
-        hold(&format!("{folder}/{name}"), text);
+        assert_generated(&format!("{folder}/{name}"), text);
     }
     let there = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(folder)).unwrap();
     let there = there.map(|entry| entry.unwrap().file_name().into_string().unwrap());
@@ -52,7 +52,7 @@ async fn scripts_for_shells() {
         let outcome = World::default().zk(&format!("completion {shell}")).await;
         files.insert(file.to_owned(), outcome.succeeded().stdout.clone());
     }
-    hold_all("completions", &files);
+    assert_generated_dir("completions", &files);
 }
 
 #[test]
@@ -64,7 +64,7 @@ fn manual_pages() {
         let text = fs::read_to_string(entry.path()).unwrap();
         (entry.file_name().into_string().unwrap(), text)
     });
-    hold_all("docs/man", &pages.collect());
+    assert_generated_dir("docs/man", &pages.collect());
 }
 
 /// Adapts a command for its man page: a one-line name, every flag, and no version, so that the page
@@ -95,7 +95,7 @@ async fn a_page_for_each_verb() {
         let path = format!("docs/commands/{name}.md");
         files.insert(format!("{name}.md"), head(name).await + &by_hand(&path));
     }
-    hold_all("docs/commands", &files);
+    assert_generated_dir("docs/commands", &files);
 }
 
 /// The generated part of a verb's page.

@@ -4,8 +4,8 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 /// A cluster with a default StorageClass and this many nodes of 4 GiB.
 pub(crate) fn world(nodes: usize) -> World {
@@ -60,7 +60,7 @@ async fn what_would() {
     world.api.store(|store| {
         store.put("services", "default", stranger);
     });
-    world.api.lacks("create statefulsets.apps");
+    world.api.deny("create statefulsets.apps");
     let line =
         "check zk --pre --exit-code --replicas 4 --storage-class fast --anti-affinity required";
     let said = world.zk(line).await;
@@ -86,10 +86,13 @@ async fn what_would() {
 #[tokio::test(start_paused = true)]
 async fn what_may_not_be_seen_is_unknown() {
     let world = world(3);
-    world.api.lacks("list nodes");
+    world.api.deny("list nodes");
     let said = world.zk("check zk --pre -o json").await;
     let view: Value = serde_json::from_str(&said.succeeded().stdout).unwrap();
-    assert_eq!(crate::fake::schema::faults("Preflight", &view), [""; 0]);
+    assert_eq!(
+        crate::fake::schema::schema_errors("Preflight", &view),
+        [""; 0]
+    );
     let mut checks = view["checks"].as_array().unwrap().iter();
     let nodes = checks.find(|it| it["id"] == "nodes").unwrap();
     assert_eq!(
@@ -103,12 +106,12 @@ async fn what_may_not_be_seen_is_unknown() {
 async fn what_kubernetes_refuses() {
     let world = world(3);
     let full = || {
-        How::Says(
+        ApiFault::Message(
             403,
             "pods \"zk-server-1-0\" is forbidden: exceeded quota: small",
         )
     };
-    world.api.fault(When::Always("create pods"), full());
+    world.api.fault(Trigger::Always("create pods"), full());
     let said = world.zk("check zk --pre --exit-code").await;
     assert_eq!(said.exit as u8, 3, "{said}");
     assert!(
@@ -116,9 +119,9 @@ async fn what_kubernetes_refuses() {
             .contains("  critical  Error from server (Forbidden): pods"),
         "{said}"
     );
-    world.api.forget();
+    world.api.reset();
     world.zk("create zk -q").await.succeeded();
-    world.api.fault(When::Always("create pods"), full());
+    world.api.fault(Trigger::Always("create pods"), full());
     world.zk("check zk --pre --exit-code").await.succeeded();
 }
 
@@ -155,7 +158,9 @@ async fn servers_that_may_not_reach_each_other() {
 #[tokio::test(start_paused = true)]
 async fn an_api_server_that_is_away() {
     let world = world(3);
-    world.api.fault(When::Always("get configmaps"), How::Drop);
+    world
+        .api
+        .fault(Trigger::Always("get configmaps"), ApiFault::Drop);
     world.zk("check zk --pre").await.failed();
 }
 

@@ -10,8 +10,8 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 const LOG: &str = "started with -Dzookeeper.ssl.keyStore.password=hunter2\n";
 
@@ -108,9 +108,10 @@ async fn everything_but_secrets() {
 #[tokio::test(start_paused = true)]
 async fn without_the_right_to_read_logs() {
     let world = World::with_zk().await;
-    world
-        .api
-        .fault(When::Always("get pods/zk-server-2-0/log"), How::Forbidden);
+    world.api.fault(
+        Trigger::Always("get pods/zk-server-2-0/log"),
+        ApiFault::Forbidden,
+    );
     let path = place("without.tgz");
     let outcome = world.zk(&format!("report zk -o {}", path.display())).await;
     let missing = "not everything could be seen; these rights are missing: get pods/log\n";

@@ -14,8 +14,8 @@ use kubectl_zk::error::Exit;
 use serde_json::Value;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 use crate::fake::objects::Store;
 
@@ -56,7 +56,7 @@ async fn a_disk_from_which_create_goes_on() {
     assert_eq!(marks["kubectl-zk/voters"], "1");
     assert_eq!(marks["kubectl-zk/restoring"], Value::Null);
     // The first server has the data and votes; the others join it.
-    world.zoo.goes_by(Members::new(1, 0, 1));
+    world.servers.set_members(Members::new(1, 0, 1));
     let created = world.zk("create new").await;
     let reuses = "reusing the disks of server 1 with their data\n";
     assert!(created.stderr.starts_with(reuses), "{}", created.stderr);
@@ -79,7 +79,7 @@ async fn kept_disks_are_not_touched() {
     let from = backup("restore-kept.tgz").await;
     let world = World::with_zk().await;
     world.zk("delete zk --yes").await.succeeded();
-    world.api.forget();
+    world.api.reset();
     let outcome = world.zk(&format!("restore zk --from {from}")).await;
     insta::assert_snapshot!(outcome.failed().stderr, @r"
     error: cannot restore ensemble zk: persistentvolumeclaim/data-zk-server-2-0 exists, and no existing data is replaced
@@ -99,10 +99,12 @@ async fn cut_off_and_run_again() {
     let from = backup("restore-cut-off.tgz").await;
     let world = World::default();
     let line = format!("restore new --from {from}");
-    world.api.fault(When::Always("create pods"), How::Drop);
+    world
+        .api
+        .fault(Trigger::Always("create pods"), ApiFault::Drop);
     world.zk(&line).await.failed();
     world.zk("create new").await.failed();
-    world.api.forget();
+    world.api.reset();
     world.zk(&line).await.succeeded();
 }
 
@@ -140,8 +142,8 @@ async fn of_two_runs_the_later_one_has_the_disk() {
     };
     for change in [another as fn(&mut Store), deleted] {
         let world = World::default();
-        let filled = When::Once("delete pods/new-restore");
-        world.api.fault(filled, How::Meanwhile(change));
+        let filled = Trigger::Once("delete pods/new-restore");
+        world.api.fault(filled, ApiFault::Meanwhile(change));
         let outcome = world.zk(&format!("restore new --from {from}")).await;
         insta::allow_duplicates! {
             insta::assert_snapshot!(outcome.failed().stderr, @"error: disk data-new-server-1-0 is not restored: someone restores to it again, or deletes it");
@@ -157,13 +159,15 @@ async fn a_disk_that_was_begun_with_the_same_size() {
     let from = backup("restore-sizes.tgz").await;
     let world = World::default();
     let line = format!("restore new --from {from} --storage 1.5Gi");
-    world.api.fault(When::Always("create pods"), How::Drop);
+    world
+        .api
+        .fault(Trigger::Always("create pods"), ApiFault::Drop);
     world.zk(&line).await.failed();
     world.api.store(|store| {
         store.change("persistentvolumeclaims", "data-new-server-1-0", |claim| {
             claim["spec"]["resources"]["requests"]["storage"] = "1536Mi".into();
         });
     });
-    world.api.forget();
+    world.api.reset();
     world.zk(&line).await.succeeded();
 }

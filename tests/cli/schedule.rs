@@ -252,7 +252,7 @@ async fn it_outlives_its_ensemble() {
 async fn what_only_has_its_name_is_not_touched() {
     let world = World::with_zk().await;
     world.zk("create zk-backup").await.succeeded();
-    world.api.forget();
+    world.api.reset();
     for line in [SCHEDULE, "backup zk --schedule none"] {
         let said = world.zk(line).await;
         assert!(

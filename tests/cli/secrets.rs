@@ -4,8 +4,8 @@ use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::trace;
 
 /// The password and its digest: plain, base64-encoded, and as a stray `{:?}` would print them.
@@ -25,8 +25,12 @@ fn secrets(world: &World) -> Vec<String> {
 async fn no_verb_tells_the_password() {
     let world = World::default();
     let mut said = String::new();
-    for how in [How::Says(422, "no"), How::DropAnswer, How::Forbidden] {
-        world.api.fault(When::Once("create secrets"), how);
+    for how in [
+        ApiFault::Message(422, "no"),
+        ApiFault::DropResponse,
+        ApiFault::Forbidden,
+    ] {
+        world.api.fault(Trigger::Once("create secrets"), how);
         said += &world.zk("create zk -v9").await.to_string();
     }
     for line in [
@@ -60,7 +64,7 @@ async fn no_verb_tells_the_password() {
         .await
         .succeeded()
         .to_string();
-    let trace = trace::told();
+    let trace = trace::captured();
     assert!(
         trace.contains("POST /api/v1/namespaces/default/secrets"),
         "{trace}"

@@ -2,8 +2,8 @@
 
 use crate::fake::Outcome;
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 /// The output, with build-specific values masked.
 fn told(outcome: &Outcome) -> String {
@@ -77,7 +77,7 @@ async fn without_the_server() {
     let world = World::default();
     world
         .api
-        .fault(When::Always("get version"), How::Says(500, "no"));
+        .fault(Trigger::Always("get version"), ApiFault::Message(500, "no"));
     insta::assert_snapshot!(told(world.zk("version").await.failed()), @r"
     exit 1
     --- stdout

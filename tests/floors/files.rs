@@ -9,9 +9,9 @@ use crate::sources::is_word;
 use crate::sources::sources;
 
 /// Each file's path and code, without tests.
-pub(crate) struct Files(Vec<(String, String)>);
+pub(crate) struct ImportGraph(Vec<(String, String)>);
 
-impl Files {
+impl ImportGraph {
     pub(crate) fn read() -> Self {
         let sources = sources().into_iter();
         let code = sources.filter(|source| !is_test(&source.path));
@@ -59,7 +59,7 @@ impl Files {
     }
 
     /// Returns each import cycle once.
-    pub(crate) fn circles(&self) -> Vec<Vec<String>> {
+    pub(crate) fn cycles(&self) -> Vec<Vec<String>> {
         let mut uses = BTreeMap::<&str, BTreeSet<&str>>::new();
         for (from, to) in self.edges() {
             uses.entry(from).or_default().insert(to);
@@ -67,7 +67,7 @@ impl Files {
         let mut circles = Vec::<Vec<String>>::new();
         for from in uses.keys() {
             let known = circles.iter().flatten().any(|file| file == from);
-            if let Some(way) = way_back(from, &uses).filter(|_| !known) {
+            if let Some(way) = shortest_cycle(from, &uses).filter(|_| !known) {
                 circles.push(way.into_iter().map(str::to_owned).collect());
             }
         }
@@ -76,7 +76,7 @@ impl Files {
 }
 
 /// The shortest path from a file back to itself.
-fn way_back<'a>(
+fn shortest_cycle<'a>(
     start: &'a str,
     uses: &BTreeMap<&'a str, BTreeSet<&'a str>>,
 ) -> Option<Vec<&'a str>> {
@@ -120,13 +120,13 @@ fn paths_in(line: &str) -> impl Iterator<Item = String> {
 #[test]
 fn circles_are_found() {
     let file = |path: &str, code: &str| (path.to_owned(), code.to_owned());
-    let files = Files(vec![
+    let files = ImportGraph(vec![
         file("src/a.rs", "pub mod c;\nuse crate::b::thing;"),
         file("src/a/c.rs", "fn f() { crate::a::g() }"),
         file("src/b.rs", "pub use crate::d::Thing;"),
         file("src/d.rs", "use crate::a::c;\nuse crate::d::own;"),
     ]);
-    let circles = files.circles();
+    let circles = files.cycles();
     assert_eq!(
         circles,
         Vec::<Vec<String>>::new(),
@@ -134,7 +134,7 @@ fn circles_are_found() {
     );
     let mut knotted = files.0;
     knotted[0].1 += "\nuse crate::b::Thing;";
-    let circles = Files(knotted).circles();
+    let circles = ImportGraph(knotted).cycles();
     assert_eq!(
         circles,
         [["src/a.rs", "src/d.rs", "src/a/c.rs"]],

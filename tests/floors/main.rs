@@ -8,14 +8,14 @@ mod sources;
 
 use std::collections::BTreeSet;
 
-use crate::files::Files;
+use crate::files::ImportGraph;
 use crate::sources::Source;
 use crate::sources::contains_word;
 use crate::sources::named_after;
 use crate::sources::sources;
 
 /// The layers, lowest first. A module may use only itself and lower layers.
-const FLOORS: &[&[&str]] = &[
+const LAYERS: &[&[&str]] = &[
     &["ensemble"],
     &["manifest", "plan", "health", "zookeeper", "rights"],
     &["cluster"],
@@ -27,11 +27,11 @@ const FLOORS: &[&[&str]] = &[
     &["engine"],
     &["backup"],
     &["verbs"],
-    &["cli"],
+    &["cli", "compat"],
 ];
 
 /// The layers within `cluster`, lowest first.
-const ROOMS: &[&str] = &["fault", "access", "bucket", "server", "observe", "change"];
+const CLUSTER_LAYERS: &[&str] = &["fault", "access", "bucket", "server", "observe", "change"];
 
 /// Pure modules: no I/O, clock, randomness or waiting.
 const PURE: &[&str] = &["ensemble", "manifest", "plan", "health", "rights", "view"];
@@ -85,9 +85,9 @@ fn rooms_of_the_cluster_only_look_down() {
             .strip_prefix("src/cluster/")?
             .split(['/', '.'])
             .next()?;
-        ROOMS.iter().position(|room| *room == name)
+        CLUSTER_LAYERS.iter().position(|room| *room == name)
     };
-    let files = Files::read();
+    let files = ImportGraph::read();
     let upward = files.edges().filter(|(from, to)| {
         room(to).is_some_and(|to| room(from) < Some(to) && room(from).is_some())
     });
@@ -100,7 +100,7 @@ fn no_verb_names_another() {
         let name = path.strip_prefix("src/verbs/")?.split(['/', '.']).next()?;
         (name != "mod").then(|| name.to_owned())
     };
-    let files = Files::read();
+    let files = ImportGraph::read();
     let across = files.edges().filter(|(from, to)| {
         verb(from)
             .zip(verb(to))
@@ -111,7 +111,7 @@ fn no_verb_names_another() {
 
 #[test]
 fn the_terminal_knows_no_domain() {
-    let files = Files::read();
+    let files = ImportGraph::read();
     let domain = files
         .edges()
         .filter(|(from, to)| module(from) == "ui" && module(to) != "ui");
@@ -120,13 +120,8 @@ fn the_terminal_knows_no_domain() {
 
 #[test]
 fn no_files_go_in_a_circle() {
-    let files = Files::read();
-    none(
-        files
-            .circles()
-            .into_iter()
-            .map(|circle| circle.join(" -> ")),
-    );
+    let files = ImportGraph::read();
+    none(files.cycles().into_iter().map(|circle| circle.join(" -> ")));
 }
 
 #[test]
@@ -205,7 +200,7 @@ fn refuse(fault: impl Fn(&Source) -> Option<String>) {
 }
 
 fn floor_of(module: &str) -> Option<usize> {
-    FLOORS.iter().position(|floor| floor.contains(&module))
+    LAYERS.iter().position(|floor| floor.contains(&module))
 }
 
 fn module(path: &str) -> &str {

@@ -1,7 +1,7 @@
 //! A server's Service is recreated with another address: `status` reports it, `scale` refuses, and
 //! `repair --addresses` fixes it.
 
-use crate::causes::typed;
+use crate::causes::run_hint;
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::await_until;
@@ -36,13 +36,13 @@ pub(crate) fn with_a_new_secret(zk: &Ensemble<'_>, id: u8) {
         !zk.namespace.zk(&["status"]).ok().contains("healthy")
     });
     assert_eq!(zk.status()["findings"][0]["id"], "no-identity");
-    typed(zk.status()["findings"][0]["fix"].as_str().unwrap());
+    run_hint(zk.status()["findings"][0]["fix"].as_str().unwrap());
     zk.move_service(id);
     let repair = ["repair", "zk", "--addresses"];
-    typed(
+    run_hint(
         zk.namespace
             .zk(&repair)
-            .ends_with(1)
+            .exits_with(1)
             .hinted()
             .last()
             .unwrap(),
@@ -65,7 +65,7 @@ fn the_leaders_service_made_again_and_nobody_restarted() {
     is_mended(&zk, leader);
     writers.lap("the leader's address, without a restart");
     zk.scale_to("--replicas 4").ok();
-    zk.is_whole(4, 0);
+    zk.assert_members(4, 0);
     writers.lap("3→4 after it");
     writers.stop("the leader's address repaired");
 }
@@ -74,7 +74,7 @@ fn the_leaders_service_made_again_and_nobody_restarted() {
 #[track_caller]
 fn is_refused(zk: &Ensemble<'_>) {
     let hint = format!("kubectl zk repair zk --addresses -n {}", zk.namespace.name);
-    let refused = zk.scale_to("--replicas 5").ends_with(1);
+    let refused = zk.scale_to("--replicas 5").exits_with(1);
     println!("{}", refused.error());
     assert!(refused.hinted().contains(&hint), "{}", refused.stderr);
     assert_eq!(zk.intent(), (3, 0));
@@ -107,7 +107,7 @@ fn is_mended(zk: &Ensemble<'_>, id: u8) {
         assert!(list.contains(&line), "no {line:?} in {list}");
         assert_eq!(list, &lists[0]);
     }
-    zk.is_whole(3, 0);
+    zk.assert_members(3, 0);
 }
 
 /// A server's member list with its version.

@@ -28,18 +28,18 @@ fn applied_by_kubectl_then_finished_then_unchanged_and_never_another() {
     });
     namespace
         .zk(&create("zk", &[]))
-        .ends_with(0)
-        .says("ensemble/zk unchanged");
+        .exits_with(0)
+        .stderr_contains("ensemble/zk unchanged");
     let other = namespace.zk(&create(
         "zk",
         &["--replicas", "5", "--config", "tickTime=3000"],
     ));
     other
-        .ends_with(1)
-        .says("the ensemble already exists with different settings")
-        .says("replicas: 3 -> 5")
-        .says("kubectl zk scale")
-        .says("tickTime");
+        .exits_with(1)
+        .stderr_contains("the ensemble already exists with different settings")
+        .stderr_contains("replicas: 3 -> 5")
+        .stderr_contains("kubectl zk scale")
+        .stderr_contains("tickTime");
     assert_eq!(zk.status()["voters"], 3);
     namespace
         .zk(&["scale", "zk", "--replicas", "1", "--yes"])
@@ -51,7 +51,7 @@ fn a_server_side_dry_run_changes_nothing() {
     let namespace = Namespace::new("dry");
     namespace
         .zk(&create("zk", &["--dry-run=server"]))
-        .ends_with(0)
-        .says("(server dry run)");
+        .exits_with(0)
+        .stderr_contains("(server dry run)");
     assert_eq!(namespace.objects(), Vec::<String>::new());
 }

@@ -16,7 +16,7 @@ use crate::applications::journal::Journal;
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::PATIENCE;
-use crate::run::is_within;
+use crate::run::poll_until;
 
 /// Kafka creates its chroot.
 #[test]
@@ -96,7 +96,7 @@ fn sessions(zk: &Ensemble<'_>, chroot: &str) -> BTreeSet<String> {
 #[track_caller]
 fn reads_back(application: &mut Application, journal: &Journal) {
     let mut faults = None;
-    is_within(PATIENCE, || {
+    poll_until(PATIENCE, || {
         if let Some(found) = application.read() {
             faults = Some(journal.faults(&found));
         }

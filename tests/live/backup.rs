@@ -8,11 +8,11 @@ use std::path::Path;
 
 use flate2::read::GzDecoder;
 use kubectl_zk::zookeeper::copy::file::Reader;
-use kubectl_zk::zookeeper::copy::node::Node;
+use kubectl_zk::zookeeper::copy::node::StoredZnode;
 use kubectl_zk::zookeeper::copy::tree::Part;
 use serde_json::Value;
 
-use crate::causes::typed;
+use crate::causes::run_hint;
 use crate::ensemble::Written;
 use crate::failures::DataCheck;
 use crate::namespace::Namespace;
@@ -23,7 +23,7 @@ use crate::transcripts::lines_below;
 const BACKUPS: usize = 200;
 
 /// Returns the manifest, and all znodes by path.
-pub(crate) fn read(path: &Path) -> (Value, BTreeMap<String, Node>) {
+pub(crate) fn read(path: &Path) -> (Value, BTreeMap<String, StoredZnode>) {
     let _data = DataCheck;
     let mut archive = tar::Archive::new(GzDecoder::new(File::open(path).unwrap()));
     let mut files = archive.entries().unwrap();
@@ -54,7 +54,10 @@ pub(crate) fn acknowledged(written: &Written) -> BTreeSet<String> {
 /// Asserts that the backup has the leader's digest, so no partial transaction, and all these
 /// znodes. Returns its znodes.
 #[track_caller]
-pub(crate) fn is_exact(backup: &Path, acknowledged: &BTreeSet<String>) -> BTreeMap<String, Node> {
+pub(crate) fn assert_exact(
+    backup: &Path,
+    acknowledged: &BTreeSet<String>,
+) -> BTreeMap<String, StoredZnode> {
     let (manifest, nodes) = read(backup);
     let _data = DataCheck;
     assert_eq!(manifest["verified"], true, "{manifest}");
@@ -67,7 +70,7 @@ pub(crate) fn is_exact(backup: &Path, acknowledged: &BTreeSet<String>) -> BTreeM
 /// Each `multi` changes a znode under each of eight parents, and adds a sequential one. Returns the
 /// number of multis.
 #[track_caller]
-pub(crate) fn has_no_torn_multi(nodes: &BTreeMap<String, Node>, writer: &str) -> i32 {
+pub(crate) fn has_no_torn_multi(nodes: &BTreeMap<String, StoredZnode>, writer: &str) -> i32 {
     let _data = DataCheck;
     let node = |number| &nodes[&format!("{writer}-multis/{number}/value")];
     let versions = [0, 1, 2, 3, 4, 5, 6, 7].map(|number| node(number).stat.version);
@@ -79,7 +82,7 @@ pub(crate) fn has_no_torn_multi(nodes: &BTreeMap<String, Node>, writer: &str) ->
 
 /// Asserts that an ensemble restored from the file has exactly its znodes.
 #[track_caller]
-pub(crate) fn comes_back(namespace: &Namespace, backup: &Path, flags: &[&str]) {
+pub(crate) fn assert_restores(namespace: &Namespace, backup: &Path, flags: &[&str]) {
     let file = backup.to_str().unwrap();
     namespace
         .zk(&[&["create", "copy", "--from", file], flags].concat())
@@ -101,7 +104,7 @@ fn exact_while_clients_write() {
         let before = acknowledged(&writing.written);
         namespace.zk(&backup).ok();
         moments.insert(has_no_torn_multi(
-            &is_exact(file.path(), &before),
+            &assert_exact(file.path(), &before),
             "/writer",
         ));
     }
@@ -111,7 +114,7 @@ fn exact_while_clients_write() {
     );
     let written = writing.stop();
     without_room(&namespace, file.path());
-    comes_back(&namespace, file.path(), &["--replicas=1"]);
+    assert_restores(&namespace, file.path(), &["--replicas=1"]);
     namespace
         .zk(&["delete", "copy", "--delete-data", "--yes"])
         .ok();
@@ -134,7 +137,7 @@ fn without_room(namespace: &Namespace, earlier: &Path) {
         file.display(),
         namespace.name
     );
-    typed(&format!("trap '' XFSZ; ulimit -f 8; ! {backup}")).says("File too large");
+    run_hint(&format!("trap '' XFSZ; ulimit -f 8; ! {backup}")).stderr_contains("File too large");
     assert_eq!(folder.path().read_dir().unwrap().count(), 1);
     assert_eq!(read(&file).0, read(earlier).0);
 }
@@ -147,7 +150,7 @@ fn the_drill(namespace: &Namespace) {
     assert_eq!(lines.len(), 6, "{lines:?}");
     for line in lines {
         let line = line.replace("-n drill", &format!("-n {}", namespace.name));
-        typed(&format!("cd {} && {line}", folder.path().display()));
+        run_hint(&format!("cd {} && {line}", folder.path().display()));
         assert!(!line.contains("--delete-data") || namespace.objects().is_empty());
     }
 }
@@ -162,15 +165,15 @@ fn from_the_last_server(namespace: &Namespace, written: &Written) {
     }
     zk.await_state(leader, "looking");
     let refused = namespace.zk(&["backup", "zk", "-o", "/dev/null"]);
-    let refused = refused.ends_with(1);
+    let refused = refused.exits_with(1);
     let hinted = refused.hinted();
-    let copied = typed(hinted.last().unwrap());
+    let copied = run_hint(hinted.last().unwrap());
     let file = copied.stderr.split(['\n', ' ', ':']);
     let file = file.skip_while(|word| *word != "wrote").nth(1).unwrap();
     let restore = ["restore", "zk2", "--from", file, "--replicas", "1"];
-    let restored = namespace.zk(&restore).ends_with(0);
+    let restored = namespace.zk(&restore).exits_with(0);
     std::fs::remove_file(file).unwrap();
-    typed(&restored.hinted()[0]);
+    run_hint(&restored.hinted()[0]);
     namespace.ensemble("zk2").verify_at(1, written);
     a_part_comes_back(namespace);
 }
@@ -194,10 +197,13 @@ fn a_part_comes_back(namespace: &Namespace) {
     let (was, from) = part("zk2");
     let restore = ["restore", "other", "--from", &from, "--path", "/writer"];
     let whole = "left as they are: 0";
-    namespace.zk(&restore).ends_with(0).says(whole);
+    namespace.zk(&restore).exits_with(0).stderr_contains(whole);
     let _data = DataCheck;
     assert!(200 < was.len());
     assert_eq!(part("other").0, was);
     let nothing = "nodes created: 0, overwritten: 0";
-    namespace.zk(&restore).ends_with(0).says(nothing);
+    namespace
+        .zk(&restore)
+        .exits_with(0)
+        .stderr_contains(nothing);
 }

@@ -13,7 +13,7 @@ const EXAMPLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/by-hand.yam
 
 #[track_caller]
 fn apply(namespace: &Namespace) {
-    let said = namespace.kubectl(&["apply", "-f", EXAMPLE]).ends_with(0);
+    let said = namespace.kubectl(&["apply", "-f", EXAMPLE]).exits_with(0);
     assert!(!said.stderr.contains("violate"), "{}", said.stderr);
 }
 
@@ -114,20 +114,24 @@ fn asked(namespace: &Namespace, zk: &Ensemble<'_>) {
 #[track_caller]
 fn refused(namespace: &Namespace) {
     let made = "made by hand, not by kubectl zk";
-    namespace.zk(&["create", "zk"]).ends_with(1).says(made);
+    namespace
+        .zk(&["create", "zk"])
+        .exits_with(1)
+        .stderr_contains(made);
     namespace
         .zk(&["create", "zk", "--dry-run=server"])
-        .ends_with(1)
-        .says(made);
+        .exits_with(1)
+        .stderr_contains(made);
     namespace
         .zk(&["create", "other"])
-        .ends_with(1)
-        .says("would also select this ensemble's pods");
+        .exits_with(1)
+        .stderr_contains("would also select this ensemble's pods");
     let scale = ["scale", "zk", "--replicas", "5", "--yes"];
-    namespace.zk(&scale).ends_with(1).says(made);
+    namespace.zk(&scale).exits_with(1).stderr_contains(made);
     for flag in ["--yes", "--delete-data", "--dry-run=client"] {
-        let said = namespace.zk(&["delete", "zk", flag]).ends_with(1);
-        said.says(made).says("deployment/zookeeper-1");
+        let said = namespace.zk(&["delete", "zk", flag]).exits_with(1);
+        said.stderr_contains(made)
+            .stderr_contains("deployment/zookeeper-1");
     }
     assert_eq!(namespace.objects(), [""; 0]);
 }
@@ -137,7 +141,7 @@ fn refused(namespace: &Namespace) {
 #[track_caller]
 fn removed_by_the_command_that_delete_tells_and_made_again(zk: &Ensemble<'_>, written: &Written) {
     let namespace = zk.namespace;
-    let said = namespace.zk(&["delete", "zk"]).ends_with(1).stderr;
+    let said = namespace.zk(&["delete", "zk"]).exits_with(1).stderr;
     let hint = said
         .lines()
         .find_map(|line| line.split_once("to delete its known objects: kubectl "));
@@ -151,8 +155,8 @@ fn removed_by_the_command_that_delete_tells_and_made_again(zk: &Ensemble<'_>, wr
     });
     namespace
         .zk(&["status", "zk"])
-        .ends_with(1)
-        .says("not found");
+        .exits_with(1)
+        .stderr_contains("not found");
     apply(namespace);
     zk.await_healthy();
     zk.verify(written);

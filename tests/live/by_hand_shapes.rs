@@ -140,10 +140,10 @@ fn the_mixture(namespace: &Namespace) {
     );
     let refused = namespace
         .zk(&["exec", "kafka-zk", "ruok", "--id", "7"])
-        .ends_with(1);
-    refused.says("4lw.commands.whitelist");
-    let told = namespace.zk(&["delete", "kafka-zk"]).ends_with(1);
-    told.says("pod/kafka-zk-1 replicationcontroller/kafka-zk-2 statefulset/kafka-zk-7");
+        .exits_with(1);
+    refused.stderr_contains("4lw.commands.whitelist");
+    let told = namespace.zk(&["delete", "kafka-zk"]).exits_with(1);
+    told.stderr_contains("pod/kafka-zk-1 replicationcontroller/kafka-zk-2 statefulset/kafka-zk-7");
     let written = kafka.write(100);
     namespace.kubectl(&["delete", "pod", "kafka-zk-1"]).ok();
     await_until("server 1 has no pod", || {
@@ -171,6 +171,6 @@ fn the_standalone_one(namespace: &Namespace) {
     assert_eq!(status["servers"][0]["role"], "standalone");
     let expected = ["size", "standalone", "by-hand"];
     assert_eq!(findings(&status)[..], expected, "{status}");
-    let said = namespace.zk(&["exec", "solo", "ruok"]).ends_with(0);
-    said.says("AdminServer");
+    let said = namespace.zk(&["exec", "solo", "ruok"]).exits_with(0);
+    said.stderr_contains("AdminServer");
 }

@@ -27,10 +27,10 @@ pub(crate) struct Cause<'a> {
 impl Cause<'_> {
     /// Runs `create`, which must fail by itself with this cause.
     #[track_caller]
-    pub(crate) fn shows(&self, namespace: &Namespace) -> Run {
+    pub(crate) fn assert_reported(&self, namespace: &Namespace) -> Run {
         let began = now();
         let flags = [&["--replicas", "1"], self.flags].concat();
-        let ended = namespace.zk(&create(self.name, &flags)).ends_with(1);
+        let ended = namespace.zk(&create(self.name, &flags)).exits_with(1);
         self.timed(namespace, began);
         let wanted = format!(
             "error: ensemble {} cannot come up: server 1: {}",
@@ -42,7 +42,7 @@ impl Cause<'_> {
         }
         let hint = format!("{} -n {}", self.hint, namespace.name);
         assert_eq!(ended.hinted()[0], hint, "{}", ended.stderr);
-        typed(&hint);
+        run_hint(&hint);
         ended
     }
 
@@ -77,7 +77,7 @@ fn now() -> i64 {
 
 /// Runs a suggested command, confirming any prompt.
 #[track_caller]
-pub(crate) fn typed(line: &str) -> Run {
+pub(crate) fn run_hint(line: &str) -> Run {
     let yes = if line.contains("kubectl zk delete") {
         " --yes"
     } else {
@@ -87,7 +87,7 @@ pub(crate) fn typed(line: &str) -> Run {
     if !is_timed(&line) {
         line = line.replace("kubectl zk ", &format!("kubectl zk {PATIENT} "));
     }
-    let typed = run(bed::shell(&line), None).ends_with(0);
+    let typed = run(bed::shell(&line), None).exits_with(0);
     println!("typed: {line}");
     typed
 }
@@ -131,10 +131,10 @@ fn a_wish_that_cannot_be_fulfilled() {
         let namespace = &namespace;
         let runs = causes
             .each_ref()
-            .map(|cause| scope.spawn(|| cause.shows(namespace)));
+            .map(|cause| scope.spawn(|| cause.assert_reported(namespace)));
         scope.spawn(|| no_node_in_time(namespace));
         for run in runs {
-            typed(&run.join().unwrap().hinted()[1]);
+            run_hint(&run.join().unwrap().hinted()[1]);
         }
     });
     let kept = |name: &String| name.starts_with("persistent") || name.starts_with("secret/");
@@ -148,7 +148,7 @@ fn a_wish_that_cannot_be_fulfilled() {
 /// An autoscaler might add a node, so only the timeout ends the wait.
 fn no_node_in_time(namespace: &Namespace) {
     let flags = ["--replicas", "1", "--cpu", "9999", "--timeout", "25s"];
-    let ended = namespace.zk(&create("room", &flags)).ends_with(124);
+    let ended = namespace.zk(&create("room", &flags)).exits_with(124);
     for why in [
         "server 1: its pod cannot be scheduled: ",
         "3 Insufficient cpu",
@@ -162,11 +162,11 @@ fn no_node_in_time(namespace: &Namespace) {
 fn a_quota_on_what_create_makes_itself() {
     let namespace = Namespace::new("services");
     namespace.quota("services", "1");
-    let refused = namespace.zk(&create("zk", &[])).ends_with(1);
+    let refused = namespace.zk(&create("zk", &[])).exits_with(1);
     let why = "Error from server (Forbidden): services \"zk-election-1\" is forbidden: exceeded quota: tight, requested: services=1, used: services=1, limited: services=1";
     assert_eq!(refused.error(), why);
     for hint in refused.hinted() {
-        typed(&hint);
+        run_hint(&hint);
     }
 }
 

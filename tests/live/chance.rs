@@ -4,9 +4,9 @@ use std::thread;
 use std::time::Duration;
 
 /// A `SplitMix64` generator (Steele, Lea, Flood).
-pub(crate) struct Chance(u64);
+pub(crate) struct Rng(u64);
 
-impl Chance {
+impl Rng {
     /// Seeds from `LIVE_SEED`, or at random.
     pub(crate) fn new() -> Self {
         let given = std::env::var("LIVE_SEED").ok();
@@ -57,7 +57,7 @@ impl Chance {
     }
 
     /// Sleeps for such a duration. There is no condition to wait for.
-    pub(crate) fn pass(&mut self, low: u64, high: u64) {
+    pub(crate) fn sleep_between(&mut self, low: u64, high: u64) {
         thread::sleep(self.seconds(low, high));
     }
 }

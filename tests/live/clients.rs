@@ -26,7 +26,7 @@ pub(crate) enum Place {
 }
 
 /// The report of a fresh client that wrote a value and read the values of others.
-pub(crate) struct Proof {
+pub(crate) struct ClientReport {
     /// The znodes that it created, all with the same value.
     pub(crate) wrote: Vec<String>,
     /// `PATH VALUE` for each znode that it read.
@@ -93,12 +93,12 @@ pub(crate) fn kazoo(place: Place, string: &str, value: &str, read: &[String]) ->
 }
 
 /// A client that holds a session with an ephemeral znode until the session expires.
-pub(crate) struct Lasting {
+pub(crate) struct SessionHolder {
     running: Running,
     said: NamedTempFile,
 }
 
-impl Lasting {
+impl SessionHolder {
     /// Starts ZooKeeper's Java client and kazoo, and waits until they are connected.
     #[track_caller]
     pub(crate) fn both(string: &str) -> [Self; 2] {
@@ -141,7 +141,7 @@ fn on_host(network: &str, client: &str, args: &[&str]) -> Run {
     run(command, None)
 }
 
-impl Proof {
+impl ClientReport {
     /// Parses the output of a client, which must have succeeded.
     #[track_caller]
     pub(crate) fn of(run: Run) -> Self {

@@ -6,11 +6,11 @@ use std::time::Instant;
 
 use serde_json::json;
 
+use crate::clients::ClientReport;
 use crate::clients::Clients;
 use crate::clients::Place;
 use crate::clients::Place::Inside;
 use crate::clients::Place::Outside;
-use crate::clients::Proof;
 use crate::clients::kazoo;
 use crate::namespace::Namespace;
 
@@ -32,25 +32,25 @@ fn text(namespace: &Namespace, flags: &[&str]) -> String {
 /// kazoo writes, both Java clients concurrently read that and write, and kazoo reads theirs.
 /// Returns Curator's report.
 #[track_caller]
-fn proves(clients: &Clients<'_>, place: Place, string: &str) -> Proof {
+fn proves(clients: &Clients<'_>, place: Place, string: &str) -> ClientReport {
     let began = Instant::now();
     let curator = match place {
         Inside => "curator",
         Outside => "curator-untracked",
     };
-    let first = Proof::of(kazoo(place, string, "kazoo's", &[])).wrote;
+    let first = ClientReport::of(kazoo(place, string, "kazoo's", &[])).wrote;
     let java = |kind| clients.java(place, kind, string, "java's", &first);
     let (plain, curator) = thread::scope(|scope| {
         let plain = scope.spawn(|| java("zookeeper"));
         let curator = java(curator);
         (plain.join().unwrap(), curator)
     });
-    let (plain, curator) = (Proof::of(plain), Proof::of(curator));
+    let (plain, curator) = (ClientReport::of(plain), ClientReport::of(curator));
     for proof in [&plain, &curator] {
         proof.has_read(&first, "kazoo's");
     }
     let written = [&plain.wrote[..], &curator.wrote].concat();
-    Proof::of(kazoo(place, string, "kazoo's", &written)).has_read(&written, "java's");
+    ClientReport::of(kazoo(place, string, "kazoo's", &written)).has_read(&written, "java's");
     println!("{string}: {:.1} s", began.elapsed().as_secs_f64());
     curator
 }
@@ -101,12 +101,12 @@ fn by_the_environment(namespace: &Namespace, clients: &Clients<'_>) {
         &["--servers", "--chroot", "/app", "--for", "env"],
     );
     let script = r#"eval "$1" && exec /clients/client zookeeper "$ZOOKEEPER" env"#;
-    let wrote = Proof::of(clients.in_pod(&["sh", "-c", script, "sh", &env])).wrote;
+    let wrote = ClientReport::of(clients.in_pod(&["sh", "-c", script, "sh", &env])).wrote;
     let script = r#"exec /clients/client curator "$ZOOKEEPER/app" pod "$1""#;
-    let read = Proof::of(clients.in_pod(&["sh", "-c", script, "sh", &wrote[0]]));
+    let read = ClientReport::of(clients.in_pod(&["sh", "-c", script, "sh", &wrote[0]]));
     read.has_read(&wrote, "env");
     let service = string(namespace, &["--chroot", "/app"]);
-    Proof::of(kazoo(Inside, &service, "kazoo's", &read.wrote)).has_read(&read.wrote, "pod");
+    ClientReport::of(kazoo(Inside, &service, "kazoo's", &read.wrote)).has_read(&read.wrote, "pod");
 }
 
 /// Connects through the load balancer, then through node ports. Curator fails if it tracks the
@@ -117,9 +117,11 @@ fn outside(namespace: &Namespace, clients: &Clients<'_>) {
     let address = string(namespace, &balancer);
     proves(clients, Outside, &address);
     let trap = clients.java(Outside, "curator", &address, "java's", &[]);
-    trap.ends_with(1).says("lost the session by using ");
+    trap.exits_with(1)
+        .stderr_contains("lost the session by using ");
     let said = namespace.zk(&[&["connection-string", "zk"], &balancer[..]].concat());
-    said.ends_with(0).says(".ensembleTracker(false)");
+    said.exits_with(0)
+        .stderr_contains(".ensembleTracker(false)");
 
     let node_port = json!({"spec": {"type": "NodePort"}}).to_string();
     let patch = ["patch", "service", "zk-client", "--patch", &node_port];

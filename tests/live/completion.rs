@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use crate::bed;
 use crate::namespace::Namespace;
-use crate::run::is_within;
+use crate::run::poll_until;
 use crate::run::run;
 use crate::terminal::Shell;
 use crate::terminal::Terminal;
@@ -24,7 +24,7 @@ pub(crate) fn installed() -> tempfile::TempDir {
     install
         .args(["completion", "install", "--dir"])
         .arg(dir.path());
-    let said = run(install, None).ends_with(0);
+    let said = run(install, None).exits_with(0);
     let link = dir.path().join("kubectl_complete-zk");
     assert_eq!(said.stdout, format!("{} installed\n", link.display()));
     assert_eq!(std::fs::read_link(link).unwrap(), Path::new("kubectl-zk"));
@@ -175,7 +175,7 @@ fn kubectl_offers_what_there_is() {
             let line = line.replace("NS", &namespace.name);
             // Completion times out and offers nothing on a busy cluster.
             let mut said = String::new();
-            let right = is_within(Duration::from_secs(30), || {
+            let right = poll_until(Duration::from_secs(30), || {
                 said = offered(kubectl, dir.path(), &line);
                 holds(&said, expected)
             });

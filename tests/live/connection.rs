@@ -71,8 +71,8 @@ fn in_the_cluster(namespace: &Namespace) {
         answers(address);
     }
     zk(namespace, &["--external"])
-        .ends_with(1)
-        .says("Service zk-client is of type ClusterIP");
+        .exits_with(1)
+        .stderr_contains("Service zk-client is of type ClusterIP");
     let status = namespace.zk(&["create", "zk"]).ok();
     assert!(
         status.ends_with(&format!("clients connect to {all}\n")),
@@ -96,24 +96,26 @@ fn answers(address: &str) {
 #[track_caller]
 fn a_chroot(namespace: &Namespace) {
     zk(namespace, &["--chroot", "/app/é x", "--verify"])
-        .ends_with(1)
-        .says("the node /app/é x does not exist");
+        .exits_with(1)
+        .stderr_contains("the node /app/é x does not exist");
     let flags = ["--chroot", "/app/é x", "--create-chroot", "--verify"];
     let first = zk(namespace, &flags)
-        .ends_with(0)
-        .says("created the node /app/é x");
+        .exits_with(0)
+        .stderr_contains("created the node /app/é x");
     assert!(
         first.stdout.ends_with(".svc:2181/app/é x\n"),
         "{}",
         first.stdout
     );
-    zk(namespace, &flags).ends_with(0).says("exists already");
+    zk(namespace, &flags)
+        .exits_with(0)
+        .stderr_contains("exists already");
     zk(
         namespace,
         &["--chroot", "/zookeeper/config/x", "--create-chroot"],
     )
-    .ends_with(1)
-    .says("cannot create the node");
+    .exits_with(1)
+    .stderr_contains("cannot create the node");
 }
 
 #[track_caller]
@@ -152,8 +154,8 @@ fn by_nodes(namespace: &Namespace) {
     });
     let port = namespace.field("service", "zk-client", ".spec.ports[0].nodePort");
     let said = outside(namespace, &["--verify", "--wait"])
-        .ends_with(0)
-        .says(".ensembleTracker(false)");
+        .exits_with(0)
+        .stderr_contains(".ensembleTracker(false)");
     let addresses: Vec<&str> = said.stdout.trim_end().split(',').collect();
     let pods = namespace
         .kubectl(&["get", "pods", "-l", "name=zookeeper-pod", "-o", "json"])
@@ -189,18 +191,18 @@ fn by_a_load_balancer(namespace: &Namespace) {
         r#"{"type":"LoadBalancer","loadBalancerClass":"example.com/nobody"}"#,
     );
     zk(namespace, &["--external"])
-        .ends_with(1)
-        .says("no load balancer has given it an address")
-        .says("--wait");
+        .exits_with(1)
+        .stderr_contains("no load balancer has given it an address")
+        .stderr_contains("--wait");
     zk(namespace, &["--external", "--wait", "--timeout", "2s"])
-        .ends_with(124)
-        .says("kubectl describe service zk-client");
+        .exits_with(124)
+        .stderr_contains("kubectl describe service zk-client");
     expose(
         namespace,
         r#"{"type":"ClusterIP","loadBalancerClass":null}"#,
     );
     expose(namespace, r#"{"type":"LoadBalancer"}"#);
-    let said = outside(namespace, &["--wait", "--verify"]).ends_with(0);
+    let said = outside(namespace, &["--wait", "--verify"]).exits_with(0);
     let ip = namespace.field("service", "zk-client", ".status.loadBalancer.ingress[0].ip");
     assert_eq!(said.stdout, format!("{ip}:2181\n"));
     said_of(&said, &format!("{ip}:2181"));
@@ -214,12 +216,12 @@ fn without_a_server(namespace: &Namespace) {
         ensemble.scale(id, 0);
     }
     let said = zk(namespace, &["--servers"])
-        .ends_with(1)
-        .says("no server reports the committed configuration");
+        .exits_with(1)
+        .stderr_contains("no server reports the committed configuration");
     assert_eq!(said.stdout, "");
     let said = zk(namespace, &["--verify"])
-        .ends_with(1)
-        .says("no pod is ready behind it");
+        .exits_with(1)
+        .stderr_contains("no pod is ready behind it");
     assert_eq!(said.stdout, "");
     // The string is printed even if no server responds.
     string(zk(namespace, &[]));

@@ -1,7 +1,7 @@
 //! Data and settings that fit only some servers go through `backup`, `create --from`, `restore` and `repair --quorum`.
 
 use crate::bed;
-use crate::causes::typed;
+use crate::causes::run_hint;
 use crate::ensemble::Ensemble;
 use crate::failures::DataCheck;
 use crate::namespace::Namespace;
@@ -26,17 +26,17 @@ fn a_large_znode_on_a_snappy_disk() {
     };
     let is_same = |file: &str, name: &str| {
         let _data = DataCheck;
-        typed(&line(&format!("kubectl zk backup diff {file} {name}")));
+        run_hint(&line(&format!("kubectl zk backup diff {file} {name}")));
     };
     let settings =
         "--config snapshot.compression.method=snappy --jvm-flags=-Djute.maxbuffer=8388608";
-    typed(&line(&format!(
+    run_hint(&line(&format!(
         "kubectl zk create a --from {RELEASED} {settings}"
     )));
     is_same(RELEASED, "a");
     let a = namespace.ensemble("a");
     a.fill("/big", 1, 3_000_000);
-    typed(&line("kubectl zk backup a -o a.tgz"));
+    run_hint(&line("kubectl zk backup a -o a.tgz"));
     break_and_repair(&a);
     is_same("a.tgz", "a");
 
@@ -44,10 +44,10 @@ fn a_large_znode_on_a_snappy_disk() {
         "<(kubectl exec a-server-1-0 -n {} -- tar -C /data -c version-2)",
         namespace.name
     );
-    typed(&line(&format!(
+    run_hint(&line(&format!(
         "kubectl zk create b --from {disk} --replicas 1 --memory 384Mi --storage 1Gi"
     )))
-    .says("the ensemble gets --jvm-flags=-Djute.maxbuffer=8388608");
+    .stderr_contains("the ensemble gets --jvm-flags=-Djute.maxbuffer=8388608");
     is_same("a.tgz", "b");
 
     namespace.create("c", &["--replicas", "1"]);
@@ -55,11 +55,11 @@ fn a_large_znode_on_a_snappy_disk() {
     let before = pod();
     let restore = line("kubectl zk restore c --from a.tgz --confirm c --probe-timeout 10s");
     let refused = run(bed::shell(&restore), None)
-        .ends_with(1)
-        .says("does not fit");
+        .exits_with(1)
+        .stderr_contains("does not fit");
     assert_eq!(pod(), before);
-    typed(&format!("{} --yes", refused.hinted()[0]));
-    typed(&restore);
+    run_hint(&format!("{} --yes", refused.hinted()[0]));
+    run_hint(&restore);
     is_same("a.tgz", "c");
 }
 
@@ -94,7 +94,9 @@ fn break_and_repair(zk: &Ensemble<'_>) {
     let repaired = await_some("the server can be asked", || {
         Some(run(bed::shell(&line), None)).filter(|it| !it.stderr.contains("could not be asked"))
     });
-    repaired.ends_with(0).says("cut short in its header");
+    repaired
+        .exits_with(0)
+        .stderr_contains("cut short in its header");
 }
 
 #[test]

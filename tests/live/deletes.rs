@@ -10,7 +10,7 @@ pub(crate) fn a_pod_gone(zk: &Ensemble<'_>) {
     zk.scale(3, 0);
     // It may have been the leader.
     assert_ne!(zk.leader(), 3);
-    let status = namespace.zk(&["status", "zk", "--exit-code"]).ends_with(3);
+    let status = namespace.zk(&["status", "zk", "--exit-code"]).exits_with(3);
     assert!(status.stdout.contains("degraded"), "{}", status.stdout);
     assert!(
         status
@@ -24,7 +24,10 @@ pub(crate) fn a_pod_gone(zk: &Ensemble<'_>) {
 #[track_caller]
 pub(crate) fn all_gone(namespace: &Namespace) {
     let before = namespace.objects();
-    namespace.zk(&["delete", "zk"]).ends_with(1).says("--yes");
+    namespace
+        .zk(&["delete", "zk"])
+        .exits_with(1)
+        .stderr_contains("--yes");
     namespace.zk(&["delete", "zk", "--dry-run=server"]).ok();
     assert_eq!(namespace.objects(), before);
     namespace
@@ -33,8 +36,8 @@ pub(crate) fn all_gone(namespace: &Namespace) {
     assert_eq!(left(namespace), Vec::<String>::new());
     namespace
         .zk(&["delete", "zk", "--yes"])
-        .ends_with(1)
-        .says("not found");
+        .exits_with(1)
+        .stderr_contains("not found");
 }
 
 /// The remaining objects, once terminating claims are gone.

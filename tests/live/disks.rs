@@ -73,7 +73,7 @@ fn refused_then_mended(namespace: &Namespace, options: &str, mended: &str, file:
         why: &why,
         hint: "kubectl logs zk-server-1-0",
     };
-    cause.shows(namespace);
+    cause.assert_reported(namespace);
     let zk = namespace.ensemble("zk");
     await_until("status says the same", || zk.server(1)["reason"] == why);
     disk.remount(mended);

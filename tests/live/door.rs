@@ -4,8 +4,8 @@ use std::sync::Arc;
 use std::sync::Condvar;
 use std::sync::Mutex;
 
-use crate::passage::Keeper;
-use crate::passage::Passage;
+use crate::passage::ApiProxy;
+use crate::passage::Interceptor;
 use crate::run::await_until;
 
 /// The state of the held request.
@@ -18,8 +18,8 @@ enum Held {
     Answered(u16),
 }
 
-pub(crate) struct Door {
-    passage: Passage,
+pub(crate) struct HoldingProxy {
+    passage: ApiProxy,
     holder: Arc<Holder>,
 }
 
@@ -30,7 +30,7 @@ struct Holder {
     changed: Condvar,
 }
 
-impl Door {
+impl HoldingProxy {
     /// Holds the first request with this method whose line contains `name`.
     pub(crate) fn holding(method: &'static str, name: &'static str) -> Self {
         let holder = Arc::new(Holder {
@@ -39,7 +39,7 @@ impl Door {
             changed: Condvar::new(),
         });
         Self {
-            passage: Passage::open(holder.clone()),
+            passage: ApiProxy::open(holder.clone()),
             holder,
         }
     }
@@ -73,7 +73,7 @@ impl Door {
     }
 }
 
-impl Keeper for Holder {
+impl Interceptor for Holder {
     fn asked(&self, bytes: &[u8]) -> bool {
         self.is_it(bytes) && self.hold()
     }

@@ -21,8 +21,10 @@ fn the_disk_of_another_ensemble_is_refused() {
     give_disk(&namespace, "data-b-server-1-0", "data-a-server-1-0");
     let refused = namespace
         .zk(&create("a", &["--replicas", "1"]))
-        .ends_with(1);
-    refused.says("it refuses to start").says(&whose);
+        .exits_with(1);
+    refused
+        .stderr_contains("it refuses to start")
+        .stderr_contains(&whose);
     let status = a.status();
     assert_ne!(status["verdict"], "healthy");
     let reason = status["servers"][0]["reason"].as_str().unwrap_or_default();

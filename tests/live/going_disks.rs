@@ -48,12 +48,12 @@ fn the_only_disk() {
     let zk = namespace.create("one", &["--replicas", "1"]);
     let written = zk.write(200);
     delete_claim(&zk, 1);
-    let refused = namespace.zk(&["restart", "one", "--yes"]).ends_with(1);
-    refused.says(
+    let refused = namespace.zk(&["restart", "one", "--yes"]).exits_with(1);
+    refused.stderr_contains(
         "the disk of server 1 is being deleted, and will be gone with its pod: 0 of 1 voters",
     );
-    let refused = namespace.zk(&["delete", "one", "--yes"]).ends_with(1);
-    refused.says("the disk of server 1 is being deleted");
+    let refused = namespace.zk(&["delete", "one", "--yes"]).exits_with(1);
+    refused.stderr_contains("the disk of server 1 is being deleted");
     let copy = namespace.zk(&["restart", "one", "--yes"]).hinted();
     let copy = copy
         .iter()
@@ -78,7 +78,7 @@ fn the_only_disk() {
         fix.contains(" replace ")
     });
     typed(&fix).ok();
-    zk.is_whole(3, 0);
+    zk.assert_members(3, 0);
     assert!(going(&zk).is_empty());
     println!("{}", zk.verify(&written));
 }
@@ -100,7 +100,7 @@ fn two_of_three() {
         &["update", "zk", "--memory", "400Mi", "--yes"],
         &["delete", "zk", "--yes"],
     ] {
-        let refused = namespace.zk(line).ends_with(1);
+        let refused = namespace.zk(line).exits_with(1);
         assert!(refused.error().contains("being deleted"), "{refused:?}");
     }
     let mut found = Vec::new();
@@ -117,7 +117,7 @@ fn two_of_three() {
     for (_, fix) in found {
         typed(&fix).ok();
     }
-    zk.is_whole(5, 0);
+    zk.assert_members(5, 0);
     println!("{}", zk.verify(&written));
 }
 
@@ -139,12 +139,12 @@ pub(crate) fn relabelled(zk: &Ensemble<'_>) {
         .ok();
     for flags in [&[][..], &["--delete-data"]] {
         let delete = [&["delete", "zk", "--yes"], flags].concat();
-        let refused = namespace.zk(&delete).ends_with(1);
-        refused.says("someone relabelled its objects");
+        let refused = namespace.zk(&delete).exits_with(1);
+        refused.stderr_contains("someone relabelled its objects");
     }
     let hints = namespace.zk(&["delete", "zk", "--yes"]).hinted();
     run(bed::shell(&hints[0]), None).ok();
-    zk.is_whole(1, 0);
+    zk.assert_members(1, 0);
     println!("{}", zk.verify(&written));
 }
 
@@ -159,7 +159,7 @@ fn a_limit_that_is_too_small() {
     zk.in_pod(1, &["bash", "-c", big]).ok();
     let lowered = zk
         .roll("update --jvm-flags=-Djute.maxbuffer=8192")
-        .ends_with(1);
+        .exits_with(1);
     println!("{}", lowered.error());
     let hints = lowered.hinted();
     assert!(
@@ -180,6 +180,6 @@ fn a_limit_that_is_too_small() {
         !fix.is_empty()
     });
     typed(&fix).ok();
-    zk.is_in_order();
+    zk.await_no_findings();
     println!("{}", zk.verify(&written));
 }

@@ -4,12 +4,12 @@
 use serde_json::Value;
 
 use crate::bed;
-use crate::causes::typed;
+use crate::causes::run_hint;
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::await_some;
 use crate::run::await_until;
-use crate::run::run_before;
+use crate::run::run_with_open_stdin;
 
 /// A breakage caused with kubectl.
 struct Trouble<'a> {
@@ -245,7 +245,7 @@ fn each_is_healed_by_what_is_printed() {
 /// The ConfigMap is immutable, so users replace it.
 fn a_replaced_configuration_goes(zk: &Ensemble<'_>, name: &str) {
     let namespace = &zk.namespace.name;
-    typed(&format!(
+    run_hint(&format!(
         "kubectl get configmap {name} -n {namespace} -o yaml | sed s/tickTime=2000/tickTime=2s/ | kubectl replace --force -f -"
     ));
     assert_eq!(gravest(zk)["id"], "other-config");
@@ -277,7 +277,7 @@ fn what_others_added_goes(zk: &Ensemble<'_>) {
         .kubectl(&["patch", "statefulset", "zk-server-2", "-p", ADDED])
         .ok();
     await_until("it is told", || gravest(zk)["id"] == "foreign-field");
-    let diff = namespace.zk(&["diff", "zk"]).ends_with(1).stdout;
+    let diff = namespace.zk(&["diff", "zk"]).exits_with(1).stdout;
     for line in [
         "spec.template.spec.nodeSelector.disk: none -> <none>",
         "spec.template.spec.dnsPolicy: Default -> ClusterFirst",
@@ -286,7 +286,7 @@ fn what_others_added_goes(zk: &Ensemble<'_>) {
     ] {
         assert!(diff.contains(line), "{line}: {diff}");
     }
-    let left = namespace.zk(&["update", "zk"]).ends_with(0);
+    let left = namespace.zk(&["update", "zk"]).exits_with(0);
     assert!(
         left.stderr
             .contains("kubectl-patch set spec.template.spec."),
@@ -309,13 +309,13 @@ fn a_second_replica_goes(zk: &Ensemble<'_>) {
     zk.namespace.kubectl(&scale).ok();
     let told = gravest(zk);
     assert_eq!(told["id"], "scaled");
-    typed(told["fix"].as_str().unwrap());
+    run_hint(told["fix"].as_str().unwrap());
     zk.await_healthy();
 }
 
 /// The first command that is printed must not fail on the field that someone else owns now.
 fn memory_that_was_cut_is_given_back(zk: &Ensemble<'_>) {
-    typed(&format!(
+    run_hint(&format!(
         "kubectl set resources statefulset zk-server-1 --limits=memory=24Mi --requests=memory=24Mi -n {}",
         zk.namespace.name
     ));
@@ -323,7 +323,7 @@ fn memory_that_was_cut_is_given_back(zk: &Ensemble<'_>) {
     let told = await_some("the limit is named", || {
         Some(gravest(zk)).filter(|it| it["message"].to_string().contains("its pod has 24Mi"))
     });
-    typed(told["fix"].as_str().unwrap());
+    run_hint(told["fix"].as_str().unwrap());
     zk.await_healthy();
 }
 
@@ -342,7 +342,7 @@ fn a_finalizer_is_told(zk: &Ensemble<'_>) {
         what.as_str()
             .is_some_and(|what| what.contains("example.com/holds holds it: if"))
     });
-    typed(gravest(zk)["fix"].as_str().unwrap());
+    run_hint(gravest(zk)["fix"].as_str().unwrap());
     zk.await_healthy();
 }
 
@@ -356,7 +356,7 @@ fn everything_is_gone(zk: &Ensemble<'_>) {
     });
     assert_eq!(gravest(zk)["id"], "no-statefulset");
     let late = ["status", "zk", "--wait=quorum", "--timeout", "2s"];
-    zk.namespace.zk(&late).ends_with(124);
+    zk.namespace.zk(&late).exits_with(124);
     mend(zk);
     let soon = ["status", "zk", "--wait=synced", "--timeout", "60s"];
     let shown = zk.namespace.zk(&soon).ok();
@@ -389,7 +389,7 @@ fn heals(zk: &Ensemble<'_>, trouble: &Trouble<'_>) {
     let critical = status["findings"][0]["severity"] == "critical";
     let fails = ["status", "zk", "--fail-on", "critical"];
     let code = if critical { 3 } else { 0 };
-    zk.namespace.zk(&fails).ends_with(code);
+    zk.namespace.zk(&fails).exits_with(code);
     assert_eq!(mend(zk), trouble.steps, "{:?}", trouble.made);
 }
 
@@ -401,7 +401,7 @@ fn fits_80_columns(zk: &Ensemble<'_>) {
         zk.namespace.name
     );
     let terminal = format!("script -qec 'stty rows 50 cols 80; {status}' /dev/null");
-    let shown = run_before(bed::shell(&terminal), "").ok();
+    let shown = run_with_open_stdin(bed::shell(&terminal), "").ok();
     assert!(shown.contains(" · context "), "no terminal: {shown}");
     assert!(shown.lines().all(|it| it.chars().count() <= 80), "{shown}");
 }
@@ -415,7 +415,7 @@ fn mend(zk: &Ensemble<'_>) -> usize {
         if status["verdict"] == "healthy" {
             return typed_before;
         }
-        typed(status["findings"][0]["fix"].as_str().unwrap());
+        run_hint(status["findings"][0]["fix"].as_str().unwrap());
     }
     panic!("a circle: {}", zk.status());
 }

@@ -2,11 +2,11 @@
 //! and old disks are rejected.
 
 use crate::backup::acknowledged;
-use crate::backup::is_exact;
+use crate::backup::assert_exact;
 use crate::backup::read;
 use crate::bed;
-use crate::causes::typed;
-use crate::clients::Lasting;
+use crate::causes::run_hint;
+use crate::clients::SessionHolder;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Written;
 use crate::ensemble::start_writing;
@@ -31,7 +31,7 @@ fn a_backup_and_then_the_last_disk() {
     let since = write(&zk, "/since");
     zk.verify_at(3, &since);
     the_dead_come_back(&zk, &kept);
-    repair(&zk).says("--lost 1 --lost 2");
+    repair(&zk).stderr_contains("--lost 1 --lost 2");
     with_a_list_of_nobodys(&zk);
     for written in [&early, &last, &since] {
         for id in 1..=3 {
@@ -55,18 +55,18 @@ fn restored(zk: &Ensemble<'_>) {
     );
     let [from, to] = [file.path(), saved.path()].map(|it| it.to_str().unwrap());
     let plugin = |line: &str| {
-        typed(&format!(
+        run_hint(&format!(
             "kubectl zk {line} --probe-timeout 10s -n {}",
             zk.namespace.name
         ))
     };
-    let clients = Lasting::both(&format!("{}:2181", zk.address(1)));
+    let clients = SessionHolder::both(&format!("{}:2181", zk.address(1)));
     plugin(&format!("backup zk -o {from}"));
     let (later, old) = (acknowledged(&write(zk, "/undone")), zk.identity());
     plugin(&format!(
         "restore zk --from {from} --confirm zk --save-to {to}"
     ));
-    is_exact(
+    assert_exact(
         &saved
             .path()
             .read_dir()
@@ -77,7 +77,9 @@ fn restored(zk: &Ensemble<'_>) {
             .path(),
         &later,
     );
-    clients.into_iter().for_each(Lasting::expired_and_came_back);
+    clients
+        .into_iter()
+        .for_each(SessionHolder::expired_and_came_back);
     zk.await_healthy();
     plugin(&format!("backup zk -o {from}"));
     let data = DataCheck;
@@ -88,8 +90,8 @@ fn restored(zk: &Ensemble<'_>) {
         zk.in_pod(1, &["cat", "/data/before/ensemble"]).ok(),
         format!("{old} 1\n")
     );
-    plugin("restore zk --discard --yes").says("of old data deleted");
-    plugin("restore zk --discard --yes").says("keeps no data");
+    plugin("restore zk --discard --yes").stderr_contains("of old data deleted");
+    plugin("restore zk --discard --yes").stderr_contains("keeps no data");
 }
 
 /// Server 1 has no disk, and server 2 an empty one: the command that `status` names takes the data of server 3.
@@ -109,8 +111,8 @@ fn repaired(zk: &Ensemble<'_>) -> Written {
     zk.scale(2, 1);
     zk.await_state(2, "looking");
     let repaired = repair(zk)
-        .says("server 2 has no data")
-        .says("continues with the data of server 3");
+        .stderr_contains("server 2 has no data")
+        .stderr_contains("continues with the data of server 3");
     let far = repaired
         .stderr
         .lines()
@@ -146,7 +148,7 @@ fn repair_by(zk: &Ensemble<'_>, command: &str) -> Run {
         "--confirm zk --probe-timeout 10s --save-to {}",
         saved.path().display()
     );
-    let repaired = typed(&format!("echo {command} >&2; {command} {flags}"));
+    let repaired = run_hint(&format!("echo {command} >&2; {command} {flags}"));
     zk.await_healthy();
     assert_eq!(zk.status()["voters"], 3);
     repaired

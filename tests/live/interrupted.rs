@@ -59,7 +59,7 @@ fn two_at_once_make_one_ensemble() {
 /// Asserts that the ensemble is complete, and returns some test writes.
 #[track_caller]
 fn is_whole(zk: &Ensemble<'_>) -> Written {
-    let status = zk.is_in_order();
+    let status = zk.await_no_findings();
     assert_eq!(status["voters"], 3);
     assert_eq!(status["findings"], serde_json::json!([]));
     let objects = zk.namespace.objects();
@@ -122,5 +122,5 @@ fn deleted_and_created_again(namespace: &Namespace, create: &[&str]) {
     let left = namespace.objects();
     assert!(!left.iter().any(|it| it.starts_with("pod/")), "{left:?}");
     let reused = "reusing the disks of servers 1, 2 and 3 with their data";
-    namespace.zk(create).ends_with(0).says(reused);
+    namespace.zk(create).exits_with(0).stderr_contains(reused);
 }

@@ -3,7 +3,7 @@
 use tempfile::tempdir;
 
 use crate::bed;
-use crate::causes::typed;
+use crate::causes::run_hint;
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::await_some;
@@ -44,7 +44,7 @@ pub(crate) fn a_follower_that_accepted_a_later_epoch(zk: &Ensemble<'_>) {
     let damage = "echo -n 777 >/data/version-2/acceptedEpoch; pkill -KILL java";
     zk.in_pod(id, &["bash", "-c", damage]);
     let fix = remedy(zk, "is less than accepted epoch, 777");
-    typed(&format!("{fix} --yes"));
+    run_hint(&format!("{fix} --yes"));
     zk.await_healthy();
 }
 
@@ -57,7 +57,7 @@ fn soak_a_later_epoch_and_a_session_that_is_too_large_to_close() {
     let mut client = bed::inside("/usr/bin/python3");
     client.args(["-c", EPHEMERALS, &zk.address(zk.leader())]);
     run(client, None).ok();
-    typed(&remedy(&zk, "Unreasonable length = "));
+    run_hint(&remedy(&zk, "Unreasonable length = "));
     zk.await_healthy();
     zk.verify(&written);
 }
@@ -85,7 +85,7 @@ fn soak_a_single_server_with_a_cut_log_or_an_old_epoch() {
         // The repair saves a copy of the disk in the working directory.
         let folder = tempdir().unwrap();
         let folder = folder.path().display();
-        typed(&format!("cd {folder} && {fix} --yes --confirm {name}"));
+        run_hint(&format!("cd {folder} && {fix} --yes --confirm {name}"));
         zk.verify(&written);
     }
 }

@@ -21,11 +21,11 @@ pub(crate) fn all_services_deleted_and_made_again(zk: &Ensemble<'_>, written: &W
     namespace.kubectl(&delete).ok();
     namespace
         .zk(&create("zk", &[APART, "--no-wait"]))
-        .ends_with(0)
-        .says("7 objects created");
+        .exits_with(0)
+        .stderr_contains("7 objects created");
     assert!(before.is_disjoint(&zk.addresses()), "the addresses are new");
     zk.delete_pods();
-    let status = zk.is_in_order();
+    let status = zk.await_no_findings();
     assert_eq!(status["findings"], serde_json::json!([]));
     zk.verify(written);
 }

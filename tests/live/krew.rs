@@ -10,12 +10,12 @@ use crate::bed;
 use crate::completion::pressed;
 use crate::namespace::Namespace;
 use crate::run::run;
-use crate::shop::Shop;
+use crate::shop::KrewIndex;
 use crate::terminal::Shell;
 
 #[test]
 fn packed_twice_it_is_the_same_and_krews_own_rules_are_kept() {
-    let shop = Shop::open();
+    let shop = KrewIndex::open();
     let one = shop.pack("v0.1.0", "one");
     let other = shop.pack("v0.1.0", "served/v0.1.0");
     assert!(fs::read(&one).unwrap() == fs::read(&other).unwrap());
@@ -50,11 +50,11 @@ fn command_listing(archive: &Path) -> Command {
 
 #[test]
 fn installed_used_upgraded_and_gone() {
-    let shop = Shop::open();
-    shop.offer("v0.1.0");
+    let shop = KrewIndex::open();
+    shop.publish("v0.1.0");
     let namespace = Namespace::new("krew");
     shop.kubectl(&["krew", "update"]).ok();
-    shop.kubectl(&["krew", "install", "zk"]).ends_with(0);
+    shop.kubectl(&["krew", "install", "zk"]).exits_with(0);
     // A warning would make it exit with 1.
     let plugins = shop.kubectl(&["plugin", "list"]).ok();
     assert!(plugins.contains("krew/bin/kubectl-zk"), "{plugins}");
@@ -65,17 +65,17 @@ fn installed_used_upgraded_and_gone() {
     used(&shop, &namespace);
     upgraded(&shop);
     shop.kubectl(&["zk", "completion", "uninstall"]).ok();
-    shop.kubectl(&["krew", "uninstall", "zk"]).ends_with(0);
+    shop.kubectl(&["krew", "uninstall", "zk"]).exits_with(0);
     assert_eq!(shop.left(), Vec::<PathBuf>::new());
     assert_eq!(namespace.objects(), Vec::<String>::new());
 }
 
-fn link(shop: &Shop) -> PathBuf {
+fn link(shop: &KrewIndex) -> PathBuf {
     shop.bin().join("kubectl_complete-zk")
 }
 
 /// Takes an ensemble through its lifecycle, and completes its name in each shell.
-fn used(shop: &Shop, namespace: &Namespace) {
+fn used(shop: &KrewIndex, namespace: &Namespace) {
     let zk = |words: &[&str]| {
         let words = [&["zk"], words, &["-n", &namespace.name]].concat();
         shop.kubectl(&words).ok()
@@ -90,10 +90,10 @@ fn used(shop: &Shop, namespace: &Namespace) {
 }
 
 /// The link outlives the version that made it.
-fn upgraded(shop: &Shop) {
+fn upgraded(shop: &KrewIndex) {
     let before = fs::canonicalize(link(shop)).unwrap();
-    shop.offer("v0.2.0");
-    shop.kubectl(&["krew", "upgrade"]).ends_with(0);
+    shop.publish("v0.2.0");
+    shop.kubectl(&["krew", "upgrade"]).exits_with(0);
     let after = fs::canonicalize(link(shop)).unwrap();
     assert!(
         after != before && after.ends_with("v0.2.0/kubectl-zk"),

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::bed;
-use crate::causes::typed;
+use crate::causes::run_hint;
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::Running;
@@ -27,7 +27,7 @@ fn check_warns_in_time_and_its_command_cures_it() {
         (says(&session, paths) && says(&list, names)).then_some(session)
     });
     assert_eq!(warning["result"], "warning");
-    typed(warning["fix"].as_str().unwrap());
+    run_hint(warning["fix"].as_str().unwrap());
     await_until("the same session is within the limit", || {
         let figure = "2331000 bytes of ephemeral paths; limit 80 % of jute.maxbuffer of 8388608";
         let shown = namespace.zk(&["check", "zk", "-o", "wide"]).ok();

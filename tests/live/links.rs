@@ -32,7 +32,7 @@ fn many_and_one_with_a_name_that_overwrites() {
     assert!(environment.lines().count() < VARIABLES, "{environment}");
     assert!(!environment.contains("OTHER_"), "{environment}");
     zk.roll("restart --id 1").ok();
-    zk.is_whole(1, 0);
+    zk.assert_members(1, 0);
     namespace
         .kubectl(&["delete", "service", "zk-peer-1-service"])
         .ok();

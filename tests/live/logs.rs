@@ -38,7 +38,7 @@ fn followed_across_restarts() {
     assert_eq!(previous.ok().lines().count(), 1);
     namespace.kubectl(&["delete", "pod", "zk-server-1-0"]).ok();
     begun(3);
-    following.stop().ends_with(143);
+    following.stop().exits_with(143);
     let warnings = namespace.zk(&["logs", "zk", "--level", "warn", "--since", "1h"]);
     assert!(!warnings.ok().contains(" - INFO "));
 }

@@ -4,7 +4,7 @@ use serde_json::json;
 use tempfile::NamedTempFile;
 
 use crate::causes::Cause;
-use crate::causes::typed;
+use crate::causes::run_hint;
 use crate::ensemble::create;
 use crate::namespace::Namespace;
 use crate::run::await_until;
@@ -34,7 +34,7 @@ fn a_quota_on_pods_and_one_on_disks() {
             why: &why,
             hint: "kubectl describe resourcequota tight",
         };
-        cause.shows(&namespace);
+        cause.assert_reported(&namespace);
         namespace
             .kubectl(&["delete", "resourcequota", "tight"])
             .ok();
@@ -57,7 +57,7 @@ fn a_limit_on_memory() {
         why: "its pod cannot be created: pods \"zk-server-1-0\" is forbidden: maximum memory usage per Container is 100Mi, but limit is 384Mi",
         hint: "kubectl describe limitranges",
     };
-    cause.shows(&namespace);
+    cause.assert_reported(&namespace);
     namespace.kubectl(&["delete", "limitrange", "small"]).ok();
     finished(&namespace, &[]);
 }
@@ -79,7 +79,7 @@ fn a_secret_that_the_pod_template_names() {
         why: "its pod template names Secret zk-jaas, which does not exist",
         hint: "kubectl describe pod zk-server-1-0",
     };
-    cause.shows(&namespace);
+    cause.assert_reported(&namespace);
     namespace
         .kubectl(&["create", "secret", "generic", "zk-jaas"])
         .ok();
@@ -138,7 +138,7 @@ fn a_policy_on_pods() {
         why: &why,
         hint: "kubectl describe statefulset zk-server-1",
     };
-    cause.shows(&namespace);
+    cause.assert_reported(&namespace);
     drop(policy);
     finished(&namespace, &[]);
 }
@@ -148,7 +148,7 @@ fn a_policy_on_stateful_sets() {
     let namespace = Namespace::new("sets");
     let policy = Policy::new(&namespace, "apps", "statefulsets");
     let flags = ["--replicas", "1"];
-    let refused = namespace.zk(&create("zk", &flags)).ends_with(1);
+    let refused = namespace.zk(&create("zk", &flags)).exits_with(1);
     let why = format!(
         "error: The statefulsets \"zk-server-1\" is invalid: ValidatingAdmissionPolicy '{name}' with binding '{name}' denied request: it must name its team",
         name = namespace.name
@@ -174,7 +174,7 @@ fn an_identity_that_was_removed() {
         .unwrap()
         .to_owned();
     assert_eq!(fix, format!("kubectl zk create zk -n {}", namespace.name));
-    typed(&fix);
+    run_hint(&fix);
     assert_eq!(zk.identity(), identity, "the disks remember it");
     zk.verify_at(2, &written);
     namespace.kubectl(&["delete", "secret", "zk-identity"]).ok();

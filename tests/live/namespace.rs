@@ -13,7 +13,7 @@ use crate::run::Run;
 use crate::run::await_until;
 use crate::run::run;
 use crate::turns;
-use crate::turns::Turn;
+use crate::turns::TestSlot;
 
 const NAMESPACES: &str = "/api/v1/namespaces";
 
@@ -42,18 +42,18 @@ pub(crate) struct Namespace {
     pub(crate) name: String,
     /// Whether commands get a longer probe timeout than the default.
     is_patient: bool,
-    _turn: Option<Turn>,
+    _turn: Option<TestSlot>,
 }
 
 impl Namespace {
     /// Waits for a free test slot, and creates a namespace for `test`.
     pub(crate) fn new(test: &str) -> Self {
-        Self::with_turn(test, Some(turns::one()))
+        Self::with_turn(test, Some(turns::acquire()))
     }
 
     /// A new namespace, when no other test runs and the nodes have recovered from the last one.
-    pub(crate) fn alone(test: &str) -> Self {
-        let mut new = Self::with_turn(test, Some(turns::alone()));
+    pub(crate) fn exclusive(test: &str) -> Self {
+        let mut new = Self::with_turn(test, Some(turns::acquire_exclusive()));
         new.is_patient = false;
         new.await_nodes();
         new
@@ -74,7 +74,7 @@ impl Namespace {
         });
     }
 
-    fn with_turn(test: &str, turn: Option<Turn>) -> Self {
+    fn with_turn(test: &str, turn: Option<TestSlot>) -> Self {
         // Two tests may use the same name.
         static MADE: AtomicUsize = AtomicUsize::new(0);
         let number = MADE.fetch_add(1, Ordering::Relaxed);

@@ -27,7 +27,7 @@ use crate::run::terminate;
 const OPEN: &str = "86400";
 
 /// Inspects the proxied traffic.
-pub(crate) trait Keeper: Send + Sync + 'static {
+pub(crate) trait Interceptor: Send + Sync + 'static {
     /// Inspects request bytes, and may block. Returns whether it held them.
     fn asked(&self, bytes: &[u8]) -> bool;
 
@@ -36,13 +36,13 @@ pub(crate) trait Keeper: Send + Sync + 'static {
 }
 
 /// The proxy, which stops on drop. It forwards to a `kubectl proxy` that runs as the administrator.
-pub(crate) struct Passage {
+pub(crate) struct ApiProxy {
     proxy: Child,
     kubeconfig: NamedTempFile,
 }
 
-impl Passage {
-    pub(crate) fn open(keeper: Arc<impl Keeper>) -> Self {
+impl ApiProxy {
+    pub(crate) fn open(keeper: Arc<impl Interceptor>) -> Self {
         let mut proxy = bed::admin("kubectl");
         proxy.args(["proxy", "--port=0"]);
         let mut proxy = killed_after(OPEN, &proxy);
@@ -65,7 +65,7 @@ impl Passage {
     }
 }
 
-impl Drop for Passage {
+impl Drop for ApiProxy {
     fn drop(&mut self) {
         terminate(&self.proxy);
         let _ = self.proxy.wait();
@@ -95,9 +95,9 @@ fn kubeconfig(port: u16) -> NamedTempFile {
 
 /// Copies bytes in both directions. A held request is delivered even if the client has
 /// disconnected.
-fn through(client: &TcpStream, behind: &str, keeper: &impl Keeper) -> io::Result<()> {
+fn through(client: &TcpStream, behind: &str, keeper: &impl Interceptor) -> io::Result<()> {
     let server = TcpStream::connect(behind)?;
-    let ways = Ways::default();
+    let ways = Relay::default();
     thread::scope(|scope| {
         scope.spawn(|| ways.back(&server, client, keeper));
         ways.forth(client, &server, keeper)
@@ -106,19 +106,19 @@ fn through(client: &TcpStream, behind: &str, keeper: &impl Keeper) -> io::Result
 
 /// The state that both directions of a connection share.
 #[derive(Default)]
-struct Ways {
+struct Relay {
     /// The response to a held request is pending.
     awaited: AtomicBool,
     /// The client has stopped sending.
     gone: AtomicBool,
 }
 
-impl Ways {
+impl Relay {
     fn forth(
         &self,
         mut client: &TcpStream,
         mut server: &TcpStream,
-        keeper: &impl Keeper,
+        keeper: &impl Interceptor,
     ) -> io::Result<()> {
         let mut bytes = [0; 1 << 14];
         while let Ok(length @ 1..) = client.read(&mut bytes) {
@@ -135,7 +135,7 @@ impl Ways {
         }
     }
 
-    fn back(&self, mut server: &TcpStream, mut client: &TcpStream, keeper: &impl Keeper) {
+    fn back(&self, mut server: &TcpStream, mut client: &TcpStream, keeper: &impl Interceptor) {
         let mut bytes = [0; 1 << 14];
         while let Ok(length @ 1..) = server.read(&mut bytes) {
             if self.awaited.swap(false, Ordering::SeqCst) {

@@ -74,6 +74,6 @@ fn what_kubectl_applied_is_changed_without_force() {
         .ok();
     namespace
         .zk(&["update", "server", "--label", "team=d"])
-        .ends_with(1)
-        .says("would lose what others set");
+        .exits_with(1)
+        .stderr_contains("would lose what others set");
 }

@@ -14,7 +14,7 @@ use crate::ensemble::write_to;
 use crate::run::Run;
 use crate::run::await_until;
 use crate::turns;
-use crate::turns::Turn;
+use crate::turns::TestSlot;
 
 const IMAGE: &str = "registry.example.com/zookeeper:3.9.7";
 const MODE: &str =
@@ -24,10 +24,10 @@ const MODE: &str =
 static NODES: Mutex<()> = Mutex::new(());
 static EXECS: AtomicUsize = AtomicUsize::new(0);
 
-fn nodes() -> (MutexGuard<'static, ()>, Turn) {
+fn nodes() -> (MutexGuard<'static, ()>, TestSlot) {
     bed::load_image();
     let nodes = NODES.lock().unwrap_or_else(PoisonError::into_inner);
-    (nodes, turns::one())
+    (nodes, turns::acquire())
 }
 
 /// A container on node N. Killed and removed, its disk with it, when dropped.

@@ -4,9 +4,9 @@
 //!
 //! All verbs share one ensemble, as permissions do not depend on it.
 
+use kubectl_zk::rights::need::IfDenied;
 use kubectl_zk::rights::need::Need;
-use kubectl_zk::rights::need::Without;
-use kubectl_zk::rights::verb::Verb;
+use kubectl_zk::rights::verb::VerbSpec;
 use kubectl_zk::verbs::ALL;
 use serde_json::Value;
 use serde_json::json;
@@ -19,7 +19,7 @@ const ONE: [&str; 3] = ["--replicas", "1", "--network-policy"];
 /// A verb in a namespace.
 struct Tried<'a> {
     namespace: &'a Namespace,
-    verb: &'static Verb,
+    verb: &'static VerbSpec,
 }
 
 impl<'a> Tried<'a> {
@@ -34,7 +34,7 @@ impl<'a> Tried<'a> {
         let user = format!("whole-{}-{}", self.verb.name, lines[0].len());
         let user = self.namespace.user_for(&user, &[self.verb.name]);
         for line in lines {
-            let run = user.zk(line).ends_with(0);
+            let run = user.zk(line).exits_with(0);
             let told = format!("{}{}", run.stdout, run.stderr);
             let lacks = ["right is missing", "rights are missing"];
             assert!(!lacks.iter().any(|words| told.contains(words)), "{told}");
@@ -50,8 +50,8 @@ impl<'a> Tried<'a> {
         let user = format!("lacks-{}", self.verb.name);
         self.give_all_but(need, &user);
         let run = self.namespace.zk(&[line, &["--as", &user]].concat());
-        if need.without == Without::Less {
-            let run = run.ends_with(0);
+        if need.without == IfDenied::Less {
+            let run = run.exits_with(0);
             let told = format!("{}{}", run.stdout, run.stderr);
             let mut lines = told.lines().filter(|line| line.contains("missing: "));
             let words = in_few_words(need);
@@ -67,7 +67,9 @@ impl<'a> Tried<'a> {
         let (verb, space) = (self.verb.name, &self.namespace.name);
         let grant =
             format!("kubectl zk rbac {verb} --for user {holder} -n {space} | kubectl apply -f -");
-        run.ends_with(1).says(&named(need)).says(&grant);
+        run.exits_with(1)
+            .stderr_contains(&named(need))
+            .stderr_contains(&grant);
     }
 
     /// Grants the printed Role without one permission.
@@ -82,7 +84,7 @@ impl<'a> Tried<'a> {
         assert_eq!(left.len() + 1, self.verb.needs.len(), "{}", need.rule());
         printed["items"][0]["rules"] = json!(left);
         self.namespace.apply(&printed);
-        self.namespace.await_right(user);
+        self.namespace.await_permissions(user);
     }
 }
 
@@ -201,5 +203,5 @@ fn of_one_ensemble(namespace: &Namespace) {
         "--as",
         &account,
     ];
-    namespace.kubectl(&can).ends_with(1);
+    namespace.kubectl(&can).exits_with(1);
 }

@@ -10,7 +10,7 @@ use crate::run::await_some;
 use crate::run::await_until;
 use crate::scaling::findings;
 use crate::scaling::is_late;
-use crate::scaling::knew_late;
+use crate::scaling::is_late_service_restart;
 
 /// What `create zk --dry-run=client --with-identity -o yaml` printed, of three small servers.
 const B31775B: &str = include_str!("releases/b31775b.yaml");
@@ -40,9 +40,9 @@ fn of_b31775b() {
     let infos = infos(&zk).into_iter();
     let infos: Vec<String> = infos.filter(|id| id != "digest-mismatch").collect();
     assert_eq!(infos, ["service-links"]);
-    zk.rolls_as_told("update");
+    zk.roll_as_planned("update");
     writers.lap("update: a file instead of the environment");
-    zk.is_whole(3, 0);
+    zk.assert_members(3, 0);
     let links = "{.items[*].spec.enableServiceLinks}";
     let links = format!("jsonpath={links}");
     let links = namespace.kubectl(&["get", "pods", "-o", &links]).ok();
@@ -68,7 +68,7 @@ fn of_b31775b_deleted_and_created_again() {
     let written = zk.write(200);
     namespace.zk(&["delete", "zk", "--yes"]).ok();
     namespace.zk(&["create", "zk"]).ok();
-    zk.is_whole(3, 0);
+    zk.assert_members(3, 0);
     zk.verify(&written);
     namespace
         .zk(&["delete", "zk", "--yes", "--delete-data"])
@@ -127,6 +127,6 @@ fn infos(zk: &Ensemble<'_>) -> Vec<String> {
     });
     let told = status["findings"].as_array().unwrap().iter();
     let id = |finding: &Value| finding["id"].as_str().unwrap().to_owned();
-    let told = told.filter(|finding| !knew_late(finding));
+    let told = told.filter(|finding| !is_late_service_restart(finding));
     told.map(id).filter(|id| id != "co-located").collect()
 }

@@ -21,11 +21,11 @@ fn damaged_data_and_a_server_that_serves() {
     zk.in_pod(id, &["bash", "-c", DAMAGE]);
     let hint = damage_told(&zk, id);
     let other = if id == 2 { 3 } else { 2 };
-    let refused = zk.roll(&format!("replace --id {other}")).ends_with(1);
-    refused.says("there is no majority in sync: 1 of 3 voters are in sync");
+    let refused = zk.roll(&format!("replace --id {other}")).exits_with(1);
+    refused.stderr_contains("there is no majority in sync: 1 of 3 voters are in sync");
     let unasked = || {
         let words = ["replace", "zk", "--id", &id.to_string()];
-        namespace.zk(&words).ends_with(1)
+        namespace.zk(&words).exits_with(1)
     };
     // Between crashes the process runs briefly, and is only reported as unresponsive.
     let is_told = || {
@@ -34,18 +34,19 @@ fn damaged_data_and_a_server_that_serves() {
             .contains("its data is damaged: The current epoch")
     };
     await_until("replace tells the damage", is_told);
-    unasked().says("cannot ask for confirmation without a terminal; pass --yes to go ahead");
+    unasked()
+        .stderr_contains("cannot ask for confirmation without a terminal; pass --yes to go ahead");
     let before = disk(&zk, id);
     assert_eq!(
         hint,
         format!("kubectl zk replace zk --id {id} -n {}", namespace.name)
     );
-    zk.rolls_as_told(&format!("replace --id {id}"));
+    zk.roll_as_planned(&format!("replace --id {id}"));
     assert_ne!(disk(&zk, id), before);
     writers.lap("damaged data");
     a_follower_that_accepted_a_later_epoch(&zk);
     writers.lap("a later epoch");
-    zk.rolls_as_told(&format!("replace --id {}", zk.leader()));
+    zk.roll_as_planned(&format!("replace --id {}", zk.leader()));
     writers.lap("the leader, which served");
     two_replacements(&zk);
     writers.lap("two replacements");

@@ -12,7 +12,7 @@ fn all_and_one_and_one_that_is_down() {
     let connections = zk.start_connecting("lagging", &["client", "peer-1", "peer-2", "peer-3"]);
     the_budget_is_honoured(&zk);
     writers.lap("restart of all, held back at first");
-    zk.rolls_as_told(&format!("restart --id {}", zk.leader()));
+    zk.roll_as_planned(&format!("restart --id {}", zk.leader()));
     writers.lap("restart of the leader");
     connections.none_was_swallowed("five restarts");
     let frozen = zk.follower();
@@ -24,9 +24,9 @@ fn all_and_one_and_one_that_is_down() {
     });
     let other = if frozen == 2 { 3 } else { 2 };
     refused_beside(&namespace, other);
-    let healed = zk.roll(&format!("restart --id {frozen}")).ends_with(0);
-    healed.says(&format!("restart server {frozen}, which is not serving"));
-    zk.is_in_order();
+    let healed = zk.roll(&format!("restart --id {frozen}")).exits_with(0);
+    healed.stderr_contains(&format!("restart server {frozen}, which is not serving"));
+    zk.await_no_findings();
     writers.lap("restart of a frozen one");
     writers.stop("restart");
 }
@@ -36,12 +36,12 @@ fn all_and_one_and_one_that_is_down() {
 fn refused_beside(namespace: &Namespace, id: u8) {
     let id = id.to_string();
     let restart = ["restart", "zk", "--id", &id, "--probe-timeout", "10s"];
-    let refused = namespace.zk(&restart).ends_with(1);
+    let refused = namespace.zk(&restart).exits_with(1);
     refused
-        .says("cannot restart ensemble zk: server ")
-        .says("so no other server may be taken down: 2 of 3 voters are in sync");
-    let unknown = namespace.zk(&["restart", "zk", "--id", "9"]).ends_with(1);
-    unknown.says("cannot restart ensemble zk: it has no server 9");
+        .stderr_contains("cannot restart ensemble zk: server ")
+        .stderr_contains("so no other server may be taken down: 2 of 3 voters are in sync");
+    let unknown = namespace.zk(&["restart", "zk", "--id", "9"]).exits_with(1);
+    unknown.stderr_contains("cannot restart ensemble zk: it has no server 9");
 }
 
 /// A disruption budget that blocks all evictions causes a wait, with its reason.
@@ -61,16 +61,16 @@ fn the_budget_is_honoured(zk: &Ensemble<'_>) {
     let before = zk.uids();
     let waited = namespace
         .zk(&["restart", "zk", "--timeout", "15s"])
-        .ends_with(124);
+        .exits_with(124);
     waited
-        .says("Cannot evict pod as it would violate the pod's disruption budget")
-        .says("run the same command again to continue");
+        .stderr_contains("Cannot evict pod as it would violate the pod's disruption budget")
+        .stderr_contains("run the same command again to continue");
     assert_eq!(zk.uids(), before);
     tight(3);
     // The servers are already marked, so the restart resumes.
-    let left = zk.roll("restart --dry-run").ends_with(0);
+    let left = zk.roll("restart --dry-run").exits_with(0);
     assert!(!format!("{left:?}").contains("mark servers"), "{left:?}");
-    zk.rolls_as_told("restart");
+    zk.roll_as_planned("restart");
     let after = zk.uids();
     assert!(before.iter().all(|(id, uid)| after[id] != *uid));
 }

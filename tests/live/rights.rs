@@ -59,13 +59,13 @@ fn a_role_of_the_namespace_is_enough_and_one_to_view_shows_what_kubernetes_says(
         .ok();
     operator
         .zk(&["status", "zk"])
-        .ends_with(1)
-        .says("not found");
+        .exits_with(1)
+        .stderr_contains("not found");
 }
 
 #[track_caller]
 fn views(viewer: &User<'_>) {
-    let status = viewer.zk(&["status", "zk"]).ends_with(0);
+    let status = viewer.zk(&["status", "zk"]).exits_with(0);
     for text in [
         "unknown · the servers could not be asked",
         "zk-server-1-0",
@@ -81,11 +81,11 @@ fn views(viewer: &User<'_>) {
     );
     viewer
         .zk(&["exec", "zk", "ruok"])
-        .ends_with(1)
-        .says("pods/portforward")
-        .says("kubectl zk rbac exec --for serviceaccount ");
+        .exits_with(1)
+        .stderr_contains("pods/portforward")
+        .stderr_contains("kubectl zk rbac exec --for serviceaccount ");
     viewer
         .zk(&create("other", &[]))
-        .ends_with(1)
-        .says("forbidden");
+        .exits_with(1)
+        .stderr_contains("forbidden");
 }

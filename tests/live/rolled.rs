@@ -40,7 +40,7 @@ impl Ensemble<'_> {
 
     /// Runs a verb. Its steps must match the dry run, and only the planned pods may be replaced.
     #[track_caller]
-    pub(crate) fn rolls_as_told(&self, line: &str) {
+    pub(crate) fn roll_as_planned(&self, line: &str) {
         let mut told = self.rolling_steps(&format!("{line} --dry-run"));
         let before = self.uids();
         let done = self.rolling_steps(line);
@@ -51,7 +51,7 @@ impl Ensemble<'_> {
         let changed = after.iter().filter(|(id, uid)| before[id] != **uid);
         let changed: Vec<u8> = changed.map(|(id, _)| *id).collect();
         assert_eq!(changed, gone(&done), "{done}");
-        self.is_in_order();
+        self.await_no_findings();
     }
 
     /// The uid of each server's pod.
@@ -63,8 +63,8 @@ impl Ensemble<'_> {
 
     /// Asserts that the ensemble is healthy and every server runs this version.
     #[track_caller]
-    pub(crate) fn runs(&self, version: &str) {
-        let status = self.is_in_order();
+    pub(crate) fn assert_version(&self, version: &str) {
+        let status = self.await_no_findings();
         for server in status["servers"].as_array().unwrap() {
             assert_eq!(server["version"], version, "{server}");
         }

@@ -75,7 +75,7 @@ pub(crate) fn run(mut command: Command, input: Option<&str>) -> Run {
 
 /// Runs a command with this input and keeps stdin open, as a terminal would wait two more seconds
 /// after EOF.
-pub(crate) fn run_before(mut command: Command, typed: &str) -> Run {
+pub(crate) fn run_with_open_stdin(mut command: Command, typed: &str) -> Run {
     let (child, stdin) = told(&mut command, typed);
     let ended = finish(&command, child);
     drop(stdin);
@@ -174,12 +174,12 @@ impl Run {
     /// Asserts success and returns stdout.
     #[track_caller]
     pub(crate) fn ok(self) -> String {
-        self.ends_with(0).stdout
+        self.exits_with(0).stdout
     }
 
     /// Asserts the exit code.
     #[track_caller]
-    pub(crate) fn ends_with(self, code: i32) -> Self {
+    pub(crate) fn exits_with(self, code: i32) -> Self {
         assert_eq!(
             self.code,
             Some(code),
@@ -193,7 +193,7 @@ impl Run {
 
     /// Asserts that stderr contains this text.
     #[track_caller]
-    pub(crate) fn says(self, text: &str) -> Self {
+    pub(crate) fn stderr_contains(self, text: &str) -> Self {
         assert!(
             self.stderr.contains(text),
             "{}: no {text:?} in\n{}",
@@ -231,7 +231,7 @@ impl Run {
 /// Polls until the condition holds, and panics with `what` on timeout.
 #[track_caller]
 pub(crate) fn await_until(what: &str, so: impl FnMut() -> bool) {
-    assert!(is_within(PATIENCE, so), "waited in vain until {what}");
+    assert!(poll_until(PATIENCE, so), "waited in vain until {what}");
 }
 
 /// Polls until there is a value and returns it, as a second poll might not find it.
@@ -248,13 +248,13 @@ pub(crate) fn await_some<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> 
 /// Asserts that the condition holds for this many seconds.
 #[track_caller]
 pub(crate) fn stays(what: &str, seconds: u64, mut so: impl FnMut() -> bool) {
-    let broken = is_within(Duration::from_secs(seconds), || !so());
+    let broken = poll_until(Duration::from_secs(seconds), || !so());
     assert!(!broken, "it did not stay so that {what}");
 }
 
 /// Polls until the condition holds, and returns whether it did in time. The cluster, the servers
 /// and the terminals send this process no notifications.
-pub(crate) fn is_within(time: Duration, mut so: impl FnMut() -> bool) -> bool {
+pub(crate) fn poll_until(time: Duration, mut so: impl FnMut() -> bool) -> bool {
     let began = Instant::now();
     while began.elapsed() < time {
         let looked = Instant::now();

@@ -14,7 +14,7 @@ fn up_and_down_through_all_sizes() {
     for voters in [3, 5, 3, 7, 5, 1] {
         as_told(&zk, &format!("--replicas {voters}"));
         writers.lap(&format!("{before}→{voters}"));
-        zk.is_whole(voters, 0);
+        zk.assert_members(voters, 0);
         for id in before + 1..=kept.min(voters) {
             assert_eq!(zk.restarts(id), "0", "server {id} with its old disk");
         }
@@ -33,6 +33,6 @@ fn as_told(zk: &Ensemble<'_>, goal: &str) {
     assert_eq!(told["dryRun"], true);
     told["dryRun"] = false.into();
     assert_eq!(told, done);
-    let again = zk.scale_to(goal).ends_with(0);
-    again.says("ensemble/zk unchanged");
+    let again = zk.scale_to(goal).exits_with(0);
+    again.stderr_contains("ensemble/zk unchanged");
 }

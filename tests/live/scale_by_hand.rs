@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::chance::Chance;
+use crate::chance::Rng;
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::await_until;
@@ -18,7 +18,7 @@ const DELETIONS: usize = 3;
 fn pods_deleted_at_random() {
     let namespace = Namespace::new("storm");
     let zk = namespace.create("zk", &[]);
-    let (mut chance, writers) = (Chance::new(), zk.start_writers(1..=3));
+    let (mut chance, writers) = (Rng::new(), zk.start_writers(1..=3));
     for voters in [5, 3] {
         storm(&zk, &writers, &mut chance, voters);
         writers.lap(&format!("to {voters} in a storm"));
@@ -38,7 +38,7 @@ fn the_pods_of_removed_servers_deleted() {
 }
 
 #[track_caller]
-fn storm(zk: &Ensemble<'_>, writers: &Writers<'_>, chance: &mut Chance, voters: u8) {
+fn storm(zk: &Ensemble<'_>, writers: &Writers<'_>, chance: &mut Rng, voters: u8) {
     let goal = format!("--replicas {voters}");
     let scale = zk.start_scale(&format!("{goal} --timeout 90s"));
     await_until("it has begun", || zk.intent() == (u64::from(voters), 0));
@@ -62,7 +62,7 @@ fn storm(zk: &Ensemble<'_>, writers: &Writers<'_>, chance: &mut Chance, voters: 
     });
     zk.scale_to(&goal).ok();
     zk.await_healthy();
-    zk.is_whole(voters, 0);
+    zk.assert_members(voters, 0);
 }
 
 /// A server that has left the member list restarts before it is stopped. It must not form a quorum
@@ -92,7 +92,7 @@ fn a_removed_server_is_restarted(zk: &Ensemble<'_>) {
     });
     assert!(zk.leader() <= 3);
     zk.scale_to("--replicas 3").ok();
-    zk.is_whole(3, 0);
+    zk.assert_members(3, 0);
 }
 
 /// Whether the server serves. It must not lead.

@@ -8,7 +8,7 @@ use std::time::Instant;
 use serde_json::Value;
 
 use crate::bed;
-use crate::chance::Chance;
+use crate::chance::Rng;
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::killed_after;
@@ -23,7 +23,7 @@ const KILLS: [[u8; 2]; 4] = [[5, 5], [3, 5], [3, 3], [5, 3]];
 fn killed_on_the_way_up_and_down() {
     let namespace = Namespace::new("cut");
     let zk = namespace.create("zk", &[]);
-    let mut chance = Chance::new();
+    let mut chance = Rng::new();
     let writers = zk.start_writers(1..=3);
     let took = [5, 3].map(|voters| (voters, undisturbed(&zk, voters)));
     let took = BTreeMap::from(took);
@@ -45,7 +45,7 @@ fn undisturbed(zk: &Ensemble<'_>, voters: u8) -> Duration {
 fn finished(zk: &Ensemble<'_>, writers: &Writers<'_>, voters: u8) {
     zk.scale_to(&format!("--replicas {voters}")).ok();
     writers.lap(&format!("to {voters}"));
-    zk.is_whole(voters, 0);
+    zk.assert_members(voters, 0);
 }
 
 #[track_caller]

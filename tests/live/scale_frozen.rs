@@ -34,19 +34,19 @@ fn nothing_is_begun_while_a_server_that_stays_is_frozen(zk: &Ensemble<'_>) {
     let frozen = Frozen::new(zk, id);
     let began = Instant::now();
     let patient = "--replicas 3 --probe-timeout 10s";
-    let refused = zk.scale_to(patient).ends_with(1);
+    let refused = zk.scale_to(patient).exits_with(1);
     println!("refused after {:.1} s", began.elapsed().as_secs_f64());
     assert!(began.elapsed().as_secs() < 60, "on a busy machine");
     let why = format!(
         "server {id} must stay but is not in sync: 4 of 5 voters are in sync, a majority is 3, 1 more may be lost"
     );
-    refused.says(&why);
+    refused.stderr_contains(&why);
     let after = (zk.intent(), zk.status()["configVersion"].clone());
     assert_eq!(before, after);
     assert_eq!(zk.disks().len(), zk.ids().len());
     drop(frozen);
     zk.await_healthy();
-    zk.is_whole(5, 0);
+    zk.assert_members(5, 0);
 }
 
 #[test]
@@ -72,11 +72,11 @@ fn waits(zk: &Ensemble<'_>, voters: u8, begun: impl FnMut() -> bool) {
     let (id, scale) = (zk.follower(), zk.start_scale(&short));
     await_until("it has begun", begun);
     let frozen = Frozen::new(zk, id);
-    let ended = scale.end().ends_with(124);
+    let ended = scale.end().exits_with(124);
     println!("{}", ended.error());
-    ended.says(&format!("server {id} is not in sync"));
+    ended.stderr_contains(&format!("server {id} is not in sync"));
     assert_eq!(zk.ids(), (1..=5).collect::<Vec<u8>>(), "nobody is stopped");
     drop(frozen);
     zk.scale_to(&goal).ok();
-    zk.is_whole(voters, 0);
+    zk.assert_members(voters, 0);
 }

@@ -18,7 +18,7 @@ fn the_leader_leaves() {
         let leader = zk.leader();
         zk.scale_to(&format!("--replicas {after}")).ok();
         writers.lap(&format!("{before}→{after} with leader {leader}"));
-        zk.is_whole(after, 0);
+        zk.assert_members(after, 0);
     }
     writers.stop("the leader leaves");
 }

@@ -6,7 +6,7 @@ use crate::namespace::Namespace;
 fn observers_come_vote_and_go() {
     let namespace = Namespace::new("observers");
     let zk = namespace.create("zk", &["--observers", "1"]);
-    zk.is_whole(3, 1);
+    zk.assert_members(3, 1);
     let writers = zk.start_writers(1..=3);
     let changes = [
         ("--observers 2", 3, 2),
@@ -17,7 +17,7 @@ fn observers_come_vote_and_go() {
     for (goal, voters, observers) in changes {
         zk.scale_to(goal).ok();
         writers.lap(goal);
-        zk.is_whole(voters, observers);
+        zk.assert_members(voters, observers);
         has_roles(&zk.status(), observers);
     }
     writers.stop("observers");
@@ -28,14 +28,14 @@ fn observers_come_vote_and_go() {
 fn observers_become_most_of_the_voters() {
     let namespace = Namespace::new("most");
     let zk = namespace.create("zk", &["--replicas", "1", "--observers", "2"]);
-    zk.is_whole(1, 2);
+    zk.assert_members(1, 2);
     let writers = zk.start_writers(1..=1);
     zk.scale_to("--replicas 3 --observers 0").ok();
     writers.lap("1+2→3+0");
-    zk.is_whole(3, 0);
+    zk.assert_members(3, 0);
     zk.scale_to("--replicas 1 --observers 2").ok();
     writers.lap("3+0→1+2");
-    zk.is_whole(1, 2);
+    zk.assert_members(1, 2);
     writers.stop("observers of one voter");
 }
 

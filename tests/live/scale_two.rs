@@ -62,5 +62,5 @@ fn judge(both: &[(u8, Run)]) {
 #[track_caller]
 fn finished(zk: &Ensemble<'_>, voters: u8) {
     zk.scale_to(&format!("--replicas {voters}")).ok();
-    zk.is_whole(voters, 0);
+    zk.assert_members(voters, 0);
 }

@@ -105,8 +105,8 @@ impl Ensemble<'_> {
 
     /// Asserts a healthy ensemble of this size, with nothing left of other servers but their disks.
     #[track_caller]
-    pub(crate) fn is_whole(&self, voters: u8, observers: u8) {
-        let status = self.is_in_order();
+    pub(crate) fn assert_members(&self, voters: u8, observers: u8) {
+        let status = self.await_no_findings();
         assert_eq!(status["voters"], voters, "{status}");
         assert_eq!(roles(&status), wanted(voters, observers), "{status}");
         let goal = (u64::from(voters), u64::from(observers));
@@ -117,7 +117,7 @@ impl Ensemble<'_> {
     /// Returns the status once the ensemble is healthy and has no findings. It waits out findings
     /// caused by slow responses, and fails on others.
     #[track_caller]
-    pub(crate) fn is_in_order(&self) -> Value {
+    pub(crate) fn await_no_findings(&self) -> Value {
         self.await_healthy();
         let mut status = Value::Null;
         await_until("no server answers late", || {
@@ -190,13 +190,13 @@ const LATE: [&str; 3] = ["server-down", "unsynced", "behind"];
 pub(crate) fn findings(status: &Value) -> Vec<Value> {
     let all = status["findings"].as_array().unwrap().iter();
     let expected = |finding: &Value| EXPECTED.iter().any(|id| finding["id"] == *id);
-    all.filter(|finding| !expected(finding) && !knew_late(finding))
+    all.filter(|finding| !expected(finding) && !is_late_service_restart(finding))
         .cloned()
         .collect()
 }
 
 /// Whether a container restarted only because its kubelet did not know a new Service yet.
-pub(crate) fn knew_late(finding: &Value) -> bool {
+pub(crate) fn is_late_service_restart(finding: &Value) -> bool {
     let message = finding["message"].as_str().unwrap_or_default();
     finding["id"] == "restarted" && message.contains("no Service address for server")
 }

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use crate::bed;
-use crate::causes::typed;
+use crate::causes::run_hint;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Written;
 use crate::namespace::Namespace;
@@ -53,24 +53,24 @@ fn schedule(zk: &Ensemble<'_>, at: &str, flags: &str) -> Run {
 fn to_a_claim(zk: &Ensemble<'_>) {
     let (namespace, flags) = (zk.namespace, "--to pvc/backups --keep 1");
     schedule(zk, "@yearly", flags)
-        .ends_with(1)
-        .says("\"backups\" not found");
+        .exits_with(1)
+        .stderr_contains("\"backups\" not found");
     namespace.apply(&json!({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "backups"},
         "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}));
     schedule(zk, "0 3 * * someday", flags)
-        .ends_with(2)
-        .says("the day of the week");
+        .exits_with(2)
+        .stderr_contains("the day of the week");
     // Only the API server knows that this overflows Go's duration.
     schedule(zk, "@every 9999999999h", flags)
-        .ends_with(1)
-        .says("spec.schedule");
+        .exits_with(1)
+        .stderr_contains("spec.schedule");
     assert!(namespace.get("serviceaccount", "zk-backup").is_null());
     let said = [1, 2].map(|_| {
         let hint = schedule(zk, "@yearly", flags)
-            .ends_with(0)
+            .exits_with(0)
             .hinted()
             .remove(0);
-        let job = typed(&format!("{hint} -o name")).stdout;
+        let job = run_hint(&format!("{hint} -o name")).stdout;
         let done = [
             "wait",
             "--for=condition=Complete",
@@ -98,7 +98,7 @@ fn every_minute(zk: &Ensemble<'_>, s3: &S3) {
         "--to s3://backups/minutes --s3-secret s3 --s3-endpoint {} --compression zstd",
         s3.plain
     );
-    schedule(zk, "* * * * *", &flags).ends_with(0);
+    schedule(zk, "* * * * *", &flags).exits_with(0);
 }
 
 /// Only an older backup of this ensemble is deleted; a refusal shows no secret, and leaves no file.
@@ -112,8 +112,8 @@ fn by_hand(zk: &Ensemble<'_>, s3: &S3, written: &Written) {
     .unwrap();
     let deleted = "deleted s3://backups/own/zk-backup-20200101-000001.tgz\n";
     run("backup zk s3://backups/own/ --keep 1 --compression zstd")
-        .ends_with(0)
-        .says(deleted);
+        .exits_with(0)
+        .stderr_contains(deleted);
     let names = s3.names("own");
     assert!(
         names.len() == 2 && names[0] == "zk-backup-20200101-000002.tgz",
@@ -125,18 +125,18 @@ fn by_hand(zk: &Ensemble<'_>, s3: &S3, written: &Written) {
     ];
     let refused = s3.zk(zk.namespace, "backup zk -o s3://backups/no/zk.tgz", &wrong);
     let refused = refused
-        .ends_with(1)
-        .says("cannot write s3://backups/no/zk.tgz: 40");
+        .exits_with(1)
+        .stderr_contains("cannot write s3://backups/no/zk.tgz: 40");
     assert!(
         !refused.stderr.contains("t0ken") && s3.names("no").is_empty(),
         "{refused:?}"
     );
     run("backup verify s3://backups/own/none.tgz")
-        .ends_with(1)
-        .says("404");
+        .exits_with(1)
+        .stderr_contains("404");
     run("backup verify s3://backups/own/")
-        .ends_with(2)
-        .says(&format!("hint: s3://backups/own/{}\n", names[1]));
+        .exits_with(2)
+        .stderr_contains(&format!("hint: s3://backups/own/{}\n", names[1]));
     run(&format!(
         "create again --from s3://backups/own/{}",
         names[1]
@@ -192,6 +192,6 @@ fn cloned(zk: &Ensemble<'_>, written: &Written) {
     assert_ne!(other.ensemble("zk").identity(), zk.identity());
     zk.namespace
         .zk(&clone)
-        .ends_with(1)
-        .says("no existing data is replaced");
+        .exits_with(1)
+        .stderr_contains("no existing data is replaced");
 }

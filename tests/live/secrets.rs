@@ -16,7 +16,7 @@ fn no_verb_tells_the_password() {
     let namespace = Namespace::new("secrets");
     let mut said = String::new();
     let mut zk = |args: &[&str]| {
-        let run = namespace.zk(&[args, &["-v9"]].concat()).ends_with(0);
+        let run = namespace.zk(&[args, &["-v9"]].concat()).exits_with(0);
         said += &(run.stdout + &run.stderr);
     };
     zk(&create("zk", &["--replicas", "1"]));

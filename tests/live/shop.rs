@@ -18,14 +18,14 @@ use crate::run::run;
 const PACKING: &str = "600";
 
 /// The servers and directories of a local krew setup.
-pub(crate) struct Shop {
+pub(crate) struct KrewIndex {
     dir: tempfile::TempDir,
     archives: u16,
     index: u16,
     servers: Vec<Child>,
 }
 
-impl Shop {
+impl KrewIndex {
     pub(crate) fn open() -> Self {
         let dir = tempfile::tempdir().unwrap();
         let mut shop = Self {
@@ -114,7 +114,7 @@ impl Shop {
     }
 
     /// Publishes a version's archive and manifest.
-    pub(crate) fn offer(&self, version: &str) {
+    pub(crate) fn publish(&self, version: &str) {
         self.pack(version, &format!("served/{version}"));
         let manifest = self.path("index/plugins/zk.yaml");
         fs::copy(self.path("zk.yaml"), manifest).unwrap();
@@ -153,7 +153,7 @@ impl Shop {
     }
 }
 
-impl Drop for Shop {
+impl Drop for KrewIndex {
     fn drop(&mut self) {
         for server in &mut self.servers {
             let _ = server.kill();

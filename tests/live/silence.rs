@@ -4,7 +4,7 @@
 use std::process::Stdio;
 
 use crate::bed;
-use crate::causes::typed;
+use crate::causes::run_hint;
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::Running;
@@ -24,7 +24,7 @@ fn no_answer_is_no_word_against_the_quorum() {
     let namespace = Namespace::new("silence");
     let zk = namespace.create("zk", &["--config", MOST, "--config", KEPT]);
     let hurried = ["status", "zk", "--exit-code", "--probe-timeout", "1ms"];
-    let hurried = namespace.zk(&hurried).ends_with(3).stdout;
+    let hurried = namespace.zk(&hurried).exits_with(3).stdout;
     let nobody = "unknown · the servers could not be asked";
     assert!(hurried.starts_with(nobody), "{hurried}");
     assert!(hurried.contains("no answer within 1ms"), "{hurried}");
@@ -47,7 +47,7 @@ fn no_answer_is_no_word_against_the_quorum() {
         await_until(&format!("status says to type {shows}"), || {
             namespace.zk(&["status", "zk"]).ok().contains(&shows)
         });
-        let answer = typed(&shows).stdout;
+        let answer = run_hint(&shows).stdout;
         assert!(answer.contains("127.0.0.1"), "{answer}");
     }
     await_until("a session that cannot be opened has the same words", || {
@@ -61,7 +61,7 @@ fn no_answer_is_no_word_against_the_quorum() {
     await_until("status says how to lift the limit", || {
         namespace.zk(&["status", "zk"]).ok().contains(&lift)
     });
-    typed(&lift);
+    run_hint(&lift);
     for (_, held) in held {
         held.end();
     }

@@ -22,9 +22,9 @@ fn a_volume_that_takes_45_seconds() {
     let namespace = Namespace::new("slow");
     let began = Instant::now();
     let flags = ["--replicas=1", "--storage-class=slow"];
-    let created = namespace.zk(&create("zk", &flags)).ends_with(0);
+    let created = namespace.zk(&create("zk", &flags)).exits_with(0);
     println!("{}after {:?}", created.stderr, began.elapsed());
-    created.says(WAITS);
+    created.stderr_contains(WAITS);
     assert!(45 <= began.elapsed().as_secs());
     is_sealed(&namespace);
 }
@@ -48,8 +48,12 @@ fn soak_restore_clone_scale_and_replace() {
         namespace.ensemble(name).verify(&written);
     }
     let zk = namespace.ensemble("zk");
-    zk.scale_to("--replicas 3").ends_with(0).says(WAITS);
-    zk.roll("replace --id 2").ends_with(0).says(WAITS);
+    zk.scale_to("--replicas 3")
+        .exits_with(0)
+        .stderr_contains(WAITS);
+    zk.roll("replace --id 2")
+        .exits_with(0)
+        .stderr_contains(WAITS);
     zk.verify_at(2, &written);
 }
 
@@ -59,8 +63,8 @@ fn a_restore_onto_a_storage_class_that_does_not_exist() {
     let namespace = Namespace::new("no-class");
     let backup = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/restore/zk.tgz");
     let create = ["create", "zk", "--from", backup, "--storage-class=nosuch"];
-    let failed = namespace.zk(&create).ends_with(1);
-    let failed = failed.says("storageclass.storage.k8s.io \"nosuch\" not found");
+    let failed = namespace.zk(&create).exits_with(1);
+    let failed = failed.stderr_contains("storageclass.storage.k8s.io \"nosuch\" not found");
     let delete = failed.hinted().pop().unwrap();
     crate::run::run(crate::bed::shell(&delete), None).ok();
     assert!(namespace.get("pvc", "data-zk-server-1-0").is_null());

@@ -1,7 +1,7 @@
 //! Single-server ensembles, and ensembles without disks.
 
 use crate::addresses::with_a_new_secret;
-use crate::causes::typed;
+use crate::causes::run_hint;
 use crate::namespace::Namespace;
 
 #[test]
@@ -14,7 +14,7 @@ fn one_server_keeps_its_data() {
     zk.await_healthy();
     with_a_new_secret(&zk, 1);
     // The restart gave the server its address, and left the file of addresses as it was.
-    typed(zk.status()["findings"][0]["fix"].as_str().unwrap());
+    run_hint(zk.status()["findings"][0]["fix"].as_str().unwrap());
     zk.await_healthy();
     zk.verify(&written);
 }
@@ -24,8 +24,8 @@ fn servers_without_disks_outlive_one_pod() {
     let namespace = Namespace::new("ephemeral");
     namespace
         .zk(&["create", "zk", "--memory", "384Mi", "--ephemeral"])
-        .ends_with(0)
-        .says("Warning: --ephemeral");
+        .exits_with(0)
+        .stderr_contains("Warning: --ephemeral");
     let zk = namespace.ensemble("zk");
     assert!(
         !namespace

@@ -12,8 +12,8 @@ fn a_foreign_service_in_the_way() {
         &json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "zk-peer-1"},
         "spec": {"ports": [{"port": 80}]}}),
     );
-    let refused = namespace.zk(&create("zk", &[])).ends_with(1);
-    refused.says("Service zk-peer-1 already exists");
+    let refused = namespace.zk(&create("zk", &[])).exits_with(1);
+    refused.stderr_contains("Service zk-peer-1 already exists");
     assert_eq!(namespace.objects(), Vec::<String>::new());
 }
 
@@ -24,7 +24,7 @@ fn a_foreign_service_that_selects_the_servers() {
         &json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "other-peer-1"},
         "spec": {"ports": [{"port": 2888}], "selector": {"name": "zookeeper-pod", "server": "1"}}}),
     );
-    let refused = namespace.zk(&create("zk", &[])).ends_with(1);
-    refused.says("other-peer-1 would also select this ensemble's pods");
+    let refused = namespace.zk(&create("zk", &[])).exits_with(1);
+    refused.stderr_contains("other-peer-1 would also select this ensemble's pods");
     assert_eq!(namespace.objects(), Vec::<String>::new());
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use crate::bed;
 use crate::run::await_until;
-use crate::run::is_within;
+use crate::run::poll_until;
 use crate::run::run;
 
 /// The wait before TAB is pressed again: several times the plugin's completion timeout.
@@ -101,7 +101,7 @@ impl Terminal {
     pub(crate) fn completes(&self, text: &str) {
         for _ in 0..10 {
             self.presses("Tab");
-            if is_within(OFFERED, || self.screen().contains(text)) {
+            if poll_until(OFFERED, || self.screen().contains(text)) {
                 return;
             }
         }

@@ -4,7 +4,7 @@ use std::thread;
 
 use serde_json::json;
 
-use crate::causes::typed;
+use crate::causes::run_hint;
 use crate::ensemble::create;
 use crate::namespace::Namespace;
 use crate::run::await_until;
@@ -61,7 +61,7 @@ fn nothing_is_made_in_it_and_delete_does_not_say_that_the_disks_stay() {
     );
     let refused = namespace
         .zk(&create("zk", &["--replicas", "1"]))
-        .ends_with(1);
+        .exits_with(1);
     let why = format!(
         "is forbidden: unable to create new content in namespace {} because it is being terminated",
         namespace.name
@@ -70,7 +70,7 @@ fn nothing_is_made_in_it_and_delete_does_not_say_that_the_disks_stay() {
     await_until("nothing is left of it", || zk.status().is_null());
     let hint = refused.hinted().remove(0);
     thread::scope(|scope| {
-        let waits = scope.spawn(|| typed(&hint));
+        let waits = scope.spawn(|| run_hint(&hint));
         namespace.let_go();
         waits.join().unwrap();
     });

@@ -12,8 +12,8 @@ use crate::bed;
 use crate::namespace::Namespace;
 use crate::run::Run;
 use crate::run::command_within;
-use crate::run::is_within;
-use crate::run::run_before;
+use crate::run::poll_until;
+use crate::run::run_with_open_stdin;
 use crate::transcripts::compare::is_same;
 use crate::transcripts::page::Piece;
 use crate::transcripts::page::ROOT;
@@ -96,7 +96,7 @@ fn type_again(test: &str, paths: &[&str]) {
 fn again(namespace: &Namespace, path: &str, piece: &mut Piece) -> String {
     match piece {
         Piece::Text(_) => {}
-        Piece::Before(command) => drop(typed(namespace, command).ends_with(0)),
+        Piece::Before(command) => drop(typed(namespace, command).exits_with(0)),
         Piece::Command(command, shown) => {
             if let Err(said) = says(namespace, command, shown) {
                 let wrong = format!("{path}: $ {command}\n{said}\n");
@@ -113,7 +113,7 @@ fn again(namespace: &Namespace, path: &str, piece: &mut Piece) -> String {
 fn says(namespace: &Namespace, command: &str, shown: &[String]) -> Result<(), String> {
     let failed = shown.iter().any(|line| is_error(line));
     let mut said = String::new();
-    let is_so = is_within(patience(command), || {
+    let is_so = poll_until(patience(command), || {
         let run = typed(namespace, command);
         said = on_screen(namespace, &run.stdout);
         if command.starts_with("kubectl zk scale") || command.starts_with("kubectl zk repair") {
@@ -192,7 +192,7 @@ fn typed(namespace: &Namespace, command: &str) -> Run {
         .args(["--quiet", "--return", "--command"])
         .arg(format!("stty rows 50 cols 1000; {command}"))
         .arg("/dev/null");
-    run_before(terminal, "y\n")
+    run_with_open_stdin(terminal, "y\n")
 }
 
 /// Normalizes terminal output to the form that pages use.

@@ -114,7 +114,7 @@ struct State {
 
 /// A permit to run, released on drop.
 #[derive(Debug)]
-pub(crate) struct Turn {
+pub(crate) struct TestSlot {
     size: usize,
     test: String,
     waited: Duration,
@@ -122,7 +122,7 @@ pub(crate) struct Turn {
 }
 
 /// Waits for a shared slot. Waiting tests are admitted by rank.
-pub(crate) fn one() -> Turn {
+pub(crate) fn acquire() -> TestSlot {
     let came = Instant::now();
     let rank = rank();
     lock().waiting.push(rank);
@@ -144,7 +144,7 @@ pub(crate) fn one() -> Turn {
 }
 
 /// Waits until no other test runs or waits.
-pub(crate) fn alone() -> Turn {
+pub(crate) fn acquire_exclusive() -> TestSlot {
     let came = Instant::now();
     let mut state = lock();
     while 0 < state.running + state.waiting.len() {
@@ -198,10 +198,10 @@ impl State {
         AT_ONCE <= self.running || always <= self.running && self.idle < IDLE
     }
 
-    fn begin(&mut self, size: usize, came: Instant) -> Turn {
+    fn begin(&mut self, size: usize, came: Instant) -> TestSlot {
         failures::note_all();
         self.running += size;
-        Turn {
+        TestSlot {
             size,
             test: test(),
             waited: came.elapsed(),
@@ -210,7 +210,7 @@ impl State {
     }
 }
 
-impl Turn {
+impl TestSlot {
     fn tell(&self) {
         let (ran, waited) = (self.began.elapsed().as_secs(), self.waited.as_secs());
         println!("ran {ran} s, after it had waited {waited} s");
@@ -221,7 +221,7 @@ impl Turn {
     }
 }
 
-impl Drop for Turn {
+impl Drop for TestSlot {
     fn drop(&mut self) {
         lock().running -= self.size;
         CHANGED.notify_all();

@@ -2,7 +2,7 @@
 //! change. No acknowledged write may be lost, and the quorum must survive.
 
 use crate::bed;
-use crate::door::Door;
+use crate::door::HoldingProxy;
 use crate::ensemble::Ensemble;
 use crate::ensemble::create;
 use crate::ensemble::start_writing;
@@ -55,7 +55,7 @@ pub(crate) fn two_replacements(zk: &Ensemble<'_>) {
         hints[0].starts_with("kubectl zk replace zk --id "),
         "{hints:?}"
     );
-    zk.is_in_order();
+    zk.await_no_findings();
 }
 
 /// The request to delete the disk of server 1 arrives when that has become the only one.
@@ -64,13 +64,13 @@ fn a_disk_is_deleted_late() {
     let namespace = Namespace::new("late-delete");
     let zk = namespace.create("zk", &[]);
     let before = zk.write(200);
-    let door = Door::holding("DELETE ", "/persistentvolumeclaims/data-zk-server-1-0");
+    let door = HoldingProxy::holding("DELETE ", "/persistentvolumeclaims/data-zk-server-1-0");
     let replace = zk.rolling_args("replace --id 1");
     let replace = Running::start(namespace.zk_command(door.kubeconfig(), &replace));
     door.await_caught();
     let refused = namespace.zk(&["scale", "zk", "--replicas", "1", "--yes"]);
-    let refused = refused.ends_with(1);
-    refused.says("server 1 is being replaced (since ");
+    let refused = refused.exits_with(1);
+    refused.stderr_contains("server 1 is being replaced (since ");
     replace.kill();
     // The dead command's change lease stays valid for a minute.
     await_until("nobody drives the replacement any more", || {
@@ -84,7 +84,7 @@ fn a_disk_is_deleted_late() {
     let after = after.stop();
     assert_eq!(door.release(), 409);
     namespace.zk(&["restart", "zk", "--yes"]).ok();
-    zk.is_whole(1, 0);
+    zk.assert_members(1, 0);
     println!("{}{}", zk.verify(&before), zk.verify(&after));
 }
 
@@ -126,7 +126,7 @@ fn deleted_beside_what_is_changed() {
         updated.code,
         updated.error()
     );
-    deleted.ends_with(0);
+    deleted.exits_with(0);
     assert_ne!(updated.code, Some(0));
     let left = namespace.objects();
     assert!(
@@ -146,10 +146,10 @@ fn deleted_beside_what_is_changed() {
         made.code,
         made.error()
     );
-    deleted.ends_with(0);
+    deleted.exits_with(0);
     // `create` ran after the deletion, or found the ensemble complete before it.
     if !namespace.objects().is_empty() {
         assert_eq!(made.code, Some(0));
-        zk.is_whole(3, 0);
+        zk.assert_members(3, 0);
     }
 }

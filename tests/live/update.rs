@@ -36,15 +36,15 @@ fn releases_there_and_back_with_all_else_that_changes() {
     writers.lap("3.9.4 → 3.9.7, memory and two settings");
     down_with_additions(&zk);
     writers.lap("3.9.7 → 3.8.6, a setting less, and additions to the pods");
-    zk.rolls_as_told("update --undo");
+    zk.roll_as_planned("update --undo");
     writers.lap("undo: 3.8.6 → 3.9.7");
-    zk.runs("3.9.7");
+    zk.assert_version("3.9.7");
     has_settings(&zk, ["tickTime=1500", "maxClientCnxns=100"]);
-    let old = zk.roll("update --image zookeeper:3.6.3").ends_with(1);
-    old.says("ZooKeeper 3.6.3 is too old");
-    let heap = zk.roll("update --heap 440Mi").ends_with(2);
-    heap.says("a heap of 440Mi leaves too little of 448Mi of memory");
-    zk.is_in_order();
+    let old = zk.roll("update --image zookeeper:3.6.3").exits_with(1);
+    old.stderr_contains("ZooKeeper 3.6.3 is too old");
+    let heap = zk.roll("update --heap 440Mi").exits_with(2);
+    heap.stderr_contains("a heap of 440Mi leaves too little of 448Mi of memory");
+    zk.await_no_findings();
     writers.stop("3.9.4 → 3.9.7 ⇄ 3.8.6");
 }
 
@@ -55,13 +55,13 @@ fn up_with_memory_and_settings(zk: &Ensemble<'_>) {
     let texts = format!(
         "--config test.setting={TEXT} --jvm-flags=-XX:TieredStopAtLevel=1\t-Dtest.flag={TEXT}"
     );
-    zk.rolls_as_told(&format!(
+    zk.roll_as_planned(&format!(
         "update --image zookeeper:3.9.7 --memory 448Mi {settings} {texts}"
     ));
     let properties = system_properties(zk);
     assert_eq!(properties["zookeeper.test.setting"], TEXT);
     assert_eq!(properties["test.flag"], TEXT);
-    zk.runs("3.9.7");
+    zk.assert_version("3.9.7");
     let limit = ".spec.containers[0].resources.limits.memory";
     assert_eq!(zk.namespace.field("pod", &zk.pod(1), limit), "448Mi");
     has_settings(zk, ["tickTime=1500", "maxClientCnxns=100"]);
@@ -76,17 +76,17 @@ fn down_with_additions(zk: &Ensemble<'_>) {
         format!("update --image zookeeper:3.8.6 --config tickTime- --pod-template {template}");
     let warned = "Warning: 3.9.7 -> 3.8.6 is a downgrade";
     let told = zk.roll(&format!("{down} --dry-run"));
-    told.ends_with(0).says(warned);
-    zk.rolls_as_told(&down);
-    zk.runs("3.8.6");
+    told.exits_with(0).stderr_contains(warned);
+    zk.roll_as_planned(&down);
+    zk.assert_version("3.8.6");
     let added = zk.in_pod(1, &["sh", "-c", "cat /more/from; echo $FROM"]);
     assert_eq!(added.ok(), "init\nowner\n");
     has_settings(zk, ["tickTime=2000", "maxClientCnxns=100"]);
     let maps = zk.namespace.objects().into_iter();
     let maps = maps.filter(|name| name.starts_with("configmap/zk-config-"));
     assert_eq!(maps.count(), 1, "those that nobody runs are removed");
-    let again = zk.roll("update --config tickTime-").ends_with(0);
-    again.says("ensemble/zk unchanged");
+    let again = zk.roll("update --config tickTime-").exits_with(0);
+    again.stderr_contains("ensemble/zk unchanged");
 }
 
 /// Asks the AdminServer of server 1, which listens only inside its pod.
@@ -107,16 +107,18 @@ fn has_settings(zk: &Ensemble<'_>, settings: [&str; 2]) {
 fn what_restarts_nobody(zk: &Ensemble<'_>) {
     let namespace = zk.namespace;
     let before = zk.uids();
-    zk.rolls_as_told("update --service-type NodePort --service-annotation a/b=c --network-policy");
-    zk.rolls_as_told("update --storage 2Gi");
+    zk.roll_as_planned(
+        "update --service-type NodePort --service-annotation a/b=c --network-policy",
+    );
+    zk.roll_as_planned("update --storage 2Gi");
     for id in 1..=3 {
         let disk = format!("data-zk-server-{id}-0");
         let size = namespace.field("pvc", &disk, ".spec.resources.requests.storage");
         assert_eq!(size, "2Gi");
     }
-    let less = zk.roll("update --storage 1Gi").ends_with(2);
-    less.says("a disk of 2Gi cannot shrink to 1Gi");
-    zk.rolls_as_told(
+    let less = zk.roll("update --storage 1Gi").exits_with(2);
+    less.stderr_contains("a disk of 2Gi cannot shrink to 1Gi");
+    zk.roll_as_planned(
         "update --network-policy=false --unset service-type --service-annotation a/b-",
     );
     let policies = namespace
@@ -132,8 +134,8 @@ fn what_restarts_nobody(zk: &Ensemble<'_>) {
 #[track_caller]
 pub(crate) fn a_class_whose_disks_do_not_grow_and_objects_of_others(zk: &Ensemble<'_>) {
     let namespace = zk.namespace;
-    let refused = zk.roll("update --storage 2Gi").ends_with(1);
-    refused.says("their StorageClass has no allowVolumeExpansion");
+    let refused = zk.roll("update --storage 2Gi").exits_with(1);
+    refused.stderr_contains("their StorageClass has no allowVolumeExpansion");
     assert_eq!(namespace.zk(&["diff", "zk"]).ok(), "");
     let label = [
         "label",
@@ -143,21 +145,23 @@ pub(crate) fn a_class_whose_disks_do_not_grow_and_objects_of_others(zk: &Ensembl
         "--overwrite",
     ];
     namespace.kubectl(&label).ok();
-    let differs = namespace.zk(&["diff", "zk"]).ends_with(1);
+    let differs = namespace.zk(&["diff", "zk"]).exits_with(1);
     let line = "metadata.labels[app.kubernetes.io/version]: x -> 3.9.7";
     assert!(differs.stdout.contains(line), "{}", differs.stdout);
-    let taken = zk.roll("update").ends_with(1);
+    let taken = zk.roll("update").exits_with(1);
     taken
-        .says("conflict with \"kubectl-label\"")
-        .says("--force-conflicts");
+        .stderr_contains("conflict with \"kubectl-label\"")
+        .stderr_contains("--force-conflicts");
     zk.roll("update --force-conflicts").ok();
     assert_eq!(namespace.zk(&["diff", "zk"]).ok(), "");
     namespace.kubectl(&["delete", "service", "zk-client"]).ok();
-    let missing = namespace.zk(&["diff", "zk"]).ends_with(1);
+    let missing = namespace.zk(&["diff", "zk"]).exits_with(1);
     assert_eq!(missing.stdout, "service/zk-client\n  missing\n");
     zk.roll("update").ok();
-    zk.roll("update").ends_with(0).says("ensemble/zk unchanged");
-    let nothing = zk.roll("update --undo").ends_with(1);
-    nothing.says("ensemble zk has not been updated: there is nothing to undo");
-    zk.is_in_order();
+    zk.roll("update")
+        .exits_with(0)
+        .stderr_contains("ensemble/zk unchanged");
+    let nothing = zk.roll("update --undo").exits_with(1);
+    nothing.stderr_contains("ensemble zk has not been updated: there is nothing to undo");
+    zk.await_no_findings();
 }

@@ -18,7 +18,7 @@ fn an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses(
     let why = "image zookeeper:9.9.9 cannot be pulled";
     stops(&zk, &whole, missing, why);
     let after = zk.uids();
-    zk.roll(missing).ends_with(1).says(why);
+    zk.roll(missing).exits_with(1).stderr_contains(why);
     assert_eq!(zk.uids(), after, "again, it goes no further");
     writers.lap("an image that is not there");
     heals(&zk, &after);
@@ -42,8 +42,10 @@ fn an_image_that_is_not_there_one_without_a_server_and_a_flag_that_java_refuses(
 /// One server is down, the others have their old pods, and `status` says how to go back.
 #[track_caller]
 fn stops(zk: &Ensemble<'_>, whole: &BTreeMap<u8, String>, update: &str, why: &str) {
-    let stopped = zk.roll(update).ends_with(1);
-    stopped.says(why).says("kubectl zk update zk --undo");
+    let stopped = zk.roll(update).exits_with(1);
+    stopped
+        .stderr_contains(why)
+        .stderr_contains("kubectl zk update zk --undo");
     assert_eq!(others(whole, &zk.uids()), 1, "the first alone was touched");
     let told = zk.status();
     let finding = told["findings"].as_array().unwrap().iter();
@@ -56,7 +58,7 @@ fn stops(zk: &Ensemble<'_>, whole: &BTreeMap<u8, String>, update: &str, why: &st
 /// The undo restarts only the server that is down, as its dry run says.
 #[track_caller]
 fn heals(zk: &Ensemble<'_>, broken: &BTreeMap<u8, String>) {
-    zk.rolls_as_told("update --undo");
+    zk.roll_as_planned("update --undo");
     assert_eq!(others(broken, &zk.uids()), 1, "back, that one alone");
 }
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 use std::time::Instant;
 
 use crate::bed;
-use crate::chance::Chance;
+use crate::chance::Rng;
 use crate::ensemble::Ensemble;
 use crate::namespace::Namespace;
 use crate::run::killed_after;
@@ -15,7 +15,7 @@ fn killed_and_run_again() {
     let namespace = Namespace::new("update-cut");
     let zk = namespace.create("zk", &[]);
     let writers = zk.start_writers(1..=3);
-    let mut chance = Chance::new();
+    let mut chance = Rng::new();
     let began = Instant::now();
     zk.roll("update --memory 400Mi").ok();
     let took = began.elapsed();
@@ -25,7 +25,7 @@ fn killed_and_run_again() {
         killed(&zk, &wish, chance.moment(took / 2));
         zk.roll(&wish).ok();
         writers.lap(&wish);
-        zk.is_in_order();
+        zk.await_no_findings();
         has_memory(&zk, 401 + round);
     }
     writers.stop("update killed");

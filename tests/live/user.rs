@@ -41,7 +41,7 @@ impl Namespace {
         self.kubectl(&["create", "serviceaccount", name]).ok();
         self.kubectl_with(&["apply", "-f", "-"], Some(objects)).ok();
         let token = self.kubectl(&["create", "token", name]).ok();
-        self.await_right(&format!("system:serviceaccount:{}:{name}", self.name));
+        self.await_permissions(&format!("system:serviceaccount:{}:{name}", self.name));
         User {
             namespace: self,
             kubeconfig: kubeconfig(&self.name, token.trim()),
@@ -51,7 +51,7 @@ impl Namespace {
     /// Waits until the authorizer knows a user's Role. Every test Role allows listing or changing
     /// pods.
     #[track_caller]
-    pub(crate) fn await_right(&self, user: &str) {
+    pub(crate) fn await_permissions(&self, user: &str) {
         let may = |right: &str, resource: &str| {
             let can = ["auth", "can-i", right, resource, "--as", user];
             self.kubectl(&can).code == Some(0)

@@ -33,7 +33,7 @@ fn every_word(namespace: &Namespace) {
     let ask = |args: &[&str]| namespace.zk(&[&["exec", "zk", "--id", "1"], args].concat());
     assert_eq!(ask(&["ruok"]).ok(), "imok");
     for word in PARSED.into_iter().chain(["dump", "hash"]) {
-        let said = ask(&[word]).ends_with(0);
+        let said = ask(&[word]).exits_with(0);
         assert!(said.stderr.is_empty(), "{word}: {}", said.stderr);
     }
     for word in PARSED {
@@ -53,14 +53,14 @@ fn every_word(namespace: &Namespace) {
     let mntr = ask(&["mntr", "-o", "json"]).ok();
     assert!(mntr.contains("zk_server_state"), "{mntr}");
     not_whitelisted(namespace);
-    ask(&["srst"]).ends_with(1).says("--yes");
+    ask(&["srst"]).exits_with(1).stderr_contains("--yes");
     assert!(ask(&["srst", "--yes"]).ok().contains("stat_reset"));
     assert!(
         ask(&["crst", "--yes"])
             .ok()
             .contains("connection_stat_reset")
     );
-    ask(&["mnrt"]).ends_with(2).says("mntr");
+    ask(&["mnrt"]).exits_with(2).stderr_contains("mntr");
 }
 
 /// The AdminServer answers the words that the whitelist lacks.
@@ -69,8 +69,10 @@ fn not_whitelisted(namespace: &Namespace) {
     for (word, command) in [("wchc", "watches"), ("wchp", "watches_by_path")] {
         let said = namespace
             .zk(&["exec", "zk", "--id", "1", word, "--probe-timeout=30s"])
-            .ends_with(0);
-        let said = said.says("is not in 4lw.commands.whitelist").says(command);
+            .exits_with(0);
+        let said = said
+            .stderr_contains("is not in 4lw.commands.whitelist")
+            .stderr_contains(command);
         let answer: Value = serde_json::from_str(&said.stdout).unwrap();
         assert_eq!(answer["command"], command);
     }

@@ -11,7 +11,7 @@ use tokio_rustls::TlsAcceptor;
 
 use crate::certificates::certificates;
 use crate::proxy;
-use crate::recorder::Book;
+use crate::recorder::Recorder;
 use crate::recorder::serve;
 
 /// Servers: one without TLS, several with the certificate of that name, and one that never
@@ -29,7 +29,7 @@ pub(crate) struct Loopback {
 }
 
 impl Loopback {
-    pub(crate) async fn start(book: &Arc<Book>) -> Self {
+    pub(crate) async fn start(book: &Arc<Recorder>) -> Self {
         let (mut ports, mut tasks) = (Vec::new(), JoinSet::new());
         for name in SERVERS.into_iter().chain(PROXIES) {
             let listener = TcpListener::bind(("0.0.0.0", 0)).await.unwrap();
@@ -43,7 +43,7 @@ impl Loopback {
     }
 }
 
-async fn listen(listener: TcpListener, name: &'static str, book: Arc<Book>) {
+async fn listen(listener: TcpListener, name: &'static str, book: Arc<Recorder>) {
     let mut guests = JoinSet::new();
     while let Ok((stream, _)) = listener.accept().await {
         let book = book.clone();
@@ -59,7 +59,7 @@ async fn listen(listener: TcpListener, name: &'static str, book: Arc<Book>) {
 }
 
 /// Serves a TLS connection, and records its SNI name and client certificate.
-async fn greet(stream: TcpStream, name: &'static str, certificate: &str, book: &Arc<Book>) {
+async fn greet(stream: TcpStream, name: &'static str, certificate: &str, book: &Arc<Recorder>) {
     let acceptor = TlsAcceptor::from(certificates().server(certificate));
     let Ok(stream) = acceptor.accept(stream).await else {
         return;
@@ -81,7 +81,7 @@ async fn talk<S: AsyncRead + AsyncWrite + Unpin>(
     stream: S,
     name: &str,
     title: &str,
-    book: &Arc<Book>,
+    book: &Arc<Recorder>,
 ) {
     match name {
         "socks" => proxy::socks(stream, name, book).await,

@@ -25,45 +25,45 @@ mod proxies;
 mod users;
 mod variants;
 
-use crate::run::alike;
-use crate::run::hold;
+use crate::run::assert_outcomes;
+use crate::run::assert_same_outcomes;
 
 #[test]
 fn answers() {
-    hold(&answers::cases());
+    assert_outcomes(&answers::cases());
 }
 
 #[test]
 fn flags() {
-    hold(&flags::cases());
+    assert_outcomes(&flags::cases());
 }
 
 #[test]
 fn kubeconfigs() {
-    hold(&kubeconfigs::cases());
+    assert_outcomes(&kubeconfigs::cases());
 }
 
 #[test]
 fn variants() {
-    alike(&variants::cases());
+    assert_same_outcomes(&variants::cases());
 }
 
 #[test]
 fn plugins() {
-    hold(&plugins::cases());
+    assert_outcomes(&plugins::cases());
 }
 
 #[test]
 fn proxies() {
-    hold(&proxies::cases());
+    assert_outcomes(&proxies::cases());
 }
 
 #[test]
 fn users() {
-    hold(&users::cases());
+    assert_outcomes(&users::cases());
 }
 
 #[test]
 fn v1_certificates() {
-    hold(&users::v1_cases());
+    assert_outcomes(&users::v1_cases());
 }

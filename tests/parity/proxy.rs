@@ -12,15 +12,15 @@ use tokio::io::AsyncWriteExt as _;
 use tokio::io::BufReader;
 use tokio::net::TcpStream;
 
-use crate::recorder::Book;
 use crate::recorder::Head;
+use crate::recorder::Recorder;
 use crate::recorder::respond;
 
 /// Serves one connection of an HTTP proxy.
 pub(crate) async fn http<S: AsyncRead + AsyncWrite + Unpin>(
     stream: S,
     name: &str,
-    book: &Arc<Book>,
+    book: &Arc<Recorder>,
 ) {
     let mut stream = BufReader::new(stream);
     while let Some(head) = Head::read(&mut stream).await {
@@ -75,7 +75,7 @@ async fn dial(target: &str) -> Option<TcpStream> {
 pub(crate) async fn socks<S: AsyncRead + AsyncWrite + Unpin>(
     mut stream: S,
     name: &str,
-    book: &Arc<Book>,
+    book: &Arc<Recorder>,
 ) {
     if let Some((user, target)) = socks_head(&mut stream).await {
         book.write(format!("via {name}{user} to {target}"));

@@ -23,7 +23,7 @@ pub(crate) struct Answer {
 
 /// The requests that servers and proxies recorded, and their scripted responses.
 #[derive(Default)]
-pub(crate) struct Book {
+pub(crate) struct Recorder {
     lines: Mutex<Vec<String>>,
     asked: Mutex<HashMap<String, usize>>,
     put_off: Mutex<HashMap<String, usize>>,
@@ -38,8 +38,8 @@ pub(crate) struct Head {
     headers: Vec<(String, String)>,
 }
 
-impl Book {
-    pub(crate) fn saying(answers: Vec<Answer>) -> Self {
+impl Recorder {
+    pub(crate) fn with_responses(answers: Vec<Answer>) -> Self {
         Self {
             answers,
             ..Self::default()
@@ -140,7 +140,7 @@ impl Head {
 pub(crate) async fn serve<S: AsyncRead + AsyncWrite + Unpin>(
     stream: S,
     name: &str,
-    book: &Arc<Book>,
+    book: &Arc<Recorder>,
 ) {
     let mut stream = BufReader::new(stream);
     while let Some(head) = Head::read(&mut stream).await {
@@ -155,7 +155,7 @@ pub(crate) async fn respond<S: AsyncRead + AsyncWrite + Unpin>(
     stream: &mut BufReader<S>,
     head: &Head,
     name: &str,
-    book: &Arc<Book>,
+    book: &Arc<Recorder>,
 ) -> Option<()> {
     let length = head
         .all("content-length")

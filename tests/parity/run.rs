@@ -20,14 +20,14 @@ use tokio::runtime::Runtime;
 use crate::case::Case;
 use crate::certificates::certificates;
 use crate::loopback::Loopback;
-use crate::recorder::Book;
+use crate::recorder::Recorder;
 use crate::said::error;
 use crate::said::plugin_line;
 
 /// Asserts the expected outcome of both programs, with the flags before and after the verb. Reports
 /// all mismatches together.
 #[track_caller]
-pub(crate) fn hold(cases: &[Case]) {
+pub(crate) fn assert_outcomes(cases: &[Case]) {
     let wrong: Vec<String> = cases.iter().flat_map(differences).collect();
     assert!(
         wrong.is_empty(),
@@ -40,12 +40,12 @@ pub(crate) fn hold(cases: &[Case]) {
 
 /// Asserts that both programs have the same outcome in each case.
 #[track_caller]
-pub(crate) fn alike(cases: &[Case]) {
+pub(crate) fn assert_same_outcomes(cases: &[Case]) {
     let us = Path::new(env!("CARGO_BIN_EXE_kubectl-zk"));
     let words = |words: &[&str]| words.iter().map(|&it| it.to_owned()).collect::<Vec<_>>();
     let (get, status) = (words(&["get", "pods"]), words(&["status"]));
     let unlike = cases.iter().filter_map(|case| {
-        let place = Place::new(case);
+        let place = Fixture::new(case);
         let theirs = place.outcome(kubectl(), &[&get]);
         let ours = place.outcome(us, &[&status]);
         let config = &case.files[0].1;
@@ -62,7 +62,7 @@ pub(crate) fn alike(cases: &[Case]) {
 }
 
 fn differences(case: &Case) -> Vec<String> {
-    let place = Place::new(case);
+    let place = Fixture::new(case);
     let flags: Vec<String> = case
         .flags
         .split(' ')
@@ -137,18 +137,18 @@ fn runtime() -> &'static Runtime {
 }
 
 /// A case's directory, servers and proxies.
-struct Place<'a> {
+struct Fixture<'a> {
     case: &'a Case,
     dir: TempDir,
-    book: Arc<Book>,
+    book: Arc<Recorder>,
     loopback: Loopback,
     /// The last command's stderr.
     said: RefCell<String>,
 }
 
-impl<'a> Place<'a> {
+impl<'a> Fixture<'a> {
     fn new(case: &'a Case) -> Self {
-        let book = Arc::new(Book::saying(case.answers.clone()));
+        let book = Arc::new(Recorder::with_responses(case.answers.clone()));
         let loopback = runtime().block_on(Loopback::start(&book));
         let place = Self {
             case,

@@ -12,9 +12,9 @@ use std::time::Duration;
 use secrecy::SecretString;
 
 use crate::backup::capture::leader::Leader;
-use crate::backup::capture::receive::NotReceived;
-use crate::backup::capture::receive::Received;
-use crate::backup::capture::receive::SILENCE;
+use crate::backup::capture::receive::IDLE_TIMEOUT;
+use crate::backup::capture::receive::ReceiveError;
+use crate::backup::capture::receive::ReceivedData;
 use crate::backup::compression::decompress;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
@@ -24,7 +24,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::zookeeper::admin;
 use crate::zookeeper::admin::AdminError;
-use crate::zookeeper::copy::exact::Since;
+use crate::zookeeper::copy::exact::TransactionTail;
 use crate::zookeeper::copy::file::BadSnapshot;
 use crate::zookeeper::copy::file::Reader;
 use crate::zookeeper::copy::tree::Part;
@@ -36,17 +36,17 @@ const TRIES: u32 = 3;
 const PAUSE: Duration = Duration::from_millis(500);
 
 /// The hint for an unreachable quorum port. A port-forward connects to the pod's loopback address.
-const LISTENS: &str =
+const LISTEN_HINT: &str =
     "its servers need quorumListenOnAllIPs=true (bitnami's listenOnAllIPs), and no TLS among them";
 
 /// The hint for a closed AdminServer port.
-const OTHER_PORT: &str = "if admin.serverPort is another port, name it: --admin-port PORT";
+const ADMIN_PORT_HINT: &str = "if admin.serverPort is another port, name it: --admin-port PORT";
 
 /// The hint for an ensemble in which no server can send its data.
-const COPY: &str = "copy the dataDir and dataLogDir of a server; backup --from, create --from and backup diff read such a folder";
+const COPY_DISK_HINT: &str = "copy the dataDir and dataLogDir of a server; backup --from, create --from and backup diff read such a folder";
 
 #[derive(Debug, thiserror::Error)]
-pub(super) enum NoSnapshot {
+pub(super) enum AdminSnapshotError {
     #[error(transparent)]
     Unreachable(#[from] Unreachable),
     #[error(transparent)]
@@ -63,18 +63,20 @@ pub(super) async fn snapshot(
     name: &EnsembleName,
     server: Access<'_>,
     folder: &Path,
-) -> Result<Received, NoSnapshot> {
+) -> Result<ReceivedData, AdminSnapshotError> {
     let says = "the server takes no observer: asking its AdminServer for a snapshot";
     context.ui.status(says);
     sync(server).await;
     let password = context.cluster.password(name).await.ok();
-    let mut last = one(server, password.as_ref(), folder).await?;
+    let mut last = fetch_snapshot(server, password.as_ref(), folder).await?;
     for _ in 1..TRIES {
-        if last.holds == Some(true) {
+        if last.is_exact == Some(true) {
             break;
         }
         tokio::time::sleep(PAUSE).await;
-        last = one(server, password.as_ref(), folder).await.unwrap_or(last);
+        last = fetch_snapshot(server, password.as_ref(), folder)
+            .await
+            .unwrap_or(last);
     }
     Ok(last)
 }
@@ -88,30 +90,34 @@ async fn sync(server: Access<'_>) {
     }
 }
 
-async fn one(
+async fn fetch_snapshot(
     server: Access<'_>,
     password: Option<&SecretString>,
     folder: &Path,
-) -> Result<Received, NoSnapshot> {
+) -> Result<ReceivedData, AdminSnapshotError> {
     let (mut sent, mut tree) = (
         tempfile::tempfile_in(folder)?,
         tempfile::tempfile_in(folder)?,
     );
     let user = Access::admin_user(password);
-    let began = admin::snapshot(server.admin().await?, &user, SILENCE, &mut sent).await?;
+    let began = admin::snapshot(server.admin().await?, &user, IDLE_TIMEOUT, &mut sent).await?;
     sent.rewind()?;
     io::copy(&mut decompress(sent).map_err(io::Error::from)?.1, &mut tree)?;
-    let moment = moment(&mut tree)?;
-    let since = Since {
+    let moment = exact_zxid(&mut tree)?;
+    let since = TransactionTail {
         zxid: moment.unwrap_or(began),
-        ..Since::default()
+        ..TransactionTail::default()
     };
     let holds = Some(moment.is_some());
-    Ok(Received { tree, since, holds })
+    Ok(ReceivedData {
+        tree,
+        since,
+        is_exact: holds,
+    })
 }
 
 /// Returns the zxid at which the snapshot is exact, if any.
-fn moment(tree: &mut File) -> Result<Option<i64>, BadSnapshot> {
+fn exact_zxid(tree: &mut File) -> Result<Option<i64>, BadSnapshot> {
     tree.rewind()?;
     let mut reader = Reader::new(tree)?;
     while reader.part()? != Part::End {}
@@ -121,11 +127,11 @@ fn moment(tree: &mut File) -> Result<Option<i64>, BadSnapshot> {
 }
 
 /// Builds the error for when both the observer protocol and the AdminServer failed.
-pub(super) fn neither(
+pub(super) fn fallback_error(
     leader: &Leader,
     port: u16,
-    first: &NotReceived,
-    second: NoSnapshot,
+    first: &ReceiveError,
+    second: AdminSnapshotError,
 ) -> Error {
     let (id, cause) = (
         leader.id,
@@ -137,17 +143,20 @@ pub(super) fn neither(
     );
     // The container runtime reports a closed port with several lines of internal detail.
     let is_closed = match &second {
-        NoSnapshot::Admin(AdminError::Broken(why)) => {
+        AdminSnapshotError::Admin(AdminError::Broken(why)) => {
             why.kind() == io::ErrorKind::ConnectionRefused
         }
         _ => false,
     };
     let error = if is_closed {
         let why = io::Error::other(format!("nothing listens at port {port}"));
-        error.caused_by(why).hint(OTHER_PORT)
+        error.caused_by(why).hint(ADMIN_PORT_HINT)
     } else {
         error.caused_by(second)
     };
-    let listens = (!leader.is_alone).then_some(LISTENS);
-    listens.into_iter().chain([COPY]).fold(error, Error::hint)
+    let listens = (!leader.is_standalone).then_some(LISTEN_HINT);
+    listens
+        .into_iter()
+        .chain([COPY_DISK_HINT])
+        .fold(error, Error::hint)
 }

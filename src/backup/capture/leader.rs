@@ -6,15 +6,15 @@ use futures::future::join_all;
 
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
-use crate::engine::ask::Asker;
-use crate::engine::target::with_pods;
+use crate::engine::ask::FourLetterClient;
+use crate::engine::target::servers_with_pods;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Version;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::elsewhere::describe_standalone;
 use crate::ensemble::observed::elsewhere::namespace_of;
-use crate::ensemble::observed::elsewhere::run_standalone;
 use crate::ensemble::text::servers;
 use crate::error::Error;
 use crate::error::Kind;
@@ -27,29 +27,29 @@ pub(super) struct Leader {
     pub(super) pod: Pod,
     pub(super) version: Option<Version>,
     /// A standalone server accepts no observer.
-    pub(super) is_alone: bool,
+    pub(super) is_standalone: bool,
     /// The UID of the first pod's controller, or else of that pod. Distinguishes ensembles of the
     /// same name.
     pub(super) uid: Option<String>,
 }
 
 /// Queries all servers concurrently and returns the leader.
-pub(super) async fn leader(context: &Context<'_>, seen: &Observed) -> Result<Leader, Error> {
+pub(super) async fn find_leader(context: &Context<'_>, seen: &Observed) -> Result<Leader, Error> {
     let dial = context.cluster.dial(&seen.namespace);
-    let servers = with_pods(seen, &[])?;
+    let servers = servers_with_pods(seen, &[])?;
     let is_one = servers.len() == 1;
     let asked = servers.into_iter().map(|id| {
         let pod = seen.members[&id].pod.clone().unwrap_or_default();
         let dial = dial.clone();
         async move {
-            let server = Access::seen(&*dial, &pod, context.cluster.deadline());
-            let answer = Asker {
+            let server = Access::observed_pod(&*dial, &pod, context.cluster.deadline());
+            let answer = FourLetterClient {
                 context,
                 seen,
                 server,
                 id,
             }
-            .ask(Word::Srvr)
+            .query(Word::Srvr)
             .await?;
             let said = Srvr::parse(&String::from_utf8_lossy(&answer));
             let (mode, version) = (said.mode, said.version);
@@ -60,7 +60,7 @@ pub(super) async fn leader(context: &Context<'_>, seen: &Observed) -> Result<Lea
                     id,
                     pod,
                     version,
-                    is_alone,
+                    is_standalone: is_alone,
                     uid: uid(seen),
                 },
             ))
@@ -76,7 +76,7 @@ pub(super) async fn leader(context: &Context<'_>, seen: &Observed) -> Result<Lea
             Err(error) => failed = Some(error),
         }
     }
-    Err(none(context, seen, &alone, failed))
+    Err(no_leader_error(context, seen, &alone, failed))
 }
 
 fn uid(seen: &Observed) -> Option<String> {
@@ -84,7 +84,7 @@ fn uid(seen: &Observed) -> Option<String> {
     Some(first.owner_uid.as_ref().unwrap_or(&first.uid).clone())
 }
 
-fn none(
+fn no_leader_error(
     context: &Context<'_>,
     seen: &Observed,
     alone: &[ServerId],
@@ -93,14 +93,14 @@ fn none(
     let name = &seen.name;
     let begins = format!("cannot back up ensemble {name}");
     let status = context.in_namespace(&format!("kubectl zk status {name}"));
-    let or_what_is_left = |error: Error| match left(context, seen) {
+    let or_what_is_left = |error: Error| match disk_backup_hint(context, seen) {
         Some(hint) => error.hint(hint),
         None => error,
     };
     match (alone, failed) {
         ([_, ..], _) => Error::new(
             Kind::Refused,
-            format!("{begins}: {}", run_standalone(alone)),
+            format!("{begins}: {}", describe_standalone(alone)),
         )
         .hint(status),
         ([], Some(error)) if error.lacks.is_some() => error,
@@ -110,8 +110,8 @@ fn none(
             let error = Error::new(Kind::Cluster, text).caused_by(error);
             or_what_is_left(error.hint(status))
         }
-        ([], None) if seen.follows_unseen_leader() && !seen.voters_elsewhere().0.is_empty() => {
-            led_from_elsewhere(seen, &begins)
+        ([], None) if seen.follows_unseen_leader() && !seen.external_voters().0.is_empty() => {
+            external_leader_error(seen, &begins)
         }
         ([], None) => {
             let error = Error::new(Kind::Refused, format!("{begins}: no server leads"));
@@ -121,9 +121,9 @@ fn none(
 }
 
 /// Builds the error for a leader that runs outside this namespace.
-fn led_from_elsewhere(seen: &Observed, begins: &str) -> Error {
-    let (ids, _) = seen.voters_elsewhere();
-    let hosts = seen.elsewhere();
+fn external_leader_error(seen: &Observed, begins: &str) -> Error {
+    let (ids, _) = seen.external_voters();
+    let hosts = seen.external_members();
     let hosts: Vec<&str> = ids.iter().filter_map(|id| hosts.get(id).copied()).collect();
     let text = format!(
         "{begins}: its leader runs outside namespace {} ({} at {})",
@@ -147,7 +147,7 @@ fn led_from_elsewhere(seen: &Observed, begins: &str) -> Error {
 
 /// Returns a hint for copying a running server's disk. The hint uses `kubectl exec`, because no
 /// verb executes commands in a pod.
-fn left(context: &Context<'_>, seen: &Observed) -> Option<String> {
+fn disk_backup_hint(context: &Context<'_>, seen: &Observed) -> Option<String> {
     let name = &seen.name;
     let ours = |pod: &Pod| pod.running && pod.name.starts_with(&format!("{name}-server-"));
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());

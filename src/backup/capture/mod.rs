@@ -14,9 +14,9 @@ use serde_json::Value;
 use crate::backup::archive;
 use crate::backup::archive::Backup;
 use crate::backup::capture::leader::Leader;
-use crate::backup::capture::leader::leader;
-use crate::backup::capture::receive::NotReceived;
-use crate::backup::capture::receive::Received;
+use crate::backup::capture::leader::find_leader;
+use crate::backup::capture::receive::ReceiveError;
+use crate::backup::capture::receive::ReceivedData;
 use crate::backup::capture::receive::receive;
 use crate::backup::error::ReadError;
 use crate::backup::reader::Dataset;
@@ -25,49 +25,49 @@ use crate::backup::reader::Summary;
 use crate::backup::source::BackupSource;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
-use crate::engine::target::not_found_by;
-use crate::engine::target::unseen;
+use crate::engine::target::missing_permissions_hint;
+use crate::engine::target::not_found_for_verb;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 use crate::view::backup::Source;
 
 /// The maximum number of attempts when the leader changes during a capture.
 const TRIES: u32 = 3;
 
 /// The time to wait for a new leader.
-const ELECTION: Duration = Duration::from_secs(60);
+const ELECTION_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The parameters of a capture.
-pub(crate) struct Copying<'a> {
+pub(crate) struct BackupCapture<'a> {
     pub(crate) context: &'a Context<'a>,
     pub(crate) name: &'a EnsembleName,
     /// The verb that requested the capture.
-    pub(crate) verb: &'a Verb,
+    pub(crate) verb: &'a VerbSpec,
     /// A directory with space for twice the data.
     pub(crate) folder: &'a Path,
     /// The start time of the capture.
     pub(crate) now: Timestamp,
 }
 
-impl Copying<'_> {
+impl BackupCapture<'_> {
     /// Captures the data of a serving ensemble from its leader.
-    pub(crate) async fn of_leader(&self, timeout: Duration) -> Result<Backup, Error> {
+    pub(crate) async fn copy_leader(&self, timeout: Duration) -> Result<Backup, Error> {
         // Read the settings before the transfer, so that a missing permission is reported at once.
         let mut source = self.source(false).await;
-        let received = tokio::time::timeout(timeout, Box::pin(self.received())).await;
-        let (leader, received) = received.unwrap_or_else(|_| Err(late(self.name)))?;
+        let received = tokio::time::timeout(timeout, Box::pin(self.receive_with_retries())).await;
+        let (leader, received) = received.unwrap_or_else(|_| Err(timeout_error(self.name)))?;
         source.version = leader.version.map(|it| it.to_string());
         source.uid = source.uid.or(leader.uid);
-        self.made(source, received)
+        self.build_backup(source, received)
     }
 
     /// Builds a backup from a copy of a server's disk.
-    pub(crate) async fn of_disk(&self, disk: &BackupSource) -> Result<(Backup, Summary), Error> {
+    pub(crate) async fn copy_disk(&self, disk: &BackupSource) -> Result<(Backup, Summary), Error> {
         let source = self.source(true).await;
         let failed = |why: ReadError| {
             why.explain(
@@ -86,7 +86,11 @@ impl Copying<'_> {
         dataset.to_backup(source, self.folder).map_err(failed)
     }
 
-    fn made(&self, source: Source<'_>, mut received: Received) -> Result<Backup, Error> {
+    fn build_backup(
+        &self,
+        source: Source<'_>,
+        mut received: ReceivedData,
+    ) -> Result<Backup, Error> {
         let since = &received.since;
         let made = archive::replay(
             source,
@@ -101,7 +105,7 @@ impl Copying<'_> {
                 self.folder,
             )
         })?;
-        if let Some(holds) = received.holds {
+        if let Some(holds) = received.is_exact {
             (backup.manifest.exact, backup.manifest.verified) = (holds, holds.then_some(true));
         }
         Ok(backup)
@@ -109,27 +113,28 @@ impl Copying<'_> {
 
     /// Receives the data, and starts over with the next leader if the leader is lost. Falls back to
     /// the AdminServer if the server is standalone or refuses an observer twice in a row.
-    async fn received(&self) -> Result<(Leader, Received), Error> {
+    async fn receive_with_retries(&self) -> Result<(Leader, ReceivedData), Error> {
         let (context, mut refused, mut tries) = (self.context, None, 0);
         let dial = context.cluster.dial(&context.cluster.namespace);
         let mut leader = self.leader().await?;
         loop {
-            let server = Access::seen(&*dial, &leader.pod, context.cluster.deadline());
+            let server = Access::observed_pod(&*dial, &leader.pod, context.cluster.deadline());
             let why = match receive(context.ui, server, &leader, self.folder).await {
                 Ok(received) => return Ok((leader, received)),
                 Err(why) => why,
             };
             let before = std::mem::replace(&mut refused, why.is_refusal().then_some(leader.id));
-            if leader.is_alone || refused.is_some() && refused == before {
+            if leader.is_standalone || refused.is_some() && refused == before {
                 let (cluster, pod) = (context.cluster, &leader.pod);
                 let port = Box::pin(cluster.admin_port_of(&cluster.namespace, pod)).await;
                 let server = server.with_admin_port(port);
                 let snapshot = admin::snapshot(context, self.name, server, self.folder).await;
-                let neither = |also| admin::neither(&leader, server.admin_port(), &why, also);
+                let neither =
+                    |also| admin::fallback_error(&leader, server.admin_port(), &why, also);
                 let received = snapshot.map_err(neither)?;
                 return Ok((leader, received));
             }
-            let error = unreceived(&leader, why);
+            let error = transfer_error(&leader, why);
             tries += 1;
             if tries == TRIES || error.kind != Kind::Cluster {
                 return Err(error);
@@ -139,7 +144,7 @@ impl Copying<'_> {
                 context.ui.status(&format!("{error}: beginning again"));
             }
             let leads = || async { Ok::<_, Error>(self.leader().await.ok()) };
-            leader = match poll::within(ELECTION, leads).await {
+            leader = match poll::within(ELECTION_TIMEOUT, leads).await {
                 Ok(leader) => leader,
                 Err(_) => self.leader().await?,
             };
@@ -148,8 +153,8 @@ impl Copying<'_> {
 
     async fn leader(&self) -> Result<Leader, Error> {
         match self.context.cluster.observe_pods(self.name).await? {
-            Some(seen) => leader(self.context, &seen).await,
-            None => Err(not_found_by(self.context, self.name, self.verb).await),
+            Some(seen) => find_leader(self.context, &seen).await,
+            None => Err(not_found_for_verb(self.context, self.name, self.verb).await),
         }
     }
 
@@ -180,7 +185,9 @@ impl Copying<'_> {
                 )
             }
             Ok((Intent::Unreadable(why), _)) => why,
-            Err(fault) if fault.is_forbidden() => unseen(vec![Right::new("get", "configmaps")]),
+            Err(fault) if fault.is_forbidden() => {
+                missing_permissions_hint(vec![Permission::new("get", "configmaps")])
+            }
             Err(fault) => fault.to_string(),
         };
         let text = format!("the ensemble's settings are not in the backup: {why}");
@@ -198,16 +205,16 @@ pub(crate) fn require_leaders_digest(backup: &Backup) -> Result<(), Error> {
     Ok(())
 }
 
-fn unreceived(leader: &Leader, why: NotReceived) -> Error {
+fn transfer_error(leader: &Leader, why: ReceiveError) -> Error {
     let text = format!("cannot copy the data of server {}, which leads", leader.id);
     let kind = match why {
-        NotReceived::Disk(..) => Kind::Usage,
+        ReceiveError::Disk(..) => Kind::Usage,
         _ => Kind::Cluster,
     };
     Error::new(kind, text).caused_by(why)
 }
 
-fn late(name: &EnsembleName) -> Error {
+fn timeout_error(name: &EnsembleName) -> Error {
     let text = format!("could not copy the data of ensemble {name} in time");
     Error::new(Kind::Deadline, text)
         .hint("give it more time with --timeout, or run it closer to the cluster")

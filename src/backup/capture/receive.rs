@@ -9,52 +9,52 @@ use std::time::Duration;
 use crate::backup::capture::leader::Leader;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
-use crate::cluster::server::access::NoSession;
+use crate::cluster::server::access::OpenSessionError;
 use crate::ui::Progress;
 use crate::ui::Ui;
 use crate::ui::format::age::size;
-use crate::zookeeper::copy::exact::Since;
+use crate::zookeeper::copy::exact::TransactionTail;
 use crate::zookeeper::copy::file::Writer;
 use crate::zookeeper::copy::learner::Learner;
 use crate::zookeeper::copy::learner::LearnerError;
-use crate::zookeeper::copy::node::Node;
+use crate::zookeeper::copy::node::StoredZnode;
 use crate::zookeeper::copy::tree::Head;
 use crate::zookeeper::copy::tree::Part;
 use crate::zookeeper::error::SessionError;
 
 /// The time for which a leader may send nothing.
-pub(super) const SILENCE: Duration = Duration::from_secs(30);
+pub(super) const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A znode that does not exist.
-const NOWHERE: &str = "/zookeeper/nowhere";
+const MISSING_ZNODE: &str = "/zookeeper/nowhere";
 
 /// The data received from a server.
-pub(super) struct Received {
+pub(super) struct ReceivedData {
     /// A fuzzy snapshot of the tree.
     pub(super) tree: File,
     /// The transactions committed since the snapshot began.
-    pub(super) since: Since,
+    pub(super) since: TransactionTail,
     /// Whether the tree is exact. Set only for an AdminServer snapshot, which has no transactions.
-    pub(super) holds: Option<bool>,
+    pub(super) is_exact: Option<bool>,
 }
 
 #[derive(Debug, thiserror::Error)]
-pub(super) enum NotReceived {
+pub(super) enum ReceiveError {
     #[error("its port for followers cannot be reached: {0}")]
     Unreachable(Unreachable),
     #[error("it runs standalone")]
-    Alone,
+    Standalone,
     #[error(transparent)]
     Refused(LearnerError),
     #[error(transparent)]
     Learner(#[from] LearnerError),
     #[error(transparent)]
-    Session(#[from] NoSession),
+    Session(#[from] OpenSessionError),
     #[error("the data cannot be kept in {0}")]
     Disk(String, #[source] io::Error),
 }
 
-impl NotReceived {
+impl ReceiveError {
     /// Whether the transfer could not start, which may be permanent.
     pub(super) fn is_refusal(&self) -> bool {
         !matches!(self, Self::Learner(_) | Self::Disk(..))
@@ -68,27 +68,27 @@ pub(super) async fn receive(
     server: Access<'_>,
     leader: &Leader,
     folder: &Path,
-) -> Result<Received, NotReceived> {
-    if leader.is_alone {
-        return Err(NotReceived::Alone);
+) -> Result<ReceivedData, ReceiveError> {
+    if leader.is_standalone {
+        return Err(ReceiveError::Standalone);
     }
-    let stream = server.leader().await.map_err(NotReceived::Unreachable)?;
-    let mut learner = Learner::join(stream, SILENCE)
+    let stream = server.leader().await.map_err(ReceiveError::Unreachable)?;
+    let mut learner = Learner::join(stream, IDLE_TIMEOUT)
         .await
-        .map_err(NotReceived::Refused)?;
-    let mut since = Since {
+        .map_err(ReceiveError::Refused)?;
+    let mut since = TransactionTail {
         zxid: learner.last(),
-        ..Since::default()
+        ..TransactionTail::default()
     };
-    let tree = tree(ui, &mut learner, folder).await?;
+    let tree = receive_tree(ui, &mut learner, folder).await?;
     // Creating a session is a transaction that carries the digest of the whole tree, unless
     // sessions are local.
     let mut session = server.session().await?;
     since.session = session.credentials().id;
     // A failed write is also a transaction, ordered after all acknowledged writes.
-    match session.delete(NOWHERE, -1).await {
+    match session.delete(MISSING_ZNODE, -1).await {
         Ok(()) | Err(SessionError::Server(_)) => {}
-        Err(error) => return Err(NoSession::Session(error).into()),
+        Err(error) => return Err(OpenSessionError::Session(error).into()),
     }
     let last = session.last_zxid_seen().0.cast_signed();
     while learner.last() < last {
@@ -97,15 +97,19 @@ pub(super) async fn receive(
     // If closing fails, the session expires.
     let _ = session.close().await;
     let holds = None;
-    Ok(Received { tree, since, holds })
+    Ok(ReceivedData {
+        tree,
+        since,
+        is_exact: holds,
+    })
 }
 
-async fn tree(
+async fn receive_tree(
     ui: &Ui,
     learner: &mut Learner<impl tokio::io::AsyncRead + tokio::io::AsyncWrite + Unpin>,
     folder: &Path,
-) -> Result<File, NotReceived> {
-    let full = |error| NotReceived::Disk(folder.display().to_string(), error);
+) -> Result<File, ReceiveError> {
+    let full = |error| ReceiveError::Disk(folder.display().to_string(), error);
     let mut head = Head::default();
     let mut next = loop {
         match learner.part().await? {
@@ -141,7 +145,7 @@ impl<'a> Meter<'a> {
         }
     }
 
-    fn count(&mut self, node: &Node) {
+    fn count(&mut self, node: &StoredZnode) {
         self.nodes += 1;
         self.bytes += node.data.as_ref().map_or(0, |data| data.len() as u64);
         let (nodes, bytes) = (self.nodes, self.bytes);

@@ -11,35 +11,35 @@ use crate::cluster::Connection;
 use crate::cluster::Env;
 use crate::cluster::access::kubeconfig;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Member;
 use crate::error::Error;
 
 /// The timeout for finding third-party ensembles, so that they do not hold up the managed ones.
-const SOON: Duration = Duration::from_millis(500);
+const THIRD_PARTY_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// A completion candidate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Candidate {
     pub(crate) value: String,
     /// A short description; may be empty.
-    pub(crate) meaning: String,
+    pub(crate) description: String,
 }
 
 impl Candidate {
     pub(crate) fn new(value: impl Into<String>, meaning: impl Into<String>) -> Self {
         Self {
             value: value.into(),
-            meaning: meaning.into(),
+            description: meaning.into(),
         }
     }
 }
 
 /// The kind of name to complete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Wanted {
+pub(crate) enum CandidateKind {
     /// Ensembles of the namespace.
     Ensembles,
     /// Ensembles of the namespace, including third-party ones.
@@ -57,34 +57,36 @@ pub(crate) enum Wanted {
 }
 
 /// Returns the candidates of a kind, or none if the lookup fails.
-pub(crate) async fn of(
-    wanted: Wanted,
+pub(crate) async fn fetch(
+    wanted: CandidateKind,
     name: Option<EnsembleName>,
     connection: Connection,
     reach: impl AsyncFnOnce(Connection) -> Result<Cluster, Error>,
 ) -> Vec<Candidate> {
-    if let Wanted::Contexts | Wanted::Clusters | Wanted::Users = wanted {
-        return configured(wanted, &connection);
+    if let CandidateKind::Contexts | CandidateKind::Clusters | CandidateKind::Users = wanted {
+        return from_kubeconfig(wanted, &connection);
     }
     match reach(connection).await {
-        Ok(cluster) => there(wanted, name, &cluster).await.unwrap_or_default(),
+        Ok(cluster) => from_cluster(wanted, name, &cluster)
+            .await
+            .unwrap_or_default(),
         Err(_) => Vec::new(),
     }
 }
 
-fn configured(wanted: Wanted, connection: &Connection) -> Vec<Candidate> {
+fn from_kubeconfig(wanted: CandidateKind, connection: &Connection) -> Vec<Candidate> {
     let loaded = kubeconfig::load(connection, &Env::from_process());
     let Ok(Some(kubeconfig)) = loaded else {
         return Vec::new();
     };
     let bare = |name: &String| Candidate::new(name, "");
     match wanted {
-        Wanted::Clusters => kubeconfig
+        CandidateKind::Clusters => kubeconfig
             .clusters
             .iter()
             .map(|it| bare(&it.name))
             .collect(),
-        Wanted::Users => kubeconfig
+        CandidateKind::Users => kubeconfig
             .auth_infos
             .iter()
             .map(|it| bare(&it.name))
@@ -97,25 +99,25 @@ fn configured(wanted: Wanted, connection: &Connection) -> Vec<Candidate> {
     }
 }
 
-async fn there(
-    wanted: Wanted,
+async fn from_cluster(
+    wanted: CandidateKind,
     name: Option<EnsembleName>,
     cluster: &Cluster,
 ) -> Result<Vec<Candidate>, Error> {
     let bare = |name: String| Candidate::new(name, "");
     Ok(match wanted {
-        Wanted::Ensembles => cluster.ensembles().await?.iter().map(ensemble).collect(),
-        Wanted::AnyEnsembles => any_ensembles(cluster).await?,
-        Wanted::Servers => match name {
+        CandidateKind::Ensembles => cluster.ensembles().await?.iter().map(ensemble).collect(),
+        CandidateKind::AnyEnsembles => any_ensembles(cluster).await?,
+        CandidateKind::Servers => match name {
             Some(name) => servers(cluster.observe_pods(&name).await?),
             None => Vec::new(),
         },
-        Wanted::Namespaces => cluster.namespaces().await?.into_iter().map(bare).collect(),
-        Wanted::StorageClasses => {
+        CandidateKind::Namespaces => cluster.namespaces().await?.into_iter().map(bare).collect(),
+        CandidateKind::StorageClasses => {
             let classes = cluster.storage_classes().await?;
             classes.into_iter().map(storage_class).collect()
         }
-        Wanted::Contexts | Wanted::Clusters | Wanted::Users => Vec::new(),
+        CandidateKind::Contexts | CandidateKind::Clusters | CandidateKind::Users => Vec::new(),
     })
 }
 
@@ -124,8 +126,8 @@ async fn any_ensembles(cluster: &Cluster) -> Result<Vec<Candidate>, Error> {
         namespace: Some(cluster.namespace.clone()),
         ..Scope::default()
     };
-    let others = cluster.observe_others(&scope, Asking::nobody());
-    let (ours, others) = join!(cluster.ensembles(), timeout(SOON, others));
+    let others = cluster.observe_all_third_party(&scope, ProbeOptions::nobody());
+    let (ours, others) = join!(cluster.ensembles(), timeout(THIRD_PARTY_TIMEOUT, others));
     let others = others.ok().and_then(Result::ok).unwrap_or_default();
     let mut all: Vec<Candidate> = ours?.iter().chain(&others).map(ensemble).collect();
     all.sort_by(|one, other| one.value.cmp(&other.value));

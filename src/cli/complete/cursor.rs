@@ -7,15 +7,15 @@ use clap::ArgAction;
 use clap::Command;
 
 /// The command line up to the cursor.
-pub(crate) struct Typed<'a> {
+pub(crate) struct PartialLine<'a> {
     /// The verb's command, or the root command if no verb has been typed.
     pub(crate) command: &'a Command,
-    pub(crate) at: At<'a>,
+    pub(crate) position: Position<'a>,
     /// The preceding arguments with their values. A bare boolean flag has an empty value.
     pub(crate) given: Vec<(&'a Arg, String)>,
 }
 
-impl Typed<'_> {
+impl PartialLine<'_> {
     /// The last value of an argument.
     pub(crate) fn value(&self, id: &str) -> Option<&str> {
         let mut given = self.given.iter().rev();
@@ -26,7 +26,7 @@ impl Typed<'_> {
 
 /// The kind of word at the cursor.
 #[derive(Debug)]
-pub(crate) enum At<'a> {
+pub(crate) enum Position<'a> {
     Verb,
     Flag,
     /// A value of this argument.
@@ -45,22 +45,26 @@ pub(crate) enum At<'a> {
 
 /// Parses the words after the program name; the last one is at the cursor. `root` must have been
 /// built.
-pub(crate) fn read<'a>(root: &'a Command, words: &[String]) -> Typed<'a> {
+pub(crate) fn read<'a>(root: &'a Command, words: &[String]) -> PartialLine<'a> {
     let (last, before) = match words.split_last() {
         Some((last, before)) => (last.as_str(), before),
         None => ("", &[][..]),
     };
-    let mut walk = Walk::new(root);
+    let mut walk = LineParser::new(root);
     for word in before {
-        walk.pass(word);
+        walk.consume(word);
     }
-    let at = walk.at(last);
+    let at = walk.classify(last);
     let (command, given) = (walk.command, walk.given);
-    Typed { command, at, given }
+    PartialLine {
+        command,
+        position: at,
+        given,
+    }
 }
 
 /// The parser state between two words.
-struct Walk<'a> {
+struct LineParser<'a> {
     command: &'a Command,
     /// The flag that expects values, and the number it has received.
     pending: Option<(&'a Arg, usize)>,
@@ -69,7 +73,7 @@ struct Walk<'a> {
     given: Vec<(&'a Arg, String)>,
 }
 
-impl<'a> Walk<'a> {
+impl<'a> LineParser<'a> {
     fn new(root: &'a Command) -> Self {
         Self {
             command: root,
@@ -81,19 +85,19 @@ impl<'a> Walk<'a> {
     }
 
     /// Processes a word before the cursor.
-    fn pass(&mut self, word: &str) {
+    fn consume(&mut self, word: &str) {
         if let Some((arg, had)) = self.expected(word) {
             self.given.push((arg, word.to_owned()));
-            self.pending = (had + 1 < values(arg).1).then_some((arg, had + 1));
+            self.pending = (had + 1 < value_range(arg).1).then_some((arg, had + 1));
         } else if word == "--" && !self.only_values {
             self.only_values = true;
         } else if self.is_flag(word) {
-            self.pass_flag(word);
+            self.consume_flag(word);
         } else if self.command.has_subcommands() {
             // Unknown words are skipped, so `help VERB` selects the verb.
             self.command = self.command.find_subcommand(word).unwrap_or(self.command);
         } else {
-            self.pass_positional(word);
+            self.consume_positional(word);
         }
     }
 
@@ -101,11 +105,11 @@ impl<'a> Walk<'a> {
     /// values.
     fn expected(&mut self, word: &str) -> Option<(&'a Arg, usize)> {
         let (arg, had) = self.pending.take()?;
-        let enough = values(arg).0 <= had;
+        let enough = value_range(arg).0 <= had;
         (!enough || !self.is_flag(word)).then_some((arg, had))
     }
 
-    fn pass_flag(&mut self, word: &str) {
+    fn consume_flag(&mut self, word: &str) {
         let Some((arg, rest)) = self.flag(word) else {
             return;
         };
@@ -117,33 +121,33 @@ impl<'a> Walk<'a> {
         }
     }
 
-    fn pass_positional(&mut self, word: &str) {
+    fn consume_positional(&mut self, word: &str) {
         let Some(arg) = self.positional() else {
             return;
         };
         self.given.push((arg, word.to_owned()));
-        if values(arg).1 == 1 {
+        if value_range(arg).1 == 1 {
             self.positionals += 1;
         }
     }
 
     /// Classifies the word at the cursor.
-    fn at(&mut self, word: &str) -> At<'a> {
+    fn classify(&mut self, word: &str) -> Position<'a> {
         if let Some((arg, _)) = self.expected(word) {
             return value(arg, word, "");
         }
         if self.is_flag(word) || (word == "-" && !self.only_values) {
             return match self.flag(word) {
                 Some((arg, Some((prefix, typed)))) if takes_value(arg) => value(arg, typed, prefix),
-                _ => At::Flag,
+                _ => Position::Flag,
             };
         }
         if self.command.has_subcommands() {
-            return At::Verb;
+            return Position::Verb;
         }
         match self.positional() {
             Some(arg) => value(arg, word, ""),
-            None => At::Unknown,
+            None => Position::Unknown,
         }
     }
 
@@ -191,8 +195,8 @@ impl<'a> Walk<'a> {
     }
 }
 
-fn value<'a>(arg: &'a Arg, typed: &str, prefix: &str) -> At<'a> {
-    At::Value {
+fn value<'a>(arg: &'a Arg, typed: &str, prefix: &str) -> Position<'a> {
+    Position::Value {
         arg,
         typed: typed.to_owned(),
         prefix: prefix.to_owned(),
@@ -200,16 +204,16 @@ fn value<'a>(arg: &'a Arg, typed: &str, prefix: &str) -> At<'a> {
 }
 
 fn takes_value(arg: &Arg) -> bool {
-    0 < values(arg).1
+    0 < value_range(arg).1
 }
 
 /// Whether the flag takes its value from the next word. `--dry-run`, for example, requires `=`.
 fn takes_next_word(arg: &Arg) -> bool {
-    0 < values(arg).0 && !arg.is_require_equals_set()
+    0 < value_range(arg).0 && !arg.is_require_equals_set()
 }
 
 /// Returns the minimum and maximum number of values per occurrence.
-fn values(arg: &Arg) -> (usize, usize) {
+fn value_range(arg: &Arg) -> (usize, usize) {
     let many = matches!(arg.get_action(), ArgAction::Append) && arg.is_positional();
     match arg.get_num_args() {
         Some(range) if many => (range.min_values(), usize::MAX),

@@ -4,27 +4,27 @@ use clap::Arg;
 use clap::ValueHint;
 
 use crate::cli::complete::candidates::Candidate;
-use crate::cli::complete::candidates::Wanted;
+use crate::cli::complete::candidates::CandidateKind;
 use crate::ensemble::Size;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 use crate::verbs;
 use crate::verbs::ALL;
 use crate::zookeeper::four_letter::word::Word;
 
 /// The source of an argument's completion candidates.
-pub(crate) enum Offer {
+pub(crate) enum ValueSource {
     /// Files, completed by the shell.
     Files,
     /// Directories, completed by the shell.
     Directories,
     /// A fixed list.
-    These(Vec<Candidate>),
+    Fixed(Vec<Candidate>),
     /// A lookup in the kubeconfig or the cluster.
-    Ask(Wanted),
+    Lookup(CandidateKind),
 }
 
 /// Returns the candidate source for a verb's argument. `again` means that it already has a value.
-pub(crate) fn of(verb: &str, arg: &Arg, again: bool) -> Offer {
+pub(crate) fn source_for(verb: &str, arg: &Arg, again: bool) -> ValueSource {
     let possible = arg.get_possible_values();
     if !possible.is_empty() {
         let known = possible.iter().filter(|value| !value.is_hide_set());
@@ -32,40 +32,43 @@ pub(crate) fn of(verb: &str, arg: &Arg, again: bool) -> Offer {
             let meaning = value.get_help().map(ToString::to_string);
             Candidate::new(value.get_name(), meaning.unwrap_or_default())
         });
-        return Offer::These(known.collect());
+        return ValueSource::Fixed(known.collect());
     }
     match arg.get_value_hint() {
-        ValueHint::AnyPath | ValueHint::FilePath => return Offer::Files,
-        ValueHint::DirPath => return Offer::Directories,
+        ValueHint::AnyPath | ValueHint::FilePath => return ValueSource::Files,
+        ValueHint::DirPath => return ValueSource::Directories,
         _ => {}
     }
     match arg.get_id().as_str() {
-        "name" if arg.is_positional() => Offer::Ask(ensembles(verb)),
-        "id" | "ids" => Offer::Ask(Wanted::Servers),
-        "namespace" | "to_namespace" => Offer::Ask(Wanted::Namespaces),
-        "storage_class" => Offer::Ask(Wanted::StorageClasses),
-        "context" | "to_context" => Offer::Ask(Wanted::Contexts),
-        "cluster" => Offer::Ask(Wanted::Clusters),
-        "user" => Offer::Ask(Wanted::Users),
-        "words" => Offer::These(words()),
-        "verbs" => Offer::These(names()),
-        "replicas" | "current_replicas" => Offer::These(sizes()),
-        "output" => Offer::These(formats(verb)),
-        "color" => Offer::These(bare(&["auto", "always", "never"])),
+        "name" if arg.is_positional() => ValueSource::Lookup(ensembles(verb)),
+        "id" | "ids" => ValueSource::Lookup(CandidateKind::Servers),
+        "namespace" | "to_namespace" => ValueSource::Lookup(CandidateKind::Namespaces),
+        "storage_class" => ValueSource::Lookup(CandidateKind::StorageClasses),
+        "context" | "to_context" => ValueSource::Lookup(CandidateKind::Contexts),
+        "cluster" => ValueSource::Lookup(CandidateKind::Clusters),
+        "user" => ValueSource::Lookup(CandidateKind::Users),
+        "words" => ValueSource::Fixed(words()),
+        "verbs" => ValueSource::Fixed(names()),
+        "replicas" | "current_replicas" => ValueSource::Fixed(sizes()),
+        "output" => ValueSource::Fixed(formats(verb)),
+        "color" => ValueSource::Fixed(plain_candidates(&["auto", "always", "never"])),
         // KIND, and then a name that cannot be completed.
-        "holder" if !again => Offer::These(bare(&["user", "group", "serviceaccount"])),
-        _ => Offer::These(Vec::new()),
+        "holder" if !again => {
+            ValueSource::Fixed(plain_candidates(&["user", "group", "serviceaccount"]))
+        }
+        _ => ValueSource::Fixed(Vec::new()),
     }
 }
 
 /// Read-only verbs and `clone` also accept third-party ensembles. `diff` does not, since they have
 /// no desired state to compare.
-fn ensembles(verb: &str) -> Wanted {
-    let only_looks = |verb: &Verb| !verb.changes() && verb.name != "diff" || verb.name == "clone";
+fn ensembles(verb: &str) -> CandidateKind {
+    let only_looks =
+        |verb: &VerbSpec| !verb.changes() && verb.name != "diff" || verb.name == "clone";
     if verbs::named(verb).is_some_and(only_looks) {
-        Wanted::AnyEnsembles
+        CandidateKind::AnyEnsembles
     } else {
-        Wanted::Ensembles
+        CandidateKind::Ensembles
     }
 }
 
@@ -97,10 +100,10 @@ fn sizes() -> Vec<Candidate> {
 
 /// The `-o` formats that a verb supports.
 fn formats(verb: &str) -> Vec<Candidate> {
-    bare(verbs::named(verb).map_or(&[], |verb| verb.formats))
+    plain_candidates(verbs::named(verb).map_or(&[], |verb| verb.formats))
 }
 
-fn bare(values: &[&str]) -> Vec<Candidate> {
+fn plain_candidates(values: &[&str]) -> Vec<Candidate> {
     values
         .iter()
         .map(|value| Candidate::new(*value, ""))

@@ -69,7 +69,7 @@ impl Env {
 }
 
 /// Returns the local user and host name, such as `ada@laptop`.
-pub(crate) fn user_here(env: &Env) -> String {
+pub(crate) fn local_user(env: &Env) -> String {
     let user = env
         .any(&["USER", "LOGNAME", "USERNAME"])
         .unwrap_or("unknown");

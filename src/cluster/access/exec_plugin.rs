@@ -24,10 +24,10 @@ use crate::cluster::fault::plugin_error::BadCredentials;
 
 /// The timeout of a non-interactive plugin. Cloud plugins take about a second, but a shorter limit
 /// would break those behind a slow proxy.
-const ALONE: Duration = Duration::from_secs(60);
+const NON_INTERACTIVE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The timeout of an interactive plugin, which may wait for a browser login.
-const WITH_USER: Duration = Duration::from_secs(600);
+const INTERACTIVE_TIMEOUT: Duration = Duration::from_secs(600);
 
 /// The credential that a plugin returned.
 #[derive(Clone, Debug)]
@@ -54,7 +54,11 @@ pub async fn run(
         "KUBERNETES_EXEC_INFO",
         exec_info(exec, cluster, interactive)?,
     );
-    let limit = if interactive { WITH_USER } else { ALONE };
+    let limit = if interactive {
+        INTERACTIVE_TIMEOUT
+    } else {
+        NON_INTERACTIVE_TIMEOUT
+    };
     let output = match tokio::time::timeout(limit, command.output()).await {
         Err(_) => {
             return Err(BadCredentials::TimedOut {
@@ -62,7 +66,7 @@ pub async fn run(
                 after: limit,
             });
         }
-        Ok(Err(error)) => return Err(not_started(exec, &error)),
+        Ok(Err(error)) => return Err(spawn_error(exec, &error)),
         Ok(Ok(output)) => output,
     };
     if !output.status.success() {
@@ -74,7 +78,7 @@ pub async fn run(
         };
         return Err(BadCredentials::Failed {
             command: name,
-            status: in_words(output.status),
+            status: describe_exit(output.status),
             said,
         });
     }
@@ -131,14 +135,14 @@ fn exec_info(
     )
 }
 
-fn in_words(status: ExitStatus) -> String {
+fn describe_exit(status: ExitStatus) -> String {
     match status.code() {
         Some(code) => format!("exit code {code}"),
         None => status.to_string(),
     }
 }
 
-fn not_started(exec: &ExecConfig, error: &std::io::Error) -> BadCredentials {
+fn spawn_error(exec: &ExecConfig, error: &std::io::Error) -> BadCredentials {
     let command = exec.command.clone().unwrap_or_default();
     match error.kind() {
         std::io::ErrorKind::NotFound => BadCredentials::NotFound {
@@ -155,14 +159,14 @@ fn not_started(exec: &ExecConfig, error: &std::io::Error) -> BadCredentials {
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Printed {
+struct ExecCredential {
     api_version: Option<String>,
-    status: Option<PrintedStatus>,
+    status: Option<ExecCredentialStatus>,
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct PrintedStatus {
+struct ExecCredentialStatus {
     expiration_timestamp: Option<String>,
     token: Option<String>,
     client_certificate_data: Option<String>,
@@ -171,7 +175,7 @@ struct PrintedStatus {
 
 /// Parses a plugin's JSON or YAML output. Errors never quote the credentials in it.
 fn parse(stdout: &[u8], exec: &ExecConfig) -> Result<Credential, String> {
-    let Ok(printed) = serde_saphyr::from_slice::<Printed>(stdout) else {
+    let Ok(printed) = serde_saphyr::from_slice::<ExecCredential>(stdout) else {
         return Err("decoding stdout: it is not an ExecCredential".to_owned());
     };
     if let (Some(wanted), Some(got)) = (&exec.api_version, &printed.api_version)

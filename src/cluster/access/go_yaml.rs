@@ -13,12 +13,12 @@ const LISTS: [(&str, &str); 3] = [
 ];
 
 /// Keys that only Go tools read.
-const UNREAD: [&str; 2] = ["extensions", "preferences"];
+const IGNORED_KEYS: [&str; 2] = ["extensions", "preferences"];
 
 /// Rewrites the text for a parser that takes null and empty strings for values, and that refuses a repeated key, of which
 /// kubectl takes the last. Returns nothing if no change is needed, or if the text is not YAML. A text with a number is rewritten
 /// only for a repeated key: the number may be a string whose digits only the original text preserves.
-pub(crate) fn as_go_reads(text: &str) -> Option<String> {
+pub(crate) fn normalize(text: &str) -> Option<String> {
     let strict = serde_saphyr::from_str(text);
     let repeats_a_key = strict.is_err();
     let last_wins = serde_saphyr::options! { duplicate_keys: DuplicateKeyPolicy::LastWins };
@@ -27,7 +27,7 @@ pub(crate) fn as_go_reads(text: &str) -> Option<String> {
         .ok()?;
     let mut config = read.clone();
     let all = config.as_object_mut()?;
-    present(all);
+    drop_unused_fields(all);
     for (list, entry) in LISTS {
         let entries = all.get_mut(list).and_then(Value::as_array_mut);
         for named in entries.into_iter().flatten() {
@@ -35,7 +35,7 @@ pub(crate) fn as_go_reads(text: &str) -> Option<String> {
                 *named = Value::Object(Map::new());
             }
             if let Some(named) = named.as_object_mut() {
-                of_entry(named, entry);
+                normalize_entry(named, entry);
             }
         }
     }
@@ -50,13 +50,13 @@ fn has_number(value: &Value) -> bool {
     }
 }
 
-fn of_entry(named: &mut Map<String, Value>, entry: &str) {
-    present(named);
+fn normalize_entry(named: &mut Map<String, Value>, entry: &str) {
+    drop_unused_fields(named);
     named.entry("name").or_insert_with(|| "".into());
     let Some(fields) = named.get_mut(entry).and_then(Value::as_object_mut) else {
         return;
     };
-    present(fields);
+    drop_unused_fields(fields);
     fields.retain(|_, value| value.as_str() != Some(""));
     if entry == "context" {
         fields.entry("cluster").or_insert_with(|| "".into());
@@ -67,31 +67,31 @@ fn of_entry(named: &mut Map<String, Value>, entry: &str) {
                 text.retain(|letter| !matches!(letter, '\r' | '\n'));
             }
             ("auth-provider", Value::Object(provider)) => {
-                present(provider);
+                drop_unused_fields(provider);
                 provider.entry("name").or_insert_with(|| "".into());
-                provider.values_mut().for_each(texts);
+                provider.values_mut().for_each(replace_nulls);
             }
             ("exec", Value::Object(exec)) => {
-                present(exec);
+                drop_unused_fields(exec);
                 exec.retain(|_, value| value.as_str() != Some(""));
-                exec.values_mut().for_each(texts);
+                exec.values_mut().for_each(replace_nulls);
             }
             ("as-user-extra", Value::Object(extra)) => {
-                present(extra);
-                extra.values_mut().for_each(texts);
+                drop_unused_fields(extra);
+                extra.values_mut().for_each(replace_nulls);
             }
-            (_, value) => texts(value),
+            (_, value) => replace_nulls(value),
         }
     }
 }
 
 /// Removes null fields and ignored keys.
-fn present(fields: &mut Map<String, Value>) {
-    fields.retain(|key, value| !value.is_null() && !UNREAD.contains(&key.as_str()));
+fn drop_unused_fields(fields: &mut Map<String, Value>) {
+    fields.retain(|key, value| !value.is_null() && !IGNORED_KEYS.contains(&key.as_str()));
 }
 
 /// Replaces null by an empty string in lists and maps of strings.
-fn texts(value: &mut Value) {
+fn replace_nulls(value: &mut Value) {
     let inner: Box<dyn Iterator<Item = &mut Value>> = match value {
         Value::Array(items) => Box::new(items.iter_mut()),
         Value::Object(fields) => Box::new(fields.values_mut()),
@@ -101,7 +101,7 @@ fn texts(value: &mut Value) {
         if value.is_null() {
             *value = "".into();
         }
-        texts(value);
+        replace_nulls(value);
     }
 }
 
@@ -111,7 +111,7 @@ mod tests {
     use serde_json::json;
 
     fn read(text: &str) -> Value {
-        serde_json::from_str(&as_go_reads(text).unwrap()).unwrap()
+        serde_json::from_str(&normalize(text).unwrap()).unwrap()
     }
 
     #[test]
@@ -119,7 +119,7 @@ mod tests {
         let usual = "clusters: [{name: a, cluster: {server: 'https://a'}}]\ncurrent-context: 012\n";
         let number = "users: [{name: a, user: {password: 012345678901234567890, token: ~}}]";
         for text in [usual, number, "clusters: {", ""] {
-            assert_eq!(as_go_reads(text), None);
+            assert_eq!(normalize(text), None);
         }
     }
 

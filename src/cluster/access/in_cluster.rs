@@ -26,7 +26,7 @@ pub(crate) fn namespace(env: &Env) -> Option<String> {
 }
 
 /// Returns the in-cluster configuration, unless a flag names a server, context or cluster.
-pub(crate) fn chosen(connection: &Connection, env: &Env) -> Option<Chosen> {
+pub(crate) fn service_account_context(connection: &Connection, env: &Env) -> Option<Chosen> {
     let (host, port) = server(env)?;
     let named =
         connection.server.is_some() || connection.context.is_some() || connection.cluster.is_some();

@@ -114,11 +114,11 @@ fn read(path: &Path) -> Result<Option<Kubeconfig>, BadConfig> {
     // The file is read only once, because it may be a pipe.
     let text = file::text(path).map_err(|error| unreadable(error.to_string()))?;
     // An error must refer to the lines of the original text.
-    let mut read = match go_yaml::as_go_reads(&text).map(|normalized| parse(&normalized)) {
+    let mut read = match go_yaml::normalize(&text).map(|normalized| parse(&normalized)) {
         Some(Ok(read)) => read,
         _ => parse(&text).map_err(unreadable)?,
     };
-    if let Some(why) = odd(&read) {
+    if let Some(why) = validation_error(&read) {
         return Err(unreadable(why));
     }
     resolve_paths(&mut read, path.parent().unwrap_or(Path::new("")));
@@ -163,7 +163,7 @@ fn resolve_paths(config: &mut Kubeconfig, dir: &Path) {
 
 /// Returns the reason why client-go would reject the file: a wrong kind or version, or a duplicate
 /// name.
-fn odd(read: &Kubeconfig) -> Option<String> {
+fn validation_error(read: &Kubeconfig) -> Option<String> {
     let other = |said: &Option<String>, own: &str| {
         said.as_deref()
             .is_some_and(|said| !said.is_empty() && said != own)
@@ -175,13 +175,13 @@ fn odd(read: &Kubeconfig) -> Option<String> {
             "no kind {kind:?} is registered for version {version:?}"
         ));
     }
-    twice(read.clusters.iter().map(|named| &named.name))
-        .or_else(|| twice(read.contexts.iter().map(|named| &named.name)))
-        .or_else(|| twice(read.auth_infos.iter().map(|named| &named.name)))
+    first_duplicate(read.clusters.iter().map(|named| &named.name))
+        .or_else(|| first_duplicate(read.contexts.iter().map(|named| &named.name)))
+        .or_else(|| first_duplicate(read.auth_infos.iter().map(|named| &named.name)))
         .map(|name| format!("duplicate name {name:?} in list"))
 }
 
-fn twice<'a>(names: impl Iterator<Item = &'a String>) -> Option<&'a String> {
+fn first_duplicate<'a>(names: impl Iterator<Item = &'a String>) -> Option<&'a String> {
     let mut seen = BTreeSet::new();
     names.into_iter().find(|name| !seen.insert(*name))
 }

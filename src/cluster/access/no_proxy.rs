@@ -30,7 +30,7 @@ fn matches(entry: &str, host: &str, port: u16) -> bool {
     if let Some((network, bits)) = entry.split_once('/') {
         return in_network(host, network, bits).unwrap_or(false);
     }
-    let (name, only) = with_port(entry);
+    let (name, only) = split_port(entry);
     let port_matches = only.is_none_or(|only| only == port.to_string());
     match (name.parse::<IpAddr>(), host.parse::<IpAddr>()) {
         (Ok(entry), Ok(host)) => entry == host && port_matches,
@@ -79,7 +79,7 @@ fn in_network(host: &str, network: &str, bits: &str) -> Option<bool> {
 }
 
 /// Splits `host:port`, `[v6]:port`, `[v6]`, or a bare host, which may be an IPv6 address.
-fn with_port(entry: &str) -> (&str, Option<&str>) {
+fn split_port(entry: &str) -> (&str, Option<&str>) {
     if let Some((address, rest)) = entry
         .strip_prefix('[')
         .and_then(|entry| entry.split_once(']'))

@@ -52,20 +52,20 @@ pub(crate) fn user_info(proxy: &Uri) -> Option<(String, String)> {
 }
 
 /// Strips the user info, which may contain a password.
-fn shown(url: &str) -> String {
+fn without_user_info(url: &str) -> String {
     url.rsplit_once('@')
         .map_or(url, |(_, host)| host)
         .to_owned()
 }
 
 fn invalid(url: &str) -> BadConfig {
-    BadConfig::InvalidProxy(shown(url))
+    BadConfig::InvalidProxy(without_user_info(url))
 }
 
 fn invalid_proxy_url(url: &str, cluster: &str) -> BadConfig {
     let scheme = url.split_once("://").map_or("", |(scheme, _)| scheme);
     BadConfig::ProxyUrl {
-        url: shown(url),
+        url: without_user_info(url),
         cluster: cluster.to_owned(),
         why: match scheme {
             "http" | "https" | "socks5" => "it has no host".to_owned(),

@@ -29,7 +29,7 @@ use crate::ensemble::intent::labels::is_namespace;
 /// 2. Flags override the base.
 /// 3. The namespace comes from `-n`, the context or the pod, and is otherwise `default`.
 pub fn settings(connection: &Connection, env: &Env) -> Result<Settings, BadConfig> {
-    let mut chosen = chosen(connection, env)?;
+    let mut chosen = select_context(connection, env)?;
     overrides::cluster(&mut chosen.cluster, connection);
     overrides::user(&mut chosen.user, connection);
     validate::check(&chosen)?;
@@ -37,8 +37,8 @@ pub fn settings(connection: &Connection, env: &Env) -> Result<Settings, BadConfi
     if server.scheme_str() != Some("https") {
         chosen.user = validate::without_credentials(chosen.user);
     }
-    validate::provider(&chosen.user)?;
-    validate::complete(&mut chosen.user);
+    validate::reject_auth_provider(&chosen.user)?;
+    validate::apply_defaults(&mut chosen.user);
     read_token(&mut chosen.user)?;
     check_token(&chosen.user)?;
     let proxy = proxy::choose(&server, &chosen, env)?;
@@ -71,18 +71,18 @@ pub fn namespace(connection: &Connection, env: &Env) -> Result<String, BadConfig
     let said = connection.namespace.clone();
     match said.filter(|namespace| !namespace.is_empty()) {
         Some(namespace) => Ok(namespace),
-        None => Ok(chosen(connection, env)?
+        None => Ok(select_context(connection, env)?
             .namespace
             .unwrap_or_else(|| "default".to_owned())),
     }
 }
 
-fn chosen(connection: &Connection, env: &Env) -> Result<Chosen, BadConfig> {
+fn select_context(connection: &Connection, env: &Env) -> Result<Chosen, BadConfig> {
     let loaded = kubeconfig::load(connection, env)?;
     let loaded = loaded.filter(|it| !it.clusters.is_empty() || !it.contexts.is_empty());
     match loaded {
         Some(kubeconfig) => kubeconfig::choose(&kubeconfig, connection),
-        None => match in_cluster::chosen(connection, env) {
+        None => match in_cluster::service_account_context(connection, env) {
             Some(chosen) => Ok(chosen),
             None => kubeconfig::choose(&Kubeconfig::default(), connection),
         },
@@ -108,7 +108,11 @@ fn read_token(user: &mut AuthInfo) -> Result<(), BadConfig> {
             (user.token, user.token_file) = (Some(SecretString::from(read.trim())), None);
         }
         Err(_) if user.token.is_some() => user.token_file = None,
-        Err(error) => return Err(BadConfig::Refused(validate::words(&path, &error))),
+        Err(error) => {
+            return Err(BadConfig::Refused(validate::describe_open_error(
+                &path, &error,
+            )));
+        }
     }
     Ok(())
 }

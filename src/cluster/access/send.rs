@@ -35,7 +35,7 @@ const RETRIES: u32 = 3;
 
 /// The delay before the first retry, doubled each time. client-go waits a constant 1 s, from
 /// `Retry-After`.
-const FIRST_WAIT: Duration = Duration::from_millis(200);
+const INITIAL_BACKOFF: Duration = Duration::from_millis(200);
 
 /// Sends requests over one transport.
 #[derive(Clone)]
@@ -61,10 +61,10 @@ impl Sender {
     /// Errors are of type [`Fault`].
     pub async fn send(self, request: Request<Body>) -> Result<Response<Body>, BoxError> {
         let Some(after) = self.deadline else {
-            return Ok(self.repeat(request, None).await?);
+            return Ok(self.send_with_retries(request, None).await?);
         };
         let until = Instant::now() + after;
-        match tokio::time::timeout_at(until, self.repeat(request, Some(until))).await {
+        match tokio::time::timeout_at(until, self.send_with_retries(request, Some(until))).await {
             Ok(response) => Ok(response?),
             Err(_) => Err(Fault::TimedOut {
                 server: self.server.to_string(),
@@ -74,30 +74,32 @@ impl Sender {
         }
     }
 
-    async fn repeat(
+    async fn send_with_retries(
         &self,
         request: Request<Body>,
         until: Option<Instant>,
     ) -> Result<Response<Body>, Fault> {
-        let spare = repeatable(&request);
-        let mut response = self.once(request).await?;
+        let spare = clone_for_retry(&request);
+        let mut response = self.send_once(request).await?;
         let Some(spare) = spare else {
             return Ok(response);
         };
         for attempt in 0..RETRIES {
-            let Some(wait) = wait(&response, attempt) else {
+            let Some(wait) = retry_delay(&response, attempt) else {
                 break;
             };
             if until.is_some_and(|until| until <= Instant::now() + wait) {
                 break;
             }
             tokio::time::sleep(wait).await;
-            response = self.once(spare.clone().map(|()| Body::empty())).await?;
+            response = self
+                .send_once(spare.clone().map(|()| Body::empty()))
+                .await?;
         }
         Ok(response)
     }
 
-    async fn once(&self, mut request: Request<Body>) -> Result<Response<Body>, Fault> {
+    async fn send_once(&self, mut request: Request<Body>) -> Result<Response<Body>, Fault> {
         if let Some(login) = &self.login {
             request
                 .headers_mut()
@@ -113,14 +115,14 @@ impl Sender {
         } else {
             self.transport.send(request).await
         };
-        let response = sent.map_err(|error| self.lost(&error))?;
+        let response = sent.map_err(|error| self.connection_fault(&error))?;
         let (status, took) = (response.status(), start.elapsed().as_millis());
         tracing::debug!("{line} {status} in {took} milliseconds");
-        self.warnings.hear(response.headers());
+        self.warnings.record(response.headers());
         if stream {
             Ok(response)
         } else {
-            self.whole(response).await
+            self.buffer_body(response).await
         }
     }
 
@@ -142,23 +144,23 @@ impl Sender {
     }
 
     /// Buffers the response body, so that the deadline covers it too.
-    async fn whole(&self, response: Response<Body>) -> Result<Response<Body>, Fault> {
+    async fn buffer_body(&self, response: Response<Body>) -> Result<Response<Body>, Fault> {
         let (head, body) = response.into_parts();
         let bytes = body
             .collect_bytes()
             .await
-            .map_err(|error| self.lost(&error))?;
+            .map_err(|error| self.connection_fault(&error))?;
         Ok(Response::from_parts(head, Body::from(bytes)))
     }
 
-    fn lost(&self, error: &kube::Error) -> Fault {
+    fn connection_fault(&self, error: &kube::Error) -> Fault {
         // Skip kube's uninformative `ServiceError: …` wrapper.
         connection::fault(&self.server, error.source().unwrap_or(error))
     }
 }
 
 /// Returns a copy of the request if it is safe to retry.
-fn repeatable(request: &Request<Body>) -> Option<Request<()>> {
+fn clone_for_retry(request: &Request<Body>) -> Option<Request<()>> {
     if request.method() != Method::GET || request.headers().contains_key(UPGRADE) {
         return None;
     }
@@ -170,12 +172,12 @@ fn repeatable(request: &Request<Body>) -> Option<Request<()>> {
 }
 
 /// Returns the delay before a retry, or `None` if the response is final.
-fn wait(response: &Response<Body>, attempt: u32) -> Option<Duration> {
+fn retry_delay(response: &Response<Body>, attempt: u32) -> Option<Duration> {
     match response.status() {
         StatusCode::TOO_MANY_REQUESTS
         | StatusCode::SERVICE_UNAVAILABLE
         | StatusCode::GATEWAY_TIMEOUT => {
-            Some(retry_after(response.headers()).unwrap_or(FIRST_WAIT * 2u32.pow(attempt)))
+            Some(retry_after(response.headers()).unwrap_or(INITIAL_BACKOFF * 2u32.pow(attempt)))
         }
         _ => None,
     }

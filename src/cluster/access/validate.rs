@@ -46,7 +46,7 @@ pub(crate) fn files(settings: &Settings) -> Result<(), BadConfig> {
             continue;
         };
         file::check(path).map_err(|error| {
-            let why = words(Path::new(path), &error);
+            let why = describe_open_error(Path::new(path), &error);
             refused(format!(
                 "unable to read {what} {path} for {of} due to {why}"
             ))
@@ -56,7 +56,7 @@ pub(crate) fn files(settings: &Settings) -> Result<(), BadConfig> {
 }
 
 /// Formats a failure to open a file as Go does.
-pub(crate) fn words(path: &Path, error: &io::Error) -> String {
+pub(crate) fn describe_open_error(path: &Path, error: &io::Error) -> String {
     let why = match error.kind() {
         io::ErrorKind::NotFound => "no such file or directory".to_owned(),
         io::ErrorKind::PermissionDenied => "permission denied".to_owned(),
@@ -66,13 +66,13 @@ pub(crate) fn words(path: &Path, error: &io::Error) -> String {
 }
 
 fn cluster(name: &str, cluster: &Cluster) -> Result<(), BadConfig> {
-    let file = said(cluster.certificate_authority.as_ref());
-    let data = said(cluster.certificate_authority_data.as_ref());
+    let file = is_set(cluster.certificate_authority.as_ref());
+    let data = is_set(cluster.certificate_authority_data.as_ref());
     if cluster.insecure_skip_tls_verify == Some(true) && (file || data) {
         return Err(BadConfig::InsecureWithAuthority);
     }
     let both = file && data;
-    unless(both, || {
+    reject_if(both, || {
         format!(
             "certificate-authority-data and certificate-authority are both specified for {name}. certificate-authority-data will override."
         )
@@ -82,7 +82,7 @@ fn cluster(name: &str, cluster: &Cluster) -> Result<(), BadConfig> {
 fn user(name: &str, user: &AuthInfo) -> Result<(), BadConfig> {
     certificate(name, user)?;
     if let Some(exec) = &user.exec {
-        unless(user.auth_provider.is_some(), || {
+        reject_if(user.auth_provider.is_some(), || {
             format!("authProvider cannot be provided in combination with an exec plugin for {name}")
         })?;
         plugin(name, exec)?;
@@ -91,35 +91,35 @@ fn user(name: &str, user: &AuthInfo) -> Result<(), BadConfig> {
         .token
         .as_ref()
         .is_some_and(|it| !it.expose_secret().is_empty());
-    unless(token && user.username.is_some(), || {
+    reject_if(token && user.username.is_some(), || {
         format!(
             "more than one authentication method found for {name}; found [token basicAuth], only one is allowed"
         )
     })?;
-    unless(incomplete(user), || {
+    reject_if(lacks_impersonated_user(user), || {
         format!("requesting uid, groups or user-extra for {name} without impersonating a user")
     })
 }
 
 fn certificate(name: &str, user: &AuthInfo) -> Result<(), BadConfig> {
-    let file = said(user.client_certificate.as_ref());
-    let data = said(user.client_certificate_data.as_ref());
-    let key_file = said(user.client_key.as_ref());
+    let file = is_set(user.client_certificate.as_ref());
+    let data = is_set(user.client_certificate_data.as_ref());
+    let key_file = is_set(user.client_key.as_ref());
     let key_data = user.client_key_data.is_some();
     if !file && !data {
         return Ok(());
     }
-    unless(file && data, || {
+    reject_if(file && data, || {
         format!(
             "client-cert-data and client-cert are both specified for {name}. client-cert-data will override."
         )
     })?;
-    unless(key_file && key_data, || {
+    reject_if(key_file && key_data, || {
         format!(
             "client-key-data and client-key are both specified for {name}; client-key-data will override"
         )
     })?;
-    unless(!key_file && !key_data, || {
+    reject_if(!key_file && !key_data, || {
         format!(
             "client-key-data or client-key must be specified for {name} to use the clientCert authentication method."
         )
@@ -130,21 +130,21 @@ fn plugin(name: &str, exec: &ExecConfig) -> Result<(), BadConfig> {
     let version = exec.api_version.as_deref().unwrap_or_default();
     let old = version == EXEC_VERSIONS[1];
     for (missing, what) in [
-        (!said(exec.command.as_ref()), "command"),
+        (!is_set(exec.command.as_ref()), "command"),
         (version.is_empty(), "apiVersion"),
         (exec.interactive_mode.is_none() && !old, "interactiveMode"),
     ] {
-        unless(missing, || {
+        reject_if(missing, || {
             format!("{what} must be specified for {name} to use exec authentication plugin")
         })?;
     }
-    unless(!EXEC_VERSIONS.contains(&version), || {
+    reject_if(!EXEC_VERSIONS.contains(&version), || {
         format!("exec plugin: invalid apiVersion \"{version}\"")
     })
 }
 
 /// Whether a UID, groups or extra fields are impersonated without a user.
-fn incomplete(user: &AuthInfo) -> bool {
+fn lacks_impersonated_user(user: &AuthInfo) -> bool {
     let groups = user
         .impersonate_groups
         .as_ref()
@@ -153,7 +153,7 @@ fn incomplete(user: &AuthInfo) -> bool {
         .impersonate_user_extra
         .as_ref()
         .is_some_and(|it| !it.is_empty());
-    !said(user.impersonate.as_ref()) && (groups || extra || said(user.impersonate_uid.as_ref()))
+    !is_set(user.impersonate.as_ref()) && (groups || extra || is_set(user.impersonate_uid.as_ref()))
 }
 
 /// Keeps only the impersonation settings. client-go sends no credentials over plain HTTP.
@@ -169,17 +169,17 @@ pub(crate) fn without_credentials(user: AuthInfo) -> AuthInfo {
 
 /// Applies client-go's defaults where kube differs: a missing password is empty, and a key without
 /// a certificate is ignored.
-pub(crate) fn complete(user: &mut AuthInfo) {
+pub(crate) fn apply_defaults(user: &mut AuthInfo) {
     if user.username.is_some() && user.password.is_none() {
         user.password = Some(SecretString::from(String::new()));
     }
-    if !said(user.client_certificate.as_ref()) && !said(user.client_certificate_data.as_ref()) {
+    if !is_set(user.client_certificate.as_ref()) && !is_set(user.client_certificate_data.as_ref()) {
         (user.client_key, user.client_key_data) = (None, None);
     }
 }
 
 /// Rejects every auth provider: each is either removed from client-go or unsupported here.
-pub(crate) fn provider(user: &AuthInfo) -> Result<(), BadConfig> {
+pub(crate) fn reject_auth_provider(user: &AuthInfo) -> Result<(), BadConfig> {
     let Some(provider) = &user.auth_provider else {
         return Ok(());
     };
@@ -190,11 +190,11 @@ pub(crate) fn provider(user: &AuthInfo) -> Result<(), BadConfig> {
     }))
 }
 
-fn said(text: Option<&String>) -> bool {
+fn is_set(text: Option<&String>) -> bool {
     text.is_some_and(|text| !text.is_empty())
 }
 
-fn unless(bad: bool, why: impl FnOnce() -> String) -> Result<(), BadConfig> {
+fn reject_if(bad: bool, why: impl FnOnce() -> String) -> Result<(), BadConfig> {
     if bad { Err(refused(why())) } else { Ok(()) }
 }
 

@@ -10,25 +10,25 @@ use http::header::WARNING;
 
 /// The warnings from all requests of a client. Clones share the list.
 #[derive(Clone, Debug, Default)]
-pub struct Warnings(Arc<Mutex<Heard>>);
+pub struct Warnings(Arc<Mutex<WarningLog>>);
 
 #[derive(Debug, Default)]
-struct Heard {
-    ever: HashSet<String>,
-    fresh: Vec<String>,
+struct WarningLog {
+    seen: HashSet<String>,
+    pending: Vec<String>,
 }
 
 impl Warnings {
     /// Returns the warnings received since the last call. Each text is returned once per client.
     pub fn drain(&self) -> Vec<String> {
-        std::mem::take(&mut self.lock().fresh)
+        std::mem::take(&mut self.lock().pending)
     }
 
     /// Records the warnings in response headers.
-    pub(crate) fn hear(&self, headers: &HeaderMap) {
+    pub(crate) fn record(&self, headers: &HeaderMap) {
         for value in headers.get_all(WARNING) {
             let mut rest = value.to_str().unwrap_or_default();
-            while let Some((text, after)) = text(rest) {
+            while let Some((text, after)) = parse_warning(rest) {
                 self.add(text);
                 rest = after;
             }
@@ -37,19 +37,19 @@ impl Warnings {
 
     fn add(&self, text: String) {
         let mut heard = self.lock();
-        if heard.ever.insert(text.clone()) {
-            heard.fresh.push(text);
+        if heard.seen.insert(text.clone()) {
+            heard.pending.push(text);
         }
     }
 
-    fn lock(&self) -> std::sync::MutexGuard<'_, Heard> {
+    fn lock(&self) -> std::sync::MutexGuard<'_, WarningLog> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 /// Parses `299 - "text"`, the only form that an API server sends. Returns the text and the input
 /// after the next comma.
-fn text(value: &str) -> Option<(String, &str)> {
+fn parse_warning(value: &str) -> Option<(String, &str)> {
     let (_, quoted) = value.trim_start().strip_prefix("299 ")?.split_once('"')?;
     let mut text = String::new();
     let mut chars = quoted.chars();
@@ -68,7 +68,7 @@ mod tests {
 
     #[track_caller]
     fn check(value: &str, expected: Option<&str>) {
-        let text = text(value).map(|(text, _)| text);
+        let text = parse_warning(value).map(|(text, _)| text);
         assert_eq!(text.as_deref(), expected, "{value}");
     }
 
@@ -90,10 +90,10 @@ mod tests {
         let mut headers = HeaderMap::new();
         headers.append(WARNING, r#"299 - "a""#.parse().unwrap());
         headers.append(WARNING, r#"299 - "b", 299 - "c""#.parse().unwrap());
-        warnings.clone().hear(&headers);
-        warnings.hear(&headers);
+        warnings.clone().record(&headers);
+        warnings.record(&headers);
         assert_eq!(warnings.drain(), ["a", "b", "c"]);
-        warnings.hear(&headers);
+        warnings.record(&headers);
         assert!(warnings.drain().is_empty());
     }
 }

@@ -18,7 +18,7 @@ pub(crate) struct Address {
 
 impl Address {
     /// Returns `None` if the text does not start with `s3://`, and an error if the rest is invalid.
-    pub(crate) fn of(text: &str) -> Result<Option<Self>, &'static str> {
+    pub(crate) fn parse(text: &str) -> Result<Option<Self>, &'static str> {
         let Some(rest) = text.strip_prefix(SCHEME) else {
             return Ok(None);
         };
@@ -62,16 +62,16 @@ mod tests {
 
     #[test]
     fn files_folders_and_neither() {
-        let of = |text| Address::of(text).unwrap().unwrap();
+        let of = |text| Address::parse(text).unwrap().unwrap();
         for (text, file) in [("s3://b", "s3://b/f"), ("s3://b/a c/", "s3://b/a c/f")] {
             assert!(of(text).is_folder);
             assert_eq!(of(text).join("f").to_string(), file);
         }
         assert!(!of("s3://b/a").is_folder);
         assert_eq!(of("s3://b/a/").to_string(), "s3://b/a/");
-        assert_eq!(Address::of("zk.tgz"), Ok(None));
+        assert_eq!(Address::parse("zk.tgz"), Ok(None));
         for wrong in ["", "/a", "b?x/a", "../a", "b//a", "b/a/../c"] {
-            assert!(Address::of(&format!("s3://{wrong}")).is_err(), "{wrong}");
+            assert!(Address::parse(&format!("s3://{wrong}")).is_err(), "{wrong}");
         }
     }
 }

@@ -32,13 +32,13 @@ use crate::cluster::bucket::settings::Settings;
 use crate::cluster::bucket::transport::Transport;
 
 /// The number of bytes per request. S3 allows 10,000 parts, all but the last of at least 5 MiB.
-const PIECE: u64 = 8 << 20;
+const PART_SIZE: u64 = 8 << 20;
 
 const RETRIES: usize = 3;
 
 /// The timeout for aborting a partial upload. It is short because the user who interrupted the
 /// command is waiting.
-const FAREWELL: Duration = Duration::from_secs(5);
+const ABORT_TIMEOUT: Duration = Duration::from_secs(5);
 
 pub(crate) struct Bucket {
     store: AmazonS3,
@@ -157,8 +157,8 @@ impl Bucket {
         mut came: impl FnMut(u64, u64),
     ) -> Result<(), BucketError> {
         let size = self.store.head(key).await?.size;
-        for from in (0..size.div_ceil(PIECE)).map(|number| number * PIECE) {
-            let to = size.min(from + PIECE);
+        for from in (0..size.div_ceil(PART_SIZE)).map(|number| number * PART_SIZE) {
+            let to = size.min(from + PART_SIZE);
             file.write_all(&self.store.get_range(key, from..to).await?)?;
             came(to, size);
         }
@@ -166,7 +166,7 @@ impl Bucket {
     }
 
     /// Returns the first `most` bytes of an object, or `None` if it does not exist.
-    pub(crate) async fn beginning(
+    pub(crate) async fn read_prefix(
         &self,
         key: &Path,
         most: u64,
@@ -178,7 +178,7 @@ impl Bucket {
     }
 
     /// Lists the names of the non-empty objects in a folder.
-    pub(crate) async fn names(&self, folder: &Path) -> Result<Vec<String>, BucketError> {
+    pub(crate) async fn list(&self, folder: &Path) -> Result<Vec<String>, BucketError> {
         let files = self.store.list_with_delimiter(Some(folder)).await?.objects;
         let files = files.iter().filter(|it| 0 < it.size);
         let names = files.filter_map(|it| it.location.filename());
@@ -209,7 +209,7 @@ async fn upload<T>(
     };
     // The parts of an incomplete upload are billed until they are deleted.
     if let Some(mut upload) = upload.filter(|_| !matches!(result, Ok(None))) {
-        drop(tokio::time::timeout(FAREWELL, upload.abort()).await);
+        drop(tokio::time::timeout(ABORT_TIMEOUT, upload.abort()).await);
     }
     result
 }
@@ -221,8 +221,8 @@ async fn send(
     upload: &mut Option<Box<dyn MultipartUpload>>,
     mut sent: impl FnMut(u64),
 ) -> Result<(), BucketError> {
-    let mut next = piece(file)?;
-    if (next.len() as u64) < PIECE {
+    let mut next = read_part(file)?;
+    if (next.len() as u64) < PART_SIZE {
         store.put(key, next.into()).await?;
         return Ok(());
     }
@@ -231,15 +231,15 @@ async fn send(
         count += next.len() as u64;
         upload.put_part(next.into()).await?;
         sent(count);
-        next = piece(file)?;
+        next = read_part(file)?;
     }
     upload.complete().await?;
     Ok(())
 }
 
-fn piece(file: &File) -> io::Result<Vec<u8>> {
+fn read_part(file: &File) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    file.take(PIECE).read_to_end(&mut bytes)?;
+    file.take(PART_SIZE).read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 

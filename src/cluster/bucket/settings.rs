@@ -23,7 +23,7 @@ const KEYS: [&str; 3] = [
 ];
 
 /// Profile settings for credential sources that only the AWS tools support.
-const INDIRECT: [&str; 5] = [
+const UNSUPPORTED_SOURCES: [&str; 5] = [
     "role_arn",
     "sso_session",
     "sso_start_url",
@@ -32,7 +32,7 @@ const INDIRECT: [&str; 5] = [
 ];
 
 /// Other AWS variables that `object_store` supports, in lower case.
-const PASSED_ON: [&str; 7] = [
+const FORWARDED_VARIABLES: [&str; 7] = [
     "aws_role_arn",
     "aws_role_session_name",
     "aws_web_identity_token_file",
@@ -94,10 +94,10 @@ impl Settings {
         ];
         let all = all
             .into_iter()
-            .chain(PASSED_ON.map(|key| (key, variable(env, key))));
-        let all = all.chain(keys).chain(for_library(&provider));
+            .chain(FORWARDED_VARIABLES.map(|key| (key, variable(env, key))));
+        let all = all.chain(keys).chain(provider_setting(&provider));
         let set = all.filter_map(|(key, it)| Some((key.parse::<AmazonS3ConfigKey>().ok()?, it?)));
-        let set = set.map(|(key, value)| checked(key, &value));
+        let set = set.map(|(key, value)| validate_setting(key, &value));
         let set = set.collect::<Result<Vec<_>, _>>()?.into_iter();
         // Not every server can delete several files with one request.
         let usual = AmazonS3Builder::new().with_disable_bulk_delete(true);
@@ -147,7 +147,7 @@ impl Aws<'_> {
 }
 
 /// Returns the setting that makes `object_store` use this provider.
-fn for_library(provider: &Provider) -> Option<(&'static str, Option<String>)> {
+fn provider_setting(provider: &Provider) -> Option<(&'static str, Option<String>)> {
     let (key, value) = match provider {
         Provider::Container { .. } => ("container_authorization_token_file", EMPTY_FILE.to_owned()),
         Provider::Metadata { url, .. } => (
@@ -171,7 +171,10 @@ fn prefers_checksums(setting: Option<&str>) -> Result<bool, String> {
 
 /// Validates a value, and trims the newline that `echo` leaves in a Secret. `object_store` panics
 /// on values that are invalid in a request. Errors do not quote the value, which may be secret.
-fn checked(key: AmazonS3ConfigKey, value: &str) -> Result<(AmazonS3ConfigKey, String), String> {
+fn validate_setting(
+    key: AmazonS3ConfigKey,
+    value: &str,
+) -> Result<(AmazonS3ConfigKey, String), String> {
     let value = value.trim();
     let is_url = |it: Uri| {
         matches!(it.scheme_str(), Some("http" | "https")) && !value.contains(['?', '#', '@'])
@@ -204,7 +207,10 @@ fn keys(env: &Env, profile: &Profile) -> Result<[(&'static str, Option<String>);
     if has(KEYS[0]) || has("aws_web_identity_token_file") {
         return Ok(KEYS.map(|key| (key, variable(env, key))));
     }
-    match INDIRECT.into_iter().find(|key| profile.contains_key(*key)) {
+    match UNSUPPORTED_SOURCES
+        .into_iter()
+        .find(|key| profile.contains_key(*key))
+    {
         None => Ok(KEYS.map(|key| (key, profile.get(key).cloned()))),
         Some(key) => Err(format!(
             "the AWS profile has {key}, so only the AWS tools can get its keys; run this first: eval \"$(aws configure export-credentials --format env)\""

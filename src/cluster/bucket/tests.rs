@@ -65,7 +65,7 @@ impl Server {
     }
 
     async fn put<const N: usize>(&self, variables: [(&str, &str); N]) -> Result<(), BucketError> {
-        let address = Address::of("s3://b/k").unwrap().unwrap();
+        let address = Address::parse("s3://b/k").unwrap().unwrap();
         let endpoint = self.url.parse().unwrap();
         let bucket = Bucket::open(&address, Some(&endpoint), Env::of(variables)).await?;
         let mut file = tempfile::tempfile().unwrap();

@@ -93,7 +93,7 @@ impl Transport {
         Ok(Response::from_parts(head, body.into()))
     }
 
-    async fn in_time(&self, request: HttpRequest) -> Result<HttpResponse, HttpError> {
+    async fn send_with_deadline(&self, request: HttpRequest) -> Result<HttpResponse, HttpError> {
         let host = request.uri().host().unwrap_or_default().to_owned();
         let deadline = match &self.provider {
             Provider::Metadata { url, timeout } if url.authority() == request.uri().authority() => {
@@ -102,7 +102,7 @@ impl Transport {
             _ => DEADLINE,
         };
         let why = match tokio::time::timeout(deadline, self.send(request)).await {
-            Ok(Ok(response)) => return in_this_region(response),
+            Ok(Ok(response)) => return check_region(response),
             Ok(Err(error)) => std::iter::successors(error.source(), |it| it.source())
                 .last()
                 .map_or_else(|| error.to_string(), ToString::to_string),
@@ -114,7 +114,7 @@ impl Transport {
 }
 
 /// S3 answers a request to the wrong region with a redirect that has no location, but names the right region.
-fn in_this_region(response: HttpResponse) -> Result<HttpResponse, HttpError> {
+fn check_region(response: HttpResponse) -> Result<HttpResponse, HttpError> {
     let region = response.headers().get("x-amz-bucket-region");
     let is_name = |it: &&str| it.chars().all(|it| it.is_ascii_alphanumeric() || it == '-');
     match region.and_then(|it| it.to_str().ok()).filter(is_name) {
@@ -162,7 +162,7 @@ impl HttpService for Transport {
     where
         'a: 'b,
     {
-        Box::pin(self.in_time(request))
+        Box::pin(self.send_with_deadline(request))
     }
 }
 

@@ -6,42 +6,42 @@ use k8s_openapi::api::core::v1::Service;
 use kube::ResourceExt;
 
 use crate::cluster::Cluster;
+use crate::cluster::change::making::AppliedObject;
 use crate::cluster::change::making::ApplyOptions;
-use crate::cluster::change::making::Change;
-use crate::cluster::change::making::Made;
-use crate::cluster::change::remove::ours;
+use crate::cluster::change::making::ApplyResult;
+use crate::cluster::change::remove::ensemble_selector;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::described;
+use crate::cluster::observe::facts::qualified_name;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::preflight::is_anothers;
+use crate::cluster::observe::preflight::belongs_to_other_ensemble;
 use crate::ensemble::Ensemble;
-use crate::ensemble::intent::labels::added;
+use crate::ensemble::intent::labels::user_metadata_record;
 use crate::manifest::addresses;
 use crate::manifest::addresses::Addresses;
 
 /// The live and the desired addresses ConfigMap.
 pub(crate) struct AddressFile {
     /// The live ConfigMap.
-    pub there: Option<ConfigMap>,
+    pub live: Option<ConfigMap>,
     /// The ConfigMap derived from the Services, or `None` if none has an address.
-    pub wanted: Option<ConfigMap>,
+    pub desired: Option<ConfigMap>,
 }
 
 impl AddressFile {
     /// Returns the expected result of an apply, or `None` if no Service has an address.
-    fn change(&self) -> Option<Change> {
-        let wanted = self.wanted.as_ref()?;
-        Some(match &self.there {
-            None => Change::Created,
-            Some(there) if is_same(there, wanted) => Change::Unchanged,
-            Some(_) => Change::Configured,
+    fn change(&self) -> Option<ApplyResult> {
+        let wanted = self.desired.as_ref()?;
+        Some(match &self.live {
+            None => ApplyResult::Created,
+            Some(there) if is_same(there, wanted) => ApplyResult::Unchanged,
+            Some(_) => ApplyResult::Configured,
         })
     }
 
     /// Returns the recorded addresses of Services that no longer exist.
     pub(crate) fn former(&self) -> Addresses {
-        let [mut there, now] = [&self.there, &self.wanted]
+        let [mut there, now] = [&self.live, &self.desired]
             .map(|it| it.as_ref().map(addresses::read).unwrap_or_default());
         there.retain(|id, _| !now.contains_key(id));
         there
@@ -51,27 +51,30 @@ impl AddressFile {
 impl Cluster {
     /// Reads the addresses ConfigMap and the Services. Fails if the ConfigMap belongs to another
     /// ensemble.
-    pub(crate) async fn written(&self, ensemble: &Ensemble) -> Result<AddressFile, Fault> {
+    pub(crate) async fn address_file(&self, ensemble: &Ensemble) -> Result<AddressFile, Fault> {
         // Read the ConfigMap first, so that an update is never based on an older list of Services.
         let there = self.get(&ensemble.name.addresses()).await?;
-        self.written_in(ensemble, there).await
+        self.address_file_from(ensemble, there).await
     }
 
     /// Like `address_file`, for a ConfigMap that was just read.
-    pub(super) async fn written_in(
+    pub(super) async fn address_file_from(
         &self,
         ensemble: &Ensemble,
         there: Option<ConfigMap>,
     ) -> Result<AddressFile, Fault> {
         let name = &ensemble.name;
-        if there.as_ref().is_some_and(|there| is_anothers(there, name)) {
+        if there
+            .as_ref()
+            .is_some_and(|there| belongs_to_other_ensemble(there, name))
+        {
             let map = name.addresses();
             let why = format!(
                 "ConfigMap {map}, which the addresses of ensemble {name} are kept in, is not its own"
             );
             return Err(Fault::Answer(why));
         }
-        let services: Vec<Service> = lists::list(&self.api(), &ours(name)).await?;
+        let services: Vec<Service> = lists::list(&self.api(), &ensemble_selector(name)).await?;
         let address = |service: &Service| {
             let (prefix, id) = facts::peer_service(service)?;
             let host = facts::cluster_ip(service)?;
@@ -80,7 +83,10 @@ impl Cluster {
         let have: Addresses = services.iter().filter_map(address).collect();
         let wanted =
             (!have.is_empty()).then(|| addresses::config_map(ensemble, &self.namespace, &have));
-        Ok(AddressFile { there, wanted })
+        Ok(AddressFile {
+            live: there,
+            desired: wanted,
+        })
     }
 
     /// Updates the addresses ConfigMap if it is out of date, overwriting external edits. A
@@ -89,13 +95,13 @@ impl Cluster {
         &self,
         ensemble: &Ensemble,
         making: ApplyOptions<'_>,
-    ) -> Result<Option<Made>, Fault> {
-        let written = self.written(ensemble).await?;
-        let Some((mut change, mut wanted)) = written.change().zip(written.wanted) else {
+    ) -> Result<Option<AppliedObject>, Fault> {
+        let written = self.address_file(ensemble).await?;
+        let Some((mut change, mut wanted)) = written.change().zip(written.desired) else {
             return Ok(None);
         };
-        if change != Change::Unchanged {
-            let there = written.there.as_ref();
+        if change != ApplyResult::Unchanged {
+            let there = written.live.as_ref();
             wanted.metadata.uid = there.and_then(ResourceExt::uid);
             wanted.metadata.resource_version = there.and_then(ResourceExt::resource_version);
             let making = ApplyOptions {
@@ -104,13 +110,13 @@ impl Cluster {
             };
             let (_, created) = self.apply_one(&wanted, making).await?;
             change = if created {
-                Change::Created
+                ApplyResult::Created
             } else {
-                Change::Configured
+                ApplyResult::Configured
             };
         }
-        let object = described(&wanted);
-        Ok(Some(Made { object, change }))
+        let object = qualified_name(&wanted);
+        Ok(Some(AppliedObject { object, change }))
     }
 }
 
@@ -120,12 +126,14 @@ pub(crate) fn is_same(there: &ConfigMap, wanted: &ConfigMap) -> bool {
     let (have, want) = (there.metadata.labels.as_ref(), &wanted.metadata.labels);
     let mut labels = want.iter().flatten();
     let labelled = labels.all(|(key, value)| have.and_then(|all| all.get(key)) == Some(value));
-    labelled && added(&there.metadata) == added(&wanted.metadata) && text(there) == text(wanted)
+    labelled
+        && user_metadata_record(&there.metadata) == user_metadata_record(&wanted.metadata)
+        && text(there) == text(wanted)
 }
 
 /// Creates a Service through `make`. A recreated Service gets its former cluster IP, which the
 /// member list contains, if that is still free.
-pub(crate) async fn at_former_address<T>(
+pub(crate) async fn create_at_former_address<T>(
     service: &Service,
     former: &Addresses,
     make: impl AsyncFn(&Service) -> Result<T, Fault>,

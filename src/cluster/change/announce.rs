@@ -28,12 +28,12 @@ use crate::cluster::fault::Fault;
 use crate::cluster::observe::assemble;
 use crate::cluster::observe::lists;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::change::Change;
+use crate::ensemble::change::Announcement;
 use crate::ensemble::intent::labels;
 
 /// Identifies an announced change, so that requests can be made conditional on it.
 #[derive(Clone, Copy, Debug)]
-pub struct Held<'a> {
+pub struct Fence<'a> {
     /// The ensemble.
     pub name: &'a EnsembleName,
     /// The announcement's id.
@@ -42,7 +42,7 @@ pub struct Held<'a> {
 
 /// The kinds of objects that a change fences.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Relied {
+pub enum FenceScope {
     /// Only disks.
     Disks,
     /// Disks and StatefulSets.
@@ -58,8 +58,8 @@ impl Cluster {
     pub(crate) async fn announce(
         &self,
         name: &EnsembleName,
-        before: Option<&Change>,
-        change: Option<&Change>,
+        before: Option<&Announcement>,
+        change: Option<&Announcement>,
     ) -> Result<Written, Fault> {
         let now = self.api::<ConfigMap>().get(&name.intent()).await?;
         if assemble::change(&now).as_ref() == before {
@@ -73,7 +73,7 @@ impl Cluster {
     async fn announce_in(
         &self,
         now: &ConfigMap,
-        change: Option<&Change>,
+        change: Option<&Announcement>,
     ) -> Result<Written, Fault> {
         let text = change.map_or(Value::Null, |change| annotation(change).into());
         let patch = json!({"metadata": {
@@ -81,7 +81,7 @@ impl Cluster {
             "resourceVersion": now.resource_version(),
             "annotations": {labels::CHANGE: text},
         }});
-        let (params, patch) = (by_us(), Patch::Merge(patch));
+        let (params, patch) = (patch_params(), Patch::Merge(patch));
         let api = self.api::<ConfigMap>();
         let set = api.patch(&now.name_any(), &params, &patch).await;
         match set.map_err(Fault::from) {
@@ -94,8 +94,8 @@ impl Cluster {
     /// current one, and [`Fault::NotFound`] if the intent does not exist.
     pub(crate) async fn replace_announced(
         &self,
-        ours: Held<'_>,
-        by: impl FnOnce(Change) -> Option<Change>,
+        ours: Fence<'_>,
+        by: impl FnOnce(Announcement) -> Option<Announcement>,
     ) -> Result<Option<Written>, Fault> {
         let now = self.api::<ConfigMap>().get(&ours.name.intent()).await?;
         match assemble::change(&now).filter(|change| change.id == ours.id) {
@@ -108,7 +108,7 @@ impl Cluster {
     ///
     /// # Errors
     /// [`Fault::NotFound`] if the intent does not exist.
-    pub async fn announced(&self, name: &EnsembleName) -> Result<Option<Change>, Fault> {
+    pub async fn announced(&self, name: &EnsembleName) -> Result<Option<Announcement>, Fault> {
         let now = self.api::<ConfigMap>().get(&name.intent()).await?;
         Ok(assemble::change(&now))
     }
@@ -117,7 +117,7 @@ impl Cluster {
     ///
     /// # Errors
     /// [`Fault::Conflict`] if it is not.
-    pub async fn hold(&self, held: Held<'_>) -> Result<(), Fault> {
+    pub async fn check_fence(&self, held: Fence<'_>) -> Result<(), Fault> {
         let announced = match self.announced(held.name).await {
             Err(fault) if fault.is_not_found() => None,
             announced => announced?,
@@ -133,36 +133,36 @@ impl Cluster {
     }
 
     /// Checks the fence, if there is one.
-    pub(crate) async fn hold_if(&self, held: Option<Held<'_>>) -> Result<(), Fault> {
+    pub(crate) async fn check_optional_fence(&self, held: Option<Fence<'_>>) -> Result<(), Fault> {
         match held {
-            Some(held) => self.hold(held).await,
+            Some(held) => self.check_fence(held).await,
             None => Ok(()),
         }
     }
 
     /// Whether the change is known to be no longer announced. A conflict on a write does not prove
     /// that, because it may have other causes.
-    pub(crate) async fn has_ended(&self, held: Option<Held<'_>>) -> bool {
-        self.hold_if(held)
+    pub(crate) async fn has_ended(&self, held: Option<Fence<'_>>) -> bool {
+        self.check_optional_fence(held)
             .await
             .is_err_and(|fault| fault.is_stale())
     }
 
     /// Annotates every object in scope, so that a delayed request based on an earlier observation
     /// fails with a conflict. Skips objects that already carry this ID or no longer exist.
-    pub async fn fence(&self, held: Held<'_>, relied: Relied) -> Result<(), Fault> {
-        self.mark::<PersistentVolumeClaim>(held).await?;
-        if Relied::Servers <= relied {
-            self.mark::<StatefulSet>(held).await?;
+    pub async fn fence(&self, held: Fence<'_>, relied: FenceScope) -> Result<(), Fault> {
+        self.fence_kind::<PersistentVolumeClaim>(held).await?;
+        if FenceScope::Servers <= relied {
+            self.fence_kind::<StatefulSet>(held).await?;
         }
-        if Relied::All <= relied {
-            self.mark::<Service>(held).await?;
-            self.mark::<ConfigMap>(held).await?;
+        if FenceScope::All <= relied {
+            self.fence_kind::<Service>(held).await?;
+            self.fence_kind::<ConfigMap>(held).await?;
         }
         Ok(())
     }
 
-    async fn mark<K: Object>(&self, held: Held<'_>) -> Result<(), Fault> {
+    async fn fence_kind<K: Object>(&self, held: Fence<'_>) -> Result<(), Fault> {
         let api = self.api::<K>();
         let selector = format!(
             "{}={},{}={}",
@@ -179,7 +179,7 @@ impl Cluster {
         for object in objects.iter().filter(|it| !is_marked(it) && !is_intent(it)) {
             let mark = BTreeMap::from([(labels::CHANGE, held.id)]);
             let patch = json!({"metadata": {"uid": object.uid(), "annotations": mark}});
-            let (name, params, patch) = (object.name_any(), by_us(), Patch::Merge(patch));
+            let (name, params, patch) = (object.name_any(), patch_params(), Patch::Merge(patch));
             let marked = api.patch(&name, &params, &patch).await;
             match marked.map_err(Fault::from) {
                 Err(fault) if !fault.is_not_found() && !fault.is_stale() => return Err(fault),
@@ -191,7 +191,7 @@ impl Cluster {
 
     /// Returns the user name that the API server reports, which any authenticated user may request
     /// (`system:basic-user`). Falls back to the local user.
-    pub async fn who(&self) -> String {
+    pub async fn current_user(&self) -> String {
         let api: Api<SelfSubjectReview> = Api::all(self.client.clone());
         let params = PostParams::default();
         let review = api
@@ -199,18 +199,24 @@ impl Cluster {
             .await
             .ok();
         let user = review.and_then(|review| review.status?.user_info?.username);
-        user.unwrap_or_else(|| env::user_here(&Env::from_process()))
+        user.unwrap_or_else(|| env::local_user(&Env::from_process()))
     }
 }
 
 /// Serializes an announcement as an annotation value.
-pub fn annotation(change: &Change) -> String {
+pub fn annotation(change: &Announcement) -> String {
     serde_json::to_string(change).unwrap_or_default()
 }
 
-fn by_us() -> PatchParams {
+fn patch_params() -> PatchParams {
     PatchParams {
         field_manager: Some(labels::MANAGER.to_owned()),
         ..PatchParams::default()
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::Fence as Held;
+#[doc(hidden)]
+pub use self::FenceScope as Relied;

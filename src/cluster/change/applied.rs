@@ -17,7 +17,7 @@ use crate::cluster::fault::Fault;
 
 /// The only part of the response that is needed.
 #[derive(Deserialize)]
-struct Described {
+struct ApplyResponse {
     metadata: ObjectMeta,
 }
 
@@ -26,7 +26,7 @@ const NO_STATUS: &str = "Failed to parse error data";
 
 impl Cluster {
     /// Applies an object. Returns its new metadata and whether it was created.
-    pub(crate) async fn applied<K: Object>(
+    pub(crate) async fn server_side_apply<K: Object>(
         &self,
         object: &K,
         params: &PatchParams,
@@ -35,24 +35,24 @@ impl Cluster {
         let request = request
             .patch(&object.name_any(), params, &Patch::Apply(object))
             .map_err(|error| Fault::Answer(error.to_string()))?;
-        self.answered(request).await
+        self.send_apply(request).await
     }
 
-    async fn answered(&self, request: Request<Vec<u8>>) -> Result<(ObjectMeta, bool), Fault> {
+    async fn send_apply(&self, request: Request<Vec<u8>>) -> Result<(ObjectMeta, bool), Fault> {
         let answer = self.client.send(request.map(Body::from)).await?;
         let code = answer.status();
         let body = answer.into_body().collect_bytes().await?;
         let text = String::from_utf8_lossy(&body);
         if !code.is_success() {
-            return Err(refused(code, &text));
+            return Err(response_fault(code, &text));
         }
-        let Described { metadata } =
+        let ApplyResponse { metadata } =
             serde_json::from_str(&text).map_err(|error| Fault::Answer(error.to_string()))?;
         Ok((metadata, code == StatusCode::CREATED))
     }
 }
 
-fn refused(code: StatusCode, text: &str) -> Fault {
+fn response_fault(code: StatusCode, text: &str) -> Fault {
     let status = serde_json::from_str::<Status>(text)
         .unwrap_or_else(|_| Status::failure(text.trim(), NO_STATUS).with_code(code.as_u16()));
     Fault::from(kube::Error::Api(status.boxed()))

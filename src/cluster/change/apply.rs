@@ -13,14 +13,14 @@ use kube::api::PostParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
-use crate::cluster::change::addresses::at_former_address;
+use crate::cluster::change::addresses::create_at_former_address;
+use crate::cluster::change::making::AppliedObject;
 use crate::cluster::change::making::ApplyOptions;
-use crate::cluster::change::making::Change;
-use crate::cluster::change::making::Made;
+use crate::cluster::change::making::ApplyResult;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
 use crate::cluster::observe::facts::Versions;
-use crate::cluster::observe::facts::described;
+use crate::cluster::observe::facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels;
 use crate::manifest::Objects;
@@ -30,36 +30,40 @@ use crate::manifest::config_map;
 impl Cluster {
     /// Creates the intent, which reserves the ensemble's name. The second of two concurrent
     /// commands gets [`Fault::AlreadyExists`].
-    pub(crate) async fn take_name(
+    pub(crate) async fn create_intent(
         &self,
         intent: &ConfigMap,
         making: ApplyOptions<'_>,
-    ) -> Result<Made, Fault> {
+    ) -> Result<AppliedObject, Fault> {
         self.post(intent, making).await
     }
 
     /// Creates the identity Secret unless it exists.
-    pub(crate) async fn make_identity(
+    pub(crate) async fn create_identity(
         &self,
         secret: &Secret,
         making: ApplyOptions<'_>,
-    ) -> Result<Made, Fault> {
+    ) -> Result<AppliedObject, Fault> {
         match self.post(secret, making).await {
-            Err(fault) if fault.is_already_exists() => Ok(Made {
-                object: described(secret),
-                change: Change::Unchanged,
+            Err(fault) if fault.is_already_exists() => Ok(AppliedObject {
+                object: qualified_name(secret),
+                change: ApplyResult::Unchanged,
             }),
             result => result,
         }
     }
 
     /// Creates the seal unless it exists.
-    pub async fn seal(&self, ensemble: &Ensemble, making: ApplyOptions<'_>) -> Result<Made, Fault> {
+    pub async fn seal(
+        &self,
+        ensemble: &Ensemble,
+        making: ApplyOptions<'_>,
+    ) -> Result<AppliedObject, Fault> {
         let seal = config_map::seal(ensemble);
         match self.post(&seal, making).await {
-            Err(fault) if fault.is_already_exists() => Ok(Made {
-                object: described(&seal),
-                change: Change::Unchanged,
+            Err(fault) if fault.is_already_exists() => Ok(AppliedObject {
+                object: qualified_name(&seal),
+                change: ApplyResult::Unchanged,
             }),
             result => result,
         }
@@ -74,7 +78,7 @@ impl Cluster {
         objects: &Objects,
         before: &Versions,
         making: ApplyOptions<'_>,
-    ) -> Result<Vec<Made>, Fault> {
+    ) -> Result<Vec<AppliedObject>, Fault> {
         // Destructured without `..`, so that a new kind of object must be handled here.
         let Objects {
             intent: _,
@@ -87,25 +91,26 @@ impl Cluster {
         let former = if before.is_empty() {
             Addresses::new()
         } else {
-            self.written(ensemble).await?.former()
+            self.address_file(ensemble).await?.former()
         };
-        let mut made = vec![self.made(budget, before, making).await?];
+        let mut made = vec![self.apply_and_report(budget, before, making).await?];
         if let Some(policy) = network_policy {
-            made.push(self.made(policy, before, making).await?);
+            made.push(self.apply_and_report(policy, before, making).await?);
         }
         let mut next = made.last().map_or(making, |last| making.after(last));
         for service in services {
-            let apply = async |service: &Service| self.made(service, before, next).await;
-            let one = at_former_address(service, &former, apply).await?;
+            let apply =
+                async |service: &Service| self.apply_and_report(service, before, next).await;
+            let one = create_at_former_address(service, &former, apply).await?;
             next = making.after(&one);
             made.push(one);
         }
-        made.push(self.made(config, before, next).await?);
+        made.push(self.apply_and_report(config, before, next).await?);
         let addresses = self.write_addresses(ensemble, making).await?;
         // A dry run stores no Services, so there are no addresses to read.
-        let foretold = making.dry_run.then(|| Made {
+        let foretold = making.dry_run.then(|| AppliedObject {
             object: format!("configmap/{}", ensemble.name.addresses()),
-            change: Change::Created,
+            change: ApplyResult::Created,
         });
         made.extend(addresses.or(foretold));
         Ok(made)
@@ -117,46 +122,53 @@ impl Cluster {
         objects: &Objects,
         before: &Versions,
         making: ApplyOptions<'_>,
-    ) -> Result<Vec<Made>, Fault> {
-        let mut made: Vec<Made> = Vec::new();
+    ) -> Result<Vec<AppliedObject>, Fault> {
+        let mut made: Vec<AppliedObject> = Vec::new();
         for set in &objects.stateful_sets {
             let next = made.last().map_or(making, |last| making.after(last));
-            made.push(self.made(set, before, next).await?);
+            made.push(self.apply_and_report(set, before, next).await?);
         }
         Ok(made)
     }
 
     /// Checks the fence, unless it was just checked. Fails with [`Fault::Conflict`] if the change
     /// is no longer announced.
-    pub(crate) async fn hold_before(&self, making: ApplyOptions<'_>) -> Result<(), Fault> {
-        if making.seen {
+    pub(crate) async fn check_fence_before_apply(
+        &self,
+        making: ApplyOptions<'_>,
+    ) -> Result<(), Fault> {
+        if making.fence_checked {
             Ok(())
         } else {
-            self.hold_if(making.held).await
+            self.check_optional_fence(making.held).await
         }
     }
 
-    async fn post<K: Object>(&self, object: &K, making: ApplyOptions<'_>) -> Result<Made, Fault> {
+    async fn post<K: Object>(
+        &self,
+        object: &K,
+        making: ApplyOptions<'_>,
+    ) -> Result<AppliedObject, Fault> {
         let api = self.api::<K>();
         let params = PostParams {
             dry_run: making.dry_run,
             field_manager: Some(labels::MANAGER.to_owned()),
         };
         api.create(&params, object).await?;
-        Ok(Made {
-            object: described(object),
-            change: Change::Created,
+        Ok(AppliedObject {
+            object: qualified_name(object),
+            change: ApplyResult::Created,
         })
     }
 
     /// Applies an object to the exact version that exists now; creates it if it is missing. If the decision is outdated
     /// because someone else has changed the object, it fails with a conflict.
-    pub(crate) async fn apply_to<K: Object>(
+    pub(crate) async fn apply_to_live_version<K: Object>(
         &self,
         object: &K,
         making: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
-        let taken_back = self.take_back_if(object, making).await?;
+        let taken_back = self.revert_drift_if_forced(object, making).await?;
         let there: Option<K> = self.get(&object.name_any()).await?;
         let mut object = object.clone();
         if let Some(there) = there {
@@ -166,46 +178,46 @@ impl Cluster {
         }
         self.apply_one(&object, making).await?;
         if taken_back {
-            Box::pin(self.forget_who::<K>(&object.name_any(), making.held)).await?;
+            Box::pin(self.remove_revert_manager::<K>(&object.name_any(), making.held)).await?;
         }
         Ok(())
     }
 
     /// Reverts external edits if `force` is set. Returns whether there were any.
-    async fn take_back_if<K: Object>(
+    async fn revert_drift_if_forced<K: Object>(
         &self,
         object: &K,
         making: ApplyOptions<'_>,
     ) -> Result<bool, Fault> {
         if making.force && !making.dry_run {
-            Box::pin(self.take_back(object, making.held)).await
+            Box::pin(self.revert_drift(object, making.held)).await
         } else {
             Ok(false)
         }
     }
 
     /// Applies an object, and reports how it changed relative to the observed version.
-    async fn made<K: Object>(
+    async fn apply_and_report<K: Object>(
         &self,
         object: &K,
         before: &Versions,
         making: ApplyOptions<'_>,
-    ) -> Result<Made, Fault> {
-        let name = described(object);
-        let taken_back = self.take_back_if(object, making).await?;
+    ) -> Result<AppliedObject, Fault> {
+        let name = qualified_name(object);
+        let taken_back = self.revert_drift_if_forced(object, making).await?;
         let (after, created) = self.apply_one(object, making).await?;
         if taken_back {
-            Box::pin(self.forget_who::<K>(&object.name_any(), making.held)).await?;
+            Box::pin(self.remove_revert_manager::<K>(&object.name_any(), making.held)).await?;
         }
         if !making.dry_run {
-            Box::pin(self.take_over::<K>(&after, making.held)).await?;
+            Box::pin(self.adopt_from_kubectl::<K>(&after, making.held)).await?;
         }
         let change = match before.get(&name) {
-            _ if created => Change::Created,
-            Some(before) if *before == facts::version(&after) => Change::Unchanged,
-            _ => Change::Configured,
+            _ if created => ApplyResult::Created,
+            Some(before) if *before == facts::version(&after) => ApplyResult::Unchanged,
+            _ => ApplyResult::Configured,
         };
-        Ok(Made {
+        Ok(AppliedObject {
             object: name,
             change,
         })
@@ -222,11 +234,11 @@ impl Cluster {
             force: making.force,
             ..PatchParams::apply(labels::MANAGER).validation_strict()
         };
-        self.hold_before(making).await?;
-        let applied = self.applied(object, &params).await;
-        let (after, created) = applied.map_err(|fault| fault.about(&described(object)))?;
+        self.check_fence_before_apply(making).await?;
+        let applied = self.server_side_apply(object, &params).await;
+        let (after, created) = applied.map_err(|fault| fault.about(&qualified_name(object)))?;
         if let Some(held) = making.held.filter(|_| created) {
-            self.unmake_if_overtaken(object, &after, held).await?;
+            self.roll_back_if_preempted(object, &after, held).await?;
         }
         Ok((after, created))
     }

@@ -18,14 +18,14 @@ use crate::cluster::Object;
 use crate::cluster::change::addresses::AddressFile;
 use crate::cluster::change::addresses::is_same;
 use crate::cluster::change::take_back::is_refusal;
-use crate::cluster::change::unapplied::Unapplied;
+use crate::cluster::change::unapplied::CreateOnceObject;
 use crate::cluster::change::unapplied::claim_differences;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::applied::applied_over;
-use crate::cluster::observe::facts::described;
-use crate::cluster::observe::facts::foreign::foreign;
-use crate::cluster::observe::facts::foreign::restore;
+use crate::cluster::observe::facts::applied::preview_apply;
+use crate::cluster::observe::facts::foreign::external_fields;
+use crate::cluster::observe::facts::foreign::revert_fields;
+use crate::cluster::observe::facts::qualified_name;
 use crate::cluster::observe::lists;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -64,7 +64,7 @@ pub enum State {
 
 /// The method for predicting the result of an apply.
 #[derive(Clone, Copy, Debug)]
-pub enum By {
+pub enum CompareMethod {
     /// A server-side dry run.
     DryRun {
         /// Includes fields that other managers own.
@@ -78,7 +78,11 @@ pub enum By {
 impl Cluster {
     /// Returns the objects that differ from the desired state. Fails if the API server rejects a
     /// dry run.
-    pub async fn compare(&self, desired: &Ensemble, by: By) -> Result<Vec<Compared>, Fault> {
+    pub async fn compare(
+        &self,
+        desired: &Ensemble,
+        by: CompareMethod,
+    ) -> Result<Vec<Compared>, Fault> {
         let Objects {
             intent: _,
             budget,
@@ -93,7 +97,7 @@ impl Cluster {
             None => self.unwanted_policy(&desired.name).await,
         };
         match (policy, by) {
-            (Err(fault), By::Reading) if fault.is_forbidden() => {}
+            (Err(fault), CompareMethod::Reading) if fault.is_forbidden() => {}
             (policy, _) => compared.push(policy?),
         }
         for service in &services {
@@ -101,9 +105,9 @@ impl Cluster {
         }
         compared.push(self.compare_one(&config, by).await?);
         compared.push(self.compare_addresses(desired, by).await?);
-        let with_secret = matches!(by, By::DryRun { .. });
-        let unapplied = Box::pin(self.unapplied(desired, with_secret)).await?;
-        compared.extend(unapplied.into_iter().map(|it| relabelled(it, desired)));
+        let with_secret = matches!(by, CompareMethod::DryRun { .. });
+        let unapplied = Box::pin(self.create_once_objects(desired, with_secret)).await?;
+        compared.extend(unapplied.into_iter().map(|it| metadata_diff(it, desired)));
         for set in stateful_sets {
             compared.push(self.compare_set(set, by).await?);
         }
@@ -111,8 +115,8 @@ impl Cluster {
     }
 
     /// Reads an object. The permissions for `status` allow `list` on most kinds, but not `get`.
-    async fn read<K: Object>(&self, name: &str, by: By) -> Result<Option<K>, Fault> {
-        if matches!(by, By::DryRun { .. }) || K::kind(&()) == NetworkPolicy::kind(&()) {
+    async fn read<K: Object>(&self, name: &str, by: CompareMethod) -> Result<Option<K>, Fault> {
+        if matches!(by, CompareMethod::DryRun { .. }) || K::kind(&()) == NetworkPolicy::kind(&()) {
             return self.get(name).await;
         }
         let named = ListParams::default().fields(&format!("metadata.name={name}"));
@@ -122,41 +126,52 @@ impl Cluster {
             .find(|it| it.name_any() == name))
     }
 
-    async fn compare_one<K: Object>(&self, object: &K, by: By) -> Result<Option<Compared>, Fault> {
+    async fn compare_one<K: Object>(
+        &self,
+        object: &K,
+        by: CompareMethod,
+    ) -> Result<Option<Compared>, Fault> {
         let live: Option<K> = self.read(&object.name_any(), by).await?;
         let Some(live) = live else {
             return Ok(Some(missing(object)));
         };
-        let (wished, taken) = self.wished(object, &live, by).await?;
-        Ok(differs(object, &live, &wished, taken))
+        let (wished, taken) = self.predict_apply(object, &live, by).await?;
+        Ok(object_diff(object, &live, &wished, taken))
     }
 
     async fn compare_addresses(
         &self,
         desired: &Ensemble,
-        by: By,
+        by: CompareMethod,
     ) -> Result<Option<Compared>, Fault> {
         let there = self.read(&desired.name.addresses(), by).await?;
-        let AddressFile { there, wanted } = self.written_in(desired, there).await?;
+        let AddressFile {
+            live: there,
+            desired: wanted,
+        } = self.address_file_from(desired, there).await?;
         Ok(wanted.and_then(|wanted| match there {
             None => Some(missing(&wanted)),
             Some(there) if is_same(&there, &wanted) => None,
             Some(there) => {
                 let mut wished = there.clone();
-                wished.metadata = labels::with_added(desired, wished.metadata);
+                wished.metadata = labels::with_user_metadata(desired, wished.metadata);
                 wished
                     .metadata
                     .labels
                     .get_or_insert_default()
                     .extend(wanted.metadata.labels.unwrap_or_default());
                 wished.data = wanted.data;
-                differs(&there, &there, &wished, false)
+                object_diff(&there, &there, &wished, false)
             }
         }))
     }
 
     /// A StatefulSet's claim templates are immutable, so they are compared separately.
-    async fn compare_set(&self, mut set: StatefulSet, by: By) -> Result<Option<Compared>, Fault> {
+    async fn compare_set(
+        &self,
+        mut set: StatefulSet,
+        by: CompareMethod,
+    ) -> Result<Option<Compared>, Fault> {
         let live: Option<StatefulSet> = self.read(&set.name_any(), by).await?;
         let live = live.filter(|live| live.metadata.deletion_timestamp.is_none());
         let id = facts::server_id(&set.metadata);
@@ -164,15 +179,15 @@ impl Cluster {
             return Ok(Some(missing(&set)));
         };
         let of_claims = claim_differences(&live, &set);
-        let loses_fields = !of_claims.is_empty() && !foreign(&live.metadata).is_empty();
+        let loses_fields = !of_claims.is_empty() && !external_fields(&live.metadata).is_empty();
         if let (Some(to), Some(from)) = (&mut set.spec, &live.spec) {
             to.volume_claim_templates
                 .clone_from(&from.volume_claim_templates);
         }
-        let (wished, taken) = self.wished(&set, &live, by).await?;
+        let (wished, taken) = self.predict_apply(&set, &live, by).await?;
         let template = |set: &StatefulSet| set.spec.as_ref().map(|spec| spec.template.clone());
         let renewed = template(&wished).filter(|wished| template(&live).as_ref() != Some(wished));
-        let mut compared = differs(&set, &live, &wished, taken);
+        let mut compared = object_diff(&set, &live, &wished, taken);
         if !of_claims.is_empty() {
             let unchanged = Compared {
                 state: State::Differs,
@@ -212,20 +227,27 @@ impl Cluster {
 
     /// Predicts the object after an apply, which with force also reverts external edits. Also
     /// returns whether there are such edits to revert.
-    async fn wished<K: Object>(&self, object: &K, live: &K, by: By) -> Result<(K, bool), Fault> {
+    async fn predict_apply<K: Object>(
+        &self,
+        object: &K,
+        live: &K,
+        by: CompareMethod,
+    ) -> Result<(K, bool), Fault> {
         let (taken, force) = match by {
-            By::Reading => {
-                let (wished, taken) = applied_over(live, object);
+            CompareMethod::Reading => {
+                let (wished, taken) = preview_apply(live, object);
                 return typed(wished).map(|it| (it, taken));
             }
-            By::DryRun { force: true } => (Box::pin(self.taken_back(object)).await?, true),
-            By::DryRun { force: false } => (None, false),
+            CompareMethod::DryRun { force: true } => {
+                (Box::pin(self.predict_revert(object)).await?, true)
+            }
+            CompareMethod::DryRun { force: false } => (None, false),
         };
         let Some(taken) = taken else {
-            return Ok((self.dry(object, force).await?, false));
+            return Ok((self.dry_run_apply(object, force).await?, false));
         };
-        let wished = match self.dry(object, force).await {
-            Ok(applied) => without_theirs(&applied, &taken),
+        let wished = match self.dry_run_apply(object, force).await {
+            Ok(applied) => without_external_edits(&applied, &taken),
             // The apply is valid only after the external edits are reverted.
             Err(fault) if is_refusal(&fault) => taken,
             Err(fault) => return Err(fault),
@@ -234,7 +256,7 @@ impl Cluster {
     }
 
     /// Returns the result of a dry-run apply.
-    async fn dry<K: Object>(&self, object: &K, force: bool) -> Result<K, Fault> {
+    async fn dry_run_apply<K: Object>(&self, object: &K, force: bool) -> Result<K, Fault> {
         let params = PatchParams {
             dry_run: true,
             force,
@@ -243,13 +265,13 @@ impl Cluster {
         let name = object.name_any();
         let api = self.api::<K>();
         let applied = api.patch(&name, &params, &Patch::Apply(object)).await;
-        applied.map_err(|error| Fault::from(error).about(&described(object)))
+        applied.map_err(|error| Fault::from(error).about(&qualified_name(object)))
     }
 }
 
 fn missing<K: Object>(object: &K) -> Compared {
     Compared {
-        object: described(object),
+        object: qualified_name(object),
         state: State::Missing,
         fields: Vec::new(),
         template: None,
@@ -266,8 +288,8 @@ fn value<K: Object>(object: &K) -> Value {
 }
 
 /// `taken` means that another manager set a field, even if to the same value.
-fn differs<K: Object>(object: &K, live: &K, wished: &K, taken: bool) -> Option<Compared> {
-    let fields = differences(&compared(live), &compared(wished));
+fn object_diff<K: Object>(object: &K, live: &K, wished: &K, taken: bool) -> Option<Compared> {
+    let fields = differences(&comparable_fields(live), &comparable_fields(wished));
     (taken || !fields.is_empty()).then(|| Compared {
         state: State::Differs,
         fields,
@@ -277,14 +299,14 @@ fn differs<K: Object>(object: &K, live: &K, wished: &K, taken: bool) -> Option<C
 
 /// Returns the applied object, with the fields that other managers still own set to their values in
 /// `taken`.
-fn without_theirs<K: Object>(applied: &K, taken: &Value) -> Value {
+fn without_external_edits<K: Object>(applied: &K, taken: &Value) -> Value {
     let mut wished = value(applied);
-    restore(&mut wished, &foreign(applied.meta()), taken);
+    revert_fields(&mut wished, &external_fields(applied.meta()), taken);
     wished
 }
 
 /// Strips the fields that the API server maintains.
-fn compared<K: Object>(object: &K) -> Value {
+fn comparable_fields<K: Object>(object: &K) -> Value {
     let mut value = value(object);
     if let Some(object) = value.as_object_mut() {
         object.remove("status");
@@ -295,7 +317,7 @@ fn compared<K: Object>(object: &K) -> Value {
     value
 }
 
-fn relabelled(unapplied: Unapplied, desired: &Ensemble) -> Option<Compared> {
+fn metadata_diff(unapplied: CreateOnceObject, desired: &Ensemble) -> Option<Compared> {
     let fields = unapplied.differences(desired);
     (!fields.is_empty()).then_some(Compared {
         object: unapplied.object,
@@ -305,3 +327,7 @@ fn relabelled(unapplied: Unapplied, desired: &Ensemble) -> Option<Compared> {
         loses_fields: false,
     })
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::CompareMethod as By;

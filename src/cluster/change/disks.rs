@@ -131,7 +131,9 @@ impl Cluster {
     pub async fn uuid(&self, name: &EnsembleName) -> Result<String, Fault> {
         let found = self.api::<Secret>().get(&name.identity()).await;
         let secret = match found.map_err(Fault::from) {
-            Err(fault) if fault.is_not_found() => return self.marked(name).await?.ok_or(fault),
+            Err(fault) if fault.is_not_found() => {
+                return self.uuid_on_disks(name).await?.ok_or(fault);
+            }
             found => found?,
         };
         let uuid = secret
@@ -144,7 +146,7 @@ impl Cluster {
     }
 
     /// The UUID on any of the ensemble's disks.
-    async fn marked(&self, name: &EnsembleName) -> Result<Option<String>, Fault> {
+    async fn uuid_on_disks(&self, name: &EnsembleName) -> Result<Option<String>, Fault> {
         let claims = self.disks(name).await?;
         let mark =
             |claim: &PersistentVolumeClaim| claim.annotations().get(labels::FOUNDED).cloned();

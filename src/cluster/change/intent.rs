@@ -17,7 +17,7 @@ use crate::cluster::observe::facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Change;
+use crate::ensemble::change::Announcement;
 use crate::ensemble::intent::labels;
 use crate::manifest::config_map;
 use crate::manifest::identity;
@@ -109,6 +109,6 @@ impl Cluster {
 }
 
 /// Compares announcements by ID, ignoring lease renewals.
-fn is_same(one: Option<&Change>, other: Option<&Change>) -> bool {
+fn is_same(one: Option<&Announcement>, other: Option<&Announcement>) -> bool {
     one.map(|change| &change.id) == other.map(|change| &change.id)
 }

@@ -1,6 +1,6 @@
 //! The options and results of applying objects.
 
-use crate::cluster::change::announce::Held;
+use crate::cluster::change::announce::Fence;
 
 /// Options for creating or applying objects.
 #[derive(Clone, Copy, Debug, Default)]
@@ -10,17 +10,17 @@ pub struct ApplyOptions<'a> {
     /// Validates on the server without persisting anything.
     pub dry_run: bool,
     /// The fence of the current change. Nothing is applied once another change is announced.
-    pub held: Option<Held<'a>>,
+    pub held: Option<Fence<'a>>,
     /// Whether the fence was just checked.
-    pub(crate) seen: bool,
+    pub(crate) fence_checked: bool,
 }
 
 impl ApplyOptions<'_> {
     /// Returns the options for the next apply. The fence is checked after each creation, so the
     /// next check can be skipped.
-    pub(crate) fn after(self, made: &Made) -> Self {
+    pub(crate) fn after(self, made: &AppliedObject) -> Self {
         Self {
-            seen: made.change == Change::Created && self.held.is_some(),
+            fence_checked: made.change == ApplyResult::Created && self.held.is_some(),
             ..self
         }
     }
@@ -28,7 +28,7 @@ impl ApplyOptions<'_> {
 
 /// The effect of an apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Change {
+pub enum ApplyResult {
     /// The object did not exist.
     Created,
     /// The object was modified.
@@ -39,9 +39,15 @@ pub enum Change {
 
 /// An object and the effect of applying it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Made {
+pub struct AppliedObject {
     /// `statefulset.apps/zk-server-1`
     pub object: String,
     /// The effect of the apply.
-    pub change: Change,
+    pub change: ApplyResult,
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::AppliedObject as Made;
+#[doc(hidden)]
+pub use self::ApplyResult as Change;

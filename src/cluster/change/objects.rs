@@ -15,15 +15,15 @@ use kube::api::Preconditions;
 use serde_json::json;
 
 use crate::cluster::Cluster;
-use crate::cluster::change::addresses::at_former_address;
-use crate::cluster::change::announce::Held;
+use crate::cluster::change::addresses::create_at_former_address;
+use crate::cluster::change::announce::Fence;
 use crate::cluster::change::making::ApplyOptions;
 use crate::cluster::change::remove::Kind;
 use crate::cluster::change::unapplied::claim_differences;
-use crate::cluster::change::unapplied::requested;
+use crate::cluster::change::unapplied::storage_request;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::described;
+use crate::cluster::observe::facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
@@ -41,7 +41,7 @@ enum SetState {
 
 /// The outcome of updating objects.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Applied {
+pub(crate) enum UpdateOutcome {
     /// All objects are as desired.
     All,
     /// These objects are still being deleted, and must then be recreated.
@@ -55,58 +55,66 @@ impl Cluster {
         desired: &Ensemble,
         objects: &[String],
         making: ApplyOptions<'_>,
-    ) -> Result<Applied, Fault> {
+    ) -> Result<UpdateOutcome, Fault> {
         let wanted = |described: String| objects.contains(&described);
         let mut changed = manifest::build(desired);
-        if wanted(described(&changed.budget)) {
-            self.apply_to(&changed.budget, making).await?;
+        if wanted(qualified_name(&changed.budget)) {
+            self.apply_to_live_version(&changed.budget, making).await?;
         }
         match &changed.network_policy {
-            Some(policy) if wanted(described(policy)) => self.apply_to(policy, making).await?,
+            Some(policy) if wanted(qualified_name(policy)) => {
+                self.apply_to_live_version(policy, making).await?
+            }
             Some(_) => {}
             None => self.remove_policy(&desired.name, objects, making).await?,
         }
-        let former = self.written(desired).await?.former();
-        for service in changed.services.iter().filter(|it| wanted(described(*it))) {
-            let make = async |service: &Service| self.apply_to(service, making).await;
-            at_former_address(service, &former, make).await?;
+        let former = self.address_file(desired).await?.former();
+        for service in changed
+            .services
+            .iter()
+            .filter(|it| wanted(qualified_name(*it)))
+        {
+            let make = async |service: &Service| self.apply_to_live_version(service, making).await;
+            create_at_former_address(service, &former, make).await?;
         }
-        if wanted(described(&changed.config)) {
-            self.apply_to(&changed.config, making).await?;
+        if wanted(qualified_name(&changed.config)) {
+            self.apply_to_live_version(&changed.config, making).await?;
         }
         self.write_addresses(desired, making).await?;
         Box::pin(self.relabel(desired, objects, making.held)).await?;
-        changed.stateful_sets.retain(|set| wanted(described(set)));
+        changed
+            .stateful_sets
+            .retain(|set| wanted(qualified_name(set)));
         let (mut going, mut gone) = (Vec::new(), BTreeSet::new());
         for set in &changed.stateful_sets {
-            match self.set_state(set, making).await? {
+            match self.prepare_stateful_set(set, making).await? {
                 SetState::Present => {}
-                SetState::Deleting => going.push(described(set)),
+                SetState::Deleting => going.push(qualified_name(set)),
                 SetState::Absent => gone.extend(facts::server_id(&set.metadata)),
             }
         }
         if !going.is_empty() {
-            return Ok(Applied::Deleting(going));
+            return Ok(UpdateOutcome::Deleting(going));
         }
         for set in &changed.stateful_sets {
-            self.apply_to(set, making).await?;
+            self.apply_to_live_version(set, making).await?;
             let id = facts::server_id(&set.metadata).filter(|id| gone.contains(id));
-            self.keep_marks(&desired.name, &id.into_iter().collect())
+            self.preserve_restart_marks(&desired.name, &id.into_iter().collect())
                 .await?;
         }
-        Ok(Applied::All)
+        Ok(UpdateOutcome::All)
     }
 
     /// Returns the servers whose disks are smaller than `size`. Fails if a dry run shows that their
     /// StorageClass does not allow expansion.
-    pub(crate) async fn small_disks(
+    pub(crate) async fn undersized_disks(
         &self,
         desired: &Ensemble,
         size: &Quantity,
     ) -> Result<BTreeSet<ServerId>, Fault> {
         let mut small = BTreeSet::new();
         for (id, claim) in self.claims(desired).await? {
-            if asked(&claim).is_some_and(|have| have < *size) {
+            if requested_quantity(&claim).is_some_and(|have| have < *size) {
                 self.grow(&claim, &size.to_string(), true).await?;
                 small.insert(id);
             }
@@ -120,7 +128,10 @@ impl Cluster {
         ensemble: &Ensemble,
     ) -> Result<Option<Quantity>, Fault> {
         let claims = self.claims(ensemble).await?;
-        Ok(claims.iter().filter_map(|(_, claim)| asked(claim)).max())
+        Ok(claims
+            .iter()
+            .filter_map(|(_, claim)| requested_quantity(claim))
+            .max())
     }
 
     /// Returns the existing claims of the ensemble's servers.
@@ -153,7 +164,7 @@ impl Cluster {
     }
 
     /// Returns the desired state before the last `update`.
-    pub(crate) async fn intent_before(
+    pub(crate) async fn previous_intent(
         &self,
         name: &EnsembleName,
     ) -> Result<Option<Ensemble>, Fault> {
@@ -175,15 +186,15 @@ impl Cluster {
     pub(crate) async fn remove_old_configs(
         &self,
         desired: &Ensemble,
-        held: Held<'_>,
+        held: Fence<'_>,
     ) -> Result<Vec<String>, Fault> {
         let used = config_map::config(desired).metadata.name;
         let prefix = desired.name.config_prefix();
         let maps = self
-            .of_kind::<ConfigMap>(&desired.name, Kind::ConfigMap)
+            .owned_of_kind::<ConfigMap>(&desired.name, Kind::ConfigMap)
             .await?;
         let old = |name: &String| name.starts_with(&prefix) && Some(name) != used.as_ref();
-        self.hold(held).await?;
+        self.check_fence(held).await?;
         let mut removed = Vec::new();
         for map in maps.into_iter().filter(|map| old(&map.name)) {
             self.remove(&map, false).await?;
@@ -205,9 +216,9 @@ impl Cluster {
             return Ok(());
         }
         let policies = self
-            .of_kind::<NetworkPolicy>(name, Kind::NetworkPolicy)
+            .owned_of_kind::<NetworkPolicy>(name, Kind::NetworkPolicy)
             .await?;
-        self.hold_if(making.held).await?;
+        self.check_optional_fence(making.held).await?;
         for policy in policies {
             self.remove(&policy, false).await?;
         }
@@ -215,7 +226,7 @@ impl Cluster {
     }
 
     /// A StatefulSet whose claims must be larger, or have other labels, is recreated; its pod stays, and the new StatefulSet adopts it.
-    async fn set_state(
+    async fn prepare_stateful_set(
         &self,
         set: &StatefulSet,
         making: ApplyOptions<'_>,
@@ -231,7 +242,7 @@ impl Cluster {
             Some(live) if goes(&live) => live,
             Some(_) => return Ok(SetState::Present),
         };
-        self.hold_if(making.held).await?;
+        self.check_optional_fence(making.held).await?;
         let params = DeleteParams {
             preconditions: Some(Preconditions {
                 uid: live.uid(),
@@ -268,6 +279,6 @@ impl Cluster {
 }
 
 /// Returns the storage request of a claim, if it can be parsed.
-fn asked(claim: &PersistentVolumeClaim) -> Option<Quantity> {
-    requested(claim)?.parse().ok()
+fn requested_quantity(claim: &PersistentVolumeClaim) -> Option<Quantity> {
+    storage_request(claim)?.parse().ok()
 }

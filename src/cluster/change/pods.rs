@@ -42,7 +42,7 @@ impl Cluster {
 
     /// Copies each pod's restart timestamp to the template of its recreated StatefulSet, so that
     /// the pod does not count as outdated.
-    pub(crate) async fn keep_marks(
+    pub(crate) async fn preserve_restart_marks(
         &self,
         name: &EnsembleName,
         servers: &BTreeSet<ServerId>,
@@ -92,7 +92,7 @@ impl Cluster {
         let (api, params) = (self.api::<Pod>(), PostParams::default());
         let evicted = api.create_subresource("eviction", &pod.name, &params, &eviction);
         let evicted: Result<Status, kube::Error> = evicted.await;
-        unless_gone(evicted.map(drop))
+        ignore_not_found(evicted.map(drop))
     }
 
     /// Deletes a pod if it exists. `grace` overrides its grace period in seconds; 0 does not wait
@@ -107,9 +107,9 @@ impl Cluster {
     ) -> Result<(), Fault> {
         let params = DeleteParams {
             grace_period_seconds: grace,
-            ..exactly(&pod.uid, &pod.version)
+            ..delete_preconditions(&pod.uid, &pod.version)
         };
-        self.delete_exactly::<Pod>(&pod.name, &params).await
+        self.delete_if_exists::<Pod>(&pod.name, &params).await
     }
 
     /// Removes a terminating pod from the endpoints of its Services by deleting a selector label.
@@ -127,23 +127,23 @@ impl Cluster {
     /// # Errors
     /// `Fault::is_stale` if the claim was modified or replaced.
     pub async fn delete_claim(&self, claim: &observed::Claim) -> Result<(), Fault> {
-        let params = exactly(&claim.uid, &claim.version);
-        self.delete_exactly::<PersistentVolumeClaim>(&claim.name, &params)
+        let params = delete_preconditions(&claim.uid, &claim.version);
+        self.delete_if_exists::<PersistentVolumeClaim>(&claim.name, &params)
             .await
     }
 
-    pub(crate) async fn delete_exactly<K: Object>(
+    pub(crate) async fn delete_if_exists<K: Object>(
         &self,
         name: &str,
         params: &DeleteParams,
     ) -> Result<(), Fault> {
         let deleted = self.api::<K>().delete(name, params).await;
-        unless_gone(deleted.map(drop))
+        ignore_not_found(deleted.map(drop))
     }
 }
 
 /// Returns delete parameters with UID and resource version preconditions.
-pub(crate) fn exactly(uid: &str, version: &str) -> DeleteParams {
+pub(crate) fn delete_preconditions(uid: &str, version: &str) -> DeleteParams {
     DeleteParams {
         preconditions: Some(Preconditions {
             uid: Some(uid.to_owned()),
@@ -153,7 +153,7 @@ pub(crate) fn exactly(uid: &str, version: &str) -> DeleteParams {
     }
 }
 
-fn unless_gone(result: Result<(), kube::Error>) -> Result<(), Fault> {
+fn ignore_not_found(result: Result<(), kube::Error>) -> Result<(), Fault> {
     match result.map_err(Fault::from) {
         Err(fault) if !fault.is_not_found() => Err(fault),
         _ => Ok(()),

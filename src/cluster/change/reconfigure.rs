@@ -9,8 +9,8 @@ use crate::cluster::Cluster;
 use crate::cluster::Unreachable;
 use crate::cluster::fault::Fault;
 use crate::cluster::server::access::Access;
-use crate::cluster::server::access::NoSession;
-use crate::cluster::server::access::Opened;
+use crate::cluster::server::access::OpenSessionError;
+use crate::cluster::server::access::ServerSession;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::manifest::identity;
@@ -26,7 +26,7 @@ const BARRIER: &str = "/zookeeper/kubectl-zk-";
 
 /// A reconfiguration or barrier write failed, or its outcome is unknown.
 #[derive(Debug, thiserror::Error)]
-pub enum Undone {
+pub enum ReconfigError {
     /// The superuser's password could not be read.
     #[error("{0}")]
     Password(Fault),
@@ -42,11 +42,11 @@ pub enum Undone {
     Never(SessionError),
 }
 
-impl Undone {
+impl ReconfigError {
     /// Whether retrying is useless until something is fixed.
-    pub(crate) fn is_final(&self) -> bool {
+    pub(crate) fn is_permanent(&self) -> bool {
         match self {
-            Self::Password(fault) => !fault.may_pass(),
+            Self::Password(fault) => !fault.is_transient(),
             Self::Unreachable(why) => matches!(why, Unreachable::Forbidden(_)),
             Self::Look(_) => false,
             Self::Never(_) => true,
@@ -62,16 +62,16 @@ impl Undone {
     }
 }
 
-impl From<NoSession> for Undone {
-    fn from(why: NoSession) -> Self {
+impl From<OpenSessionError> for ReconfigError {
+    fn from(why: OpenSessionError) -> Self {
         match why {
-            NoSession::Unreachable(why) => Self::Unreachable(why),
-            NoSession::Session(error) => error.into(),
+            OpenSessionError::Unreachable(why) => Self::Unreachable(why),
+            OpenSessionError::Session(error) => error.into(),
         }
     }
 }
 
-impl From<SessionError> for Undone {
+impl From<SessionError> for ReconfigError {
     fn from(error: SessionError) -> Self {
         let passes = match &error {
             SessionError::Server(code) => matches!(
@@ -112,9 +112,9 @@ impl Cluster {
         via: ServerId,
         change: &Reconfig,
         by: Instant,
-    ) -> Result<(), Undone> {
-        in_time(by, async {
-            let mut session = self.superuser(name, via).await?;
+    ) -> Result<(), ReconfigError> {
+        with_deadline(by, async {
+            let mut session = self.superuser_session(name, via).await?;
             session.reconfig(change).await?;
             // A failure to close the session does not affect the result.
             let _ = session.close().await;
@@ -130,9 +130,9 @@ impl Cluster {
         name: &EnsembleName,
         via: ServerId,
         by: Instant,
-    ) -> Result<(), Undone> {
-        in_time(by, async {
-            let mut session = self.superuser(name, via).await?;
+    ) -> Result<(), ReconfigError> {
+        with_deadline(by, async {
+            let mut session = self.superuser_session(name, via).await?;
             let acl = [Acl::world(Acl::ALL)];
             let mode = CreateMode::EphemeralSequential;
             let path = session.create(BARRIER, &[], &acl, mode).await?;
@@ -143,8 +143,12 @@ impl Cluster {
         .await
     }
 
-    async fn superuser(&self, name: &EnsembleName, via: ServerId) -> Result<Opened, Undone> {
-        let password = self.password(name).await.map_err(Undone::Password)?;
+    async fn superuser_session(
+        &self,
+        name: &EnsembleName,
+        via: ServerId,
+    ) -> Result<ServerSession, ReconfigError> {
+        let password = self.password(name).await.map_err(ReconfigError::Password)?;
         let dial = self.dial(&self.namespace);
         let (pod, deadline) = (name.pod(via), ConnectOptions::default().deadline);
         let server = Access::pod(&*dial, &pod, deadline).as_superuser(&password);
@@ -153,15 +157,19 @@ impl Cluster {
 }
 
 /// Abandons `change` at the deadline, which leaves its outcome unknown.
-async fn in_time(
+async fn with_deadline(
     by: Instant,
-    change: impl Future<Output = Result<(), Undone>>,
-) -> Result<(), Undone> {
+    change: impl Future<Output = Result<(), ReconfigError>>,
+) -> Result<(), ReconfigError> {
     match tokio::time::timeout_at(by, change).await {
         Ok(result) => result,
-        Err(_) => Err(Undone::Unreachable(Unreachable::TimedOut)),
+        Err(_) => Err(ReconfigError::Unreachable(Unreachable::TimedOut)),
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::ReconfigError as Undone;
 
 #[cfg(test)]
 mod tests {
@@ -171,14 +179,14 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn what_comes_too_late_is_given_up_and_its_outcome_is_not_known() {
         let by = Instant::now() + Duration::from_secs(9);
-        let undone = in_time(by, std::future::pending()).await.unwrap_err();
+        let undone = with_deadline(by, std::future::pending()).await.unwrap_err();
         assert_eq!(Instant::now(), by);
-        assert!(!undone.is_final());
+        assert!(!undone.is_permanent());
     }
 
     #[test]
     fn what_passes_is_looked_at_again_and_what_does_not_is_said() {
-        let of = |code| Undone::from(SessionError::from(code));
+        let of = |code| ReconfigError::from(SessionError::from(code));
         for code in [
             Code::BadVersion,
             Code::ReconfigInProgress,
@@ -186,10 +194,10 @@ mod tests {
             Code::ConnectionLoss,
             Code::OperationTimeout,
         ] {
-            assert!(!of(code).is_final(), "{code}");
+            assert!(!of(code).is_permanent(), "{code}");
         }
         for code in [Code::NoAuth, Code::BadArguments, Code::ReconfigDisabled] {
-            assert!(of(code).is_final(), "{code}");
+            assert!(of(code).is_permanent(), "{code}");
         }
         assert!(of(Code::NoAuth).is_denied() && !of(Code::BadArguments).is_denied());
     }

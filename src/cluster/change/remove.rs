@@ -25,7 +25,7 @@ use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::described;
+use crate::cluster::observe::facts::qualified_name;
 use crate::cluster::observe::lists;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
@@ -52,7 +52,7 @@ pub enum Kind {
 
 /// One object of an ensemble.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Thing {
+pub struct OwnedObject {
     /// The object's kind.
     pub kind: Kind,
     /// The object's name.
@@ -67,13 +67,13 @@ pub struct Thing {
     described: String,
 }
 
-impl fmt::Display for Thing {
+impl fmt::Display for OwnedObject {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.described)
     }
 }
 
-impl Thing {
+impl OwnedObject {
     /// Whether deleting the object destroys data.
     pub(crate) fn is_data(&self) -> bool {
         matches!(self.kind, Kind::Disk | Kind::Identity)
@@ -82,19 +82,21 @@ impl Thing {
 
 impl Cluster {
     /// Returns all objects with the ensemble's labels, in deletion order.
-    pub async fn things(&self, name: &EnsembleName) -> Result<Vec<Thing>, Fault> {
-        let mut things = self.of_kind::<StatefulSet>(name, Kind::StatefulSet).await?;
-        things.extend(self.of_kind::<Service>(name, Kind::Service).await?);
+    pub async fn owned_objects(&self, name: &EnsembleName) -> Result<Vec<OwnedObject>, Fault> {
+        let mut things = self
+            .owned_of_kind::<StatefulSet>(name, Kind::StatefulSet)
+            .await?;
+        things.extend(self.owned_of_kind::<Service>(name, Kind::Service).await?);
         things.extend(
-            self.of_kind::<NetworkPolicy>(name, Kind::NetworkPolicy)
+            self.owned_of_kind::<NetworkPolicy>(name, Kind::NetworkPolicy)
                 .await?,
         );
         things.extend(
-            self.of_kind::<PodDisruptionBudget>(name, Kind::Budget)
+            self.owned_of_kind::<PodDisruptionBudget>(name, Kind::Budget)
                 .await?,
         );
         things.extend(
-            self.of_kind::<PersistentVolumeClaim>(name, Kind::Disk)
+            self.owned_of_kind::<PersistentVolumeClaim>(name, Kind::Disk)
                 .await?,
         );
         // Get the Secret by name: permission to list Secrets would expose unrelated ones.
@@ -103,9 +105,11 @@ impl Cluster {
             .await?
             .filter(|secret| facts::is_ours(&secret.metadata, name))
         {
-            things.push(thing(&secret, Kind::Identity));
+            things.push(owned_object(&secret, Kind::Identity));
         }
-        let mut maps = self.of_kind::<ConfigMap>(name, Kind::ConfigMap).await?;
+        let mut maps = self
+            .owned_of_kind::<ConfigMap>(name, Kind::ConfigMap)
+            .await?;
         // A backup schedule outlives its ensemble, so that a recreated ensemble is backed up too.
         maps.retain(|map| map.name != name.backup_job());
         maps.sort_by_key(|map| (map.name == name.intent(), map.name == name.seal()));
@@ -117,7 +121,7 @@ impl Cluster {
     ///
     /// # Errors
     /// `Fault::is_stale` if the object was modified or replaced since it was observed.
-    pub async fn remove(&self, thing: &Thing, dry_run: bool) -> Result<(), Fault> {
+    pub async fn remove(&self, thing: &OwnedObject, dry_run: bool) -> Result<(), Fault> {
         match thing.kind {
             Kind::StatefulSet => self.delete::<StatefulSet>(thing, dry_run).await,
             Kind::Service => self.delete::<Service>(thing, dry_run).await,
@@ -130,7 +134,7 @@ impl Cluster {
     }
 
     /// Returns the ensemble's remaining pods.
-    pub(crate) async fn pods_left(&self, name: &EnsembleName) -> Result<Vec<String>, Fault> {
+    pub(crate) async fn remaining_pods(&self, name: &EnsembleName) -> Result<Vec<String>, Fault> {
         let api: Api<Pod> = self.api();
         let selector = format!(
             "{}={},{}={name}",
@@ -139,7 +143,7 @@ impl Cluster {
             labels::INSTANCE
         );
         let pods = lists::list(&api, &ListParams::default().labels(&selector)).await?;
-        Ok(pods.iter().map(described).collect())
+        Ok(pods.iter().map(qualified_name).collect())
     }
 
     /// Finds a StatefulSet of this ensemble that is labelled as another's, and returns its name and
@@ -161,16 +165,19 @@ impl Cluster {
     }
 
     /// Returns the objects of one kind that have the ensemble's labels.
-    pub(crate) async fn of_kind<K: Object>(
+    pub(crate) async fn owned_of_kind<K: Object>(
         &self,
         name: &EnsembleName,
         kind: Kind,
-    ) -> Result<Vec<Thing>, Fault> {
-        let objects = lists::list(&self.api::<K>(), &ours(name)).await?;
-        Ok(objects.iter().map(|object| thing(object, kind)).collect())
+    ) -> Result<Vec<OwnedObject>, Fault> {
+        let objects = lists::list(&self.api::<K>(), &ensemble_selector(name)).await?;
+        Ok(objects
+            .iter()
+            .map(|object| owned_object(object, kind))
+            .collect())
     }
 
-    async fn delete<K: Object>(&self, thing: &Thing, dry_run: bool) -> Result<(), Fault> {
+    async fn delete<K: Object>(&self, thing: &OwnedObject, dry_run: bool) -> Result<(), Fault> {
         let api = self.api::<K>();
         let preconditions = Preconditions {
             uid: Some(thing.uid.clone()),
@@ -189,18 +196,22 @@ impl Cluster {
 }
 
 /// Selects an ensemble's objects by label.
-pub(crate) fn ours(name: &EnsembleName) -> ListParams {
+pub(crate) fn ensemble_selector(name: &EnsembleName) -> ListParams {
     let (by, manager, instance) = (labels::MANAGED_BY, labels::MANAGER, labels::INSTANCE);
     ListParams::default().labels(&format!("{by}={manager},{instance}={name}"))
 }
 
-pub(super) fn thing<K: Resource<DynamicType = ()>>(object: &K, kind: Kind) -> Thing {
-    Thing {
+pub(super) fn owned_object<K: Resource<DynamicType = ()>>(object: &K, kind: Kind) -> OwnedObject {
+    OwnedObject {
         kind,
         name: object.name_any(),
         uid: object.uid().unwrap_or_default(),
         version: object.resource_version().unwrap_or_default(),
         going: object.meta().deletion_timestamp.is_some(),
-        described: described(object),
+        described: qualified_name(object),
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::OwnedObject as Thing;

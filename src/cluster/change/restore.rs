@@ -16,31 +16,31 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::cluster::Cluster;
-pub(crate) use crate::cluster::change::restore::filler::Filler;
-use crate::cluster::change::restore::filler::filler;
+pub(crate) use crate::cluster::change::restore::filler::HelperPodState;
+use crate::cluster::change::restore::filler::state_of;
 use crate::cluster::fault::Fault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::Operation;
 use crate::ensemble::intent::labels;
 use crate::manifest::restore::claim;
 use crate::manifest::restore::pod_name;
 
 /// The result of preparing the disk for a restore.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Prepared {
+pub(crate) enum RestoreClaimState {
     /// This run owns the claim and may fill it.
-    Disk,
+    Acquired,
     /// The claim has just changed or is being deleted. The caller should retry.
-    Changes,
+    Changing,
     /// An unfinished restore created the claim with another size or StorageClass.
-    Differs,
+    Mismatched,
     /// The claim already has data.
     Filled,
     /// The claim is of unknown origin.
-    Other,
+    Unknown,
 }
 
 /// The pod that fills, reads or swaps a disk. All runs use the same name for it, so only its uid tells them apart.
@@ -55,25 +55,25 @@ impl Cluster {
     pub(crate) async fn prepare_disk(
         &self,
         claim: &PersistentVolumeClaim,
-    ) -> Result<Prepared, Fault> {
+    ) -> Result<RestoreClaimState, Fault> {
         let api = self.api::<PersistentVolumeClaim>();
         let made = api.create(&PostParams::default(), claim).await;
         match made.map_err(Fault::from) {
-            Ok(_) => return Ok(Prepared::Disk),
+            Ok(_) => return Ok(RestoreClaimState::Acquired),
             Err(fault) if fault.is_already_exists() => {}
             Err(fault) => return Err(fault),
         }
         let there: Option<PersistentVolumeClaim> = self.get(&claim.name_any()).await?;
         let Some(there) = there else {
-            return Ok(Prepared::Changes);
+            return Ok(RestoreClaimState::Changing);
         };
-        let found = prepared(&there, claim);
-        if found == Prepared::Disk {
+        let found = classify_claim(&there, claim);
+        if found == RestoreClaimState::Acquired {
             let mark = json!({labels::RESTORING: claim.annotations().get(labels::RESTORING)});
             return if self.annotate(&there, &mark).await? {
-                Ok(Prepared::Disk)
+                Ok(RestoreClaimState::Acquired)
             } else {
-                Ok(Prepared::Changes)
+                Ok(RestoreClaimState::Changing)
             };
         }
         Ok(found)
@@ -99,7 +99,7 @@ impl Cluster {
     }
 
     /// Creates the helper pod and returns its UID.
-    pub(crate) async fn begin_filling(&self, pod: &Pod) -> Result<String, Fault> {
+    pub(crate) async fn create_helper_pod(&self, pod: &Pod) -> Result<String, Fault> {
         let made = self
             .api::<Pod>()
             .create(&PostParams::default(), pod)
@@ -108,10 +108,14 @@ impl Cluster {
     }
 
     /// Returns the state of the helper pod with this UID, or `None` if it no longer exists.
-    pub async fn filler(&self, ensemble: &Ensemble, uid: &str) -> Result<Option<Filler>, Fault> {
+    pub async fn helper_pod_state(
+        &self,
+        ensemble: &Ensemble,
+        uid: &str,
+    ) -> Result<Option<HelperPodState>, Fault> {
         let pod: Option<Pod> = self.get(&pod_name(&ensemble.name)).await?;
         let same = pod.filter(|pod| pod.uid().as_deref() == Some(uid));
-        Ok(same.map(|pod| filler(&pod)))
+        Ok(same.map(|pod| state_of(&pod)))
     }
 
     /// Deletes the helper pod if it exists and has this UID. A pod that has finished its work gets
@@ -130,7 +134,7 @@ impl Cluster {
             }),
             ..DeleteParams::background()
         };
-        match self.delete_exactly::<Pod>(&pod_name(name), &params).await {
+        match self.delete_if_exists::<Pod>(&pod_name(name), &params).await {
             Err(fault) if !fault.is_stale() => Err(fault),
             _ => Ok(()),
         }
@@ -181,15 +185,15 @@ impl Cluster {
             it.annotations()
                 .get(labels::RESTORED)
                 .is_some_and(|its| its == mark)
-                && claim(desired, "").is_some_and(|wanted| fits(it, &wanted))
+                && claim(desired, "").is_some_and(|wanted| matches_spec(it, &wanted))
         };
         let Some(disk) = self.get(&name.claim(ServerId::any(1))).await?.filter(is_it) else {
             return Ok(None);
         };
         let awaits = match self.announced(name).await {
             // The retained disks of a deleted ensemble would be accompanied by its identity Secret.
-            Err(fault) if fault.is_not_found() => self.things(name).await?.len() == 1,
-            change => change?.is_some_and(|it| it.aim.verb == Verb::Create),
+            Err(fault) if fault.is_not_found() => self.owned_objects(name).await?.len() == 1,
+            change => change?.is_some_and(|it| it.aim.verb == Operation::Create),
         };
         Ok(disk
             .annotations()
@@ -199,7 +203,7 @@ impl Cluster {
     }
 
     /// Removes the backup's mark from the first disk, because clients will now change the data.
-    pub(crate) async fn forget_backup(&self, name: &EnsembleName) -> Result<(), Fault> {
+    pub(crate) async fn clear_restored_mark(&self, name: &EnsembleName) -> Result<(), Fault> {
         let patch = Patch::Merge(json!({"metadata": {"annotations": {labels::RESTORED: null}}}));
         let api = self.api::<PersistentVolumeClaim>();
         api.patch(
@@ -212,11 +216,11 @@ impl Cluster {
     }
 
     /// Whether the run with this UUID still owns the claim.
-    pub(crate) async fn is_taken(&self, claim: &str, uuid: &str) -> Result<bool, Fault> {
-        Ok(self.taken_disk(claim, uuid).await?.is_some())
+    pub(crate) async fn owns_restore_claim(&self, claim: &str, uuid: &str) -> Result<bool, Fault> {
+        Ok(self.owned_restore_claim(claim, uuid).await?.is_some())
     }
 
-    async fn taken_disk(
+    async fn owned_restore_claim(
         &self,
         claim: &str,
         uuid: &str,
@@ -239,7 +243,7 @@ impl Cluster {
         uuid: &str,
         mark: &str,
     ) -> Result<Option<bool>, Fault> {
-        let Some(there) = self.taken_disk(claim, uuid).await? else {
+        let Some(there) = self.owned_restore_claim(claim, uuid).await? else {
             return Ok(Some(false));
         };
         let intent = serde_json::to_string(ensemble);
@@ -255,20 +259,23 @@ impl Cluster {
     }
 }
 
-fn prepared(there: &PersistentVolumeClaim, wanted: &PersistentVolumeClaim) -> Prepared {
+fn classify_claim(
+    there: &PersistentVolumeClaim,
+    wanted: &PersistentVolumeClaim,
+) -> RestoreClaimState {
     let has = |mark| there.annotations().contains_key(mark);
     match (has(labels::RESTORING), has(labels::FOUNDED)) {
-        (true, _) if there.metadata.deletion_timestamp.is_some() => Prepared::Changes,
-        (true, _) if !fits(there, wanted) => Prepared::Differs,
-        (true, _) => Prepared::Disk,
-        (false, true) => Prepared::Filled,
-        (false, false) => Prepared::Other,
+        (true, _) if there.metadata.deletion_timestamp.is_some() => RestoreClaimState::Changing,
+        (true, _) if !matches_spec(there, wanted) => RestoreClaimState::Mismatched,
+        (true, _) => RestoreClaimState::Acquired,
+        (false, true) => RestoreClaimState::Filled,
+        (false, false) => RestoreClaimState::Unknown,
     }
 }
 
 /// Compares size and StorageClass. If no class was requested, any matches, because the cluster
 /// fills in its default.
-fn fits(there: &PersistentVolumeClaim, wanted: &PersistentVolumeClaim) -> bool {
+fn matches_spec(there: &PersistentVolumeClaim, wanted: &PersistentVolumeClaim) -> bool {
     let (Some(there), Some(wanted)) = (&there.spec, &wanted.spec) else {
         return false;
     };

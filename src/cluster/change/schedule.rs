@@ -25,14 +25,14 @@ use crate::cluster::observe::facts;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::backups::LastBackup;
-use crate::manifest::backup_job::LAST;
+use crate::manifest::backup_job::LAST_BACKUP_KEY;
 use crate::manifest::backup_job::Schedule;
 use crate::manifest::backup_job::Store;
 use crate::rights::Holder;
 use crate::rights::binding_name;
 
 /// An existing object with a name that the backup schedule uses.
-pub(crate) struct Scheduled {
+pub(crate) struct ScheduleObject {
     kind: ApiResource,
     name: String,
     uid: Option<String>,
@@ -54,11 +54,14 @@ fn kinds() -> [ApiResource; 5] {
 
 impl Cluster {
     /// Returns the existing objects that have the schedule's names, in deletion order.
-    pub(crate) async fn scheduled(&self, ensemble: &EnsembleName) -> Result<Vec<Scheduled>, Fault> {
+    pub(crate) async fn existing_schedule_objects(
+        &self,
+        ensemble: &EnsembleName,
+    ) -> Result<Vec<ScheduleObject>, Fault> {
         let (mut all, mut has_job) = (Vec::new(), false);
         for kind in kinds().into_iter().rev() {
-            let name = self.scheduled_name(&kind, ensemble);
-            let Some(there) = self.any(&kind).get_opt(&name).await? else {
+            let name = self.schedule_object_name(&kind, ensemble);
+            let Some(there) = self.dynamic_api(&kind).get_opt(&name).await? else {
                 continue;
             };
             let about = there.metadata;
@@ -71,7 +74,7 @@ impl Cluster {
             };
             all.insert(
                 0,
-                Scheduled {
+                ScheduleObject {
                     kind,
                     name,
                     uid: about.uid,
@@ -82,7 +85,7 @@ impl Cluster {
         Ok(all)
     }
 
-    fn scheduled_name(&self, kind: &ApiResource, ensemble: &EnsembleName) -> String {
+    fn schedule_object_name(&self, kind: &ApiResource, ensemble: &EnsembleName) -> String {
         let (namespace, name) = (self.namespace.clone(), ensemble.backup_job());
         match kind.kind.as_str() {
             "RoleBinding" => {
@@ -93,12 +96,15 @@ impl Cluster {
     }
 
     /// Returns the claim or Secret that the schedule's jobs need, if it is known to be missing.
-    pub(crate) async fn lacks_for(&self, schedule: &Schedule<'_>) -> Option<String> {
+    pub(crate) async fn missing_schedule_dependency(
+        &self,
+        schedule: &Schedule<'_>,
+    ) -> Option<String> {
         let (kind, name) = match schedule.store {
             Store::Claim(claim) => (ApiResource::erase::<PersistentVolumeClaim>(&()), &**claim),
             Store::Bucket(_) => (ApiResource::erase::<Secret>(&()), schedule.secret?),
         };
-        let there = self.any(&kind).get_metadata_opt(name).await.ok()?;
+        let there = self.dynamic_api(&kind).get_metadata_opt(name).await.ok()?;
         there.is_none().then(|| format!("{} {name:?}", kind.kind))
     }
 
@@ -109,7 +115,7 @@ impl Cluster {
         let tried = documents.last().map(|it| (it, params.clone().dry_run()));
         let applied = documents.iter().map(|it| (it, params.clone()));
         for (document, params) in tried.into_iter().chain(applied) {
-            self.apply_scheduled(document, &params).await?;
+            self.apply_schedule_object(document, &params).await?;
         }
         Ok(())
     }
@@ -118,7 +124,7 @@ impl Cluster {
     pub(crate) async fn check_schedule(&self, documents: &[Value]) -> Result<(), Fault> {
         let params = PatchParams::apply(labels::MANAGER).force().dry_run();
         for document in documents {
-            match self.apply_scheduled(document, &params).await {
+            match self.apply_schedule_object(document, &params).await {
                 // Unless the user may bind any Role, the API server looks for the Role, which a dry run has not stored.
                 Err(fault) if fault.is_not_found() && document["kind"] == "RoleBinding" => {}
                 result => result?,
@@ -127,10 +133,14 @@ impl Cluster {
         Ok(())
     }
 
-    async fn apply_scheduled(&self, document: &Value, params: &PatchParams) -> Result<(), Fault> {
+    async fn apply_schedule_object(
+        &self,
+        document: &Value,
+        params: &PatchParams,
+    ) -> Result<(), Fault> {
         let name = document["metadata"]["name"].as_str().unwrap_or_default();
         for kind in kinds().iter().filter(|it| document["kind"] == it.kind) {
-            self.any(kind)
+            self.dynamic_api(kind)
                 .patch(name, params, &Patch::Apply(document))
                 .await?;
         }
@@ -138,12 +148,18 @@ impl Cluster {
     }
 
     /// Deletes an object unless it has been replaced. Deleting the CronJob also deletes its Jobs.
-    pub(crate) async fn remove_scheduled(&self, object: &Scheduled) -> Result<(), Fault> {
+    pub(crate) async fn delete_schedule_object(
+        &self,
+        object: &ScheduleObject,
+    ) -> Result<(), Fault> {
         let params = DeleteParams::background().preconditions(Preconditions {
             uid: object.uid.clone(),
             resource_version: None,
         });
-        let removed = self.any(&object.kind).delete(&object.name, &params).await;
+        let removed = self
+            .dynamic_api(&object.kind)
+            .delete(&object.name, &params)
+            .await;
         match removed.map_err(Fault::from) {
             Err(fault) if !fault.is_not_found() => Err(fault),
             _ => Ok(()),
@@ -156,20 +172,20 @@ impl Cluster {
         name: &EnsembleName,
         last: &LastBackup,
     ) -> Result<(), Fault> {
-        let patch = Patch::Merge(json!({"data": {LAST: json!(last).to_string()}}));
+        let patch = Patch::Merge(json!({"data": {LAST_BACKUP_KEY: json!(last).to_string()}}));
         let api = self.api::<ConfigMap>();
         api.patch(&name.backup_job(), &PatchParams::default(), &patch)
             .await?;
         Ok(())
     }
 
-    fn any(&self, kind: &ApiResource) -> Api<DynamicObject> {
+    fn dynamic_api(&self, kind: &ApiResource) -> Api<DynamicObject> {
         Api::namespaced_with(self.client.clone(), &self.namespace, kind)
     }
 }
 
 /// `cronjob.batch/zk-backup`
-impl fmt::Display for Scheduled {
+impl fmt::Display for ScheduleObject {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let kind = format!("{}.{}", self.kind.kind.to_lowercase(), self.kind.group);
         write!(f, "{}/{}", kind.trim_end_matches('.'), self.name)

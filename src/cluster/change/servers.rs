@@ -11,7 +11,7 @@ use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::change::making::ApplyOptions;
 use crate::cluster::change::remove::Kind;
-use crate::cluster::change::remove::Thing;
+use crate::cluster::change::remove::OwnedObject;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
 use crate::ensemble::Ensemble;
@@ -42,7 +42,7 @@ impl Cluster {
         ids: &BTreeSet<ServerId>,
         making: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
-        let objects = only(manifest::build(ensemble), ids);
+        let objects = filter_servers(manifest::build(ensemble), ids);
         self.apply_one(&objects.config, making).await?;
         for service in &objects.services {
             self.apply_one(service, making).await?;
@@ -55,34 +55,36 @@ impl Cluster {
     }
 
     /// Returns the current StatefulSets of these servers.
-    pub(crate) async fn sets_of(
+    pub(crate) async fn stateful_sets_of(
         &self,
         name: &EnsembleName,
         ids: &BTreeSet<ServerId>,
-    ) -> Result<Vec<Thing>, Fault> {
+    ) -> Result<Vec<OwnedObject>, Fault> {
         let names = ids.iter().map(|id| name.stateful_set(*id)).collect();
-        self.named::<StatefulSet>(name, Kind::StatefulSet, names)
+        self.owned_by_name::<StatefulSet>(name, Kind::StatefulSet, names)
             .await
     }
 
     /// Returns the Services and claims that these removed servers left behind.
-    pub(crate) async fn remains_of(
+    pub(crate) async fn leftover_objects(
         &self,
         name: &EnsembleName,
         services: &BTreeSet<ServerId>,
         disks: &BTreeSet<ServerId>,
-    ) -> Result<Vec<Thing>, Fault> {
+    ) -> Result<Vec<OwnedObject>, Fault> {
         let both = |id: &ServerId| [name.peer_service(*id), name.election_service(*id)];
         let services = services.iter().flat_map(both).collect();
         let disks = disks.iter().map(|id| name.claim(*id)).collect();
-        let mut things = self.named::<Service>(name, Kind::Service, services).await?;
-        let disks = self.named::<PersistentVolumeClaim>(name, Kind::Disk, disks);
+        let mut things = self
+            .owned_by_name::<Service>(name, Kind::Service, services)
+            .await?;
+        let disks = self.owned_by_name::<PersistentVolumeClaim>(name, Kind::Disk, disks);
         things.extend(disks.await?);
         Ok(things)
     }
 
     /// Deletes the objects. Fails with a conflict if one has changed since it was observed.
-    pub(crate) async fn remove_all(&self, things: &[Thing]) -> Result<(), Fault> {
+    pub(crate) async fn remove_all(&self, things: &[OwnedObject]) -> Result<(), Fault> {
         for thing in things {
             self.remove(thing, false).await?;
         }
@@ -90,23 +92,23 @@ impl Cluster {
     }
 
     /// Returns the ensemble's objects that have one of these names.
-    async fn named<K: Object>(
+    async fn owned_by_name<K: Object>(
         &self,
         name: &EnsembleName,
         kind: Kind,
         names: Vec<String>,
-    ) -> Result<Vec<Thing>, Fault> {
+    ) -> Result<Vec<OwnedObject>, Fault> {
         if names.is_empty() {
             return Ok(Vec::new());
         }
-        let mut things = self.of_kind::<K>(name, kind).await?;
+        let mut things = self.owned_of_kind::<K>(name, kind).await?;
         things.retain(|thing| names.contains(&thing.name));
         Ok(things)
     }
 }
 
 /// Keeps only the Services and StatefulSets of these servers.
-fn only(objects: Objects, ids: &BTreeSet<ServerId>) -> Objects {
+fn filter_servers(objects: Objects, ids: &BTreeSet<ServerId>) -> Objects {
     let of_them = |metadata: &ObjectMeta| {
         let id = facts::server_id(metadata);
         id.is_some_and(|id| ids.contains(&id))

@@ -21,15 +21,15 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
-use crate::cluster::change::announce::Held;
+use crate::cluster::change::announce::Fence;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::facts::foreign::foreign;
-use crate::cluster::observe::facts::foreign::forget;
-use crate::cluster::observe::facts::foreign::restore;
+use crate::cluster::observe::facts::foreign::external_fields;
+use crate::cluster::observe::facts::foreign::remove_managers;
+use crate::cluster::observe::facts::foreign::revert_fields;
 use crate::ensemble::intent::labels;
 
 /// The field manager of the reverting patch.
-const BY: &str = "kubectl-zk-take-back";
+const REVERT_MANAGER: &str = "kubectl-zk-take-back";
 
 /// The managers of `kubectl apply`, with `--server-side` and without.
 const KUBECTL_APPLY: [&str; 2] = ["kubectl", "kubectl-client-side-apply"];
@@ -45,7 +45,7 @@ const TRIES: usize = 5;
 
 /// The API location of an object. It is untyped, so that the code below is compiled once for all
 /// kinds.
-struct Place {
+struct ObjectLocation {
     kind: ApiResource,
     path: String,
     name: String,
@@ -54,25 +54,26 @@ struct Place {
 impl Cluster {
     /// Reverts external edits, and returns whether there were any. Fails with a conflict if the
     /// object keeps changing.
-    pub(crate) async fn take_back<K: Object>(
+    pub(crate) async fn revert_drift<K: Object>(
         &self,
         object: &K,
-        held: Option<Held<'_>>,
+        held: Option<Fence<'_>>,
     ) -> Result<bool, Fault> {
         let wanted = serde_json::to_value(object).unwrap_or_default();
-        let steps = |live: &DynamicObject| given_back(live, &wanted).0;
-        self.patched(&self.place::<K>(object.name_any()), held, &steps)
+        let steps = |live: &DynamicObject| revert_patch(live, &wanted).0;
+        self.patch_live_version(&self.object_location::<K>(object.name_any()), held, &steps)
             .await
     }
 
     /// Removes the field manager of the reverting patch. Call it after the apply.
-    pub(crate) async fn forget_who<K: Object>(
+    pub(crate) async fn remove_revert_manager<K: Object>(
         &self,
         name: &str,
-        held: Option<Held<'_>>,
+        held: Option<Fence<'_>>,
     ) -> Result<(), Fault> {
-        let steps = |live: &DynamicObject| forget(&live.metadata, &[BY].into());
-        self.patched(&self.place::<K>(name.to_owned()), held, &steps)
+        let steps =
+            |live: &DynamicObject| remove_managers(&live.metadata, &[REVERT_MANAGER].into());
+        self.patch_live_version(&self.object_location::<K>(name.to_owned()), held, &steps)
             .await?;
         Ok(())
     }
@@ -81,43 +82,52 @@ impl Cluster {
     ///
     /// The object was just applied without a conflict, so both managers agree on all shared fields.
     /// Removing kubectl's manager changes no value, and prevents later conflicts.
-    pub(crate) async fn take_over<K: Object>(
+    pub(crate) async fn adopt_from_kubectl<K: Object>(
         &self,
         applied: &ObjectMeta,
-        held: Option<Held<'_>>,
+        held: Option<Fence<'_>>,
     ) -> Result<(), Fault> {
-        if by_kubectl(applied).is_empty() {
+        if kubectl_entries(applied).is_empty() {
             return Ok(());
         }
         // A more recent `kubectl apply` may have set other values.
-        let steps = |live: &DynamicObject| match by_kubectl(&live.metadata) {
-            entries if entries != by_kubectl(applied) => Vec::new(),
+        let steps = |live: &DynamicObject| match kubectl_entries(&live.metadata) {
+            entries if entries != kubectl_entries(applied) => Vec::new(),
             entries => {
                 let managers = entries.iter().filter_map(|it| it.manager.as_deref());
-                forget(&live.metadata, &managers.collect())
+                remove_managers(&live.metadata, &managers.collect())
             }
         };
-        let place = self.place::<K>(applied.name.clone().unwrap_or_default());
-        self.patched(&place, held, &steps).await.map(drop)
+        let place = self.object_location::<K>(applied.name.clone().unwrap_or_default());
+        self.patch_live_version(&place, held, &steps)
+            .await
+            .map(drop)
     }
 
     /// Predicts the object after its external edits are reverted. Returns `None` if it has none or
     /// does not exist.
-    pub(crate) async fn taken_back<K: Object>(&self, object: &K) -> Result<Option<Value>, Fault> {
+    pub(crate) async fn predict_revert<K: Object>(
+        &self,
+        object: &K,
+    ) -> Result<Option<Value>, Fault> {
         let wanted = serde_json::to_value(object).unwrap_or_default();
-        self.would_be(&self.place::<K>(object.name_any()), &wanted)
+        self.dry_run_revert(&self.object_location::<K>(object.name_any()), &wanted)
             .await
     }
 
-    async fn would_be(&self, place: &Place, wanted: &Value) -> Result<Option<Value>, Fault> {
-        let Some(live) = self.live(place).await? else {
+    async fn dry_run_revert(
+        &self,
+        place: &ObjectLocation,
+        wanted: &Value,
+    ) -> Result<Option<Value>, Fault> {
+        let Some(live) = self.live_object(place).await? else {
             return Ok(None);
         };
-        let (steps, given_back) = given_back(&live, wanted);
+        let (steps, given_back) = revert_patch(&live, wanted);
         if steps.is_empty() {
             return Ok(None);
         }
-        match self.patch(place, steps, true).await {
+        match self.json_patch(place, steps, true).await {
             // The local result lacks the API server's defaults. The real patch will show whether it
             // is accepted.
             Err(fault) if is_refusal(&fault) => Ok(Some(given_back)),
@@ -127,15 +137,15 @@ impl Cluster {
 
     /// Applies JSON patch operations to the exact version that they were computed for. Returns
     /// whether there were any.
-    async fn patched(
+    async fn patch_live_version(
         &self,
-        place: &Place,
-        held: Option<Held<'_>>,
+        place: &ObjectLocation,
+        held: Option<Fence<'_>>,
         steps: &dyn Fn(&DynamicObject) -> Vec<Value>,
     ) -> Result<bool, Fault> {
         let mut tries = 0;
         loop {
-            let Some(live) = self.live(place).await? else {
+            let Some(live) = self.live_object(place).await? else {
                 return Ok(false);
             };
             let mut steps = steps(&live);
@@ -145,33 +155,35 @@ impl Cluster {
             let version = live.resource_version().unwrap_or_default();
             let path = "/metadata/resourceVersion";
             steps.push(json!({"op": "replace", "path": path, "value": version}));
-            self.hold_if(held).await?;
+            self.check_optional_fence(held).await?;
             tries += 1;
-            match self.patch(place, steps, false).await {
+            match self.json_patch(place, steps, false).await {
                 Err(fault) if fault.is_conflict() && tries < TRIES => {}
                 result => return result.map(|_| true),
             }
         }
     }
 
-    async fn patch(
+    async fn json_patch(
         &self,
-        Place { path, name, .. }: &Place,
+        ObjectLocation { path, name, .. }: &ObjectLocation,
         steps: Vec<Value>,
         dry_run: bool,
     ) -> Result<DynamicObject, Fault> {
         let dry_run = if dry_run { "&dryRun=All" } else { "" };
-        let request = Request::patch(format!("{path}/{name}?fieldManager={BY}{dry_run}"))
-            .header(CONTENT_TYPE, JSON_PATCH)
-            .body(Value::Array(steps).to_string().into_bytes())
-            .map_err(|error| Fault::Answer(error.to_string()))?;
+        let request = Request::patch(format!(
+            "{path}/{name}?fieldManager={REVERT_MANAGER}{dry_run}"
+        ))
+        .header(CONTENT_TYPE, JSON_PATCH)
+        .body(Value::Array(steps).to_string().into_bytes())
+        .map_err(|error| Fault::Answer(error.to_string()))?;
         Ok(self.client.request(request).await?)
     }
 
     /// Reads the live object, including unknown fields. `create` may list the kinds in `LISTED`,
     /// and get the others.
-    async fn live(&self, place: &Place) -> Result<Option<DynamicObject>, Fault> {
-        let Place { kind, name, .. } = place;
+    async fn live_object(&self, place: &ObjectLocation) -> Result<Option<DynamicObject>, Fault> {
+        let ObjectLocation { kind, name, .. } = place;
         let api: Api<DynamicObject> =
             Api::namespaced_with(self.client.clone(), &self.namespace, kind);
         if !LISTED.contains(&kind.kind.as_str()) {
@@ -182,8 +194,8 @@ impl Cluster {
         Ok(found.items.into_iter().find(|it| it.name_any() == *name))
     }
 
-    fn place<K: Object>(&self, name: String) -> Place {
-        Place {
+    fn object_location<K: Object>(&self, name: String) -> ObjectLocation {
+        ObjectLocation {
             kind: ApiResource::erase::<K>(&()),
             path: K::url_path(&(), Some(&self.namespace)),
             name,
@@ -193,7 +205,7 @@ impl Cluster {
 
 /// Returns the managed fields entries of `kubectl apply` that include the plugin's managed-by
 /// label.
-fn by_kubectl(metadata: &ObjectMeta) -> Vec<&ManagedFieldsEntry> {
+fn kubectl_entries(metadata: &ObjectMeta) -> Vec<&ManagedFieldsEntry> {
     let label = format!("f:{}", labels::MANAGED_BY);
     let is_whole = |entry: &ManagedFieldsEntry| {
         let fields = entry.fields_v1.as_ref();
@@ -210,16 +222,16 @@ fn by_kubectl(metadata: &ObjectMeta) -> Vec<&ManagedFieldsEntry> {
 
 /// Whether the API server rejected the object itself.
 pub(crate) fn is_refusal(fault: &Fault) -> bool {
-    !fault.is_forbidden() && !fault.may_pass()
+    !fault.is_forbidden() && !fault.is_transient()
 }
 
 /// Returns the JSON patch that reverts external edits and removes their managers, and the resulting
 /// object.
-fn given_back(live: &DynamicObject, wanted: &Value) -> (Vec<Value>, Value) {
-    let fields = foreign(&live.metadata);
+fn revert_patch(live: &DynamicObject, wanted: &Value) -> (Vec<Value>, Value) {
+    let fields = external_fields(&live.metadata);
     let mut object = serde_json::to_value(live).unwrap_or_default();
-    let mut steps = restore(&mut object, &fields, wanted);
-    let by: BTreeSet<&str> = fields.iter().map(|field| field.by.as_str()).collect();
-    steps.extend(forget(&live.metadata, &by));
+    let mut steps = revert_fields(&mut object, &fields, wanted);
+    let by: BTreeSet<&str> = fields.iter().map(|field| field.manager.as_str()).collect();
+    steps.extend(remove_managers(&live.metadata, &by));
     (steps, object)
 }

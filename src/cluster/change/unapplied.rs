@@ -17,11 +17,11 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
-use crate::cluster::change::announce::Held;
-use crate::cluster::change::remove::ours;
+use crate::cluster::change::announce::Fence;
+use crate::cluster::change::remove::ensemble_selector;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::described;
+use crate::cluster::observe::facts::qualified_name;
 use crate::cluster::observe::lists;
 use crate::ensemble::Ensemble;
 use crate::ensemble::difference::Difference;
@@ -30,7 +30,7 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 
 /// An object that is created once and never applied.
-pub(super) struct Unapplied {
+pub(super) struct CreateOnceObject {
     /// The object in `-o name` format.
     pub(super) object: String,
     /// The URL path of the object's collection.
@@ -38,7 +38,7 @@ pub(super) struct Unapplied {
     metadata: ObjectMeta,
 }
 
-impl Unapplied {
+impl CreateOnceObject {
     /// Returns the labels and annotations that differ from the desired state.
     pub(super) fn differences(&self, desired: &Ensemble) -> Vec<Difference> {
         let both = |it: ObjectMeta| {
@@ -48,7 +48,7 @@ impl Unapplied {
             );
             json!({"metadata": {"labels": labels, "annotations": notes}})
         };
-        let wished = labels::with_added(desired, self.metadata.clone());
+        let wished = labels::with_user_metadata(desired, self.metadata.clone());
         differences(&both(self.metadata.clone()), &both(wished))
     }
 
@@ -56,18 +56,18 @@ impl Unapplied {
     fn patch(&self, desired: &Ensemble) -> Value {
         let (have, want) = (
             &self.metadata,
-            labels::with_added(desired, self.metadata.clone()),
+            labels::with_user_metadata(desired, self.metadata.clone()),
         );
         json!({"metadata": {
             "uid": have.uid,
             "resourceVersion": have.resource_version,
-            "labels": replacing(have.labels.as_ref(), want.labels),
-            "annotations": replacing(have.annotations.as_ref(), want.annotations),
+            "labels": replacement_patch(have.labels.as_ref(), want.labels),
+            "annotations": replacement_patch(have.annotations.as_ref(), want.annotations),
         }})
     }
 }
 
-fn replacing(have: Option<&Labels>, want: Option<Labels>) -> Value {
+fn replacement_patch(have: Option<&Labels>, want: Option<Labels>) -> Value {
     let gone = have
         .into_iter()
         .flatten()
@@ -82,17 +82,18 @@ fn replacing(have: Option<&Labels>, want: Option<Labels>) -> Value {
 
 impl Cluster {
     /// Returns the ensemble's existing create-once objects.
-    pub(super) async fn unapplied(
+    pub(super) async fn create_once_objects(
         &self,
         desired: &Ensemble,
         with_secret: bool,
-    ) -> Result<Vec<Unapplied>, Fault> {
+    ) -> Result<Vec<CreateOnceObject>, Fault> {
         let name = &desired.name;
-        let mut maps: Vec<ConfigMap> = lists::list(&self.api(), &ours(name)).await?;
+        let mut maps: Vec<ConfigMap> = lists::list(&self.api(), &ensemble_selector(name)).await?;
         maps.retain(|map| [name.intent(), name.seal()].contains(&map.name_any()));
-        let disks: Vec<PersistentVolumeClaim> = lists::list(&self.api(), &ours(name)).await?;
-        let mut all: Vec<_> = maps.iter().map(|it| self.as_unapplied(it)).collect();
-        all.extend(disks.iter().map(|it| self.as_unapplied(it)));
+        let disks: Vec<PersistentVolumeClaim> =
+            lists::list(&self.api(), &ensemble_selector(name)).await?;
+        let mut all: Vec<_> = maps.iter().map(|it| self.as_create_once(it)).collect();
+        all.extend(disks.iter().map(|it| self.as_create_once(it)));
         if with_secret {
             let found = self
                 .api::<Secret>()
@@ -102,7 +103,7 @@ impl Cluster {
                 .map(|it| it.metadata)
                 .filter(|it| facts::is_ours(it, name));
             all.extend(found.map(|metadata| {
-                self.as_unapplied(&Secret {
+                self.as_create_once(&Secret {
                     metadata,
                     ..Secret::default()
                 })
@@ -111,9 +112,9 @@ impl Cluster {
         Ok(all)
     }
 
-    fn as_unapplied<K: Object>(&self, object: &K) -> Unapplied {
-        Unapplied {
-            object: described(object),
+    fn as_create_once<K: Object>(&self, object: &K) -> CreateOnceObject {
+        CreateOnceObject {
+            object: qualified_name(object),
             path: K::url_path(&(), Some(&self.namespace)),
             metadata: object.meta().clone(),
         }
@@ -124,21 +125,22 @@ impl Cluster {
         &self,
         desired: &Ensemble,
         objects: &[String],
-        held: Option<Held<'_>>,
+        held: Option<Fence<'_>>,
     ) -> Result<(), Fault> {
         let params = PatchParams {
             field_manager: Some(labels::MANAGER.to_owned()),
             ..PatchParams::default()
         };
-        let is_due =
-            |it: &Unapplied| objects.contains(&it.object) && !it.differences(desired).is_empty();
+        let is_due = |it: &CreateOnceObject| {
+            objects.contains(&it.object) && !it.differences(desired).is_empty()
+        };
         for it in self
-            .unapplied(desired, true)
+            .create_once_objects(desired, true)
             .await?
             .into_iter()
             .filter(is_due)
         {
-            self.hold_if(held).await?;
+            self.check_optional_fence(held).await?;
             let (name, patch) = (
                 it.metadata.name.as_deref().unwrap_or_default(),
                 Patch::Merge(it.patch(desired)),
@@ -151,7 +153,7 @@ impl Cluster {
     }
 }
 
-pub(super) fn requested(claim: &PersistentVolumeClaim) -> Option<String> {
+pub(super) fn storage_request(claim: &PersistentVolumeClaim) -> Option<String> {
     let resources = claim.spec.as_ref()?.resources.as_ref()?;
     Some(resources.requests.as_ref()?.get("storage")?.0.clone())
 }
@@ -172,9 +174,11 @@ pub(super) fn claim_differences(live: &StatefulSet, wished: &StatefulSet) -> Vec
         let field = format!("spec.volumeClaimTemplates[0].{field}");
         (have != want).then_some(Difference { field, have, want })
     };
-    let added = differs("metadata", |it| labels::added(&it.metadata).cloned());
+    let added = differs("metadata", |it| {
+        labels::user_metadata_record(&it.metadata).cloned()
+    });
     added
         .into_iter()
-        .chain(differs("spec.resources.requests.storage", requested))
+        .chain(differs("spec.resources.requests.storage", storage_request))
         .collect()
 }

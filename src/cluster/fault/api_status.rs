@@ -47,8 +47,8 @@ fn other(code: u16, reason: String, message: String) -> Fault {
             401 => Fault::Unauthorized,
             _ => Fault::Server {
                 code,
-                reason: said_by(code).to_owned(),
-                message: page(code, &message),
+                reason: reason_for_code(code).to_owned(),
+                message: summarize_body(code, &message),
             },
         },
         _ => Fault::Server {
@@ -60,7 +60,7 @@ fn other(code: u16, reason: String, message: String) -> Fault {
 }
 
 /// Returns the reason that client-go infers from an HTTP code without a `Status`.
-fn said_by(code: u16) -> &'static str {
+fn reason_for_code(code: u16) -> &'static str {
     match code {
         403 => "Forbidden",
         404 => "NotFound",
@@ -73,7 +73,7 @@ fn said_by(code: u16) -> &'static str {
 }
 
 /// Summarizes a body that is not a `Status`, such as a kubelet's message or a load balancer's page.
-fn page(code: u16, body: &str) -> String {
+fn summarize_body(code: u16, body: &str) -> String {
     let line = body.lines().map(str::trim).find(|line| !line.is_empty());
     match line {
         Some(line) if !line.starts_with('<') => line.chars().take(300).collect(),

@@ -8,7 +8,7 @@ use std::net::IpAddr;
 use crate::cluster::fault::Fault;
 
 /// Messages for a connection that the peer closed early. kubectl reports `EOF`.
-const CUT: [&str; 3] = [
+const EOF_MESSAGES: [&str; 3] = [
     "tls handshake eof",
     "connection closed before message completed",
     "without sending TLS close_notify",
@@ -26,9 +26,9 @@ pub(crate) fn fault(server: &str, error: &(dyn Error + 'static)) -> Fault {
         return Fault::Dns { host, detail };
     }
     if let Some(tls) = causes(error).find_map(|error| error.downcast_ref::<rustls::Error>()) {
-        return Fault::Tls(tls_words(tls));
+        return Fault::Tls(tls_message(tls));
     }
-    if CUT.iter().any(|word| says(word)) {
+    if EOF_MESSAGES.iter().any(|word| says(word)) {
         return Fault::Cut("EOF".to_owned());
     }
     if says("invalid HTTP version parsed") {
@@ -46,9 +46,9 @@ pub(crate) fn fault(server: &str, error: &(dyn Error + 'static)) -> Fault {
 }
 
 /// Describes the failure of an established connection.
-pub(crate) fn broken(error: &(dyn Error + 'static)) -> String {
+pub(crate) fn describe_disconnect(error: &(dyn Error + 'static)) -> String {
     let said = chain(error);
-    if CUT.iter().any(|word| said.contains(word)) {
+    if EOF_MESSAGES.iter().any(|word| said.contains(word)) {
         "EOF".to_owned()
     } else {
         said
@@ -58,11 +58,11 @@ pub(crate) fn broken(error: &(dyn Error + 'static)) -> String {
 /// Describes a TLS failure.
 pub(crate) fn tls(error: &(dyn Error + 'static)) -> String {
     let tls = causes(error).find_map(|error| error.downcast_ref::<rustls::Error>());
-    tls.map_or_else(|| chain(error), tls_words)
+    tls.map_or_else(|| chain(error), tls_message)
 }
 
 /// Translates a rustls error to Go's message, if there is an equivalent.
-fn tls_words(error: &rustls::Error) -> String {
+fn tls_message(error: &rustls::Error) -> String {
     use rustls::CertificateError as Bad;
     let bad = match error {
         rustls::Error::InvalidCertificate(bad) => bad,
@@ -80,7 +80,7 @@ fn tls_words(error: &rustls::Error) -> String {
         Bad::NotValidForNameContext {
             expected,
             presented,
-        } => not_for(&expected.to_str(), presented),
+        } => name_mismatch(&expected.to_str(), presented),
         _ => return error.to_string(),
     };
     format!("failed to verify certificate: x509: {why}")
@@ -88,7 +88,7 @@ fn tls_words(error: &rustls::Error) -> String {
 
 /// Describes a name mismatch. rustls formats the certificate's names as `DnsName("a")` and
 /// `IpAddress(1.2.3.4)`.
-fn not_for(name: &str, presented: &[String]) -> String {
+fn name_mismatch(name: &str, presented: &[String]) -> String {
     let all = |kind: &str| {
         let names = presented.iter().filter_map(|name| name.strip_prefix(kind));
         let names = names.map(|name| name.trim_matches(['(', ')', '"']).to_owned());
@@ -119,13 +119,13 @@ pub(crate) fn chain(error: &(dyn Error + 'static)) -> String {
 /// Iterates over an error chain, including the errors wrapped in `io::Error`, which its `source`
 /// skips.
 fn causes<'a>(error: &'a (dyn Error + 'static)) -> impl Iterator<Item = &'a (dyn Error + 'static)> {
-    std::iter::successors(Some(error), |&error| match held(error) {
+    std::iter::successors(Some(error), |&error| match wrapped_error(error) {
         Some(held) => Some(held),
         None => error.source(),
     })
 }
 
-fn held<'a>(error: &'a (dyn Error + 'static)) -> Option<&'a (dyn Error + 'static)> {
+fn wrapped_error<'a>(error: &'a (dyn Error + 'static)) -> Option<&'a (dyn Error + 'static)> {
     let held = error.downcast_ref::<io::Error>()?.get_ref()?;
     Some(held)
 }
@@ -218,9 +218,12 @@ mod tests {
     fn a_connection_that_breaks_is_told_as_kubectl_does() {
         let cut = "peer closed connection without sending TLS close_notify: https://docs.rs/rustls";
         let error = io::Error::new(io::ErrorKind::UnexpectedEof, cut);
-        assert_eq!(broken(&Layer("IO error", Box::new(error))), "EOF");
+        assert_eq!(
+            describe_disconnect(&Layer("IO error", Box::new(error))),
+            "EOF"
+        );
         let refused = io::Error::from(io::ErrorKind::ConnectionRefused);
-        assert_eq!(broken(&refused), "connection refused");
+        assert_eq!(describe_disconnect(&refused), "connection refused");
     }
 
     #[test]

@@ -3,7 +3,7 @@
 
 use std::fmt;
 
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::shell;
 
 /// A 403 response and the request details parsed from its message.
@@ -13,7 +13,7 @@ pub struct Denied {
     pub message: String,
     /// The missing permission. Unnamed if admission control, such as a quota or pod security,
     /// rejected the request.
-    pub right: Right,
+    pub right: Permission,
     /// The user, such as `system:serviceaccount:NAMESPACE:NAME`, if the message names one.
     pub user: Option<String>,
     /// The namespace of the request, or `None` at cluster scope.
@@ -23,9 +23,9 @@ pub struct Denied {
 impl Denied {
     /// Reads `pods "a" is forbidden: User "u" cannot get resource "pods" in API group "" in the namespace "n"`.
     pub fn parse(message: &str) -> Self {
-        authorizer(message).unwrap_or_else(|| Self {
+        parse_authorizer_message(message).unwrap_or_else(|| Self {
             message: message.to_owned(),
-            right: Right::Unnamed(message.to_owned()),
+            right: Permission::Unnamed(message.to_owned()),
             user: None,
             namespace: None,
         })
@@ -39,7 +39,7 @@ impl Denied {
             return self;
         }
         Self {
-            right: Right::new("create", resource),
+            right: Permission::new("create", resource),
             user: None,
             namespace: Some(namespace.to_owned()),
             ..self
@@ -55,8 +55,8 @@ impl Denied {
                         .to_owned(),
                 ]
             }
-            true => vec![self.needs()],
-            false => self.terminating().into_iter().collect(),
+            true => vec![self.permission_hint()],
+            false => self.terminating_hint().into_iter().collect(),
         }
     }
 
@@ -65,8 +65,8 @@ impl Denied {
     pub fn role(&self, verb: &str) -> Option<String> {
         let user = self.user.as_deref().unwrap_or("NAME");
         let holder = match user.strip_prefix("system:serviceaccount:") {
-            Some(account) => format!("serviceaccount {}", shell::word(account)),
-            None => format!("user {}", shell::word(user)),
+            Some(account) => format!("serviceaccount {}", shell::quote(account)),
+            None => format!("user {}", shell::quote(user)),
         };
         let place = match &self.namespace {
             Some(namespace) => format!("-n {namespace}"),
@@ -77,12 +77,12 @@ impl Denied {
     }
 
     /// Describes the missing permission.
-    fn needs(&self) -> String {
+    fn permission_hint(&self) -> String {
         let place = match &self.namespace {
             Some(namespace) => format!("in the namespace {namespace}"),
             None => "in all namespaces (a ClusterRole)".to_owned(),
         };
-        format!("this needs {} {place}", self.right.in_words())
+        format!("this needs {} {place}", self.right.describe())
     }
 
     fn is_anonymous(&self) -> bool {
@@ -91,7 +91,7 @@ impl Denied {
 
     /// Returns a hint if the namespace is terminating, which prevents creating objects (apiserver's
     /// `NamespaceLifecycle`).
-    fn terminating(&self) -> Option<String> {
+    fn terminating_hint(&self) -> Option<String> {
         let (_, said) = self.message.split_once("new content in namespace ")?;
         let (namespace, _) = said.split_once(" because it is being terminated")?;
         Some(format!(
@@ -107,7 +107,7 @@ impl fmt::Display for Denied {
 }
 
 /// Parses the authorizer's message. Returns `None` for any other message.
-fn authorizer(message: &str) -> Option<Denied> {
+fn parse_authorizer_message(message: &str) -> Option<Denied> {
     let (_, said) = message.split_once("is forbidden: User ")?;
     let (user, said) = quoted(said)?;
     let (verb, said) = said.strip_prefix(" cannot ")?.split_once(" resource ")?;
@@ -116,7 +116,7 @@ fn authorizer(message: &str) -> Option<Denied> {
     let namespace = said.strip_prefix(" in the namespace ").and_then(quoted);
     Some(Denied {
         message: message.to_owned(),
-        right: Right::in_group(verb, resource, group),
+        right: Permission::in_group(verb, resource, group),
         user: Some(user.to_owned()),
         namespace: namespace.map(|(namespace, _)| namespace.to_owned()),
     })

@@ -169,7 +169,7 @@ impl Fault {
     }
 
     /// Whether the other side closed or reset the connection: another connection may work at once.
-    pub(crate) fn is_cut(&self) -> bool {
+    pub(crate) fn is_disconnect(&self) -> bool {
         matches!(self, Self::Cut(_))
     }
 
@@ -188,7 +188,7 @@ impl Fault {
     }
 
     /// Whether the API server may be only temporarily unavailable or overloaded.
-    pub(crate) fn may_pass(&self) -> bool {
+    pub(crate) fn is_transient(&self) -> bool {
         self.is_uncertain() || matches!(self, Self::Refused { .. } | Self::TooManyRequests { .. })
     }
 

@@ -12,28 +12,28 @@ use tokio::time::Instant;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::again::answers::Answers;
-use crate::cluster::observe::kept::Kept;
+use crate::cluster::observe::again::answers::ProbeCache;
 use crate::cluster::observe::kept::Pod;
-use crate::cluster::observe::lists::Lists;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::observe::kept::Summary;
+use crate::cluster::observe::lists::ObjectLists;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed;
 use crate::ensemble::observed::Probe;
 
 /// The maximum age of the cached lists other than pods.
-const LISTS: Duration = Duration::from_secs(8);
+const MAX_LIST_AGE: Duration = Duration::from_secs(8);
 
 /// The maximum age of the pod list while the watch is quiet, in case the watch is dead.
-const PODS: Duration = Duration::from_secs(2);
+const MAX_POD_LIST_AGE: Duration = Duration::from_secs(2);
 
 /// Observes an ensemble repeatedly, caching results between rounds.
-pub struct Again<'a> {
+pub struct Poller<'a> {
     cluster: &'a Cluster,
     name: &'a EnsembleName,
-    asking: Asking,
-    last: RefCell<Option<Last>>,
+    probe_options: ProbeOptions,
+    cache: RefCell<Option<Cache>>,
 }
 
 /// A decision and the observation that it is based on.
@@ -47,21 +47,21 @@ pub struct Decided<T> {
 }
 
 /// The lists and responses from earlier rounds.
-struct Last {
-    lists: Lists,
+struct Cache {
+    lists: ObjectLists,
     listed: Instant,
     pods_listed: Instant,
-    answers: Answers,
+    answers: ProbeCache,
 }
 
-impl<'a> Again<'a> {
+impl<'a> Poller<'a> {
     /// Creates a poller with an empty cache.
-    pub fn new(cluster: &'a Cluster, name: &'a EnsembleName, asking: Asking) -> Self {
+    pub fn new(cluster: &'a Cluster, name: &'a EnsembleName, asking: ProbeOptions) -> Self {
         Self {
             cluster,
             name,
-            asking,
-            last: RefCell::default(),
+            probe_options: asking,
+            cache: RefCell::default(),
         }
     }
 
@@ -87,105 +87,129 @@ impl<'a> Again<'a> {
             looked,
         };
         let looked = Instant::now();
-        let light = self.light(is_quiet).await?.map(|seen| of(seen, looked));
+        let light = self
+            .observe_incrementally(is_quiet)
+            .await?
+            .map(|seen| of(seen, looked));
         if let Some(light) = light.filter(|light| waits(&light.next)) {
             return Ok(Some(light));
         }
         let looked = Instant::now();
-        let whole = self.whole().await?.map(|seen| of(seen, looked));
+        let whole = self.observe_fully().await?.map(|seen| of(seen, looked));
         let lasts = |decided: &Decided<T>| waits(&decided.next) || shows(&decided.next);
         if !whole.as_ref().is_some_and(lasts) {
-            self.last.replace(None);
+            self.cache.replace(None);
         }
         Ok(whole)
     }
 
-    async fn whole(&self) -> Result<Option<Observed>, Fault> {
+    async fn observe_fully(&self) -> Result<Option<Observed>, Fault> {
         let listed = Instant::now();
-        let scope = self.cluster.of(self.name);
-        let (lists, probes) = self.cluster.listed(&scope, self.asking).await?;
-        let mut answers = Answers::default();
-        note(&mut answers, &lists.pods, &probes, listed);
-        self.last.replace(Some(Last {
+        let scope = self.cluster.scope_of(self.name);
+        let (lists, probes) = self
+            .cluster
+            .list_and_probe(&scope, self.probe_options)
+            .await?;
+        let mut answers = ProbeCache::default();
+        record_probes(&mut answers, &lists.pods, &probes, listed);
+        self.cache.replace(Some(Cache {
             lists: lists.clone(),
             listed,
             pods_listed: listed,
             answers,
         }));
-        match self.joined(lists, &probes).await {
+        match self.assemble(lists, &probes).await {
             Some(seen) if !seen.lacks_objects() => Ok(Some(seen)),
             _ => {
-                self.last.replace(None);
-                self.cluster.observe(self.name, self.asking).await
+                self.cache.replace(None);
+                self.cluster.observe(self.name, self.probe_options).await
             }
         }
     }
 
     /// Refreshes the data that may have changed and takes the rest from the cache. Returns `None`
     /// if a full observation is needed.
-    async fn light(&self, is_quiet: bool) -> Result<Option<Observed>, Fault> {
-        let Some(mut last) = self.last.take().filter(|it| it.listed.elapsed() < LISTS) else {
+    async fn observe_incrementally(&self, is_quiet: bool) -> Result<Option<Observed>, Fault> {
+        let Some(mut last) = self
+            .cache
+            .take()
+            .filter(|it| it.listed.elapsed() < MAX_LIST_AGE)
+        else {
             return Ok(None);
         };
-        if !is_quiet || PODS <= last.pods_listed.elapsed() {
+        if !is_quiet || MAX_POD_LIST_AGE <= last.pods_listed.elapsed() {
             last.pods_listed = Instant::now();
-            last.lists.pods = self.cluster.pods(&self.cluster.of(self.name)).await?;
+            last.lists.pods = self.cluster.pods(&self.cluster.scope_of(self.name)).await?;
         }
-        if !self.ask(&last.lists.pods, &mut last.answers).await {
+        if !self
+            .refresh_probes(&last.lists.pods, &mut last.answers)
+            .await
+        {
             return Ok(None);
         }
         let (lists, probes) = (last.lists.clone(), last.answers.probes());
-        self.last.replace(Some(last));
-        Ok(self.joined(lists, &probes).await)
+        self.cache.replace(Some(last));
+        Ok(self.assemble(lists, &probes).await)
     }
 
     /// Probes the servers that are due, and the others only if one of those changed its role or
     /// member list. Terminating servers are skipped: they will not serve again and respond slowly.
     /// Returns false when the last server has started serving, which calls for a full observation.
-    async fn ask(&self, pods: &[Kept<Pod>], answers: &mut Answers) -> bool {
-        answers.keep(&pods.iter().map(facts).collect::<Vec<_>>());
+    async fn refresh_probes(&self, pods: &[Summary<Pod>], answers: &mut ProbeCache) -> bool {
+        answers.prune(&pods.iter().map(facts).collect::<Vec<_>>());
         let (now, before) = (Instant::now(), answers.clone());
         let staying = pods.iter().filter(|pod| !facts(pod).deleting).cloned();
         let (due, others): (Vec<_>, Vec<_>) = staying.partition(|it| before.is_due(facts(it), now));
-        self.asked(&due, answers).await;
-        let is_news = answers.differ(&before);
+        self.probe_pods(&due, answers).await;
+        let is_news = answers.differs_from(&before);
         let others = others.into_iter().filter(|_| is_news);
         let (serving, waiting): (Vec<_>, Vec<_>) = others.partition(|it| before.serves(facts(it)));
-        self.asked(&waiting, answers).await;
+        self.probe_pods(&waiting, answers).await;
         if answers.all_serve() && !before.all_serve() {
             return false;
         }
-        self.asked(&serving, answers).await;
+        self.probe_pods(&serving, answers).await;
         true
     }
 
-    async fn asked(&self, pods: &[Kept<Pod>], answers: &mut Answers) {
+    async fn probe_pods(&self, pods: &[Summary<Pod>], answers: &mut ProbeCache) {
         let began = Instant::now();
-        let probes = self.cluster.probe_all(pods, self.asking).await;
-        note(answers, pods, &probes, began);
+        let probes = self.cluster.probe_all(pods, self.probe_options).await;
+        record_probes(answers, pods, &probes, began);
     }
 
-    async fn joined(&self, lists: Lists, probes: &BTreeMap<String, Probe>) -> Option<Observed> {
+    async fn assemble(
+        &self,
+        lists: ObjectLists,
+        probes: &BTreeMap<String, Probe>,
+    ) -> Option<Observed> {
         let wanted = |_: &str, found: &str| found == self.name.as_str();
-        let asking = self.asking;
-        let found = self.cluster.told_of(lists, probes, asking, wanted).await;
+        let asking = self.probe_options;
+        let found = self
+            .cluster
+            .assemble_ensembles(lists, probes, asking, wanted)
+            .await;
         found.into_iter().next_back()
     }
 }
 
-fn facts(pod: &Kept<Pod>) -> &observed::Pod {
+fn facts(pod: &Summary<Pod>) -> &observed::Pod {
     &pod.fact.facts
 }
 
-fn note(
-    answers: &mut Answers,
-    pods: &[Kept<Pod>],
+fn record_probes(
+    answers: &mut ProbeCache,
+    pods: &[Summary<Pod>],
     probes: &BTreeMap<String, Probe>,
     when: Instant,
 ) {
     for pod in pods.iter().map(facts) {
         if let Some(probe) = probes.get(&pod.uid) {
-            answers.note(pod, probe.clone(), when);
+            answers.record(pod, probe.clone(), when);
         }
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::Poller as Again;

@@ -10,10 +10,10 @@ use k8s_openapi::api::core::v1::ConfigMap;
 use crate::cluster::observe::by_hand;
 use crate::cluster::observe::facts;
 use crate::cluster::observe::foreign;
-use crate::cluster::observe::foreign::strays;
-use crate::cluster::observe::kept::About;
-use crate::cluster::observe::kept::Kept;
-use crate::cluster::observe::lists::Lists;
+use crate::cluster::observe::foreign::budget_misses_pods;
+use crate::cluster::observe::kept::Metadata;
+use crate::cluster::observe::kept::Summary;
+use crate::cluster::observe::lists::ObjectLists;
 use crate::cluster::observe::relabelled;
 use crate::cluster::observe::routes;
 use crate::ensemble::Ensemble;
@@ -21,7 +21,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Change;
+use crate::ensemble::change::Announcement;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
 use crate::ensemble::observed::Fact;
@@ -33,39 +33,39 @@ use crate::manifest::config_map;
 
 /// Returns the namespace and name of each ensemble in the lists. The name is the instance label or,
 /// for a manually created ensemble, the prefix of its peer Services.
-pub(crate) fn names(listed: &Lists) -> BTreeSet<(String, String)> {
-    let sets = listed.stateful_sets.iter().map(|set| &set.about);
-    let pods = listed.pods.iter().map(|pod| &pod.about);
+pub(crate) fn ensemble_names(listed: &ObjectLists) -> BTreeSet<(String, String)> {
+    let sets = listed.stateful_sets.iter().map(|set| &set.meta);
+    let pods = listed.pods.iter().map(|pod| &pod.meta);
     let intents = listed.config_maps.iter().flatten().filter(|map| {
         let data = map.fact.data.as_ref();
         data.is_some_and(|data| data.contains_key(config_map::INTENT))
     });
-    let ours = sets.chain(pods).chain(intents.map(|map| &map.about));
+    let ours = sets.chain(pods).chain(intents.map(|map| &map.meta));
     let known = ours.filter_map(|about| Some((about.namespace.clone(), about.instance.clone()?)));
     known.chain(by_hand::names(listed)).collect()
 }
 
 /// Builds the observation of one ensemble.
-pub(crate) fn join_one(
-    listed: &Lists,
+pub(crate) fn assemble_ensemble(
+    listed: &ObjectLists,
     namespace: &str,
     name: EnsembleName,
     probes: &BTreeMap<String, Probe>,
 ) -> Observed {
     let wanted = name.to_string();
-    let of_it = |about: &About| {
+    let of_it = |about: &Metadata| {
         about.namespace == namespace && about.instance.as_deref() == Some(wanted.as_str())
     };
-    let maps: Option<Vec<&Kept<ConfigMap>>> = listed
+    let maps: Option<Vec<&Summary<ConfigMap>>> = listed
         .config_maps
         .as_ref()
-        .map(|maps| maps.iter().filter(|map| of_it(&map.about)).collect());
+        .map(|maps| maps.iter().filter(|map| of_it(&map.meta)).collect());
     let named = |wanted: String| {
-        let found = |map: &Kept<ConfigMap>| map.about.name == wanted;
+        let found = |map: &Summary<ConfigMap>| map.meta.name == wanted;
         let maps = maps.as_ref()?;
         Some(maps.iter().find(|it| found(it)).map(|map| &map.fact))
     };
-    let budget = (listed.budgets.iter().flatten()).find(|it| of_it(&it.about));
+    let budget = (listed.budgets.iter().flatten()).find(|it| of_it(&it.meta));
     let mut seen = Observed {
         namespace: namespace.to_owned(),
         now: now(),
@@ -74,9 +74,9 @@ pub(crate) fn join_one(
         intent: intent(named(name.intent()).flatten()),
         sealed: named(name.seal()).map_or(Fact::Unknown, |seal| Fact::Known(seal.is_some())),
         budget: (listed.budgets.as_ref()).map_or(Fact::Unknown, |_| {
-            Fact::Known(budget.map(|it| it.fact.keeps))
+            Fact::Known(budget.map(|it| it.fact.min_available))
         }),
-        budget_strays: budget.is_some_and(|it| strays(&it.fact, listed, &name, &of_it)),
+        budget_strays: budget.is_some_and(|it| budget_misses_pods(&it.fact, listed, &name, &of_it)),
         change: named(name.intent()).flatten().and_then(change),
         leaving: named(name.intent())
             .flatten()
@@ -85,9 +85,9 @@ pub(crate) fn join_one(
             }),
         updating: named(name.intent()).flatten().is_some_and(is_updating),
         services: ids_of(&listed.services, &of_it),
-        routes: routes::of(listed, &of_it),
+        routes: routes::for_ensemble(listed, &of_it),
         config_maps: maps.as_ref().map_or(Fact::Unknown, |maps| {
-            Fact::Known(maps.iter().map(|map| map.about.name.clone()).collect())
+            Fact::Known(maps.iter().map(|map| map.meta.name.clone()).collect())
         }),
         addresses: maps.as_ref().map_or(Fact::Unknown, |_| {
             Fact::Known(named(name.addresses()).flatten().map(addresses::read))
@@ -98,33 +98,33 @@ pub(crate) fn join_one(
         evictions: Fact::Unknown,
         last_backup: named(name.backup_job())
             .flatten()
-            .and_then(backup_job::last),
+            .and_then(backup_job::read_last_backup),
         znodes: Fact::Unknown,
         admins: Fact::Unknown,
         volumes: None,
         zones: Fact::Unknown,
         barriers: Fact::Unknown,
-        foreign: foreign::of(listed, &of_it),
-        strangers: foreign::strangers(listed, &name, &of_it),
-        relabelled: relabelled::of(listed, &of_it),
+        foreign: foreign::external_edits(listed, &of_it),
+        strangers: foreign::unexpected_pods(listed, &name, &of_it),
+        relabelled: relabelled::objects_of(listed, &of_it),
         disks: ids_of(&listed.claims, &of_it),
         remembered: listed
             .claims
             .iter()
-            .any(|claim| of_it(&claim.about) && claim.fact.remembers),
+            .any(|claim| of_it(&claim.meta) && claim.fact.has_intent),
         members: BTreeMap::new(),
         missing_rights: listed.missing_rights.clone(),
         name,
     };
-    if listed.config_maps.is_none() && listed.stateful_sets.iter().any(|set| of_it(&set.about)) {
+    if listed.config_maps.is_none() && listed.stateful_sets.iter().any(|set| of_it(&set.meta)) {
         seen.intent = Intent::Unreadable("it cannot be seen".to_owned());
     }
     add_objects(&mut seen, listed, &of_it);
-    if !seen.is_ours() {
-        add_by_hand(&mut seen, listed);
+    if !seen.is_managed() {
+        add_manual_members(&mut seen, listed);
     }
     add_pods(&mut seen, listed, &of_it, probes);
-    add_listed(&mut seen);
+    add_config_members(&mut seen);
     seen
 }
 
@@ -136,33 +136,33 @@ pub(crate) fn is_updating(intent: &ConfigMap) -> bool {
 
 /// Returns the announcement on the intent ConfigMap. An unparsable one still counts as a change in
 /// progress.
-pub(crate) fn change(intent: &ConfigMap) -> Option<Change> {
+pub(crate) fn change(intent: &ConfigMap) -> Option<Announcement> {
     let annotations = intent.metadata.annotations.as_ref()?;
     let text = annotations.get(labels::CHANGE)?;
-    Some(serde_json::from_str(text).unwrap_or_else(|_| Change::unreadable()))
+    Some(serde_json::from_str(text).unwrap_or_else(|_| Announcement::unreadable()))
 }
 
 /// Returns the ids of the servers that have one of these objects.
-fn ids_of<T>(objects: &[Kept<T>], of_it: &dyn Fn(&About) -> bool) -> BTreeSet<ServerId> {
-    let ours = objects.iter().filter(|object| of_it(&object.about));
-    ours.filter_map(|object| object.about.server).collect()
+fn ids_of<T>(objects: &[Summary<T>], of_it: &dyn Fn(&Metadata) -> bool) -> BTreeSet<ServerId> {
+    let ours = objects.iter().filter(|object| of_it(&object.meta));
+    ours.filter_map(|object| object.meta.server).collect()
 }
 
-fn add_objects(seen: &mut Observed, listed: &Lists, of_it: &dyn Fn(&About) -> bool) {
-    for set in listed.stateful_sets.iter().filter(|set| of_it(&set.about)) {
-        note_age(seen, &set.about);
-        if let Some(id) = set.about.server {
+fn add_objects(seen: &mut Observed, listed: &ObjectLists, of_it: &dyn Fn(&Metadata) -> bool) {
+    for set in listed.stateful_sets.iter().filter(|set| of_it(&set.meta)) {
+        record_creation_time(seen, &set.meta);
+        if let Some(id) = set.meta.server {
             member(seen, id).workload = Some(set.fact.clone());
         }
     }
-    for claim in listed.claims.iter().filter(|claim| of_it(&claim.about)) {
+    for claim in listed.claims.iter().filter(|claim| of_it(&claim.meta)) {
         // A claim alone does not imply a server: it may be retained from a deleted ensemble.
-        let member = claim.about.server.and_then(|id| seen.members.get_mut(&id));
+        let member = claim.meta.server.and_then(|id| seen.members.get_mut(&id));
         if let Some(member) = member {
             member.claim = Some(claim.fact.facts.clone());
         }
     }
-    for service in listed.services.iter().filter(|it| of_it(&it.about)) {
+    for service in listed.services.iter().filter(|it| of_it(&it.meta)) {
         let peer = service.fact.peer.as_ref();
         let peer = peer.filter(|(prefix, _)| prefix == seen.name.as_str());
         if let Some(member) = peer.and_then(|(_, id)| seen.members.get_mut(id)) {
@@ -172,10 +172,10 @@ fn add_objects(seen: &mut Observed, listed: &Lists, of_it: &dyn Fn(&About) -> bo
 }
 
 /// Adds a member for each peer Service of a manually created ensemble.
-fn add_by_hand(seen: &mut Observed, listed: &Lists) {
+fn add_manual_members(seen: &mut Observed, listed: &ObjectLists) {
     let found: Vec<_> = by_hand::services(seen, listed).collect();
     for (id, service) in found {
-        note_age(seen, &service.about);
+        record_creation_time(seen, &service.meta);
         let member = member(seen, id);
         member.address.clone_from(&service.fact.address);
         member.peer_service = Some(by_hand::peer(service, listed));
@@ -184,14 +184,14 @@ fn add_by_hand(seen: &mut Observed, listed: &Lists) {
 
 fn add_pods(
     seen: &mut Observed,
-    listed: &Lists,
-    of_it: &dyn Fn(&About) -> bool,
+    listed: &ObjectLists,
+    of_it: &dyn Fn(&Metadata) -> bool,
     probes: &BTreeMap<String, Probe>,
 ) {
     let prefix = format!("{}-", seen.name);
     for pod in &listed.pods {
-        let id = if of_it(&pod.about) {
-            pod.about.server
+        let id = if of_it(&pod.meta) {
+            pod.meta.server
         } else {
             by_hand::server(seen, pod)
         };
@@ -200,10 +200,10 @@ fn add_pods(
         };
         let facts = &pod.fact.facts;
         // Skip pods such as a `kubectl debug` copy. A finding reports them.
-        if seen.is_ours() && !facts.name.starts_with(&format!("{prefix}server-")) {
+        if seen.is_managed() && !facts.name.starts_with(&format!("{prefix}server-")) {
             continue;
         }
-        note_age(seen, &pod.about);
+        record_creation_time(seen, &pod.meta);
         let own = seen.name.pod(id);
         let rank = |pod: &observed::Pod| (pod.name == own, rank(pod, &prefix));
         let probe = probes.get(&facts.uid);
@@ -226,7 +226,7 @@ fn rank(pod: &observed::Pod, prefix: &str) -> [bool; 5] {
     let named = pod.name.starts_with(prefix);
     [
         !pod.deleting,
-        !pod.has_ended(),
+        !pod.is_terminated(),
         named,
         pod.running,
         pod.ready,
@@ -234,7 +234,7 @@ fn rank(pod: &observed::Pod, prefix: &str) -> [bool; 5] {
 }
 
 /// Adds the servers that appear only in the committed member list.
-fn add_listed(seen: &mut Observed) {
+fn add_config_members(seen: &mut Observed) {
     let listed: Vec<ServerId> = seen
         .committed()
         .map(|config| config.servers.keys().copied().collect())
@@ -248,7 +248,7 @@ fn member(seen: &mut Observed, id: ServerId) -> &mut Member {
     seen.members.entry(id).or_insert_with(|| Member::new(id))
 }
 
-fn note_age(seen: &mut Observed, about: &About) {
+fn record_creation_time(seen: &mut Observed, about: &Metadata) {
     seen.created = match (seen.created, about.created) {
         (Some(before), Some(made)) => Some(before.min(made)),
         (before, made) => before.or(made),

@@ -5,48 +5,48 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use crate::cluster::observe::by_hand;
-use crate::cluster::observe::kept::About;
-use crate::cluster::observe::lists::Lists;
+use crate::cluster::observe::kept::Metadata;
+use crate::cluster::observe::lists::ObjectLists;
 
 /// The object lists, partitioned by ensemble.
-pub(crate) struct Parts {
+pub(crate) struct Partitions {
     /// Keyed by namespace and instance label. A missing label is the empty string.
-    labelled: BTreeMap<(String, String), Lists>,
+    labelled: BTreeMap<(String, String), ObjectLists>,
     /// All objects of each namespace with a manually created ensemble, whose objects have no
     /// distinguishing label.
-    whole: BTreeMap<String, Lists>,
+    by_namespace: BTreeMap<String, ObjectLists>,
     /// The namespaces and names of manually created ensembles.
-    by_hand: BTreeSet<(String, String)>,
+    manual: BTreeSet<(String, String)>,
     /// The lists for an ensemble without objects.
-    nothing: Lists,
+    empty: ObjectLists,
 }
 
-impl Parts {
-    pub(crate) fn of(listed: Lists) -> Self {
+impl Partitions {
+    pub(crate) fn new(listed: ObjectLists) -> Self {
         let mut parts = Self {
             labelled: BTreeMap::new(),
-            whole: BTreeMap::new(),
-            by_hand: by_hand::names(&listed).collect(),
-            nothing: listed.nothing(),
+            by_namespace: BTreeMap::new(),
+            manual: by_hand::names(&listed).collect(),
+            empty: listed.without_objects(),
         };
-        parts.deal(listed);
-        parts.gather();
+        parts.distribute(listed);
+        parts.collect_namespaces();
         parts
     }
 
     /// Takes the objects relevant to an ensemble. Call it once per ensemble.
-    pub(crate) fn take(&mut self, namespace: &str, name: &str) -> Lists {
+    pub(crate) fn take(&mut self, namespace: &str, name: &str) -> ObjectLists {
         let key = (namespace.to_owned(), name.to_owned());
-        let part = if self.by_hand.contains(&key) {
-            self.whole.get(namespace).cloned()
+        let part = if self.manual.contains(&key) {
+            self.by_namespace.get(namespace).cloned()
         } else {
             self.labelled.remove(&key)
         };
-        part.unwrap_or_else(|| self.nothing.clone())
+        part.unwrap_or_else(|| self.empty.clone())
     }
 
-    fn deal(&mut self, listed: Lists) {
-        let Lists {
+    fn distribute(&mut self, listed: ObjectLists) {
+        let ObjectLists {
             pods,
             config_maps,
             stateful_sets,
@@ -56,57 +56,54 @@ impl Parts {
             missing_rights: _,
         } = listed;
         for pod in pods {
-            self.at(&pod.about).pods.push(pod);
+            self.partition_mut(&pod.meta).pods.push(pod);
         }
         for map in config_maps.into_iter().flatten() {
-            self.at(&map.about)
+            self.partition_mut(&map.meta)
                 .config_maps
                 .get_or_insert_default()
                 .push(map);
         }
         for set in stateful_sets {
-            self.at(&set.about).stateful_sets.push(set);
+            self.partition_mut(&set.meta).stateful_sets.push(set);
         }
         for claim in claims {
-            self.at(&claim.about).claims.push(claim);
+            self.partition_mut(&claim.meta).claims.push(claim);
         }
         for service in services {
-            self.at(&service.about).services.push(service);
+            self.partition_mut(&service.meta).services.push(service);
         }
         for budget in budgets.into_iter().flatten() {
-            self.at(&budget.about)
+            self.partition_mut(&budget.meta)
                 .budgets
                 .get_or_insert_default()
                 .push(budget);
         }
     }
 
-    fn at(&mut self, about: &About) -> &mut Lists {
+    fn partition_mut(&mut self, about: &Metadata) -> &mut ObjectLists {
         let instance = about.instance.clone().unwrap_or_default();
         let part = self.labelled.entry((about.namespace.clone(), instance));
-        part.or_insert_with(|| self.nothing.clone())
+        part.or_insert_with(|| self.empty.clone())
     }
 
-    fn gather(&mut self) {
-        let namespaces: BTreeSet<&String> = self
-            .by_hand
-            .iter()
-            .map(|(namespace, _)| namespace)
-            .collect();
+    fn collect_namespaces(&mut self) {
+        let namespaces: BTreeSet<&String> =
+            self.manual.iter().map(|(namespace, _)| namespace).collect();
         for ((namespace, _), part) in &self.labelled {
             if namespaces.contains(namespace) {
-                let whole = self.whole.entry(namespace.clone());
+                let whole = self.by_namespace.entry(namespace.clone());
                 whole
-                    .or_insert_with(|| self.nothing.clone())
+                    .or_insert_with(|| self.empty.clone())
                     .add(part.clone());
             }
         }
     }
 }
 
-impl Lists {
+impl ObjectLists {
     /// Returns empty lists that preserve which kinds could be listed.
-    fn nothing(&self) -> Self {
+    fn without_objects(&self) -> Self {
         Self {
             config_maps: self.config_maps.as_ref().map(|_| Vec::new()),
             budgets: self.budgets.as_ref().map(|_| Vec::new()),
@@ -146,9 +143,9 @@ mod tests {
         serde_json::from_value(json!({"metadata": metadata})).unwrap()
     }
 
-    fn names(listed: &Lists) -> Vec<&str> {
-        let pods = listed.pods.iter().map(|pod| &pod.about);
-        let services = listed.services.iter().map(|service| &service.about);
+    fn names(listed: &ObjectLists) -> Vec<&str> {
+        let pods = listed.pods.iter().map(|pod| &pod.meta);
+        let services = listed.services.iter().map(|service| &service.meta);
         let names = pods.chain(services);
         names.map(|it| it.name.as_str()).collect()
     }
@@ -166,11 +163,11 @@ mod tests {
             object("a", "old-peer-1", None),
             object("a", "zk-client", Some("zk")),
         ];
-        let mut parts = Parts::of(Lists {
+        let mut parts = Partitions::new(ObjectLists {
             pods,
             services,
             budgets: Some(Vec::new()),
-            ..Lists::default()
+            ..ObjectLists::default()
         });
         assert_eq!(names(&parts.take("a", "zk")), ["zk-1", "zk-client"]);
         assert_eq!(names(&parts.take("b", "zk")), ["zk-2"]);

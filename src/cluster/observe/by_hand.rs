@@ -2,71 +2,71 @@
 //! Services identify the ensemble. Their selectors identify the servers' pods, because two
 //! ensembles may use the same pod labels.
 
-use crate::cluster::observe::kept::About;
-use crate::cluster::observe::kept::Kept;
+use crate::cluster::observe::kept::Metadata;
 use crate::cluster::observe::kept::Pod;
 use crate::cluster::observe::kept::Service;
-use crate::cluster::observe::lists::Lists;
+use crate::cluster::observe::kept::Summary;
+use crate::cluster::observe::lists::ObjectLists;
 use crate::ensemble::Observed;
 use crate::ensemble::PeerService;
 use crate::ensemble::ServerId;
 use crate::manifest::services;
 
 /// Returns the namespace and ensemble name of each peer Service without an instance label.
-pub(crate) fn names(listed: &Lists) -> impl Iterator<Item = (String, String)> {
+pub(crate) fn names(listed: &ObjectLists) -> impl Iterator<Item = (String, String)> {
     let services = listed.services.iter();
-    let services = services.filter(|service| service.about.instance.is_none());
+    let services = services.filter(|service| service.meta.instance.is_none());
     services.filter_map(|service| {
         let (name, _) = service.fact.peer.clone()?;
-        Some((service.about.namespace.clone(), name))
+        Some((service.meta.namespace.clone(), name))
     })
 }
 
 /// The peer Services of an ensemble, by server.
 pub(crate) fn services<'a>(
     seen: &Observed,
-    listed: &'a Lists,
-) -> impl Iterator<Item = (ServerId, &'a Kept<Service>)> {
+    listed: &'a ObjectLists,
+) -> impl Iterator<Item = (ServerId, &'a Summary<Service>)> {
     let (namespace, name) = (seen.namespace.clone(), seen.name.clone());
     listed.services.iter().filter_map(move |service| {
         let (prefix, id) = service.fact.peer.as_ref()?;
-        let is_it = is_by_hand_in(&service.about, &namespace) && prefix == name.as_str();
+        let is_it = is_manual_in(&service.meta, &namespace) && prefix == name.as_str();
         is_it.then_some((*id, service))
     })
 }
 
 /// A peer Service, and the pods that it selects.
-pub(crate) fn peer(service: &Kept<Service>, listed: &Lists) -> PeerService {
-    let Kept { about, fact } = service;
+pub(crate) fn peer(service: &Summary<Service>, listed: &ObjectLists) -> PeerService {
+    let Summary { meta: about, fact } = service;
     let found = listed.pods.iter().filter(|pod| {
-        let is_here = pod.about.namespace == about.namespace;
-        is_here && services::selects(&fact.selector, &pod.fact.labels) && lives(&pod.fact)
+        let is_here = pod.meta.namespace == about.namespace;
+        is_here && services::selects(&fact.selector, &pod.fact.labels) && is_live(&pod.fact)
     });
     PeerService {
         name: about.name.clone(),
-        pods: found.map(|pod| pod.about.name.clone()).collect(),
-        lacks: lacks(service, listed),
+        pods: found.map(|pod| pod.meta.name.clone()).collect(),
+        lacks: missing_election_port(service, listed),
         selector: fact.selector.clone(),
     }
 }
 
 /// Returns the election Service's port if the same server's peer Service lacks it.
-fn lacks(peer: &Kept<Service>, listed: &Lists) -> Option<i32> {
-    let name = peer.about.name.replace("-peer-", "-election-");
+fn missing_election_port(peer: &Summary<Service>, listed: &ObjectLists) -> Option<i32> {
+    let name = peer.meta.name.replace("-peer-", "-election-");
     let mut services = listed.services.iter();
     let election =
-        services.find(|it| it.about.name == name && it.about.namespace == peer.about.namespace)?;
+        services.find(|it| it.meta.name == name && it.meta.namespace == peer.meta.namespace)?;
     let wanted = *election.fact.ports.first()?;
     (!peer.fact.ports.contains(&wanted)).then_some(wanted)
 }
 
 /// Returns the id of the server that a pod runs. A pod with an instance label belongs to that
 /// instance and is ignored.
-pub(crate) fn server(seen: &Observed, pod: &Kept<Pod>) -> Option<ServerId> {
-    if !is_by_hand_in(&pod.about, &seen.namespace) {
+pub(crate) fn server(seen: &Observed, pod: &Summary<Pod>) -> Option<ServerId> {
+    if !is_manual_in(&pod.meta, &seen.namespace) {
         return None;
     }
-    let labelled = pod.about.server;
+    let labelled = pod.meta.server;
     let is = |id: ServerId, service: &PeerService| {
         if service.selector.is_empty() {
             labelled == Some(id)
@@ -84,11 +84,11 @@ pub(crate) fn server(seen: &Observed, pod: &Kept<Pod>) -> Option<ServerId> {
 }
 
 /// Whether a pod has neither terminated nor been marked for deletion.
-fn lives(pod: &Pod) -> bool {
-    !pod.facts.deleting && !pod.facts.has_ended()
+fn is_live(pod: &Pod) -> bool {
+    !pod.facts.deleting && !pod.facts.is_terminated()
 }
 
-fn is_by_hand_in(about: &About, namespace: &str) -> bool {
+fn is_manual_in(about: &Metadata, namespace: &str) -> bool {
     about.instance.is_none() && about.namespace == namespace
 }
 
@@ -97,16 +97,19 @@ mod tests {
     use super::*;
     use serde_json::json;
 
-    fn listed(pods: &[serde_json::Value], selector: &serde_json::Value) -> (Lists, Kept<Service>) {
+    fn listed(
+        pods: &[serde_json::Value],
+        selector: &serde_json::Value,
+    ) -> (ObjectLists, Summary<Service>) {
         let pods = pods.iter().enumerate();
         let pod = |(n, labels): (usize, &serde_json::Value)| json!({"metadata": {"name": format!("p{n}"), "namespace": "d", "labels": labels}});
         let pods = pods.map(|pod_of| serde_json::from_value(pod(pod_of)).unwrap());
         let service = json!({"metadata": {"name": "zk-peer-1", "namespace": "d"}, "spec": {"selector": selector}});
-        let service: Kept<Service> = serde_json::from_value(service).unwrap();
-        let listed = Lists {
+        let service: Summary<Service> = serde_json::from_value(service).unwrap();
+        let listed = ObjectLists {
             pods: pods.collect(),
             services: vec![service.clone()],
-            ..Lists::default()
+            ..ObjectLists::default()
         };
         (listed, service)
     }

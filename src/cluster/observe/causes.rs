@@ -33,10 +33,10 @@ use crate::ensemble::observed::trouble::transient;
 
 /// The event reasons with which the cluster autoscaler and Karpenter report whether they add a node
 /// for a pod.
-const SCALING: [&str; 3] = ["TriggeredScaleUp", "NotTriggerScaleUp", "Nominated"];
+const AUTOSCALER_REASONS: [&str; 3] = ["TriggeredScaleUp", "NotTriggerScaleUp", "Nominated"];
 
 /// The provisioner's grace period, in seconds, before a missing volume is reported.
-const NEW: i64 = 2;
+const PROVISIONING_GRACE: i64 = 2;
 
 /// Kubernetes' well-known zone label for nodes.
 const ZONE: &str = "topology.kubernetes.io/zone";
@@ -51,7 +51,7 @@ impl Cluster {
             let runs = |pod: &Pod| pod.phase == "Running" && !pod.deleting;
             if has_disks && member.claim.is_none() && member.pod.as_ref().is_some_and(runs) {
                 member.claim = self
-                    .gone_claim(&namespace, seen.name.claim(member.id))
+                    .deleted_claim(&namespace, seen.name.claim(member.id))
                     .await;
             }
             if let (None, Some(workload)) = (&member.pod, &mut member.workload) {
@@ -59,7 +59,7 @@ impl Cluster {
                 let labels = labels::server_selector(&seen.name, member.id);
                 workload.unlabelled = self.lost_labels(&namespace, workload, &labels).await;
             }
-            let unplaced = is_unplaced(member, seen.now);
+            let unplaced = is_unscheduled(member, seen.now);
             if let Some(claim) = member.claim.as_mut().filter(|_| unplaced) {
                 self.explain_claim(&namespace, claim).await;
             }
@@ -99,11 +99,11 @@ impl Cluster {
 
     /// Looks up by name a claim that was not found by its labels. Returns a placeholder if it does
     /// not exist.
-    async fn gone_claim(&self, namespace: &str, name: String) -> Option<Claim> {
+    async fn deleted_claim(&self, namespace: &str, name: String) -> Option<Claim> {
         let claims: Api<PersistentVolumeClaim> = Api::namespaced(self.client.clone(), namespace);
         let named = ListParams::default().fields(&format!("metadata.name={name}"));
         let found = lists::list(&claims, &named).await.ok()?;
-        found.is_empty().then(|| Claim::gone(name))
+        found.is_empty().then(|| Claim::deleted(name))
     }
 
     /// Records the latest warning about a pending claim. Any later event shows that a missing
@@ -127,7 +127,9 @@ impl Cluster {
         });
         let newest = events.iter().map(lists::time_of).max().flatten();
         let is_current = |event: &Event| match &event.message {
-            Some(text) if transient::is_without_class(text) => lists::time_of(event) == newest,
+            Some(text) if transient::is_storage_class_missing(text) => {
+                lists::time_of(event) == newest
+            }
             _ => is_warning(event),
         };
         let last = events
@@ -143,7 +145,9 @@ impl Cluster {
         let found = self.api::<PersistentVolumeClaim>().get(claim).await.ok()?;
         let mut claim = facts::claim(&found);
         self.explain_claim(&self.namespace, &mut claim).await;
-        claim.reason.filter(|it| transient::is_without_class(it))
+        claim
+            .reason
+            .filter(|it| transient::is_storage_class_missing(it))
     }
 
     /// Returns an event message that explains why a container has not started: the error behind a
@@ -159,7 +163,7 @@ impl Cluster {
             };
             return self.last_event(namespace, about, failed).await?.message;
         }
-        if !pod.is_unmade() || !pod.is_late(now) || pod.fails_to_pull() {
+        if !pod.awaits_container() || !pod.is_overdue(now) || pod.fails_to_pull() {
             return None;
         }
         let of_node = |it: &Event| it.reason.as_deref() != Some("FailedScheduling");
@@ -171,16 +175,16 @@ impl Cluster {
     /// Adds events and node trouble to a member's pod. The node is not checked while the pod is
     /// still within its normal startup time.
     async fn explain_pod(&self, namespace: &str, member: &mut Member, now: i64) {
-        let silent = member.probe.silence().is_some();
+        let silent = member.probe.failure_reason().is_some();
         let Some(pod) = &mut member.pod else {
             return;
         };
         if pod.unschedulable.is_some() && !pod.makes_room {
-            pod.makes_room = self.grows(namespace, pod).await;
+            pod.makes_room = self.is_adding_node(namespace, pod).await;
         }
         pod.event = Box::pin(self.start_event(namespace, pod, now)).await;
-        let begins = !pod.has_started() && !pod.is_late(now);
-        let mute = (silent || pod.is_unmade()) && !begins;
+        let begins = !pod.has_started() && !pod.is_overdue(now);
+        let mute = (silent || pod.awaits_container()) && !begins;
         if let Some(node) = pod.node.as_ref().filter(|_| mute) {
             let nodes: Api<Node> = Api::all(self.client.clone());
             let node = nodes.get(node).await.ok();
@@ -233,10 +237,10 @@ impl Cluster {
     }
 
     /// Whether the latest autoscaler event reports that a node is being added for the pod.
-    async fn grows(&self, namespace: &str, pod: &Pod) -> bool {
+    async fn is_adding_node(&self, namespace: &str, pod: &Pod) -> bool {
         let of_scaling = |event: &Event| {
             let reason = event.reason.as_deref().unwrap_or_default();
-            SCALING.contains(&reason)
+            AUTOSCALER_REASONS.contains(&reason)
         };
         let about = ("Pod", &*pod.name, &*pod.uid);
         let said = self.last_event(namespace, about, of_scaling).await;
@@ -254,9 +258,12 @@ impl Cluster {
 }
 
 /// Whether the member's pod is still unscheduled after the grace period.
-pub(crate) fn is_unplaced(member: &Member, now: i64) -> bool {
+pub(crate) fn is_unscheduled(member: &Member, now: i64) -> bool {
     let pod = member.pod.as_ref().filter(|pod| pod.node.is_none());
-    pod.is_some_and(|pod| pod.created.is_none_or(|created| created + NEW < now))
+    pod.is_some_and(|pod| {
+        pod.created
+            .is_none_or(|created| created + PROVISIONING_GRACE < now)
+    })
 }
 
 fn is_warning(event: &Event) -> bool {

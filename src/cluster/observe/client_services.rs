@@ -41,9 +41,9 @@ pub(crate) struct ClientService {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Exposure {
     /// Not exposed. Holds the Service type.
-    Inside(String),
+    Internal(String),
     /// Through this node port.
-    Nodes(Option<u16>),
+    NodePort(Option<u16>),
     /// Through these hosts; empty while the load balancer is pending.
     LoadBalancer(Vec<String>),
 }
@@ -69,11 +69,12 @@ impl Cluster {
         &self,
         name: &EnsembleName,
     ) -> Result<Option<ClientService>, Fault> {
-        self.service_called(&name.client_service(), name).await
+        self.client_service_named(&name.client_service(), name)
+            .await
     }
 
     /// Returns the Service named `service` as the ensemble's client Service, if it exists.
-    pub(crate) async fn service_called(
+    pub(crate) async fn client_service_named(
         &self,
         service: &str,
         name: &EnsembleName,
@@ -120,8 +121,8 @@ impl Cluster {
 
 impl Exposure {
     /// Whether the Service is reachable only inside the cluster.
-    pub(crate) fn is_inside(&self) -> bool {
-        matches!(self, Self::Inside(_))
+    pub(crate) fn is_internal(&self) -> bool {
+        matches!(self, Self::Internal(_))
     }
 }
 
@@ -133,9 +134,9 @@ impl ClientService {
         let port = client_port(&ports, only_clients);
         let kind = spec.type_.unwrap_or_else(|| "ClusterIP".to_owned());
         let exposure = match kind.as_str() {
-            "NodePort" => Exposure::Nodes(port.and_then(|port| number(port.node_port?))),
+            "NodePort" => Exposure::NodePort(port.and_then(|port| number(port.node_port?))),
             "LoadBalancer" => Exposure::LoadBalancer(balancer_hosts(service)),
-            _ => Exposure::Inside(kind),
+            _ => Exposure::Internal(kind),
         };
         let selector = spec.selector.unwrap_or_default();
         let convention = selector.get(labels::NAME).map(String::as_str) == Some(labels::POD);
@@ -157,7 +158,7 @@ impl ClientService {
         let containers = pod.spec.as_ref().map(|spec| spec.containers.as_slice());
         let target = match &self.target {
             Some(IntOrString::Int(target)) => number(*target),
-            Some(IntOrString::String(name)) => named(containers.unwrap_or_default(), name),
+            Some(IntOrString::String(name)) => named_port(containers.unwrap_or_default(), name),
             None => self.port,
         };
         Endpoint {
@@ -219,7 +220,7 @@ fn balancer_hosts(service: &Service) -> Vec<String> {
 }
 
 /// Resolves a named container port.
-fn named(containers: &[Container], name: &str) -> Option<u16> {
+fn named_port(containers: &[Container], name: &str) -> Option<u16> {
     let ports = containers
         .iter()
         .flat_map(|container| container.ports.iter().flatten());

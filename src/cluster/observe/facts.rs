@@ -24,7 +24,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
-use crate::ensemble::observed::End;
+use crate::ensemble::observed::ContainerExit;
 use kube::Resource;
 use kube::ResourceExt as _;
 use std::collections::BTreeMap;
@@ -46,7 +46,7 @@ pub(crate) fn ids(metadata: &ObjectMeta, annotation: &str) -> BTreeSet<ServerId>
 }
 
 /// Returns a disruption budget's `minAvailable`, or 0 if that is not an integer.
-pub(crate) fn keeps(budget: &PodDisruptionBudget) -> i32 {
+pub(crate) fn min_available(budget: &PodDisruptionBudget) -> i32 {
     let least = budget
         .spec
         .as_ref()
@@ -114,7 +114,7 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
             .and_then(|container| container.image.clone())
             .unwrap_or_default(),
         container: name,
-        has_no_disk: !spec.volumes.iter().flatten().any(containers::outlives),
+        has_no_disk: !spec.volumes.iter().flatten().any(containers::outlives_pod),
         mounts: container
             .map(|it| containers::mounts(spec, it))
             .unwrap_or_default(),
@@ -163,7 +163,7 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
         // plane rewrites the pod's condition.
         fails_probe: state.is_some_and(|state| state.started == Some(true) && !state.ready),
         restarts: state.map_or(0, |state| state.restart_count),
-        last_end: state.and_then(last_end),
+        last_end: state.and_then(last_termination),
         revision: label(&pod.metadata, REVISION).map(str::to_owned),
         created: created(&pod.metadata),
         owner: owner(&pod.metadata),
@@ -212,10 +212,10 @@ fn waiting(state: &ContainerState) -> Option<(String, String)> {
 }
 
 /// Returns the container's latest termination, from its current or previous state.
-fn last_end(status: &ContainerStatus) -> Option<End> {
+fn last_termination(status: &ContainerStatus) -> Option<ContainerExit> {
     let ended = |state: &Option<ContainerState>| state.as_ref()?.terminated.clone();
     let end = ended(&status.state).or_else(|| ended(&status.last_state))?;
-    Some(End {
+    Some(ContainerExit {
         reason: end.reason.unwrap_or_default(),
         code: end.exit_code,
         message: end.message.unwrap_or_default(),
@@ -266,7 +266,7 @@ pub(crate) fn cluster_ip(service: &Service) -> Option<String> {
 pub(crate) type Versions = BTreeMap<String, String>;
 
 /// Names an object as `-o name` does: `service/zk-client`, `statefulset.apps/zk-server-1`.
-pub(crate) fn described<K: Resource<DynamicType = ()>>(object: &K) -> String {
+pub(crate) fn qualified_name<K: Resource<DynamicType = ()>>(object: &K) -> String {
     let kind = K::kind(&()).to_lowercase();
     match K::group(&()) {
         group if group.is_empty() => format!("{kind}/{}", object.name_any()),

@@ -14,19 +14,22 @@ use kube::api::PostParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::causes::is_unplaced;
+use crate::cluster::observe::causes::is_unscheduled;
 use crate::cluster::observe::lists::Scope;
 use crate::ensemble::Observed;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 
 /// The age, in seconds, below which an ensemble is not expected to have its pods and volumes.
-const YOUNG: i64 = 3;
+const STARTUP_GRACE: i64 = 3;
 
 impl Cluster {
     /// Returns the missing permissions needed to find all ensembles in the scope, such as
     /// `list services`.
-    pub(crate) async fn unseen(&self, scope: &Scope) -> Result<Vec<Right>, Fault> {
-        Ok(scope.rest(&self.client).await?.missing_rights)
+    pub(crate) async fn missing_list_permissions(
+        &self,
+        scope: &Scope,
+    ) -> Result<Vec<Permission>, Fault> {
+        Ok(scope.list_except_pods(&self.client).await?.missing_rights)
     }
 
     /// Checks whether the user has a permission in the namespace, such as `create` on
@@ -63,17 +66,17 @@ impl Cluster {
 
     /// If a missing pod or pending claim has no known cause, checks whether listing events is
     /// forbidden, and records the missing permission.
-    pub(crate) async fn note_events(&self, seen: &mut Observed) {
+    pub(crate) async fn check_event_access(&self, seen: &mut Observed) {
         let without_cause = seen.members.values().any(|member| {
             let workload = member.workload.as_ref().filter(|_| member.pod.is_none());
             let uncaused = workload.is_some_and(|workload| workload.failed_create.is_none());
             let claim = member
                 .claim
                 .as_ref()
-                .filter(|claim| claim.phase == "Pending" && is_unplaced(member, seen.now));
+                .filter(|claim| claim.phase == "Pending" && is_unscheduled(member, seen.now));
             uncaused || claim.is_some_and(|claim| claim.reason.is_none())
         });
-        let is_young = |made: i64| seen.now < made + YOUNG;
+        let is_young = |made: i64| seen.now < made + STARTUP_GRACE;
         if !without_cause || seen.created.is_some_and(is_young) {
             return;
         }
@@ -81,7 +84,7 @@ impl Cluster {
         let one = ListParams::default().limit(1);
         let listed = events.list(&one).await.map_err(Fault::from);
         if listed.is_err_and(|fault| fault.is_forbidden()) {
-            seen.missing_rights.push(Right::new("list", "events"));
+            seen.missing_rights.push(Permission::new("list", "events"));
         }
     }
 }

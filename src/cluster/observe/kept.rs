@@ -20,17 +20,17 @@ use serde::Deserializer;
 use serde::de::DeserializeOwned;
 
 use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::described;
 use crate::cluster::observe::facts::foreign::editor;
-use crate::cluster::observe::facts::foreign::foreign;
+use crate::cluster::observe::facts::foreign::external_fields;
+use crate::cluster::observe::facts::qualified_name;
 use crate::cluster::observe::facts::workload::workload;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed;
-use crate::ensemble::observed::Foreign;
-use crate::ensemble::observed::Part;
+use crate::ensemble::observed::EditScope;
+use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::Workload;
 use crate::manifest::addresses;
 use crate::manifest::backup_job;
@@ -38,19 +38,23 @@ use crate::manifest::config_map;
 use crate::manifest::services;
 
 /// The ConfigMap keys that a summary retains.
-const TEXTS: [&str; 3] = [config_map::INTENT, addresses::ADDRESSES, backup_job::LAST];
+const RETAINED_KEYS: [&str; 3] = [
+    config_map::INTENT,
+    addresses::ADDRESSES,
+    backup_job::LAST_BACKUP_KEY,
+];
 
 /// The summary of one object.
 #[derive(Clone, Debug)]
-pub(crate) struct Kept<T> {
-    pub about: About,
+pub(crate) struct Summary<T> {
+    pub meta: Metadata,
     /// The part specific to the object's kind.
     pub fact: T,
 }
 
 /// The metadata common to all summaries.
 #[derive(Clone, Debug)]
-pub(crate) struct About {
+pub(crate) struct Metadata {
     pub namespace: String,
     pub name: String,
     /// The ensemble named by the instance label; `None` for a manually created object.
@@ -62,7 +66,7 @@ pub(crate) struct About {
     /// The creation time in Unix seconds.
     pub created: Option<i64>,
     /// The fields set by other managers.
-    pub foreign: Vec<Foreign>,
+    pub external_edits: Vec<ExternalEdit>,
 }
 
 /// The kind-specific part of a summary.
@@ -74,7 +78,7 @@ pub(crate) trait Fact: Clone + Debug {
     fn of(object: &Self::Object) -> Self;
 
     /// Returns an external edit outside the spec, if there is one.
-    fn edited(_: &Self::Object) -> Option<Foreign> {
+    fn edited(_: &Self::Object) -> Option<ExternalEdit> {
         None
     }
 }
@@ -90,7 +94,7 @@ pub(crate) struct Pod {
 #[derive(Clone, Debug)]
 pub(crate) struct Claim {
     /// Whether the claim is annotated with its ensemble's desired state.
-    pub remembers: bool,
+    pub has_intent: bool,
     pub facts: observed::Claim,
 }
 
@@ -103,7 +107,7 @@ pub(crate) struct Service {
     pub selector: Labels,
     pub ports: Vec<i32>,
     /// The ports whose target follows the convention.
-    pub direct: BTreeSet<i32>,
+    pub direct_ports: BTreeSet<i32>,
     /// Whether the Service routes only to ready pods.
     pub needs_ready: bool,
 }
@@ -112,28 +116,28 @@ pub(crate) struct Service {
 #[derive(Clone, Debug)]
 pub(crate) struct Budget {
     /// The value of `minAvailable`.
-    pub keeps: i32,
+    pub min_available: i32,
     /// The selector's labels; `None` if it also has expressions.
     pub selector: Option<Labels>,
 }
 
-impl<'de, T: Fact> Deserialize<'de> for Kept<T> {
+impl<'de, T: Fact> Deserialize<'de> for Summary<T> {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let object = T::Object::deserialize(from)?;
-        let (mut about, fact) = (About::of(&object), T::of(&object));
-        about.foreign.extend(T::edited(&object));
-        Ok(Self { about, fact })
+        let (mut about, fact) = (Metadata::of(&object), T::of(&object));
+        about.external_edits.extend(T::edited(&object));
+        Ok(Self { meta: about, fact })
     }
 }
 
-impl About {
+impl Metadata {
     fn of<K: Resource<DynamicType = ()>>(object: &K) -> Self {
         let metadata = object.meta();
         let server = facts::server_id(metadata);
         let workload = server.filter(|_| K::kind(&()) == "StatefulSet");
-        let fields = foreign(metadata);
+        let fields = external_fields(metadata);
         let fields = fields.iter();
-        let foreign = fields.map(|field| field.fact(described(object), workload));
+        let foreign = fields.map(|field| field.to_external_edit(qualified_name(object), workload));
         Self {
             namespace: object.namespace().unwrap_or_default(),
             name: object.name_any(),
@@ -141,7 +145,7 @@ impl About {
             relabelled: None,
             server,
             created: facts::created(metadata),
-            foreign: foreign.collect(),
+            external_edits: foreign.collect(),
         }
     }
 }
@@ -171,7 +175,7 @@ impl Fact for Claim {
     fn of(claim: &PersistentVolumeClaim) -> Self {
         let intent = claim.annotations().get(labels::INTENT);
         Self {
-            remembers: intent.is_some_and(|it| serde_json::from_str::<Ensemble>(it).is_ok()),
+            has_intent: intent.is_some_and(|it| serde_json::from_str::<Ensemble>(it).is_ok()),
             facts: facts::claim(claim),
         }
     }
@@ -184,7 +188,7 @@ impl Fact for ConfigMap {
 
     fn of(map: &Self) -> Self {
         let texts = map.data.iter().flatten();
-        let texts = texts.filter(|(key, _)| TEXTS.contains(&key.as_str()));
+        let texts = texts.filter(|(key, _)| RETAINED_KEYS.contains(&key.as_str()));
         Self {
             metadata: ObjectMeta {
                 namespace: map.namespace(),
@@ -200,13 +204,13 @@ impl Fact for ConfigMap {
         }
     }
 
-    fn edited(map: &Self) -> Option<Foreign> {
-        let editor = editor(&map.metadata).filter(|_| config_map::is_replaced(map))?;
-        Some(Foreign {
-            object: described(map),
+    fn edited(map: &Self) -> Option<ExternalEdit> {
+        let editor = editor(&map.metadata).filter(|_| config_map::has_hash_mismatch(map))?;
+        Some(ExternalEdit {
+            object: qualified_name(map),
             server: None,
             field: "data".to_owned(),
-            part: Part::Value,
+            part: EditScope::Value,
             by: editor.manager.clone().unwrap_or_default(),
             since: editor.time.as_ref().map(|time| time.0.as_second()),
         })
@@ -229,7 +233,7 @@ impl Fact for Service {
             peer: peer.map(|(name, id)| (name.to_owned(), id)),
             selector: spec.and_then(|it| it.selector.clone()).unwrap_or_default(),
             ports: ports().map(|port| port.port).collect(),
-            direct: ports().filter_map(direct).collect(),
+            direct_ports: ports().filter_map(direct_port).collect(),
             needs_ready: spec.and_then(|it| it.publish_not_ready_addresses) != Some(true),
         }
     }
@@ -242,7 +246,7 @@ impl Fact for Budget {
         let selector = budget.spec.as_ref().and_then(|it| it.selector.as_ref());
         let plain = selector.filter(|it| it.match_expressions.iter().flatten().next().is_none());
         Self {
-            keeps: facts::keeps(budget),
+            min_available: facts::min_available(budget),
             selector: plain.and_then(|it| it.match_labels.clone()),
         }
     }
@@ -250,7 +254,7 @@ impl Fact for Budget {
 
 /// Returns the port's number if it targets the same container port, by number or by the
 /// convention's name (`client`, `peer` or `election`).
-fn direct(port: &ServicePort) -> Option<i32> {
+fn direct_port(port: &ServicePort) -> Option<i32> {
     let named = [services::CLIENT, services::PEER, services::ELECTION];
     let leads = match &port.target_port {
         None => true,

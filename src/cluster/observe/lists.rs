@@ -20,8 +20,8 @@ use serde::de::DeserializeOwned;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::kept;
 use crate::cluster::observe::kept::Fact;
-use crate::cluster::observe::kept::Kept;
-use crate::ensemble::Right;
+use crate::cluster::observe::kept::Summary;
+use crate::ensemble::Permission;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Workload;
 
@@ -55,44 +55,48 @@ impl Default for Scope {
 /// The objects in a scope: those that the plugin manages, unless noted otherwise. A forbidden list
 /// is empty or `None`, and its permission is in `missing_rights`.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Lists {
+pub(crate) struct ObjectLists {
     /// All pods with the convention's label.
-    pub pods: Vec<Kept<kept::Pod>>,
-    pub config_maps: Option<Vec<Kept<ConfigMap>>>,
-    pub stateful_sets: Vec<Kept<Workload>>,
-    pub claims: Vec<Kept<kept::Claim>>,
+    pub pods: Vec<Summary<kept::Pod>>,
+    pub config_maps: Option<Vec<Summary<ConfigMap>>>,
+    pub stateful_sets: Vec<Summary<Workload>>,
+    pub claims: Vec<Summary<kept::Claim>>,
     /// Includes unmanaged Services when searching for manually created ensembles.
-    pub services: Vec<Kept<kept::Service>>,
-    pub budgets: Option<Vec<Kept<kept::Budget>>>,
+    pub services: Vec<Summary<kept::Service>>,
+    pub budgets: Option<Vec<Summary<kept::Budget>>>,
     /// The missing permissions, such as `list statefulsets.apps`.
-    pub missing_rights: Vec<Right>,
+    pub missing_rights: Vec<Permission>,
 }
 
 impl Scope {
     /// Lists the pods. They come first, so that servers can be probed while the rest is fetched. A
     /// missing permission is an error here, since nothing can be observed without pods.
-    pub(crate) async fn pods(&self, client: &Client) -> Result<Vec<Kept<kept::Pod>>, Fault> {
+    pub(crate) async fn pods(&self, client: &Client) -> Result<Vec<Summary<kept::Pod>>, Fault> {
         let convention = format!("{}={}", labels::NAME, labels::POD);
-        facts(&self.api(client), &self.labelled(&convention)).await
+        list_summaries(&self.api(client), &self.labelled(&convention)).await
     }
 
     /// Lists all other kinds, sequentially over one connection. A missing permission is recorded,
     /// not returned as an error.
-    pub(crate) async fn rest(&self, client: &Client) -> Result<Lists, Fault> {
+    pub(crate) async fn list_except_pods(&self, client: &Client) -> Result<ObjectLists, Fault> {
         let ours = self.labelled(&format!("{}={}", labels::MANAGED_BY, labels::MANAGER));
-        let mut listed = Lists::default();
+        let mut listed = ObjectLists::default();
         let missing = &mut listed.missing_rights;
-        listed.config_maps = allowed(missing, "configmaps", facts(&self.api(client), &ours).await)?;
-        listed.stateful_sets = allowed(
+        listed.config_maps = unless_forbidden(
+            missing,
+            "configmaps",
+            list_summaries(&self.api(client), &ours).await,
+        )?;
+        listed.stateful_sets = unless_forbidden(
             missing,
             "statefulsets.apps",
-            facts(&self.api(client), &ours).await,
+            list_summaries(&self.api(client), &ours).await,
         )?
         .unwrap_or_default();
-        listed.claims = allowed(
+        listed.claims = unless_forbidden(
             missing,
             "persistentvolumeclaims",
-            facts(&self.api(client), &ours).await,
+            list_summaries(&self.api(client), &ours).await,
         )?
         .unwrap_or_default();
         let services = match (&self.instance, &self.selector) {
@@ -100,16 +104,16 @@ impl Scope {
             (None, Some(selector)) => self.params().labels(selector),
             (None, None) => self.params(),
         };
-        listed.services = allowed(
+        listed.services = unless_forbidden(
             missing,
             "services",
-            facts(&self.api(client), &services).await,
+            list_summaries(&self.api(client), &services).await,
         )?
         .unwrap_or_default();
-        listed.budgets = allowed(
+        listed.budgets = unless_forbidden(
             missing,
             "poddisruptionbudgets.policy",
-            facts(&self.api(client), &ours).await,
+            list_summaries(&self.api(client), &ours).await,
         )?;
         Ok(listed)
     }
@@ -119,25 +123,25 @@ impl Scope {
         &self,
         client: &Client,
         labels: &str,
-    ) -> Result<Vec<Kept<T>>, Fault>
+    ) -> Result<Vec<Summary<T>>, Fault>
     where
         T::Object: Resource<Scope = k8s_openapi::NamespaceResourceScope>,
     {
-        let found = facts(&self.api(client), &self.labelled(labels)).await;
-        let found = allowed(&mut Vec::new(), "", found)?;
+        let found = list_summaries(&self.api(client), &self.labelled(labels)).await;
+        let found = unless_forbidden(&mut Vec::new(), "", found)?;
         Ok(found.unwrap_or_default())
     }
 
     /// Lists all objects of a kind. Returns `None` on any error.
-    pub(crate) async fn all<T: Fact>(&self, client: &Client) -> Option<Vec<Kept<T>>>
+    pub(crate) async fn all<T: Fact>(&self, client: &Client) -> Option<Vec<Summary<T>>>
     where
         T::Object: Resource<Scope = k8s_openapi::NamespaceResourceScope>,
     {
-        facts(&self.api(client), &self.params()).await.ok()
+        list_summaries(&self.api(client), &self.params()).await.ok()
     }
 
     /// Repeats every list request except for pods, to obtain the error of the first forbidden one.
-    pub(crate) async fn whole(&self, client: &Client) -> Result<(), Fault> {
+    pub(crate) async fn check_list_access(&self, client: &Client) -> Result<(), Fault> {
         let ours = self.labelled(&format!("{}={}", labels::MANAGED_BY, labels::MANAGER));
         list::<ConfigMap>(&self.api(client), &ours).await?;
         list::<StatefulSet>(&self.api(client), &ours).await?;
@@ -177,18 +181,18 @@ pub(crate) async fn list<K>(api: &Api<K>, params: &ListParams) -> Result<Vec<K>,
 where
     K: Resource + Clone + DeserializeOwned,
 {
-    read(api, params).await
+    list_pages(api, params).await
 }
 
 /// Like `list`, but retains only a summary of each object.
-pub(crate) async fn facts<T: Fact>(
+pub(crate) async fn list_summaries<T: Fact>(
     api: &Api<T::Object>,
     params: &ListParams,
-) -> Result<Vec<Kept<T>>, Fault> {
-    read(api, params).await
+) -> Result<Vec<Summary<T>>, Fault> {
+    list_pages(api, params).await
 }
 
-async fn read<K, T>(api: &Api<K>, params: &ListParams) -> Result<Vec<T>, Fault>
+async fn list_pages<K, T>(api: &Api<K>, params: &ListParams) -> Result<Vec<T>, Fault>
 where
     K: Resource + Clone,
     T: Clone + DeserializeOwned,
@@ -224,14 +228,14 @@ where
 }
 
 /// Turns a forbidden list into `None` and records the missing permission.
-fn allowed<T>(
-    missing: &mut Vec<Right>,
+fn unless_forbidden<T>(
+    missing: &mut Vec<Permission>,
     resource: &str,
     result: Result<T, Fault>,
 ) -> Result<Option<T>, Fault> {
     match result {
         Err(fault) if fault.is_forbidden() => {
-            missing.push(Right::new("list", resource));
+            missing.push(Permission::new("list", resource));
             Ok(None)
         }
         result => result.map(Some),

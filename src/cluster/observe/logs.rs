@@ -13,7 +13,7 @@ use kube::api::LogParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::fault::connection::broken;
+use crate::cluster::fault::connection::describe_disconnect;
 
 /// A container of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,7 +39,7 @@ pub struct Tail {
 
 /// Options for streaming a log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Wanted {
+pub(crate) struct LogOptions {
     /// Whether to keep streaming new lines.
     pub follow: bool,
     /// Whether to read the previous container instance.
@@ -90,7 +90,7 @@ impl Cluster {
     pub(crate) async fn open_log(
         &self,
         container: Container<'_>,
-        wanted: Wanted,
+        wanted: LogOptions,
     ) -> Result<Log, Fault> {
         let (ago, time) = match wanted.since {
             Some(Since::Ago(ago)) => (Some(ago), None),
@@ -125,12 +125,12 @@ impl Log {
     pub async fn next(&mut self) -> Result<Option<(Timestamp, String)>, Fault> {
         loop {
             let read = self.text.read_until(b'\n', &mut self.part).await;
-            read.map_err(|error| Fault::Unconnected(broken(&error)))?;
+            read.map_err(|error| Fault::Unconnected(describe_disconnect(&error)))?;
             let line = take(&mut self.part);
             if line.is_empty() {
                 return Ok(None);
             }
-            if let Some(line) = dated(&String::from_utf8_lossy(&line)) {
+            if let Some(line) = parse_line(&String::from_utf8_lossy(&line)) {
                 return Ok(Some(line));
             }
         }
@@ -145,7 +145,7 @@ fn seconds(time: Duration) -> i64 {
 
 /// Parses the kubelet's `2026-12-18T21:13:04.1Z text` format. The kubelet's own messages have no
 /// timestamp and are dropped.
-fn dated(line: &str) -> Option<(Timestamp, String)> {
+fn parse_line(line: &str) -> Option<(Timestamp, String)> {
     let (time, text) = line.trim_end_matches(['\n', '\r']).split_once(' ')?;
     Some((time.parse().ok()?, text.to_owned()))
 }

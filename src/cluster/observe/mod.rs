@@ -33,29 +33,29 @@ use tokio::time::Instant;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::assemble::join_one;
-use crate::cluster::observe::assemble::names;
-use crate::cluster::observe::by_ensemble::Parts;
-use crate::cluster::observe::kept::Kept;
+use crate::cluster::observe::assemble::assemble_ensemble;
+use crate::cluster::observe::assemble::ensemble_names;
+use crate::cluster::observe::by_ensemble::Partitions;
 use crate::cluster::observe::kept::Pod;
+use crate::cluster::observe::kept::Summary;
 use crate::cluster::observe::lists::CHUNK;
-use crate::cluster::observe::lists::Lists;
+use crate::cluster::observe::lists::ObjectLists;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::observe::probe_all::probe_all;
-use crate::cluster::observe::relabelled::restored;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::observe::relabelled::with_original_labels;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::cluster::server::probe;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::right::each_once;
+use crate::ensemble::right::sorted_unique;
 
 /// The delay before probing again after seeing two leaders. A hand-off takes about 150 ms.
-const SECOND_LOOK: Duration = Duration::from_millis(400);
+const LEADER_RECHECK_DELAY: Duration = Duration::from_millis(400);
 
 /// The maximum number of ensembles diagnosed concurrently.
-const CLOSER: usize = 16;
+const DIAGNOSIS_CONCURRENCY: usize = 16;
 
 impl Cluster {
     /// Observes one ensemble. Returns `None` if it has no objects.
@@ -65,9 +65,9 @@ impl Cluster {
     pub async fn observe(
         &self,
         name: &EnsembleName,
-        asking: Asking,
+        asking: ProbeOptions,
     ) -> Result<Option<Observed>, Fault> {
-        let pods = self.pods(&self.of(name)).await?;
+        let pods = self.pods(&self.scope_of(name)).await?;
         self.observe_with(name, pods, asking).await
     }
 
@@ -76,11 +76,11 @@ impl Cluster {
     pub(crate) async fn observe_any(
         &self,
         name: &EnsembleName,
-        asking: Asking,
+        asking: ProbeOptions,
     ) -> Result<Option<Observed>, Fault> {
-        let pods = self.pods(&self.of(name)).await?;
+        let pods = self.pods(&self.scope_of(name)).await?;
         let other = if pods.is_empty() {
-            Box::pin(self.observe_other(name, asking)).await?
+            Box::pin(self.observe_third_party(name, asking)).await?
         } else {
             None
         };
@@ -93,13 +93,13 @@ impl Cluster {
     async fn observe_with(
         &self,
         name: &EnsembleName,
-        pods: Vec<Kept<Pod>>,
-        asking: Asking,
+        pods: Vec<Summary<Pod>>,
+        asking: ProbeOptions,
     ) -> Result<Option<Observed>, Fault> {
-        let ours = self.of(name);
-        let (listed, probes) = self.listed_with(&ours, pods, asking).await?;
+        let ours = self.scope_of(name);
+        let (listed, probes) = self.list_and_probe_with(&ours, pods, asking).await?;
         let found = self
-            .told_of(listed, &probes, asking, |_, found| found == name.as_str())
+            .assemble_ensembles(listed, &probes, asking, |_, found| found == name.as_str())
             .await
             .pop();
         if found.as_ref().is_some_and(|seen| !seen.lacks_objects()) {
@@ -110,16 +110,16 @@ impl Cluster {
             instance: None,
             ..ours
         };
-        let whole = self.look(&all, asking, |_, found| found == name.as_str());
+        let whole = self.observe_matching(&all, asking, |_, found| found == name.as_str());
         Ok(whole.await?.pop().or(found))
     }
 
     /// Returns the error that prevents a complete observation, such as the first forbidden list.
-    pub(crate) async fn see_whole(&self, name: &EnsembleName) -> Result<(), Fault> {
-        self.of(name).whole(&self.client).await
+    pub(crate) async fn check_list_access(&self, name: &EnsembleName) -> Result<(), Fault> {
+        self.scope_of(name).check_list_access(&self.client).await
     }
 
-    fn of(&self, name: &EnsembleName) -> Scope {
+    fn scope_of(&self, name: &EnsembleName) -> Scope {
         Scope {
             namespace: Some(self.namespace.clone()),
             instance: Some(name.to_string()),
@@ -131,10 +131,10 @@ impl Cluster {
     pub(crate) async fn observe_all(
         &self,
         scope: &Scope,
-        asking: Asking,
+        asking: ProbeOptions,
     ) -> Result<Vec<Observed>, Fault> {
-        let Some(chosen) = self.chosen(scope).await? else {
-            return self.look(scope, asking, |_, _| true).await;
+        let Some(chosen) = self.selected_ensembles(scope).await? else {
+            return self.observe_matching(scope, asking, |_, _| true).await;
         };
         let whole = Scope {
             selector: None,
@@ -142,84 +142,94 @@ impl Cluster {
         };
         let wanted =
             |namespace: &str, name: &str| chosen.contains(&(namespace.to_owned(), name.to_owned()));
-        self.look(&whole, asking, wanted).await
+        self.observe_matching(&whole, asking, wanted).await
     }
 
     /// Returns the ensembles with an object that matches the scope's selector, if it has one. Their
     /// other objects need not match, so the caller lists again without the selector.
-    async fn chosen(&self, scope: &Scope) -> Result<Option<BTreeSet<(String, String)>>, Fault> {
+    async fn selected_ensembles(
+        &self,
+        scope: &Scope,
+    ) -> Result<Option<BTreeSet<(String, String)>>, Fault> {
         if scope.selector.is_none() {
             return Ok(None);
         }
         let pods = scope.pods(&self.client).await?;
-        let rest = scope.rest(&self.client).await?;
-        Ok(Some(names(&restored(Lists { pods, ..rest }))))
+        let rest = scope.list_except_pods(&self.client).await?;
+        Ok(Some(ensemble_names(&with_original_labels(ObjectLists {
+            pods,
+            ..rest
+        }))))
     }
 
-    async fn look(
+    async fn observe_matching(
         &self,
         scope: &Scope,
-        asking: Asking,
+        asking: ProbeOptions,
         wanted: impl Fn(&str, &str) -> bool,
     ) -> Result<Vec<Observed>, Fault> {
-        let (listed, probes) = self.listed(scope, asking).await?;
-        Ok(self.told_of(listed, &probes, asking, wanted).await)
+        let (listed, probes) = self.list_and_probe(scope, asking).await?;
+        Ok(self
+            .assemble_ensembles(listed, &probes, asking, wanted)
+            .await)
     }
 
     /// Fetches all lists while probing the servers.
-    async fn listed(
+    async fn list_and_probe(
         &self,
         scope: &Scope,
-        asking: Asking,
-    ) -> Result<(Lists, BTreeMap<String, Probe>), Fault> {
-        self.listed_with(scope, self.pods(scope).await?, asking)
+        asking: ProbeOptions,
+    ) -> Result<(ObjectLists, BTreeMap<String, Probe>), Fault> {
+        self.list_and_probe_with(scope, self.pods(scope).await?, asking)
             .await
     }
 
-    async fn listed_with(
+    async fn list_and_probe_with(
         &self,
         scope: &Scope,
-        pods: Vec<Kept<Pod>>,
-        asking: Asking,
-    ) -> Result<(Lists, BTreeMap<String, Probe>), Fault> {
-        let (rest, probes) =
-            futures::join!(scope.rest(&self.client), self.probe_all(&pods, asking));
-        let listed = restored(Lists { pods, ..rest? });
+        pods: Vec<Summary<Pod>>,
+        asking: ProbeOptions,
+    ) -> Result<(ObjectLists, BTreeMap<String, Probe>), Fault> {
+        let (rest, probes) = futures::join!(
+            scope.list_except_pods(&self.client),
+            self.probe_all(&pods, asking)
+        );
+        let listed = with_original_labels(ObjectLists { pods, ..rest? });
         Ok((listed, probes))
     }
 
     /// Assembles ensembles from lists and probe results, then looks up the causes of any problems.
-    async fn told_of(
+    async fn assemble_ensembles(
         &self,
-        mut listed: Lists,
+        mut listed: ObjectLists,
         probes: &BTreeMap<String, Probe>,
-        asking: Asking,
+        asking: ProbeOptions,
         wanted: impl Fn(&str, &str) -> bool,
     ) -> Vec<Observed> {
-        listed.missing_rights.extend(forbidden(probes));
-        let known = names(&listed);
-        let mut parts = Parts::of(listed);
+        listed.missing_rights.extend(missing_permissions(probes));
+        let known = ensemble_names(&listed);
+        let mut parts = Partitions::new(listed);
         let join = |(namespace, name): (String, String)| {
             let valid = name.parse::<EnsembleName>().ok()?;
             wanted(&namespace, &name).then(|| {
                 let part = parts.take(&namespace, &name);
-                join_one(&part, &namespace, valid, probes)
+                assemble_ensemble(&part, &namespace, valid, probes)
             })
         };
         let mut ensembles: Vec<Observed> = known.into_iter().filter_map(join).collect();
         let closer = ensembles.iter_mut().map(|seen| async {
             self.explain(seen).await;
-            self.note_events(seen).await;
-            self.look_again(seen, asking).await;
+            self.check_event_access(seen).await;
+            self.recheck_leaders(seen, asking).await;
         });
         stream::iter(closer)
-            .for_each_concurrent(CLOSER, |look| look)
+            .for_each_concurrent(DIAGNOSIS_CONCURRENCY, |look| look)
             .await;
         ensembles
     }
 
     /// Lists the pods, and records the time taken as the API server's latency.
-    pub(crate) async fn pods(&self, scope: &Scope) -> Result<Vec<Kept<Pod>>, Fault> {
+    pub(crate) async fn pods(&self, scope: &Scope) -> Result<Vec<Summary<Pod>>, Fault> {
         let began = Instant::now();
         let mut pods = scope.pods(&self.client).await?;
         for pod in &mut pods {
@@ -227,28 +237,32 @@ impl Cluster {
         }
         let parts = 1 + pods.len() / CHUNK as usize;
         self.patience
-            .note(began.elapsed() / u32::try_from(parts).unwrap_or(1));
+            .record_latency(began.elapsed() / u32::try_from(parts).unwrap_or(1));
         Ok(pods)
     }
 
-    async fn probe_all(&self, pods: &[Kept<Pod>], asking: Asking) -> BTreeMap<String, Probe> {
-        let asking = self.patient(asking);
+    async fn probe_all(
+        &self,
+        pods: &[Summary<Pod>],
+        asking: ProbeOptions,
+    ) -> BTreeMap<String, Probe> {
+        let asking = self.effective_probe_options(asking);
         let dial = |namespace: &str| self.dial(namespace);
         probe_all(pods, dial, asking).await
     }
 
-    fn patient(&self, asking: Asking) -> Asking {
+    fn effective_probe_options(&self, asking: ProbeOptions) -> ProbeOptions {
         let deadline = self.patience.of(asking.deadline);
-        Asking { deadline, ..asking }
+        ProbeOptions { deadline, ..asking }
     }
 
     /// Probes again if there appear to be two leaders. They count only when seen twice.
-    async fn look_again(&self, seen: &mut Observed, asking: Asking) {
+    async fn recheck_leaders(&self, seen: &mut Observed, asking: ProbeOptions) {
         if seen.leaders().len() < 2 {
             return;
         }
-        tokio::time::sleep(SECOND_LOOK).await;
-        let asking = self.patient(asking);
+        tokio::time::sleep(LEADER_RECHECK_DELAY).await;
+        let asking = self.effective_probe_options(asking);
         let dial = self.dial(&seen.namespace);
         let again = seen.members.values_mut().filter_map(|member| {
             let pod = member.pod.as_ref().filter(|pod| pod.running)?.name.clone();
@@ -262,10 +276,10 @@ impl Cluster {
 }
 
 /// Returns the permissions that the probes lacked.
-fn forbidden(probes: &BTreeMap<String, Probe>) -> Vec<Right> {
+fn missing_permissions(probes: &BTreeMap<String, Probe>) -> Vec<Permission> {
     let right = |probe: &Probe| match probe {
         Probe::Forbidden(right) => Some(right.clone()),
         _ => None,
     };
-    each_once(probes.values().filter_map(right))
+    sorted_unique(probes.values().filter_map(right))
 }

@@ -13,10 +13,10 @@ use kube::api::ListParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::assemble::join_one;
-use crate::cluster::observe::assemble::names;
+use crate::cluster::observe::assemble::assemble_ensemble;
+use crate::cluster::observe::assemble::ensemble_names;
 use crate::cluster::observe::lists::CHUNK;
-use crate::cluster::observe::lists::Lists;
+use crate::cluster::observe::lists::ObjectLists;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::observe::lists::list;
 use crate::ensemble::Observed;
@@ -36,21 +36,28 @@ impl Cluster {
             ..Scope::default()
         };
         let pods = scope.pods(&self.client).await?;
-        let by_hand = pods.iter().any(|pod| pod.about.instance.is_none());
+        let by_hand = pods.iter().any(|pod| pod.meta.instance.is_none());
         let services = if by_hand {
             self.services().await?
         } else {
             Vec::new()
         };
-        let listed = Lists {
+        let listed = ObjectLists {
             pods,
             services,
-            ..Lists::default()
+            ..ObjectLists::default()
         };
-        let named = names(&listed).into_iter().filter_map(|(namespace, name)| {
-            let name = name.parse().ok()?;
-            Some(join_one(&listed, &namespace, name, &BTreeMap::new()))
-        });
+        let named = ensemble_names(&listed)
+            .into_iter()
+            .filter_map(|(namespace, name)| {
+                let name = name.parse().ok()?;
+                Some(assemble_ensemble(
+                    &listed,
+                    &namespace,
+                    name,
+                    &BTreeMap::new(),
+                ))
+            });
         Ok(named.collect())
     }
 

@@ -17,29 +17,29 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 
 /// The delay before reopening a watch. The API server ends each within five minutes.
-const AGAIN: Duration = Duration::from_secs(1);
+const REOPEN_DELAY: Duration = Duration::from_secs(1);
 
 /// The resource version that starts a watch from the API server's cache. A change may be repeated,
 /// but none is missed.
-const FROM_MEMORY: &str = "0";
+const FROM_CACHE: &str = "0";
 
 impl Cluster {
     /// Yields whenever a pod of the ensemble is created, modified or deleted. Ends if the watch is
     /// forbidden or cannot be opened, so the watch permission is optional.
-    pub(crate) fn news(&self, name: &EnsembleName) -> BoxStream<'static, ()> {
+    pub(crate) fn watch_pods(&self, name: &EnsembleName) -> BoxStream<'static, ()> {
         let (key, pod, instance) = (labels::NAME, labels::POD, labels::INSTANCE);
         let params = WatchParams::default().labels(&format!("{key}={pod},{instance}={name}"));
-        told(self.api(), params)
+        watch_continuously(self.api(), params)
     }
 }
 
 /// Reopens the watch whenever it ends.
-fn told(pods: Api<Pod>, params: WatchParams) -> BoxStream<'static, ()> {
-    let open = move |again: Option<Duration>| watched(pods.clone(), params.clone(), again);
+fn watch_continuously(pods: Api<Pod>, params: WatchParams) -> BoxStream<'static, ()> {
+    let open = move |again: Option<Duration>| open_watch(pods.clone(), params.clone(), again);
     stream::unfold(None, open).flatten().boxed()
 }
 
-async fn watched(
+async fn open_watch(
     pods: Api<Pod>,
     params: WatchParams,
     again: Option<Duration>,
@@ -47,14 +47,17 @@ async fn watched(
     if let Some(again) = again {
         tokio::time::sleep(again).await;
     }
-    let events = pods.watch_metadata(&params, FROM_MEMORY).await.ok()?;
+    let events = pods.watch_metadata(&params, FROM_CACHE).await.ok()?;
     let lives =
         |event: &kube::Result<_>| ready(!matches!(event, Err(_) | Ok(WatchEvent::Error(_))));
     let news = |event| match event {
         Ok(WatchEvent::Bookmark(_)) => ready(None),
         _ => ready(Some(())),
     };
-    Some((events.take_while(lives).filter_map(news), Some(AGAIN)))
+    Some((
+        events.take_while(lives).filter_map(news),
+        Some(REOPEN_DELAY),
+    ))
 }
 
 #[cfg(test)]
@@ -89,7 +92,10 @@ mod tests {
             ready(Ok::<_, Infallible>(answer.unwrap()))
         });
         let pods = Api::default_namespaced(kube::Client::new(server, "default"));
-        let (news, began) = (told(pods, WatchParams::default()), Instant::now());
+        let (news, began) = (
+            watch_continuously(pods, WatchParams::default()),
+            Instant::now(),
+        );
         let news = news.map(|()| began.elapsed().as_secs());
         news.collect().await
     }

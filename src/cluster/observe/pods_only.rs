@@ -9,16 +9,16 @@ use kube::api::ListParams;
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::assemble;
-use crate::cluster::observe::assemble::join_one;
-use crate::cluster::observe::assemble::names;
+use crate::cluster::observe::assemble::assemble_ensemble;
+use crate::cluster::observe::assemble::ensemble_names;
 use crate::cluster::observe::facts;
-use crate::cluster::observe::kept::Kept;
 use crate::cluster::observe::kept::Pod;
 use crate::cluster::observe::kept::Service;
+use crate::cluster::observe::kept::Summary;
 use crate::cluster::observe::lists;
-use crate::cluster::observe::lists::Lists;
+use crate::cluster::observe::lists::ObjectLists;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Intent;
@@ -40,15 +40,18 @@ impl Cluster {
             ..all.clone()
         };
         let pods = self.pods(&ours).await?;
-        if let Some(seen) = self.joined(name, pods, Vec::new()) {
+        if let Some(seen) = self.assemble_from_pods(name, pods, Vec::new()) {
             return Ok(Some(seen));
         }
         let (pods, services) = futures::join!(self.pods(&all), self.services());
-        match self.joined(name, pods?, services?) {
+        match self.assemble_from_pods(name, pods?, services?) {
             Some(seen) => Ok(Some(seen)),
-            None => match self.observe(name, Asking::nobody()).await? {
+            None => match self.observe(name, ProbeOptions::nobody()).await? {
                 Some(seen) => Ok(Some(seen)),
-                None => self.observe_other(name, Asking::default()).await,
+                None => {
+                    self.observe_third_party(name, ProbeOptions::default())
+                        .await
+                }
             },
         }
     }
@@ -61,26 +64,26 @@ impl Cluster {
         Ok(ours.map_or((Intent::Absent, None), known))
     }
 
-    fn joined(
+    fn assemble_from_pods(
         &self,
         name: &EnsembleName,
-        pods: Vec<Kept<Pod>>,
-        services: Vec<Kept<Service>>,
+        pods: Vec<Summary<Pod>>,
+        services: Vec<Summary<Service>>,
     ) -> Option<Observed> {
-        let listed = Lists {
+        let listed = ObjectLists {
             pods,
             services,
-            ..Lists::default()
+            ..ObjectLists::default()
         };
         let key = (self.namespace.clone(), name.to_string());
-        let seen = join_one(&listed, &self.namespace, name.clone(), &BTreeMap::new());
+        let seen = assemble_ensemble(&listed, &self.namespace, name.clone(), &BTreeMap::new());
         let is_there = seen.members.values().any(|member| member.pod.is_some());
-        (names(&listed).contains(&key) && is_there).then_some(seen)
+        (ensemble_names(&listed).contains(&key) && is_there).then_some(seen)
     }
 
     /// Lists the namespace's Services. Empty if listing is forbidden.
-    pub(crate) async fn services(&self) -> Result<Vec<Kept<Service>>, Fault> {
-        match lists::facts(&self.api(), &ListParams::default()).await {
+    pub(crate) async fn services(&self) -> Result<Vec<Summary<Service>>, Fault> {
+        match lists::list_summaries(&self.api(), &ListParams::default()).await {
             Err(fault) if fault.is_forbidden() => Ok(Vec::new()),
             services => services,
         }

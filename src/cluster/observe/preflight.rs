@@ -22,15 +22,15 @@ use crate::cluster::fault::Fault;
 use crate::cluster::observe::assemble;
 use crate::cluster::observe::facts;
 use crate::cluster::observe::facts::Versions;
-use crate::cluster::observe::facts::described;
+use crate::cluster::observe::facts::qualified_name;
 use crate::cluster::observe::lists;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
+use crate::ensemble::existing::ConflictingObject;
 use crate::ensemble::existing::Existing;
 use crate::ensemble::existing::Identity;
-use crate::ensemble::existing::KeptDisk;
-use crate::ensemble::existing::Stranger;
+use crate::ensemble::existing::RetainedDisk;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
 use crate::manifest;
@@ -49,7 +49,7 @@ pub(crate) struct Preflight {
     /// The versions of the ensemble's existing objects.
     pub versions: Versions,
     /// Terminating objects, which cannot be recreated until they are gone.
-    pub going: Vec<String>,
+    pub terminating: Vec<String>,
 }
 
 impl Cluster {
@@ -68,12 +68,12 @@ impl Cluster {
             .as_ref()
             .filter(|map| facts::is_ours(&map.metadata, name));
         let known = ours.map_or(Intent::Absent, |map| assemble::intent(Some(map)));
-        let claims: Vec<PersistentVolumeClaim> = self.all().await?;
+        let claims: Vec<PersistentVolumeClaim> = self.list_all().await?;
         let claims: Vec<&PersistentVolumeClaim> = claims
             .iter()
             .filter(|claim| is_disk_of(claim, name))
             .collect();
-        let ensemble = match kept_intent(&claims).filter(|_| ours.is_none()) {
+        let ensemble = match retained_intent(&claims).filter(|_| ours.is_none()) {
             Some(kept) => desired(&Intent::Known(Box::new(kept))),
             None => desired(&known),
         };
@@ -82,7 +82,7 @@ impl Cluster {
         let secret: Option<Secret> = self.get(&name.identity()).await?;
         let config: Option<ConfigMap> = self.get(&objects.config.name_any()).await?;
         let addresses: Option<ConfigMap> = self.get(&name.addresses()).await?;
-        let anothers = addresses.filter(|map| is_anothers(map, name));
+        let anothers = addresses.filter(|map| belongs_to_other_ensemble(map, name));
         let budget = self
             .get(&objects.budget.name_any())
             .await?
@@ -91,25 +91,25 @@ impl Cluster {
             Some(policy) => self.get(&policy.name_any()).await?,
             None => None,
         };
-        let all_services: Vec<Service> = self.all().await?;
-        let sets: Vec<StatefulSet> = self.all().await?;
-        let mut finder = Finder {
+        let all_services: Vec<Service> = self.list_all().await?;
+        let sets: Vec<StatefulSet> = self.list_all().await?;
+        let mut finder = OwnershipCheck {
             name,
             strangers: Vec::new(),
             versions: BTreeMap::new(),
-            going: Vec::new(),
+            terminating: Vec::new(),
         };
-        finder.note_all([&intent, &seal, &config, &anothers].into_iter().flatten());
-        finder.note_all(secret.iter());
-        finder.note_all(budget.iter());
-        finder.note_all(policy.iter());
-        finder.note_all(wanted(&all_services, &objects.services));
-        finder.note_all(wanted(&sets, &objects.stateful_sets));
+        finder.record_all([&intent, &seal, &config, &anothers].into_iter().flatten());
+        finder.record_all(secret.iter());
+        finder.record_all(budget.iter());
+        finder.record_all(policy.iter());
+        finder.record_all(with_desired_names(&all_services, &objects.services));
+        finder.record_all(with_desired_names(&sets, &objects.stateful_sets));
         // A StatefulSet with exactly this name may be a third-party ensemble, which the new one
         // must not shadow.
         let another = |set: &StatefulSet| ours.is_none() && set.name_any() == name.as_str();
-        finder.note_all(sets.iter().filter(|it| another(it)));
-        finder.note_all(claims.iter().copied());
+        finder.record_all(sets.iter().filter(|it| another(it)));
+        finder.record_all(claims.iter().copied());
 
         // An existing ensemble must remain changeable beside a Helm release with the same name.
         let others = if ours.is_some() { &[] } else { &sets[..] };
@@ -120,9 +120,11 @@ impl Cluster {
             identity: secret.as_ref().map(known_identity),
             claims: claims
                 .iter()
-                .filter_map(|claim| Some((facts::server_id(&claim.metadata)?, kept(claim))))
+                .filter_map(|claim| {
+                    Some((facts::server_id(&claim.metadata)?, retained_disk(claim)))
+                })
                 .collect(),
-            rivals: rivals(&all_services, others, &objects, &finder),
+            rivals: conflicting_services(&all_services, others, &objects, &finder),
             strangers: finder.strangers,
         };
         Ok(Preflight {
@@ -130,7 +132,7 @@ impl Cluster {
             objects,
             existing,
             versions: finder.versions,
-            going: finder.going,
+            terminating: finder.terminating,
         })
     }
 
@@ -139,43 +141,43 @@ impl Cluster {
         Ok(api.get_opt(name).await?)
     }
 
-    pub(super) async fn all<K: Object>(&self) -> Result<Vec<K>, Fault> {
+    pub(super) async fn list_all<K: Object>(&self) -> Result<Vec<K>, Fault> {
         let api = self.api::<K>();
         lists::list(&api, &ListParams::default()).await
     }
 }
 
 /// Separates the ensemble's objects from unrelated ones.
-struct Finder<'a> {
+struct OwnershipCheck<'a> {
     name: &'a EnsembleName,
-    strangers: Vec<Stranger>,
+    strangers: Vec<ConflictingObject>,
     versions: Versions,
-    going: Vec<String>,
+    terminating: Vec<String>,
 }
 
-impl Finder<'_> {
+impl OwnershipCheck<'_> {
     fn is_ours<K: Resource>(&self, object: &K) -> bool {
         facts::is_ours(object.meta(), self.name)
     }
 
-    fn note_all<'k, K: Resource<DynamicType = ()> + 'k>(
+    fn record_all<'k, K: Resource<DynamicType = ()> + 'k>(
         &mut self,
         objects: impl Iterator<Item = &'k K>,
     ) {
         for object in objects {
-            self.note(object);
+            self.record(object);
         }
     }
 
-    fn note<K: Resource<DynamicType = ()>>(&mut self, object: &K) {
+    fn record<K: Resource<DynamicType = ()>>(&mut self, object: &K) {
         if object.meta().deletion_timestamp.is_some() {
-            self.going.push(described(object));
+            self.terminating.push(qualified_name(object));
         }
         if self.is_ours(object) {
             let version = facts::version(object.meta());
-            self.versions.insert(described(object), version);
+            self.versions.insert(qualified_name(object), version);
         } else {
-            self.strangers.push(Stranger {
+            self.strangers.push(ConflictingObject {
                 kind: K::kind(&()).into_owned(),
                 name: object.name_any(),
             });
@@ -184,7 +186,10 @@ impl Finder<'_> {
 }
 
 /// Returns the existing objects that have the name of a desired one.
-fn wanted<'a, K: Resource>(there: &'a [K], objects: &'a [K]) -> impl Iterator<Item = &'a K> {
+fn with_desired_names<'a, K: Resource>(
+    there: &'a [K],
+    objects: &'a [K],
+) -> impl Iterator<Item = &'a K> {
     there.iter().filter(|object| {
         objects
             .iter()
@@ -194,7 +199,7 @@ fn wanted<'a, K: Resource>(there: &'a [K], objects: &'a [K]) -> impl Iterator<It
 
 /// Whether the addresses ConfigMap belongs to another ensemble: it holds an intent or has another
 /// instance label. One that lost its labels is still ours.
-pub(crate) fn is_anothers(map: &ConfigMap, name: &EnsembleName) -> bool {
+pub(crate) fn belongs_to_other_ensemble(map: &ConfigMap, name: &EnsembleName) -> bool {
     let of = facts::label(&map.metadata, labels::INSTANCE);
     let mut data = map.data.iter();
     let intent = data.any(|data| data.contains_key(config_map::INTENT));
@@ -212,15 +217,19 @@ fn is_disk_of(claim: &PersistentVolumeClaim, name: &EnsembleName) -> bool {
 /// Returns the unrelated Services that would select our pods. Selecting by instance label counts as
 /// deliberate, unless the Service already selects third-party pods: a Helm release may have the
 /// ensemble's name.
-fn rivals(
+fn conflicting_services(
     all: &[Service],
     sets: &[StatefulSet],
     objects: &Objects,
-    finder: &Finder<'_>,
+    finder: &OwnershipCheck<'_>,
 ) -> Vec<String> {
-    let ours: Vec<_> = objects.stateful_sets.iter().filter_map(of_pods).collect();
+    let ours: Vec<_> = objects
+        .stateful_sets
+        .iter()
+        .filter_map(pod_labels)
+        .collect();
     let others = sets.iter().filter(|set| !finder.is_ours(*set));
-    let others: Vec<_> = others.filter_map(of_pods).collect();
+    let others: Vec<_> = others.filter_map(pod_labels).collect();
     let selects = |service: &Service| {
         let selector = service.spec.as_ref().and_then(|it| it.selector.as_ref());
         selector.is_some_and(|selector| {
@@ -245,7 +254,7 @@ fn rivals(
         .collect()
 }
 
-fn of_pods(set: &StatefulSet) -> Option<&labels::Labels> {
+fn pod_labels(set: &StatefulSet) -> Option<&labels::Labels> {
     let template = &set.spec.as_ref()?.template;
     template.metadata.as_ref()?.labels.as_ref()
 }
@@ -264,23 +273,23 @@ pub(crate) fn known_identity(secret: &Secret) -> Identity {
 }
 
 /// Recovers a deleted ensemble's desired state from its retained disks.
-fn kept_intent(claims: &[&PersistentVolumeClaim]) -> Option<Ensemble> {
+fn retained_intent(claims: &[&PersistentVolumeClaim]) -> Option<Ensemble> {
     let remembered = |claim: &PersistentVolumeClaim| {
         let text = claim.annotations().get(labels::INTENT)?;
         serde_json::from_str::<Ensemble>(text).ok()
     };
     let voted = |claim: &PersistentVolumeClaim| {
-        let disk = kept(claim);
+        let disk = retained_disk(claim);
         (disk.founded.is_some() && !disk.voters.is_empty()).then_some(disk.voters)
     };
     let ensemble = claims.iter().find_map(|it| remembered(it))?;
     let voters = claims.iter().find_map(|it| voted(it)).unwrap_or_default();
-    Some(ensemble.of_voters(&voters))
+    Some(ensemble.resized_to_voters(&voters))
 }
 
-fn kept(claim: &PersistentVolumeClaim) -> KeptDisk {
+fn retained_disk(claim: &PersistentVolumeClaim) -> RetainedDisk {
     let has = |mark| claim.annotations().contains_key(mark);
-    KeptDisk {
+    RetainedDisk {
         founded: claim.annotations().get(labels::FOUNDED).cloned(),
         voters: facts::ids(&claim.metadata, labels::VOTERS),
         // A disk marked as bootstrapped is in permanent use, so it no longer counts as restoring.

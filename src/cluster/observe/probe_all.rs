@@ -8,20 +8,20 @@ use futures::stream::FuturesUnordered;
 use tokio::time::Instant;
 
 use crate::cluster::Dial;
-use crate::cluster::observe::kept::Kept;
 use crate::cluster::observe::kept::Pod;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::observe::kept::Summary;
 use crate::cluster::server::asking::Depth;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::cluster::server::probe;
 use crate::ensemble::observed::Probe;
 
 /// The maximum number of concurrent probes. Each costs the API server one to three forwarded ports,
 /// and as many connections.
-const AT_ONCE: usize = 64;
+const CONCURRENCY: usize = 64;
 
 /// After this many timeouts on a node without any response, its other servers are skipped. Probing
 /// 333 servers on a frozen node would take 18 s and reveal nothing new.
-const SILENT_ENOUGH: usize = 3;
+const MAX_NODE_TIMEOUTS: usize = 3;
 
 /// A server to probe.
 struct Target {
@@ -33,42 +33,46 @@ struct Target {
 
 /// The probe outcomes on one node so far.
 #[derive(Default)]
-struct Node {
+struct NodeStats {
     answers: bool,
-    silent: usize,
+    timeouts: usize,
 }
 
 /// Probes the running pods and returns the results by pod UID.
 pub(crate) async fn probe_all(
-    pods: &[Kept<Pod>],
+    pods: &[Summary<Pod>],
     dial: impl Fn(&str) -> Arc<dyn Dial>,
-    asking: Asking,
+    asking: ProbeOptions,
 ) -> BTreeMap<String, Probe> {
     let mut waiting = targets(pods, dial, asking.depth).into_iter();
-    let mut nodes = BTreeMap::<String, Node>::new();
+    let mut nodes = BTreeMap::<String, NodeStats>::new();
     let (mut asked, mut probes) = (FuturesUnordered::new(), BTreeMap::new());
     loop {
-        while asked.len() < AT_ONCE
+        while asked.len() < CONCURRENCY
             && let Some(target) = waiting.next()
         {
             match nodes
                 .get(&target.node)
-                .and_then(|node| node.given_up(asking))
+                .and_then(|node| node.skipped_result(asking))
             {
                 Some(probe) => drop(probes.insert(target.uid, probe)),
-                None => asked.push(ask(target, asking)),
+                None => asked.push(probe_target(target, asking)),
             }
         }
         let Some((target, probe, in_time)) = asked.next().await else {
             return probes;
         };
-        nodes.entry(target.node).or_default().note(in_time);
+        nodes.entry(target.node).or_default().record(in_time);
         probes.insert(target.uid, probe);
     }
 }
 
 /// Returns the running pods, interleaved by node so that one node's servers do not delay the rest.
-fn targets(pods: &[Kept<Pod>], dial: impl Fn(&str) -> Arc<dyn Dial>, depth: Depth) -> Vec<Target> {
+fn targets(
+    pods: &[Summary<Pod>],
+    dial: impl Fn(&str) -> Arc<dyn Dial>,
+    depth: Depth,
+) -> Vec<Target> {
     let mut counts = BTreeMap::<String, usize>::new();
     let mut targets: Vec<(usize, Target)> = Vec::new();
     for pod in pods.iter().filter(|_| depth != Depth::Nothing) {
@@ -79,7 +83,7 @@ fn targets(pods: &[Kept<Pod>], dial: impl Fn(&str) -> Arc<dyn Dial>, depth: Dept
         let node = facts.node.clone().unwrap_or_default();
         let count = counts.entry(node.clone()).or_default();
         *count += 1;
-        let dial = dial(&pod.about.namespace);
+        let dial = dial(&pod.meta.namespace);
         let (uid, pod) = (facts.uid.clone(), facts.name.clone());
         targets.push((
             *count,
@@ -96,22 +100,25 @@ fn targets(pods: &[Kept<Pod>], dial: impl Fn(&str) -> Arc<dyn Dial>, depth: Dept
 }
 
 /// Probes a server and reports whether it finished within the timeout, which starts now.
-async fn ask(target: Target, asking: Asking) -> (Target, Probe, bool) {
+async fn probe_target(target: Target, asking: ProbeOptions) -> (Target, Probe, bool) {
     let began = Instant::now();
     let probe = probe::probe(&*target.dial, &target.pod, asking.depth, asking.deadline).await;
     (target, probe, began.elapsed() < asking.deadline)
 }
 
-impl Node {
-    fn note(&mut self, in_time: bool) {
+impl NodeStats {
+    fn record(&mut self, in_time: bool) {
         self.answers |= in_time;
-        self.silent += usize::from(!in_time);
+        self.timeouts += usize::from(!in_time);
     }
 
     /// Returns the result to report for skipped servers, once the node is considered unresponsive.
-    fn given_up(&self, asking: Asking) -> Option<Probe> {
-        let Self { answers, silent } = self;
-        (!answers && SILENT_ENOUGH <= *silent).then(|| {
+    fn skipped_result(&self, asking: ProbeOptions) -> Option<Probe> {
+        let Self {
+            answers,
+            timeouts: silent,
+        } = self;
+        (!answers && MAX_NODE_TIMEOUTS <= *silent).then(|| {
             let deadline = asking.deadline;
             Probe::Unreachable(format!(
                 "it was not asked, because none of {silent} others on its node answered within {deadline:?}"
@@ -135,11 +142,11 @@ mod tests {
 
     /// Refuses connections immediately, except for pods on node `frozen`, which hang.
     #[derive(Default)]
-    struct Ways {
+    struct FakeDialer {
         open: Mutex<(usize, usize)>,
     }
 
-    impl Dial for Ways {
+    impl Dial for FakeDialer {
         fn dial<'a>(
             &'a self,
             pod: &'a str,
@@ -162,7 +169,7 @@ mod tests {
         }
     }
 
-    fn pods(node: &str, count: usize) -> impl Iterator<Item = Kept<Pod>> {
+    fn pods(node: &str, count: usize) -> impl Iterator<Item = Summary<Pod>> {
         let pod = move |number| {
             let name = format!("{node}-{number}");
             let container = json!({"name": "zookeeper-server-1", "image": "", "imageID": "", "ready": true, "restartCount": 0, "state": {"running": {}}});
@@ -176,25 +183,25 @@ mod tests {
         (0..count).map(pod)
     }
 
-    async fn seen(pods: &[Kept<Pod>]) -> (BTreeMap<String, Probe>, usize) {
-        let ways = Arc::new(Ways::default());
-        let probes = probe_all(pods, |_| ways.clone(), Asking::default()).await;
+    async fn seen(pods: &[Summary<Pod>]) -> (BTreeMap<String, Probe>, usize) {
+        let ways = Arc::new(FakeDialer::default());
+        let probes = probe_all(pods, |_| ways.clone(), ProbeOptions::default()).await;
         let most = ways.open.lock().unwrap().1;
         (probes, most)
     }
 
     #[tokio::test(start_paused = true)]
     async fn not_all_at_once() {
-        let pods: Vec<Kept<Pod>> = pods("n", 1000).collect();
+        let pods: Vec<Summary<Pod>> = pods("n", 1000).collect();
         let (probes, most) = seen(&pods).await;
-        assert_eq!((probes.len(), most), (1000, AT_ONCE));
+        assert_eq!((probes.len(), most), (1000, CONCURRENCY));
     }
 
     /// A third of all servers are on an unresponsive node.
     #[tokio::test(start_paused = true)]
     async fn a_frozen_node_costs_its_deadline_once() {
         let began = Instant::now();
-        let pods: Vec<Kept<Pod>> = pods("frozen", 333)
+        let pods: Vec<Summary<Pod>> = pods("frozen", 333)
             .chain(pods("a", 333))
             .chain(pods("b", 334))
             .collect();
@@ -202,16 +209,16 @@ mod tests {
         assert_eq!((probes.len(), began.elapsed().as_secs()), (1000, 3));
         let said = probes.values().map(|probe| format!("{probe:?}"));
         let spared = said.filter(|said| said.contains("was not asked")).count();
-        assert!((333 - AT_ONCE..333).contains(&spared), "{spared}");
+        assert!((333 - CONCURRENCY..333).contains(&spared), "{spared}");
     }
 
     /// Once one server on a node responds, its hanging servers are all still probed.
     #[test]
     fn a_node_that_answers_is_not_given_up() {
-        let mut node = Node::default();
-        (0..SILENT_ENOUGH).for_each(|_| node.note(false));
-        assert!(node.given_up(Asking::default()).is_some());
-        node.note(true);
-        assert!(node.given_up(Asking::default()).is_none());
+        let mut node = NodeStats::default();
+        (0..MAX_NODE_TIMEOUTS).for_each(|_| node.record(false));
+        assert!(node.skipped_result(ProbeOptions::default()).is_some());
+        node.record(true);
+        assert!(node.skipped_result(ProbeOptions::default()).is_none());
     }
 }

@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
-use crate::cluster::observe::kept::About;
-use crate::cluster::observe::kept::Kept;
-use crate::cluster::observe::lists::Lists;
+use crate::cluster::observe::kept::Metadata;
+use crate::cluster::observe::kept::Summary;
+use crate::cluster::observe::lists::ObjectLists;
 use crate::ensemble::observed::Relabelled;
 
 /// The suffixes that follow an ensemble's name in its object names.
-const PARTS: [&str; 8] = [
+const NAME_SUFFIXES: [&str; 8] = [
     "-server-",
     "-peer-",
     "-election-",
@@ -22,11 +22,11 @@ const PARTS: [&str; 8] = [
 ];
 
 /// Maps a namespace and current label value to the ensembles that were relabelled to it.
-type Moved = BTreeMap<(String, Option<String>), BTreeSet<String>>;
+type LabelChanges = BTreeMap<(String, Option<String>), BTreeSet<String>>;
 
 /// Returns the lists with every object attributed to its original ensemble.
-pub(crate) fn restored(mut listed: Lists) -> Lists {
-    let moved = moved(&listed);
+pub(crate) fn with_original_labels(mut listed: ObjectLists) -> ObjectLists {
+    let moved = label_changes(&listed);
     if !moved.is_empty() {
         restore(&mut listed.stateful_sets, &moved);
         restore(&mut listed.services, &moved);
@@ -38,12 +38,15 @@ pub(crate) fn restored(mut listed: Lists) -> Lists {
 }
 
 /// Returns the ensemble's objects whose instance label was changed.
-pub(crate) fn of(listed: &Lists, of_it: &dyn Fn(&About) -> bool) -> Vec<Relabelled> {
-    let sets = told("statefulset", &listed.stateful_sets, of_it);
-    let services = told("service", &listed.services, of_it);
-    let claims = told("persistentvolumeclaim", &listed.claims, of_it);
-    let maps = told("configmap", listed.config_maps.iter().flatten(), of_it);
-    let budgets = told(
+pub(crate) fn objects_of(
+    listed: &ObjectLists,
+    of_it: &dyn Fn(&Metadata) -> bool,
+) -> Vec<Relabelled> {
+    let sets = relabelled_objects("statefulset", &listed.stateful_sets, of_it);
+    let services = relabelled_objects("service", &listed.services, of_it);
+    let claims = relabelled_objects("persistentvolumeclaim", &listed.claims, of_it);
+    let maps = relabelled_objects("configmap", listed.config_maps.iter().flatten(), of_it);
+    let budgets = relabelled_objects(
         "poddisruptionbudget",
         listed.budgets.iter().flatten(),
         of_it,
@@ -52,10 +55,10 @@ pub(crate) fn of(listed: &Lists, of_it: &dyn Fn(&About) -> bool) -> Vec<Relabell
     all.chain(budgets).collect()
 }
 
-fn moved(listed: &Lists) -> Moved {
-    let mut moved = Moved::new();
+fn label_changes(listed: &ObjectLists) -> LabelChanges {
+    let mut moved = LabelChanges::new();
     for set in &listed.stateful_sets {
-        let (about, own) = (&set.about, &set.fact.ensemble);
+        let (about, own) = (&set.meta, &set.fact.ensemble);
         if let Some(own) = own.as_ref().filter(|_| *own != about.instance) {
             let key = (about.namespace.clone(), about.instance.clone());
             moved.entry(key).or_default().insert(own.clone());
@@ -64,8 +67,8 @@ fn moved(listed: &Lists) -> Moved {
     moved
 }
 
-fn restore<'a, T: 'a>(objects: impl IntoIterator<Item = &'a mut Kept<T>>, moved: &Moved) {
-    for about in objects.into_iter().map(|object| &mut object.about) {
+fn restore<'a, T: 'a>(objects: impl IntoIterator<Item = &'a mut Summary<T>>, moved: &LabelChanges) {
+    for about in objects.into_iter().map(|object| &mut object.meta) {
         let key = (about.namespace.clone(), about.instance.clone());
         let ensembles = moved.get(&key).into_iter().flatten();
         let own = ensembles.filter(|name| is_named_for(&about.name, name));
@@ -81,15 +84,17 @@ fn restore<'a, T: 'a>(objects: impl IntoIterator<Item = &'a mut Kept<T>>, moved:
 fn is_named_for(object: &str, ensemble: &str) -> bool {
     let object = object.strip_prefix("data-").unwrap_or(object);
     let rest = object.strip_prefix(ensemble);
-    rest.is_some_and(|rest| rest.is_empty() || PARTS.iter().any(|part| rest.starts_with(part)))
+    rest.is_some_and(|rest| {
+        rest.is_empty() || NAME_SUFFIXES.iter().any(|part| rest.starts_with(part))
+    })
 }
 
-fn told<'a, T: 'a>(
+fn relabelled_objects<'a, T: 'a>(
     kind: &'static str,
-    objects: impl IntoIterator<Item = &'a Kept<T>>,
-    of_it: &dyn Fn(&About) -> bool,
+    objects: impl IntoIterator<Item = &'a Summary<T>>,
+    of_it: &dyn Fn(&Metadata) -> bool,
 ) -> impl Iterator<Item = Relabelled> {
-    let abouts = objects.into_iter().map(|object| &object.about);
+    let abouts = objects.into_iter().map(|object| &object.meta);
     abouts
         .filter(|about| of_it(about))
         .filter_map(move |about| {
@@ -128,16 +133,16 @@ mod tests {
         )
     }
 
-    fn whose(listed: &Lists) -> Vec<(String, Option<String>)> {
-        let sets = listed.stateful_sets.iter().map(|it| &it.about);
-        let services = listed.services.iter().map(|it| &it.about);
-        let whose = |about: &'_ About| (about.name.clone(), about.instance.clone());
+    fn whose(listed: &ObjectLists) -> Vec<(String, Option<String>)> {
+        let sets = listed.stateful_sets.iter().map(|it| &it.meta);
+        let services = listed.services.iter().map(|it| &it.meta);
+        let whose = |about: &'_ Metadata| (about.name.clone(), about.instance.clone());
         sets.chain(services).map(whose).collect()
     }
 
     #[test]
     fn each_is_its_own_ensembles_again() {
-        let listed = restored(Lists {
+        let listed = with_original_labels(ObjectLists {
             stateful_sets: vec![
                 set("zk-server-1", "app", "zk"),
                 set("zk-b-server-1", "app", "zk-b"),
@@ -150,7 +155,7 @@ mod tests {
                 object("zk-exporter", "app", &json!({})),
                 object("well-client", "well", &json!({})),
             ],
-            ..Lists::default()
+            ..ObjectLists::default()
         });
         let expected = [
             ("zk-server-1", "zk"),
@@ -164,13 +169,13 @@ mod tests {
         ];
         let expected = expected.map(|(name, of)| (name.to_owned(), Some(of.to_owned())));
         assert_eq!(whose(&listed), expected);
-        let of_zk = |about: &About| about.instance.as_deref() == Some("zk");
+        let of_zk = |about: &Metadata| about.instance.as_deref() == Some("zk");
         let told = |object: &str| Relabelled {
             object: object.to_owned(),
             label: "app".to_owned(),
         };
         let expected = [told("statefulset/zk-server-1"), told("service/zk-client")];
-        assert_eq!(of(&listed, &of_zk), expected);
-        assert!(of(&listed, &|about| about.instance.as_deref() == Some("well")).is_empty());
+        assert_eq!(objects_of(&listed, &of_zk), expected);
+        assert!(objects_of(&listed, &|about| about.instance.as_deref() == Some("well")).is_empty());
     }
 }

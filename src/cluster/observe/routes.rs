@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::cluster::observe::kept::About;
-use crate::cluster::observe::kept::Kept;
+use crate::cluster::observe::kept::Metadata;
 use crate::cluster::observe::kept::Pod;
 use crate::cluster::observe::kept::Service;
-use crate::cluster::observe::lists::Lists;
-use crate::ensemble::Right;
+use crate::cluster::observe::kept::Summary;
+use crate::cluster::observe::lists::ObjectLists;
+use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Fact;
@@ -15,23 +15,26 @@ use crate::ensemble::observed::Route;
 use crate::manifest::services;
 
 /// Returns the ensemble's routes by Service name.
-pub(crate) fn of(listed: &Lists, of_it: &dyn Fn(&About) -> bool) -> Fact<BTreeMap<String, Route>> {
+pub(crate) fn for_ensemble(
+    listed: &ObjectLists,
+    of_it: &dyn Fn(&Metadata) -> bool,
+) -> Fact<BTreeMap<String, Route>> {
     if listed
         .missing_rights
-        .contains(&Right::new("list", "services"))
+        .contains(&Permission::new("list", "services"))
     {
         return Fact::Unknown;
     }
-    let pods = listed.pods.iter().filter(|pod| of_it(&pod.about));
-    let pods = pods.filter_map(|pod| Some((pod.about.server?, &pod.fact)));
+    let pods = listed.pods.iter().filter(|pod| of_it(&pod.meta));
+    let pods = pods.filter_map(|pod| Some((pod.meta.server?, &pod.fact)));
     let servers: Vec<(ServerId, &Pod)> = pods.collect();
-    let ours = listed.services.iter().filter(|it| of_it(&it.about));
-    let routes = ours.map(|it| (it.about.name.clone(), route(it, &servers)));
+    let ours = listed.services.iter().filter(|it| of_it(&it.meta));
+    let routes = ours.map(|it| (it.meta.name.clone(), route(it, &servers)));
     Fact::Known(routes.collect())
 }
 
-fn route(service: &Kept<Service>, servers: &[(ServerId, &Pod)]) -> Route {
-    let (created, service) = (service.about.created, &service.fact);
+fn route(service: &Summary<Service>, servers: &[(ServerId, &Pod)]) -> Route {
+    let (created, service) = (service.meta.created, &service.fact);
     let selects = |(_, pod): &(ServerId, &Pod)| services::selects(&service.selector, &pod.labels);
     Route {
         servers: servers
@@ -40,7 +43,7 @@ fn route(service: &Kept<Service>, servers: &[(ServerId, &Pod)]) -> Route {
             .map(|(id, _)| *id)
             .collect(),
         selector: labels::query(&service.selector),
-        ports: service.direct.clone(),
+        ports: service.direct_ports.clone(),
         needs_ready: service.needs_ready,
         created,
     }
@@ -51,11 +54,11 @@ mod tests {
     use super::*;
     use serde_json::json;
 
-    fn of_any(_: &About) -> bool {
+    fn of_any(_: &Metadata) -> bool {
         true
     }
 
-    fn listed() -> Lists {
+    fn listed() -> ObjectLists {
         let pod = |id: u8| json!({"metadata": {"name": format!("zk-server-{id}-0"), "labels": {"name": "zookeeper-pod", "server": id.to_string()}}});
         let pods = [1, 2].map(|id| serde_json::from_value(pod(id)).unwrap());
         let service = |name: &str, selector: serde_json::Value| {
@@ -67,16 +70,16 @@ mod tests {
             service("second", json!({"name": "zookeeper-pod", "server": "2"})),
             service("nobody", json!(null)),
         ];
-        Lists {
+        ObjectLists {
             pods: pods.into(),
             services: services.into(),
-            ..Lists::default()
+            ..ObjectLists::default()
         }
     }
 
     #[test]
     fn whom_each_leads_to() {
-        let Fact::Known(routes) = of(&listed(), &of_any) else {
+        let Fact::Known(routes) = for_ensemble(&listed(), &of_any) else {
             panic!("they may be listed");
         };
         let [first, second] = [1, 2].map(|id| ServerId::try_from(id).unwrap());
@@ -97,7 +100,9 @@ mod tests {
     #[test]
     fn what_may_not_be_listed_is_not_missing() {
         let mut listed = listed();
-        listed.missing_rights.push(Right::new("list", "services"));
-        assert_eq!(of(&listed, &of_any), Fact::Unknown);
+        listed
+            .missing_rights
+            .push(Permission::new("list", "services"));
+        assert_eq!(for_ensemble(&listed, &of_any), Fact::Unknown);
     }
 }

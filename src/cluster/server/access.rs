@@ -27,13 +27,13 @@ const PEER_PORT: u16 = 2888;
 const SUPERUSER: &str = "super";
 
 /// A session over a port-forward or TCP.
-pub(crate) type Opened = Session<Box<dyn Stream>>;
+pub(crate) type ServerSession = Session<Box<dyn Stream>>;
 
 /// The settings for connecting to one server.
 #[derive(Clone, Copy)]
 pub(crate) struct Access<'a> {
     dial: &'a dyn Dial,
-    place: Place<'a>,
+    endpoint: Endpoint<'a>,
     client_port: u16,
     admin_port: u16,
     tls: Option<&'a Tls>,
@@ -42,7 +42,7 @@ pub(crate) struct Access<'a> {
 }
 
 #[derive(Clone, Copy)]
-enum Place<'a> {
+enum Endpoint<'a> {
     /// A pod, over a port-forward.
     Pod(&'a str),
     /// A host, dialled directly from this machine.
@@ -51,7 +51,7 @@ enum Place<'a> {
 
 /// A failure to open a session.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum NoSession {
+pub(crate) enum OpenSessionError {
     /// The server could not be reached.
     #[error("{0}")]
     Unreachable(Unreachable),
@@ -65,7 +65,7 @@ impl<'a> Access<'a> {
     pub(crate) fn pod(dial: &'a dyn Dial, pod: &'a str, deadline: Duration) -> Self {
         Self {
             dial,
-            place: Place::Pod(pod),
+            endpoint: Endpoint::Pod(pod),
             client_port: CLIENT_PORT,
             admin_port: ADMIN_PORT,
             tls: None,
@@ -75,23 +75,23 @@ impl<'a> Access<'a> {
     }
 
     /// Targets a pod with its observed ports and TLS settings.
-    pub(crate) fn seen(dial: &'a dyn Dial, pod: &'a Pod, deadline: Duration) -> Self {
+    pub(crate) fn observed_pod(dial: &'a dyn Dial, pod: &'a Pod, deadline: Duration) -> Self {
         let port = pod.client_port.unwrap_or(CLIENT_PORT);
         Self::pod(dial, &pod.name, deadline)
-            .at(port)
+            .with_client_port(port)
             .with_admin_port(pod.admin_port)
-            .by(pod.tls.as_ref())
+            .with_tls(pod.tls.as_ref())
     }
 
     /// Targets a server outside the cluster, or an external address of a server.
     pub(crate) fn host(dial: &'a dyn Dial, host: &'a str, deadline: Duration) -> Self {
         Self {
-            place: Place::Host(host),
+            endpoint: Endpoint::Host(host),
             ..Self::pod(dial, host, deadline)
         }
     }
 
-    pub(crate) fn at(self, client_port: u16) -> Self {
+    pub(crate) fn with_client_port(self, client_port: u16) -> Self {
         Self {
             client_port,
             ..self
@@ -124,7 +124,7 @@ impl<'a> Access<'a> {
     }
 
     /// Sets whether a pod's client port uses TLS.
-    pub(crate) fn by(self, tls: Option<&'a Tls>) -> Self {
+    pub(crate) fn with_tls(self, tls: Option<&'a Tls>) -> Self {
         Self { tls, ..self }
     }
 
@@ -190,16 +190,16 @@ impl<'a> Access<'a> {
         ports: [u16; N],
     ) -> Result<[Box<dyn Stream>; N], Unreachable> {
         let (dial, deadline) = (self.dial, self.deadline);
-        let opened = match self.place {
-            Place::Pod(pod) => {
+        let opened = match self.endpoint {
+            Endpoint::Pod(pod) => {
                 let plain = dial
                     .dial(pod, &ports, deadline)
                     .await?
                     .into_iter()
                     .zip(ports);
-                try_join_all(plain.map(|(stream, port)| self.secured(stream, port))).await?
+                try_join_all(plain.map(|(stream, port)| self.wrap_tls(stream, port))).await?
             }
-            Place::Host(host) => {
+            Endpoint::Host(host) => {
                 let one = |&port| dial.dial_address(host, port, deadline);
                 try_join_all(ports.iter().map(one)).await?
             }
@@ -208,7 +208,7 @@ impl<'a> Access<'a> {
         opened.try_into().map_err(other)
     }
 
-    async fn secured(
+    async fn wrap_tls(
         &self,
         stream: Box<dyn Stream>,
         port: u16,
@@ -216,13 +216,13 @@ impl<'a> Access<'a> {
         let Some(tls) = self.tls.filter(|_| port == self.client_port) else {
             return Ok(stream);
         };
-        let secured = tokio::time::timeout(self.deadline, tls::around(stream, tls)).await;
+        let secured = tokio::time::timeout(self.deadline, tls::connect(stream, tls)).await;
         Ok(secured.map_err(|_| Unreachable::TimedOut)??)
     }
 
     /// Opens a session, and authenticates it if a password is set.
-    pub(crate) async fn session(&self) -> Result<Opened, NoSession> {
-        let stream = self.client().await.map_err(NoSession::Unreachable)?;
+    pub(crate) async fn session(&self) -> Result<ServerSession, OpenSessionError> {
+        let stream = self.client().await.map_err(OpenSessionError::Unreachable)?;
         let options = ConnectOptions {
             deadline: self.deadline,
             ..ConnectOptions::default()
@@ -236,7 +236,7 @@ impl<'a> Access<'a> {
     }
 }
 
-impl From<SessionError> for NoSession {
+impl From<SessionError> for OpenSessionError {
     fn from(error: SessionError) -> Self {
         Self::Session(error)
     }

@@ -8,18 +8,18 @@ use serde_json::Value;
 use tokio::time::Instant;
 
 use crate::cluster::server::access::Access;
-use crate::cluster::server::used_up::most;
+use crate::cluster::server::used_up::busiest_client;
 use crate::ensemble::Mode;
 use crate::ensemble::Zxid;
 use crate::ensemble::addresses::is_loopback;
-use crate::ensemble::observed::Answer;
+use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::observed::inspection::AdminReport;
-use crate::ensemble::observed::inspection::Share;
+use crate::ensemble::observed::inspection::LargestSession;
 use crate::ensemble::observed::maker::Properties;
 use crate::ensemble::observed::trouble::max_buffer;
-use crate::ensemble::zxid::hexadecimal;
+use crate::ensemble::zxid::parse_hex;
 use crate::zookeeper::admin::command;
-use crate::zookeeper::admin::dated;
+use crate::zookeeper::admin::command_with_date;
 
 /// The connection lists. The TLS port has its own list and its own limit.
 const CONNECTIONS: [&str; 2] = ["connections", "secure_connections"];
@@ -30,21 +30,23 @@ const EPHEMERALS: [&str; 2] = ["dump", "session_id_to_ephemeral_paths"];
 
 /// Paths are not listed at or above this count, because the server copies them under a lock that
 /// blocks writes.
-const LISTED: u64 = 50_000;
+const MAX_LISTED_PATHS: u64 = 50_000;
 
 /// The date in a slower response is too stale to measure clock skew.
-const FRESH: Duration = Duration::from_secs(3);
+const MAX_CLOCK_LATENCY: Duration = Duration::from_secs(3);
 
 /// Returns `None` if the AdminServer does not respond.
 pub(crate) async fn report(
     server: &Access<'_>,
-    said: &Answer,
+    said: &ProbeResponse,
     with_digests: bool,
 ) -> Option<AdminReport> {
     let (admin, asked) = (server.admin().await.ok()?, Instant::now());
-    let (connections, date) = dated(admin, "connections", server.deadline()).await.ok()?;
+    let (connections, date) = command_with_date(admin, "connections", server.deadline())
+        .await
+        .ok()?;
     let ahead = date
-        .filter(|_| asked.elapsed() < FRESH)
+        .filter(|_| asked.elapsed() < MAX_CLOCK_LATENCY)
         .map(|date| date.as_second() - Timestamp::now().as_second());
     let counted = said.monitor.clone().unwrap_or_default();
     let ephemerals = counted
@@ -52,22 +54,22 @@ pub(crate) async fn report(
         .filter(|_| matches!(said.mode, Mode::Leader | Mode::Standalone));
     let configuration = match counted.most_connections {
         Some(limit) => serde_json::json!({"max_client_cnxns": limit}),
-        None => told(server, "configuration").await?,
+        None => admin_command(server, "configuration").await?,
     };
-    let snapshot = if said.zxid.counter() < AdminReport::FAR_BEHIND {
+    let snapshot = if said.zxid.counter() < AdminReport::STALE_SNAPSHOT_TXNS {
         None
     } else {
-        told(server, "last_snapshot").await
+        admin_command(server, "last_snapshot").await
     };
-    let watches = share(server, counted.watches, WATCHES).await;
-    let ephemerals = share(server, ephemerals, EPHEMERALS).await;
+    let watches = list_by_session(server, counted.watches, WATCHES).await;
+    let ephemerals = list_by_session(server, ephemerals, EPHEMERALS).await;
     Some(AdminReport {
-        crowd: most(&connections, &CONNECTIONS, &configuration, |_| true)?,
+        crowd: busiest_client(&connections, &CONNECTIONS, &configuration, |_| true)?,
         ahead,
         snapshot: snapshot
-            .and_then(|it| hexadecimal(it["zxid"].as_str()?))
+            .and_then(|it| parse_hex(it["zxid"].as_str()?))
             .map(Zxid),
-        silent: silent(&connections),
+        silent: silent_clients(&connections),
         digests: if with_digests {
             digests(server).await.unwrap_or_default()
         } else {
@@ -82,7 +84,7 @@ pub(crate) async fn report(
     })
 }
 
-async fn told(server: &Access<'_>, name: &str) -> Option<Value> {
+async fn admin_command(server: &Access<'_>, name: &str) -> Option<Value> {
     command(server.admin().await.ok()?, name, server.deadline())
         .await
         .ok()
@@ -90,14 +92,14 @@ async fn told(server: &Access<'_>, name: &str) -> Option<Value> {
 
 /// ZooKeeper: `DataTree.getDigestLog`.
 async fn digests(server: &Access<'_>) -> Option<BTreeMap<Zxid, i64>> {
-    let told = told(server, "hash").await?;
+    let told = admin_command(server, "hash").await?;
     let digest = |it: &Value| Some((Zxid(it["zxid"].as_u64()?), it["digest"].as_i64()?));
     told["digests"].as_array()?.iter().map(digest).collect()
 }
 
 /// Returns the addresses of clients that have stopped pinging. Clients ping after a third of their
 /// timeout. Times come from the server's own clock, so the latest one stands in for now.
-fn silent(connections: &Value) -> Vec<String> {
+fn silent_clients(connections: &Value) -> Vec<String> {
     let all = CONNECTIONS
         .iter()
         .filter_map(|it| connections[it].as_array())
@@ -116,7 +118,7 @@ fn silent(connections: &Value) -> Vec<String> {
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Listing {
     /// The session whose paths take the most bytes.
-    share: Share,
+    share: LargestSession,
     /// The encoded size of that session's paths.
     bytes: u64,
     /// How many paths the server counts beyond those in the list.
@@ -125,22 +127,26 @@ struct Listing {
 
 /// Lists paths by session, if there are any and few enough to be safe. The count alone does not
 /// reveal their size.
-async fn share(server: &Access<'_>, all: Option<u64>, [name, field]: [&str; 2]) -> Listing {
+async fn list_by_session(
+    server: &Access<'_>,
+    all: Option<u64>,
+    [name, field]: [&str; 2],
+) -> Listing {
     let all = all.unwrap_or(0);
-    let listed = async { largest(&told(server, name).await?[field], all) };
+    let listed = async { largest_session(&admin_command(server, name).await?[field], all) };
     let unlisted = Listing {
-        share: Share::Unlisted(all),
+        share: LargestSession::Unlisted(all),
         ..Listing::default()
     };
     match all {
         0 => Listing::default(),
-        LISTED.. => unlisted,
+        MAX_LISTED_PATHS.. => unlisted,
         _ => listed.await.unwrap_or(unlisted),
     }
 }
 
 /// Child watches are counted in `all`, but appear in no list.
-fn largest(by_session: &Value, all: u64) -> Option<Listing> {
+fn largest_session(by_session: &Value, all: u64) -> Option<Listing> {
     let mut listing = Listing {
         unlisted: all,
         ..Listing::default()
@@ -152,7 +158,7 @@ fn largest(by_session: &Value, all: u64) -> Option<Listing> {
         let bytes = texts.map(max_buffer::encoded_size).sum();
         listing.unlisted = listing.unlisted.saturating_sub(count);
         if listing.bytes < bytes {
-            (listing.share, listing.bytes) = (Share::Of(id.parse().ok()?, count), bytes);
+            (listing.share, listing.bytes) = (LargestSession::Of(id.parse().ok()?, count), bytes);
         }
     }
     Some(listing)
@@ -160,7 +166,7 @@ fn largest(by_session: &Value, all: u64) -> Option<Listing> {
 
 /// Returns the server's effective `jute.maxbuffer`, or `None` if it does not respond.
 pub(crate) async fn running_max_buffer(server: &Access<'_>) -> Option<u32> {
-    let all = told(server, "system_properties").await?;
+    let all = admin_command(server, "system_properties").await?;
     all.get("java.version")?;
     let set = all["jute.maxbuffer"].as_str().and_then(max_buffer::parse);
     Some(set.unwrap_or(max_buffer::DEFAULT))
@@ -172,7 +178,7 @@ pub(crate) async fn running_max_buffer(server: &Access<'_>) -> Option<u32> {
 /// A zoo.cfg key unknown to `QuorumPeerConfig` becomes a system property. Without an address,
 /// `JettyAdminServer` listens on all interfaces.
 pub(crate) async fn properties(server: &Access<'_>) -> Option<Properties> {
-    let all = told(server, "system_properties").await?;
+    let all = admin_command(server, "system_properties").await?;
     all.get("java.version")?;
     let address = all["zookeeper.admin.serverAddress"].as_str();
     Some(Properties {
@@ -195,19 +201,19 @@ mod tests {
             one("mute", 65_000),
             one("reset", 0),
         ];
-        assert_eq!(silent(&json!({"connections": all})), ["mute"]);
+        assert_eq!(silent_clients(&json!({"connections": all})), ["mute"]);
     }
 
     #[test]
     fn the_largest_session_is_chosen_by_bytes_and_not_by_count() {
         let by_session = json!({"-7": ["/é".repeat(100)], "8": vec!["/b"; 50], "9": []});
         let expected = Listing {
-            share: Share::Of(-7, 1),
+            share: LargestSession::Of(-7, 1),
             bytes: 304,
             unlisted: 9,
         };
-        assert_eq!(largest(&by_session, 60), Some(expected));
-        assert_eq!(largest(&json!({}), 0), Some(Listing::default()));
-        assert_eq!(largest(&Value::Null, 1), None);
+        assert_eq!(largest_session(&by_session, 60), Some(expected));
+        assert_eq!(largest_session(&json!({}), 0), Some(Listing::default()));
+        assert_eq!(largest_session(&Value::Null, 1), None);
     }
 }

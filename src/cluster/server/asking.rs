@@ -4,14 +4,14 @@ use std::time::Duration;
 
 /// Options for probing servers.
 #[derive(Clone, Copy, Debug)]
-pub struct Asking {
+pub struct ProbeOptions {
     /// The amount of detail to query.
     pub depth: Depth,
     /// The timeout for each server.
     pub deadline: Duration,
 }
 
-impl Asking {
+impl ProbeOptions {
     /// Returns options that disable probing.
     pub fn nobody() -> Self {
         Self {
@@ -21,7 +21,7 @@ impl Asking {
     }
 }
 
-impl Default for Asking {
+impl Default for ProbeOptions {
     fn default() -> Self {
         Self {
             depth: Depth::Brief,
@@ -44,3 +44,7 @@ pub enum Depth {
     /// Like `Full`, but waits for the end of the `mntr` response, which arrives late.
     Whole,
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::ProbeOptions as Asking;

@@ -28,7 +28,7 @@ use tokio_tungstenite::tungstenite::Message;
 use tokio_tungstenite::tungstenite::error::ProtocolError;
 use tokio_util::io::ReaderStream;
 
-use crate::cluster::fault::connection::broken;
+use crate::cluster::fault::connection::describe_disconnect;
 use crate::cluster::server::multiplexing::Multiplexing;
 
 /// The kubelet's errors when a server closes without responding, as it does at its connection limit
@@ -44,10 +44,10 @@ const BUFFER: usize = 1 << 20;
 
 /// The maximum message size. The API server, the kubelet and the container runtime each have a cost
 /// per message.
-const MESSAGE: usize = 64 << 10;
+const MAX_MESSAGE_SIZE: usize = 64 << 10;
 
 /// A forwarded stream and its error channel.
-pub(crate) struct Forwarded {
+pub(crate) struct ForwardedStream {
     stream: DuplexStream,
     failure: Option<oneshot::Receiver<String>>,
 }
@@ -57,7 +57,7 @@ pub(crate) fn open<S>(
     socket: WebSocketStream<S>,
     ports: &[u16],
     multiplexing: &Multiplexing,
-) -> Vec<Forwarded>
+) -> Vec<ForwardedStream>
 where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
@@ -67,7 +67,7 @@ where
         let (stream, far) = tokio::io::duplex(BUFFER);
         let (read, write) = tokio::io::split(far);
         let (said, failure) = oneshot::channel();
-        near.push(Forwarded {
+        near.push(ForwardedStream {
             stream,
             failure: Some(failure),
         });
@@ -75,11 +75,11 @@ where
         channels.push(Channel {
             port,
             write,
-            said: Some(said),
-            begun: [false; 2],
+            error_sender: Some(said),
+            port_received: [false; 2],
         });
     }
-    tokio::spawn(carry(socket, channels, sent, multiplexing.clone()));
+    tokio::spawn(relay(socket, channels, sent, multiplexing.clone()));
     near
 }
 
@@ -87,14 +87,14 @@ where
 struct Channel {
     port: u16,
     write: WriteHalf<DuplexStream>,
-    said: Option<oneshot::Sender<String>>,
+    error_sender: Option<oneshot::Sender<String>>,
     /// Whether the port number has arrived, on the data channel and on the error channel.
-    begun: [bool; 2],
+    port_received: [bool; 2],
 }
 
 /// Frames a stream's outgoing bytes as messages.
 fn outgoing(index: usize, read: ReadHalf<DuplexStream>) -> BoxStream<'static, Vec<u8>> {
-    let bytes = ReaderStream::with_capacity(read, MESSAGE)
+    let bytes = ReaderStream::with_capacity(read, MAX_MESSAGE_SIZE)
         .take_while(|read| std::future::ready(read.is_ok()));
     let number = u8::try_from(2 * index).unwrap_or(u8::MAX);
     let message = move |read: io::Result<Bytes>| [&[number], &*read.unwrap_or_default()].concat();
@@ -102,7 +102,7 @@ fn outgoing(index: usize, read: ReadHalf<DuplexStream>) -> BoxStream<'static, Ve
 }
 
 /// Relays data in both directions until the socket closes or all streams have ended.
-async fn carry<S>(
+async fn relay<S>(
     mut socket: WebSocketStream<S>,
     mut channels: Vec<Channel>,
     mut sent: SelectAll<BoxStream<'static, Vec<u8>>>,
@@ -120,10 +120,10 @@ async fn carry<S>(
             }
             message = socket.next() => match message {
                 Some(Ok(Message::Binary(message))) => {
-                    arrived(&mut channels, &message, &multiplexing).await;
+                    dispatch_message(&mut channels, &message, &multiplexing).await;
                 }
                 Some(Ok(message)) if !message.is_close() => {}
-                Some(Err(error)) if !is_end(&error) => return broke(&mut channels, &error),
+                Some(Err(error)) if !is_end(&error) => return fail_all(&mut channels, &error),
                 _ => return,
             },
         }
@@ -141,17 +141,17 @@ fn is_end(error: &tungstenite::Error) -> bool {
 }
 
 /// Fails all streams, so that a truncated response is not taken as complete.
-fn broke(channels: &mut [Channel], error: &tungstenite::Error) {
-    for said in channels.iter_mut().filter_map(|it| it.said.take()) {
+fn fail_all(channels: &mut [Channel], error: &tungstenite::Error) {
+    for said in channels.iter_mut().filter_map(|it| it.error_sender.take()) {
         // The reader may already have been dropped.
         let _ = said.send(format!(
             "the connection to the API server broke: {}",
-            broken(error)
+            describe_disconnect(error)
         ));
     }
 }
 
-async fn arrived(channels: &mut [Channel], message: &[u8], multiplexing: &Multiplexing) {
+async fn dispatch_message(channels: &mut [Channel], message: &[u8], multiplexing: &Multiplexing) {
     let Some((&number, bytes)) = message.split_first() else {
         return;
     };
@@ -159,7 +159,7 @@ async fn arrived(channels: &mut [Channel], message: &[u8], multiplexing: &Multip
     let Some(channel) = channels.get_mut(index) else {
         return;
     };
-    if !std::mem::replace(&mut channel.begun[side], true) {
+    if !std::mem::replace(&mut channel.port_received[side], true) {
         return;
     }
     if side == 0 {
@@ -175,14 +175,14 @@ async fn arrived(channels: &mut [Channel], message: &[u8], multiplexing: &Multip
     }
     let all = channels.iter_mut().enumerate();
     let failed = all.filter(|(at, it)| *at == index || is_duplicate && it.port == port);
-    for said in failed.filter_map(|(_, it)| it.said.take()) {
+    for said in failed.filter_map(|(_, it)| it.error_sender.take()) {
         let _ = said.send(text.to_string());
     }
 }
 
-impl Forwarded {
+impl ForwardedStream {
     /// Returns the kubelet's error, if one has arrived.
-    fn failed(&mut self, cx: &mut Context<'_>) -> Option<io::Error> {
+    fn poll_error(&mut self, cx: &mut Context<'_>) -> Option<io::Error> {
         let Poll::Ready(said) = Pin::new(self.failure.as_mut()?).poll(cx) else {
             return None;
         };
@@ -191,21 +191,21 @@ impl Forwarded {
     }
 }
 
-impl AsyncRead for Forwarded {
+impl AsyncRead for ForwardedStream {
     fn poll_read(
         self: Pin<&mut Self>,
         cx: &mut Context<'_>,
         buf: &mut ReadBuf<'_>,
     ) -> Poll<io::Result<()>> {
         let this = self.get_mut();
-        match this.failed(cx) {
+        match this.poll_error(cx) {
             Some(error) => Poll::Ready(Err(error)),
             None => Pin::new(&mut this.stream).poll_read(cx, buf),
         }
     }
 }
 
-impl AsyncWrite for Forwarded {
+impl AsyncWrite for ForwardedStream {
     fn poll_write(
         self: Pin<&mut Self>,
         cx: &mut Context<'_>,

@@ -21,15 +21,15 @@ const SCRIPT: &str = r#"for path; do df -Pk "$path" && du -skx "$path"; done"#;
 
 /// Measures, and optionally deletes, the directories of `swap.sh` and `fill.sh`. `du` prints a
 /// total even if none exists.
-const ASIDE: &str = r#"cd /data || exit; [ "$1" != true ] || rm -rf before seed seed.*; LC_ALL=C du -sck before seed seed.*"#;
+const OLD_DATA_SCRIPT: &str = r#"cd /data || exit; [ "$1" != true ] || rm -rf before seed seed.*; LC_ALL=C du -sck before seed seed.*"#;
 
-const DELETING: Duration = Duration::from_secs(120);
+const OLD_DATA_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// The channel of standard output (Kubernetes: `channel.k8s.io`).
 const STDOUT: u8 = 1;
 
 /// The limit on output read, in bytes.
-const LONGEST: usize = 16 << 10;
+const MAX_OUTPUT: usize = 16 << 10;
 
 impl Cluster {
     /// Measures a pod's volumes. The timeout is tripled, because starting a process takes longer
@@ -37,7 +37,7 @@ impl Cluster {
     pub(crate) async fn volumes(&self, pod: &Pod) -> Volumes {
         match tokio::time::timeout(self.deadline() * 3, self.shell(pod, SCRIPT, &pod.mounts)).await
         {
-            Ok(Ok(said)) => read(&pod.mounts, &said)
+            Ok(Ok(said)) => parse_volumes(&pod.mounts, &said)
                 .ok_or_else(|| "sh, df or du failed in its container".to_owned()),
             Ok(Err(fault)) if fault.is_forbidden() => {
                 Err("this right is missing: get and create pods/exec".to_owned())
@@ -51,7 +51,8 @@ impl Cluster {
     /// `deletes`, deletes that data first.
     pub(crate) async fn put_aside(&self, pod: &Pod, deletes: bool) -> Result<u64, Fault> {
         let flag = [deletes.to_string()];
-        let said = tokio::time::timeout(DELETING, self.shell(pod, ASIDE, &flag)).await;
+        let said =
+            tokio::time::timeout(OLD_DATA_TIMEOUT, self.shell(pod, OLD_DATA_SCRIPT, &flag)).await;
         let said = said.unwrap_or(Ok(String::new()))?;
         let total = said.lines().last().and_then(|it| it.strip_suffix("total"));
         let bytes = total.and_then(|it| it.trim().parse::<u64>().ok()?.checked_mul(1024));
@@ -70,7 +71,7 @@ impl Cluster {
             self.client.connect(request).await?.into_stream(),
             Vec::new(),
         );
-        while said.len() < LONGEST
+        while said.len() < MAX_OUTPUT
             && let Some(Ok(message)) = socket.next().await
         {
             said.extend(
@@ -86,7 +87,7 @@ impl Cluster {
 
 /// File system names and paths may contain spaces, so the numbers are read backwards from the
 /// percentage.
-fn read(paths: &[String], said: &str) -> Option<Vec<Volume>> {
+fn parse_volumes(paths: &[String], said: &str) -> Option<Vec<Volume>> {
     let bytes = |word: &str| word.parse::<u64>().ok()?.checked_mul(1024);
     let mut lines = said.lines();
     let volume = |path: &String| {
@@ -110,12 +111,12 @@ mod tests {
     fn all_of_it_or_nothing() {
         let said = "Filesystem 1024-blocks Used Available Capacity Mounted on\nnfs:/a b  100 60 35  64% /my data\n7\t/my data\n";
         let paths = ["/my data", "/log"].map(str::to_owned);
-        let one = read(&paths[..1], said).unwrap().remove(0);
+        let one = parse_volumes(&paths[..1], said).unwrap().remove(0);
         assert_eq!(
             [one.used, one.available, one.files],
             [60 << 10, 35 << 10, 7 << 10]
         );
-        assert_eq!(read(&paths, said), None);
-        assert_eq!(read(&paths, &said.repeat(2)).unwrap().len(), 2);
+        assert_eq!(parse_volumes(&paths, said), None);
+        assert_eq!(parse_volumes(&paths, &said.repeat(2)).unwrap().len(), 2);
     }
 }

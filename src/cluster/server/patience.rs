@@ -8,20 +8,20 @@ use std::time::Duration;
 
 /// The timeout as a multiple of the list latency. A port-forward and a query take about five round
 /// trips, and a list at least one.
-const TIMES: u32 = 8;
+const LATENCY_FACTOR: u32 = 8;
 
 /// The upper bound of a timeout derived from latency.
-const MOST: Duration = Duration::from_secs(15);
+const MAX_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// The timeout for server responses, either fixed or adaptive.
 #[derive(Clone, Debug, Default)]
-pub struct Patience {
+pub struct ProbeTimeout {
     told: Option<Duration>,
     /// How long the last request for pods took, in milliseconds.
-    pace: Arc<AtomicU64>,
+    latency_ms: Arc<AtomicU64>,
 }
 
-impl Patience {
+impl ProbeTimeout {
     /// Uses the value of `--probe-timeout` if given, and an adaptive timeout otherwise.
     pub fn told(told: Option<Duration>) -> Self {
         Self {
@@ -31,18 +31,22 @@ impl Patience {
     }
 
     /// Records the API server's latency for one page of a pod list.
-    pub(crate) fn note(&self, took: Duration) {
+    pub(crate) fn record_latency(&self, took: Duration) {
         let millis = u64::try_from(took.as_millis()).unwrap_or(u64::MAX);
-        self.pace.store(millis, Ordering::Relaxed);
+        self.latency_ms.store(millis, Ordering::Relaxed);
     }
 
     /// Returns the effective timeout for an operation whose default is `usual`.
     pub fn of(&self, usual: Duration) -> Duration {
-        let pace = Duration::from_millis(self.pace.load(Ordering::Relaxed));
-        let slow = pace.saturating_mul(TIMES).min(MOST);
+        let pace = Duration::from_millis(self.latency_ms.load(Ordering::Relaxed));
+        let slow = pace.saturating_mul(LATENCY_FACTOR).min(MAX_TIMEOUT);
         self.told.unwrap_or_else(|| usual.max(slow))
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::ProbeTimeout as Patience;
 
 #[cfg(test)]
 mod tests {
@@ -52,23 +56,25 @@ mod tests {
 
     #[test]
     fn a_slow_api_server_gives_time() {
-        let patience = Patience::default();
+        let patience = ProbeTimeout::default();
         let after = |millis| {
-            patience.clone().note(Duration::from_millis(millis));
+            patience
+                .clone()
+                .record_latency(Duration::from_millis(millis));
             patience.of(USUAL)
         };
         assert_eq!(patience.of(USUAL), USUAL);
         assert_eq!(after(50), USUAL);
         assert_eq!(after(700), Duration::from_millis(5600));
-        assert_eq!(after(90_000), MOST);
-        assert_eq!(patience.of(MOST * 2), MOST * 2);
+        assert_eq!(after(90_000), MAX_TIMEOUT);
+        assert_eq!(patience.of(MAX_TIMEOUT * 2), MAX_TIMEOUT * 2);
         assert_eq!(after(20), USUAL, "it is quick again");
     }
 
     #[test]
     fn what_is_told_holds() {
-        let patience = Patience::told(Some(Duration::from_millis(1)));
-        patience.note(Duration::from_secs(1));
+        let patience = ProbeTimeout::told(Some(Duration::from_millis(1)));
+        patience.record_latency(Duration::from_secs(1));
         assert_eq!(patience.of(USUAL), Duration::from_millis(1));
     }
 }

@@ -14,17 +14,17 @@ use crate::cluster::server::probe::config::Config;
 use crate::cluster::server::probe::heard::from_mntr;
 use crate::cluster::server::probe::heard::from_srvr;
 use crate::cluster::server::stream::Stream;
-use crate::cluster::server::used_up::used_up;
+use crate::cluster::server::used_up::check_connection_limit;
 use crate::ensemble::Mode;
-use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::ProbeResponse;
 use crate::zookeeper::admin::command;
-use crate::zookeeper::four_letter::ask::Silence;
-use crate::zookeeper::four_letter::ask::all_of;
-use crate::zookeeper::four_letter::ask::ask;
-use crate::zookeeper::four_letter::ask::ask_until;
-use crate::zookeeper::four_letter::ask::begin;
+use crate::zookeeper::four_letter::ask::QueryError;
+use crate::zookeeper::four_letter::ask::begin_query;
+use crate::zookeeper::four_letter::ask::finish_query;
+use crate::zookeeper::four_letter::ask::query_until;
+use crate::zookeeper::four_letter::ask::query_word;
 use crate::zookeeper::four_letter::conf::Conf;
 use crate::zookeeper::four_letter::mntr;
 use crate::zookeeper::four_letter::mntr::Mntr;
@@ -42,7 +42,7 @@ pub(crate) async fn probe(dial: &dyn Dial, pod: &str, depth: Depth, deadline: Du
 pub(crate) async fn probe_at(access: Access<'_>, depth: Depth) -> Probe {
     let mut is_multiplexed = access.is_multiplexed();
     loop {
-        let probe = in_time(access, depth).await;
+        let probe = probe_once(access, depth).await;
         let was_multiplexed = std::mem::replace(&mut is_multiplexed, access.is_multiplexed());
         if was_multiplexed == is_multiplexed || !matches!(probe, Probe::Unreachable(_)) {
             return probe;
@@ -50,34 +50,34 @@ pub(crate) async fn probe_at(access: Access<'_>, depth: Depth) -> Probe {
     }
 }
 
-async fn in_time(access: Access<'_>, depth: Depth) -> Probe {
+async fn probe_once(access: Access<'_>, depth: Depth) -> Probe {
     let deadline = access.deadline();
-    match tokio::time::timeout(deadline, answer(access, depth)).await {
+    match tokio::time::timeout(deadline, query_server(access, depth)).await {
         Ok(Ok(answer)) => Probe::Answered(Box::new(answer)),
         Ok(Err(probe)) => probe,
-        Err(_) => late(deadline),
+        Err(_) => timed_out(deadline),
     }
 }
 
-async fn answer(access: Access<'_>, depth: Depth) -> Result<Answer, Probe> {
-    let asker = Asker(access);
-    let First {
+async fn query_server(access: Access<'_>, depth: Depth) -> Result<ProbeResponse, Probe> {
+    let asker = Prober(access);
+    let InitialResponses {
         srvr,
         conf,
         spare,
         admin,
-    } = asker.first(depth).await?;
+    } = asker.initial_queries(depth).await?;
     let numbers = match (depth, srvr.mode) {
-        (Depth::Whole, _) => Some(mntr::is_whole as Enough),
-        (Depth::Full, _) => Some(mntr::is_all as Enough),
-        (_, Some(Mode::Leader)) => Some(mntr::is_enough as Enough),
+        (Depth::Whole, _) => Some(mntr::has_check_metrics as StopCondition),
+        (Depth::Full, _) => Some(mntr::has_status_metrics as StopCondition),
+        (_, Some(Mode::Leader)) => Some(mntr::has_basic_metrics as StopCondition),
         _ => None,
     };
     let (config, (ours, monitor)) = match (depth, srvr.mode, &conf) {
-        (Depth::Sparing, Some(Mode::Leader), Err(Silence::NotWhitelisted)) => {
+        (Depth::Sparing, Some(Mode::Leader), Err(QueryError::NotWhitelisted)) => {
             (Config::default(), asker.monitor(spare, numbers).await)
         }
-        _ => asker.then(conf, spare, numbers).await,
+        _ => asker.config_and_metrics(conf, spare, numbers).await,
     };
     let disk = asker.disk(admin).await;
     let monitor = monitor.map(|monitor| Monitor {
@@ -86,7 +86,7 @@ async fn answer(access: Access<'_>, depth: Depth) -> Result<Answer, Probe> {
         ..monitor
     });
     let answer = from_srvr(&srvr, ours)?;
-    Ok(Answer {
+    Ok(ProbeResponse {
         needs_sasl: config.needs_sasl,
         id: config.id.filter(|_| answer.mode != Mode::Standalone),
         config: config.list,
@@ -96,16 +96,16 @@ async fn answer(access: Access<'_>, depth: Depth) -> Result<Answer, Probe> {
 }
 
 /// Sends the queries of one probe.
-struct Asker<'a>(Access<'a>);
+struct Prober<'a>(Access<'a>);
 
 /// Decides whether enough of the `mntr` response has arrived to stop reading.
-type Enough = fn(&[u8]) -> bool;
+type StopCondition = fn(&[u8]) -> bool;
 
 /// The results of the first queries, and the unused streams. One upgrade carries all queries to a
 /// server.
-struct First {
+struct InitialResponses {
     srvr: Srvr,
-    conf: Result<Vec<u8>, Silence>,
+    conf: Result<Vec<u8>, QueryError>,
     /// An unused stream, whose query depends on whether the server leads. `None` if `srvr` needed
     /// it.
     spare: Option<Box<dyn Stream>>,
@@ -113,30 +113,30 @@ struct First {
     admin: Option<Box<dyn Stream>>,
 }
 
-impl Asker<'_> {
+impl Prober<'_> {
     /// Sends `conf`, then `srvr` once the server has closed the first connection: `srvr` counts
     /// connections, and we must know how many are ours. A port-forward does not report that one of
     /// several streams was closed without a response, so that wait is limited to part of the
     /// timeout.
-    async fn first(&self, depth: Depth) -> Result<First, Probe> {
+    async fn initial_queries(&self, depth: Depth) -> Result<InitialResponses, Probe> {
         let is_multiplexed = self.0.is_multiplexed();
         let (streams, admin) = self
             .streams(depth)
             .await
             .map_err(|why| self.unreachable(why))?;
         let [srvr, mut conf, spare] = streams;
-        let begun = begin(&mut conf, Word::Conf, self.part()).await;
+        let begun = begin_query(&mut conf, Word::Conf, self.stream_timeout()).await;
         let patience = match begun {
-            Err(Silence::TimedOut) => Duration::ZERO,
-            _ => self.part(),
+            Err(QueryError::TimedOut) => Duration::ZERO,
+            _ => self.stream_timeout(),
         };
         let patience = is_multiplexed.then_some(patience);
         let (srvr, spare) = self.srvr(srvr, spare, patience).await?;
         let conf = match begun {
-            Ok(begun) => all_of(&mut conf, Word::Conf, begun).ok_or(Silence::TimedOut),
+            Ok(begun) => finish_query(&mut conf, Word::Conf, begun).ok_or(QueryError::TimedOut),
             Err(silence) => Err(silence),
         };
-        Ok(First {
+        Ok(InitialResponses {
             srvr,
             conf,
             spare,
@@ -146,14 +146,14 @@ impl Asker<'_> {
 
     /// Reads the member list and the metrics. If the list needs a session, the session gets the
     /// spare stream: opening it is a write, and so the slowest step.
-    async fn then(
+    async fn config_and_metrics(
         &self,
-        conf: Result<Vec<u8>, Silence>,
+        conf: Result<Vec<u8>, QueryError>,
         mut spare: Option<Box<dyn Stream>>,
-        numbers: Option<Enough>,
+        numbers: Option<StopCondition>,
     ) -> (Config, (u64, Option<Monitor>)) {
-        if let Some(spare) = spare.take_if(|_| conf == Err(Silence::NotWhitelisted)) {
-            let listed = Box::pin(config::over(self.0, spare, self.part()));
+        if let Some(spare) = spare.take_if(|_| conf == Err(QueryError::NotWhitelisted)) {
+            let listed = Box::pin(config::read_on_spare(self.0, spare, self.stream_timeout()));
             let (config, (_, monitor)) = futures::join!(listed, self.monitor(None, numbers));
             return (config, (2, monitor));
         }
@@ -171,7 +171,7 @@ impl Asker<'_> {
     }
 
     /// The timeout for one of several streams.
-    fn part(&self) -> Duration {
+    fn stream_timeout(&self) -> Duration {
         self.0.deadline() / 3
     }
 
@@ -194,26 +194,26 @@ impl Asker<'_> {
         };
         let answer = match answer {
             Err(closed) if is_closed(&closed) => {
-                let alone = ask(self.dial().await?, Word::Srvr, deadline).await;
-                fallback::compare(&self.0, &closed, &alone);
+                let alone = query_word(self.dial().await?, Word::Srvr, deadline).await;
+                fallback::detect_lost_stream(&self.0, &closed, &alone);
                 alone
             }
             answer => answer,
         };
         match answer {
             Ok(answer) => Ok((Srvr::parse(&String::from_utf8_lossy(&answer)), spare)),
-            Err(Silence::NotServing) => {
+            Err(QueryError::NotServing) => {
                 self.monitor(spare, None).await;
                 Err(Probe::NotServing)
             }
-            Err(silence) => Err(self.why(silence).await),
+            Err(silence) => Err(self.diagnose_failure(silence).await),
         }
     }
 
     /// A server that closes without responding may have reached its connection limit.
-    async fn why(&self, silence: Silence) -> Probe {
+    async fn diagnose_failure(&self, silence: QueryError) -> Probe {
         match (is_closed(&silence), self.silence(silence)) {
-            (true, Probe::Unreachable(what)) => match used_up(&self.0).await {
+            (true, Probe::Unreachable(what)) => match check_connection_limit(&self.0).await {
                 Some(why) => Probe::UsedUp(format!("{what}: {why}")),
                 None => Probe::Unreachable(what),
             },
@@ -229,29 +229,29 @@ impl Asker<'_> {
         match why {
             Unreachable::Forbidden(denied) => Probe::Forbidden(denied.right),
             Unreachable::Refused => Probe::Refused,
-            Unreachable::TimedOut => late(self.0.deadline()),
+            Unreachable::TimedOut => timed_out(self.0.deadline()),
             other => Probe::Unreachable(other.to_string()),
         }
     }
 
-    fn silence(&self, silence: Silence) -> Probe {
+    fn silence(&self, silence: QueryError) -> Probe {
         match silence {
-            Silence::NotServing => Probe::NotServing,
-            Silence::TimedOut => late(self.0.deadline()),
+            QueryError::NotServing => Probe::NotServing,
+            QueryError::TimedOut => timed_out(self.0.deadline()),
             // The detail is dropped, because it only describes containerd's internals.
-            Silence::Refused(_) => Probe::Refused,
+            QueryError::Refused(_) => Probe::Refused,
             other => Probe::Unreachable(other.to_string()),
         }
     }
 
     /// Reads the member list and server id from `conf`, retrying on a dedicated stream if there was
     /// no response. If `conf` is not whitelisted, reads them through an ordinary client session.
-    async fn config(&self, conf: Result<Vec<u8>, Silence>) -> Config {
+    async fn config(&self, conf: Result<Vec<u8>, QueryError>) -> Config {
         let conf = match (conf, self.0.deadline()) {
-            (Err(why), deadline) if why != Silence::NotWhitelisted => match self.dial().await {
+            (Err(why), deadline) if why != QueryError::NotWhitelisted => match self.dial().await {
                 Ok(stream) => {
-                    let alone = ask(stream, Word::Conf, deadline).await;
-                    fallback::compare(&self.0, &why, &alone);
+                    let alone = query_word(stream, Word::Conf, deadline).await;
+                    fallback::detect_lost_stream(&self.0, &why, &alone);
                     alone
                 }
                 Err(_) => Err(why),
@@ -271,7 +271,9 @@ impl Asker<'_> {
                         .and_then(|it| it.parse().ok()),
                 }
             }
-            Err(Silence::NotWhitelisted) => config::anew(self.0).await.unwrap_or_default(),
+            Err(QueryError::NotWhitelisted) => {
+                config::read_on_new_stream(self.0).await.unwrap_or_default()
+            }
             Err(_) => Config::default(),
         }
     }
@@ -282,23 +284,26 @@ impl Asker<'_> {
     async fn monitor(
         &self,
         spare: Option<Box<dyn Stream>>,
-        numbers: Option<Enough>,
+        numbers: Option<StopCondition>,
     ) -> (u64, Option<Monitor>) {
         let (word, enough) = match numbers {
             Some(enough) => (Word::Mntr, enough),
-            None => (Word::Ruok, (|_| false) as Enough),
+            None => (Word::Ruok, (|_| false) as StopCondition),
         };
         let said = match spare {
-            Some(spare) => ask_until(spare, word, self.part(), enough).await,
-            None => Err(Silence::Empty),
+            Some(spare) => query_until(spare, word, self.stream_timeout(), enough).await,
+            None => Err(QueryError::Empty),
         };
         // Over a port-forward, a stream that the server rejected may simply hang.
-        let untaken = |silence: &Silence| is_closed(silence) || *silence == Silence::TimedOut;
+        let untaken = |silence: &QueryError| is_closed(silence) || *silence == QueryError::TimedOut;
         let ours = 1 + u64::from(!said.as_ref().is_err_and(untaken));
         let said = match said {
             Err(silence) if untaken(&silence) && numbers.is_some() => {
-                let alone = self.alone(word, enough).await.ok_or(Silence::Empty);
-                fallback::compare(&self.0, &silence, &alone);
+                let alone = self
+                    .query_dedicated(word, enough)
+                    .await
+                    .ok_or(QueryError::Empty);
+                fallback::detect_lost_stream(&self.0, &silence, &alone);
                 alone.ok()
             }
             said => said.ok(),
@@ -308,9 +313,9 @@ impl Asker<'_> {
         (ours, numbers.map(read))
     }
 
-    async fn alone(&self, word: Word, enough: Enough) -> Option<Vec<u8>> {
+    async fn query_dedicated(&self, word: Word, enough: StopCondition) -> Option<Vec<u8>> {
         let stream = self.dial().await.ok()?;
-        ask_until(stream, word, self.0.deadline(), enough)
+        query_until(stream, word, self.0.deadline(), enough)
             .await
             .ok()
     }
@@ -318,11 +323,13 @@ impl Asker<'_> {
     /// Returns the size of the snapshots and transaction logs, from the AdminServer or, if that is
     /// disabled, from `dirs`.
     async fn disk(&self, admin: Option<Box<dyn Stream>>) -> Option<u64> {
-        let dirs = if let Ok(told) = command(admin?, "dirs", self.part()).await {
+        let dirs = if let Ok(told) = command(admin?, "dirs", self.stream_timeout()).await {
             heard::from_admin(&told)
         } else {
-            let said = self.alone(Word::Dirs, |_| false);
-            let said = tokio::time::timeout(self.part(), said).await.ok()??;
+            let said = self.query_dedicated(Word::Dirs, |_| false);
+            let said = tokio::time::timeout(self.stream_timeout(), said)
+                .await
+                .ok()??;
             Dirs::parse(&String::from_utf8_lossy(&said))
         };
         heard::from_dirs(&dirs)
@@ -332,13 +339,13 @@ impl Asker<'_> {
 type Streams = ([Box<dyn Stream>; 3], Option<Box<dyn Stream>>);
 
 /// The server closed the connection.
-fn is_closed(silence: &Silence) -> bool {
-    matches!(silence, Silence::Empty | Silence::Broken(_))
+fn is_closed(silence: &QueryError) -> bool {
+    matches!(silence, QueryError::Empty | QueryError::Broken(_))
 }
 
 /// Single steps and the whole probe have the same timeout, so either expiry is reported the same
 /// way.
-fn late(deadline: Duration) -> Probe {
+fn timed_out(deadline: Duration) -> Probe {
     Probe::Unreachable(format!("no answer within {deadline:?}"))
 }
 

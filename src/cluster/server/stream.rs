@@ -59,7 +59,7 @@ impl From<Fault> for Unreachable {
             Fault::NotFound { .. } => Self::NoPod,
             Fault::Forbidden(denied) => Self::Forbidden(*denied),
             Fault::TimedOut { .. } | Fault::Deadline { .. } => Self::TimedOut,
-            Fault::Server { code, message, .. } => server(code, message),
+            Fault::Server { code, message, .. } => classify_server_error(code, message),
             other => Self::Closed(other.to_string()),
         }
     }
@@ -77,7 +77,7 @@ impl From<io::Error> for Unreachable {
 }
 
 /// Classifies an error from the kubelet or an intermediary (messages seen with Kubernetes 1.36).
-fn server(code: u16, message: String) -> Unreachable {
+fn classify_server_error(code: u16, message: String) -> Unreachable {
     let says = |words: &str| message.contains(words);
     if says("does not have a host assigned") || says("pod not found") || says("container not found")
     {

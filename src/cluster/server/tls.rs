@@ -31,28 +31,28 @@ use crate::cluster::server::stream::Stream;
 use crate::ensemble::observed::tls::Tls;
 
 /// Performs the handshake. In TLS 1.3, a rejected client finds out only at the first read.
-pub(super) async fn around(stream: Box<dyn Stream>, tls: &Tls) -> io::Result<Box<dyn Stream>> {
+pub(super) async fn connect(stream: Box<dyn Stream>, tls: &Tls) -> io::Result<Box<dyn Stream>> {
     handshake(stream, tls, Arc::default()).await
 }
 
 /// Whether the server presents a certificate, even if it then rejects a client without one.
-pub(crate) async fn is_spoken(stream: Box<dyn Stream>) -> bool {
-    let pod = Arc::<ThePod>::default();
+pub(crate) async fn offers_tls(stream: Box<dyn Stream>) -> bool {
+    let pod = Arc::<AnyCertVerifier>::default();
     drop(handshake(stream, &Tls::default(), pod.clone()).await);
-    pod.was_shown.load(Ordering::Relaxed)
+    pod.saw_certificate.load(Ordering::Relaxed)
 }
 
 async fn handshake(
     stream: Box<dyn Stream>,
     tls: &Tls,
-    pod: Arc<ThePod>,
+    pod: Arc<AnyCertVerifier>,
 ) -> io::Result<Box<dyn Stream>> {
     let connector = TlsConnector::from(Arc::new(config(tls, pod).map_err(io::Error::other)?));
     let name = ServerName::from(Ipv4Addr::LOCALHOST);
     Ok(Box::new(Box::pin(connector.connect(name, stream)).await?))
 }
 
-fn config(Tls(pem): &Tls, pod: Arc<ThePod>) -> Result<ClientConfig, Error> {
+fn config(Tls(pem): &Tls, pod: Arc<AnyCertVerifier>) -> Result<ClientConfig, Error> {
     let config = ClientConfig::builder_with_provider(crypto::ring::default_provider().into());
     let config = config.with_safe_default_protocol_versions()?.dangerous();
     let config = config.with_custom_certificate_verifier(pod);
@@ -67,11 +67,11 @@ fn config(Tls(pem): &Tls, pod: Arc<ThePod>) -> Result<ClientConfig, Error> {
 
 /// Accepts any certificate whose key the server holds.
 #[derive(Debug, Default)]
-struct ThePod {
-    was_shown: AtomicBool,
+struct AnyCertVerifier {
+    saw_certificate: AtomicBool,
 }
 
-impl ServerCertVerifier for ThePod {
+impl ServerCertVerifier for AnyCertVerifier {
     fn verify_server_cert(
         &self,
         _: &CertificateDer<'_>,
@@ -80,7 +80,7 @@ impl ServerCertVerifier for ThePod {
         _: &[u8],
         _: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        self.was_shown.store(true, Ordering::Relaxed);
+        self.saw_certificate.store(true, Ordering::Relaxed);
         Ok(ServerCertVerified::assertion())
     }
 

@@ -9,12 +9,12 @@ use futures::future::join;
 use serde_json::Value;
 
 use crate::cluster::server::access::Access;
-use crate::ensemble::observed::inspection::Crowd;
+use crate::ensemble::observed::inspection::BusiestClient;
 use crate::zookeeper::admin::command;
 
 /// Returns an explanation if the limit is reached. Only loopback addresses matter, since a
 /// port-forward connects from there.
-pub(crate) async fn used_up(server: &Access<'_>) -> Option<String> {
+pub(crate) async fn check_connection_limit(server: &Access<'_>) -> Option<String> {
     let deadline = server.deadline();
     let [connections, configuration] = server.admins().await.ok()?;
     let (connections, configuration) = join(
@@ -22,19 +22,19 @@ pub(crate) async fn used_up(server: &Access<'_>) -> Option<String> {
         command(configuration, "configuration", deadline),
     )
     .await;
-    told(&connections.ok()?, &configuration.ok()?)
+    limit_message(&connections.ok()?, &configuration.ok()?)
 }
 
-fn told(connections: &Value, configuration: &Value) -> Option<String> {
+fn limit_message(connections: &Value, configuration: &Value) -> Option<String> {
     let is_own = |address: &str| {
         let address = address.trim_matches(['[', ']']).parse::<IpAddr>();
         address.is_ok_and(|address| address.is_loopback())
     };
-    let Crowd {
+    let BusiestClient {
         address,
         connections,
         limit,
-    } = most(connections, &["connections"], configuration, is_own)?;
+    } = busiest_client(connections, &["connections"], configuration, is_own)?;
     (0 < limit && limit <= connections).then(|| {
         format!(
             "{address} has {connections} connections to it, as many as one address may have (maxClientCnxns={limit}), and a port-forward comes from there"
@@ -44,12 +44,12 @@ fn told(connections: &Value, configuration: &Value) -> Option<String> {
 
 /// Returns the `wanted` address with the most connections in any one list. A limit of 0 means
 /// unlimited.
-pub(crate) fn most(
+pub(crate) fn busiest_client(
     connections: &Value,
     lists: &[&str],
     configuration: &Value,
     wanted: impl Fn(&str) -> bool,
-) -> Option<Crowd> {
+) -> Option<BusiestClient> {
     let limit = configuration["max_client_cnxns"].as_u64()?;
     connections["connections"].as_array()?;
     let mut count: BTreeMap<(&str, &str), u64> = BTreeMap::new();
@@ -65,7 +65,7 @@ pub(crate) fn most(
         .map(|((address, _), count)| (address, count));
     let counts = counts.filter(|(address, _)| wanted(address));
     let (address, connections) = counts.max_by_key(|(_, count)| *count).unwrap_or_default();
-    Some(Crowd {
+    Some(BusiestClient {
         address: address.to_owned(),
         connections,
         limit,
@@ -82,7 +82,7 @@ mod tests {
     fn seen(addresses: &[&str], limit: i64) -> Option<String> {
         let one = |address: &str| json!({"remote_socket_address": address, "session_id": 0});
         let all: Vec<Value> = addresses.iter().map(|it| one(it)).collect();
-        told(
+        limit_message(
             &json!({"connections": all, "error": null}),
             &json!({"max_client_cnxns": limit}),
         )
@@ -107,7 +107,7 @@ mod tests {
             "connections": list(&["10.0.0.9:1", "10.0.0.9:2", "10.0.0.8:1"]),
             "secure_connections": list(&["10.0.0.8:2", "10.0.0.8:3", "10.0.0.8:4"]),
         });
-        let crowd = most(
+        let crowd = busiest_client(
             &connections,
             &BOTH,
             &json!({"max_client_cnxns": 60}),
@@ -117,10 +117,11 @@ mod tests {
         let found = (crowd.address.as_str(), crowd.connections, crowd.limit);
         assert_eq!(found, ("10.0.0.8", 3, 60));
         let nobody = json!({"connections": []});
-        let crowd = most(&nobody, &BOTH, &json!({"max_client_cnxns": 0}), |_| true).unwrap();
+        let crowd =
+            busiest_client(&nobody, &BOTH, &json!({"max_client_cnxns": 0}), |_| true).unwrap();
         assert_eq!((crowd.connections, crowd.limit), (0, 0));
         assert_eq!(
-            most(&json!({"error": "x"}), &BOTH, &json!({}), |_| true),
+            busiest_client(&json!({"error": "x"}), &BOTH, &json!({}), |_| true),
             None
         );
     }
@@ -134,6 +135,6 @@ mod tests {
         let other = ["[2001:db8:0:0:0:0:0:1]:1"; 2];
         assert_eq!(seen(&other, 2), None, "another's");
         assert_eq!(seen(&[], 1), None);
-        assert_eq!(told(&json!({"error": "off"}), &json!({})), None);
+        assert_eq!(limit_message(&json!({"error": "off"}), &json!({})), None);
     }
 }

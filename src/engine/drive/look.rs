@@ -3,63 +3,69 @@
 use std::cell::RefCell;
 
 use crate::cluster::Fault;
-use crate::cluster::observe::again::Again;
 use crate::cluster::observe::again::Decided;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::observe::again::Poller;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::ask::PROBE;
-use crate::engine::drive::memory::Memory;
-use crate::engine::target::gone;
+use crate::engine::ask::STARTUP_PROBE_TIMEOUT;
+use crate::engine::drive::memory::DriverState;
+use crate::engine::target::deleted_error;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 
-pub(crate) struct Look<'a> {
+pub(crate) struct DriverPoller<'a> {
     context: &'a Context<'a>,
     name: &'a EnsembleName,
-    again: Again<'a>,
+    poller: Poller<'a>,
 }
 
-impl<'a> Look<'a> {
+impl<'a> DriverPoller<'a> {
     pub(crate) fn new(context: &'a Context<'a>, name: &'a EnsembleName) -> Self {
         Self {
             context,
             name,
-            again: Again::new(context.cluster, name, asking()),
+            poller: Poller::new(context.cluster, name, probe_options()),
         }
     }
 
     /// Observes everything, with the default probe timeout. Records a transient API fault in
     /// `memory` and returns `None` for it.
-    pub(crate) async fn whole(&self, memory: &RefCell<Memory>) -> Result<Option<Observed>, Error> {
-        let found = self.context.cluster.observe(self.name, Asking::default());
-        self.there(memory, found.await)
+    pub(crate) async fn observe_fully(
+        &self,
+        memory: &RefCell<DriverState>,
+    ) -> Result<Option<Observed>, Error> {
+        let found = self
+            .context
+            .cluster
+            .observe(self.name, ProbeOptions::default());
+        self.require_found(memory, found.await)
     }
 
     /// Observes and runs the planner. Returns `None` after a transient API fault.
-    pub(crate) async fn decided(
+    pub(crate) async fn observe_and_decide(
         &self,
-        memory: &RefCell<Memory>,
+        memory: &RefCell<DriverState>,
         is_quiet: bool,
         decide: impl Fn(&Observed) -> Next,
     ) -> Result<Option<Decided<Next>>, Error> {
         let waits = |next: &Next| matches!(next, Next::Wait(reason) if reason.shows_in_pods());
         let shows = |next: &Next| matches!(next, Next::Do(Step::Restart { .. }));
-        let decided = self.again.decided(is_quiet, decide, waits, shows).await;
-        self.there(memory, decided)
+        let decided = self.poller.decided(is_quiet, decide, waits, shows).await;
+        self.require_found(memory, decided)
     }
 
-    fn there<T>(
+    fn require_found<T>(
         &self,
-        memory: &RefCell<Memory>,
+        memory: &RefCell<DriverState>,
         found: Result<Option<T>, Fault>,
     ) -> Result<Option<T>, Error> {
         match found {
             Ok(Some(found)) => Ok(Some(found)),
-            Ok(None) => Err(gone(self.context, self.name)),
-            Err(fault) if fault.may_pass() => {
+            Ok(None) => Err(deleted_error(self.context, self.name)),
+            Err(fault) if fault.is_transient() => {
                 memory.borrow_mut().last = fault.to_string();
                 Ok(None)
             }
@@ -68,9 +74,9 @@ impl<'a> Look<'a> {
     }
 }
 
-fn asking() -> Asking {
-    Asking {
-        deadline: PROBE,
-        ..Asking::default()
+fn probe_options() -> ProbeOptions {
+    ProbeOptions {
+        deadline: STARTUP_PROBE_TIMEOUT,
+        ..ProbeOptions::default()
     }
 }

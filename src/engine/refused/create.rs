@@ -6,17 +6,17 @@ use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::difference::shown;
+use crate::ensemble::difference::format_diff_value;
 use crate::ensemble::observed::trouble::said;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::create::begin::Refusal;
 
 /// A command that prints the UUID of the ensemble in whose bootstrap each disk took part.
-const WHOSE: &str = "kubectl get pvc -o custom-columns='NAME:.metadata.name,ENSEMBLE:.metadata.annotations.kubectl-zk/founded'";
+const SHOW_DISK_OWNERS: &str = "kubectl get pvc -o custom-columns='NAME:.metadata.name,ENSEMBLE:.metadata.annotations.kubectl-zk/founded'";
 
 /// Builds the error for a refusal, with recovery hints.
-pub(crate) fn refused(
+pub(crate) fn create_refusal_error(
     context: &Context<'_>,
     ensemble: &Ensemble,
     exists: bool,
@@ -28,7 +28,7 @@ pub(crate) fn refused(
         format!("cannot create ensemble {name}: {refusal}"),
     );
     if refusal.is_about_data() {
-        let error = match keeping(context, name, &refusal) {
+        let error = match lossless_hint(context, name, &refusal) {
             Some(hint) => error.hint(hint),
             None => error,
         };
@@ -58,7 +58,7 @@ pub(crate) fn refused(
 }
 
 /// Returns the recovery hint that loses no data.
-fn keeping(context: &Context<'_>, name: &EnsembleName, refusal: &Refusal) -> Option<String> {
+fn lossless_hint(context: &Context<'_>, name: &EnsembleName, refusal: &Refusal) -> Option<String> {
     Some(match refusal {
         Refusal::OtherSize { .. } => format!(
             "reuse them as they are: {}",
@@ -69,7 +69,7 @@ fn keeping(context: &Context<'_>, name: &EnsembleName, refusal: &Refusal) -> Opt
         }
         Refusal::Mixed(_) => format!(
             "see which ensemble each belongs to, and keep them apart: {}",
-            context.in_namespace(WHOSE)
+            context.in_namespace(SHOW_DISK_OWNERS)
         ),
         Refusal::IdentityGone => {
             format!("bring Secret {} back, if possible", name.identity())
@@ -85,7 +85,7 @@ fn keeping(context: &Context<'_>, name: &EnsembleName, refusal: &Refusal) -> Opt
 }
 
 /// Builds the error for unrelated objects that block `verb`.
-pub(crate) fn in_the_way(
+pub(crate) fn conflicting_objects_error(
     context: &Context<'_>,
     verb: &str,
     ensemble: &Ensemble,
@@ -105,7 +105,7 @@ fn with_hints(context: &Context<'_>, error: Error, name: &EnsembleName, refusal:
             error.hint(format!(
                 "{}: {} -> {}{}",
                 difference.field,
-                shown(&difference.have), shown(&difference.want),
+                format_diff_value(&difference.have), format_diff_value(&difference.want),
                 verb_for(&difference.field)
             ))
         }),
@@ -124,7 +124,7 @@ fn with_hints(context: &Context<'_>, error: Error, name: &EnsembleName, refusal:
             .hint("choose another namespace: in this one, its Services may also select the pods of any other ensemble"),
         Refusal::Strangers(things) => error.hint(format!(
             "choose another name, or see what it belongs to before you delete it: {}",
-            context.in_namespace(&format!("kubectl get {} --show-labels", typed(&things)))
+            context.in_namespace(&format!("kubectl get {} --show-labels", kubectl_references(&things)))
         )),
         Refusal::Unreadable(_) => error.hint(
             context.in_namespace(&format!("kubectl get configmap {} -o yaml", name.intent())),
@@ -135,7 +135,7 @@ fn with_hints(context: &Context<'_>, error: Error, name: &EnsembleName, refusal:
 
 /// Converts `Service zk-client` to kubectl's `service/zk-client`. The user should inspect these
 /// objects, because the ensemble's own are not recognised after their labels change.
-fn typed(things: &[String]) -> String {
+fn kubectl_references(things: &[String]) -> String {
     let typed = things
         .iter()
         .map(|thing| thing.to_lowercase().replacen(' ', "/", 1));
@@ -144,7 +144,7 @@ fn typed(things: &[String]) -> String {
 
 /// Builds the error for a partial creation: a quota or policy rejected an object, or the API server
 /// was unreachable.
-pub(crate) fn half_made(
+pub(crate) fn partial_creation_error(
     context: &Context<'_>,
     preflight: &Preflight,
     fault: Fault,
@@ -161,17 +161,17 @@ pub(crate) fn half_made(
     if lost {
         return error.hint("what was created is kept: run the same command again to continue");
     }
-    if let Some(quota) = said::quota(&said) {
+    if let Some(quota) = said::quota_name(&said) {
         let describe = format!("kubectl describe resourcequota {quota}");
         error = error.hint(context.in_namespace(&describe));
     }
-    let founded = preflight.existing.is_founded();
-    what_stays(context, &preflight.ensemble.name, founded, error)
+    let founded = preflight.existing.is_bootstrapped();
+    with_leftover_hints(context, &preflight.ensemble.name, founded, error)
 }
 
 /// Adds hints about the objects left by a failed creation. Never suggests deleting an ensemble that
 /// has data.
-pub(crate) fn what_stays(
+pub(crate) fn with_leftover_hints(
     context: &Context<'_>,
     name: &EnsembleName,
     founded: bool,

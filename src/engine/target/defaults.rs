@@ -3,7 +3,7 @@
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::defaults;
-use crate::ensemble::intent::defaults::Omitted;
+use crate::ensemble::intent::defaults::OmittedFlags;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
 
@@ -11,10 +11,10 @@ use crate::error::Error;
 ///
 /// # Errors
 /// API discovery fails. If it is forbidden, there is only a warning.
-pub(crate) async fn fitted(
+pub(crate) async fn with_cluster_defaults(
     context: &Context<'_>,
     mut ensemble: Ensemble,
-    omitted: Omitted,
+    omitted: OmittedFlags,
 ) -> Result<Ensemble, Error> {
     if !omitted.user {
         return Ok(ensemble);
@@ -30,9 +30,13 @@ pub(crate) async fn fitted(
 }
 
 /// Fills omitted settings from the existing ensemble of the same name, if any.
-pub(crate) fn keeping(desired: &Ensemble, omitted: Omitted, there: &Intent) -> Ensemble {
+pub(crate) fn with_existing_defaults(
+    desired: &Ensemble,
+    omitted: OmittedFlags,
+    there: &Intent,
+) -> Ensemble {
     match there {
-        Intent::Known(existing) => omitted.keeping(desired, existing),
+        Intent::Known(existing) => omitted.keep_existing_defaults(desired, existing),
         _ => desired.clone(),
     }
 }

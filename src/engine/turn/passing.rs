@@ -8,27 +8,27 @@ use crate::error::Kind;
 
 /// The fault of the last attempt, if it was transient.
 #[derive(Default)]
-pub(crate) struct Passing(RefCell<Option<Fault>>);
+pub(crate) struct LastTransientFault(RefCell<Option<Fault>>);
 
-impl Passing {
+impl LastTransientFault {
     /// Records a transient fault and maps it to `None`, so that the loop retries. Other faults are
     /// returned.
-    pub(crate) fn tried<T>(&self, tried: Result<Option<T>, Fault>) -> Result<Option<T>, Error> {
+    pub(crate) fn record<T>(&self, tried: Result<Option<T>, Fault>) -> Result<Option<T>, Error> {
         self.0.take();
         match tried {
-            Err(fault) if fault.may_pass() => drop(self.0.replace(Some(fault))),
+            Err(fault) if fault.is_transient() => drop(self.0.replace(Some(fault))),
             tried => return Ok(tried?),
         }
         Ok(None)
     }
 
     /// Replaces an internal timeout, which the user did not set, with the recorded fault.
-    pub(crate) fn instead_of(&self, error: Error) -> Error {
+    pub(crate) fn replace_timeout(&self, error: Error) -> Error {
         self.cause_of(&error).map_or(error, Error::from)
     }
 
     /// Attaches the recorded fault as the cause of an expired `--timeout`.
-    pub(crate) fn behind(&self, error: Error) -> Error {
+    pub(crate) fn attach_to_timeout(&self, error: Error) -> Error {
         let cause = self.cause_of(&error);
         cause.into_iter().fold(error, Error::caused_by)
     }
@@ -44,10 +44,10 @@ mod tests {
 
     use super::*;
 
-    fn after_a_fault() -> Passing {
-        let passing = Passing::default();
+    fn after_a_fault() -> LastTransientFault {
+        let passing = LastTransientFault::default();
         let fault = Fault::from(kube::Error::Service("broken".into()));
-        assert!(matches!(passing.tried::<()>(Err(fault)), Ok(None)));
+        assert!(matches!(passing.record::<()>(Err(fault)), Ok(None)));
         passing
     }
 
@@ -55,11 +55,14 @@ mod tests {
     fn the_last_fault_explains_a_deadline_and_nothing_else() {
         let [late, refused] =
             [Kind::Deadline, Kind::Refused].map(|kind| move || Error::new(kind, ""));
-        assert_eq!(after_a_fault().instead_of(late()).kind, Kind::Cluster);
-        assert_eq!(after_a_fault().instead_of(refused()).kind, Kind::Refused);
-        assert!(after_a_fault().behind(late()).source().is_some());
+        assert_eq!(after_a_fault().replace_timeout(late()).kind, Kind::Cluster);
+        assert_eq!(
+            after_a_fault().replace_timeout(refused()).kind,
+            Kind::Refused
+        );
+        assert!(after_a_fault().attach_to_timeout(late()).source().is_some());
         let passed = after_a_fault();
-        passed.tried::<()>(Ok(None)).unwrap();
-        assert_eq!(passed.instead_of(late()).kind, Kind::Deadline);
+        passed.record::<()>(Ok(None)).unwrap();
+        assert_eq!(passed.replace_timeout(late()).kind, Kind::Deadline);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::*;
 
-fn aim(text: &str) -> Aim {
+fn aim(text: &str) -> ChangeGoal {
     serde_json::from_str(text).unwrap()
 }
 
@@ -49,16 +49,16 @@ fn what_is_being_done_and_the_command_that_goes_on() {
     ];
     for (text, what, command) in told {
         let aim = aim(text);
-        assert_eq!(aim.is_being_done(), what);
+        assert_eq!(aim.describe_progress(), what);
         assert_eq!(aim.command(&name), Some(format!("kubectl zk {command}")));
     }
     let newer = aim(r#"{"verb":"adopt","more":1}"#);
-    assert_eq!((newer.verb, newer.command(&name)), (Verb::Other, None));
+    assert_eq!((newer.verb, newer.command(&name)), (Operation::Other, None));
 }
 
 #[test]
 fn a_change_is_written_and_read_again() {
-    let change = Change {
+    let change = Announcement {
         id: "a1".to_owned(),
         aim: aim(r#"{"verb":"replace","servers":[1]}"#),
         since: 7,
@@ -75,7 +75,7 @@ fn a_change_is_written_and_read_again() {
         text,
         r#"{"id":"a1","verb":"replace","servers":[1],"since":7,"seen":9,"by":"me"}"#
     );
-    assert_eq!(serde_json::from_str::<Change>(&text).unwrap(), change);
+    assert_eq!(serde_json::from_str::<Announcement>(&text).unwrap(), change);
 }
 
 #[test]
@@ -86,27 +86,27 @@ fn an_update_keeps_the_key_that_earlier_releases_wrote() {
 
 #[test]
 fn since_when_and_by_whom() {
-    let change = Change {
+    let change = Announcement {
         since: 14 * 3600 + 3 * 60 + 9,
         by: "dev".to_owned(),
         aim: aim(r#"{"verb":"restart"}"#),
-        ..Change::unreadable()
+        ..Announcement::unreadable()
     };
     let now = |days: i64| 50_600 + days * 86_400;
     let told = "it is being restarted (since 14:03 UTC, by dev)";
-    assert_eq!(change.told(now(0)), told);
+    assert_eq!(change.describe(now(0)), told);
     assert_eq!(change.since(now(1)), "for a day");
     assert_eq!(change.since(now(3)), "for 3 days");
 }
 
 #[test]
 fn who_is_silent_or_has_left_drives_nothing() {
-    let change = |seen, left| Change {
+    let change = |seen, left| Announcement {
         seen,
         left,
-        ..Change::unreadable()
+        ..Announcement::unreadable()
     };
-    assert!(change(100, false).is_driven(100 + SILENCE - 1));
-    assert!(!change(100, false).is_driven(100 + SILENCE));
-    assert!(!change(100, true).is_driven(100));
+    assert!(change(100, false).is_lease_held(100 + LEASE_DURATION_SECS - 1));
+    assert!(!change(100, false).is_lease_held(100 + LEASE_DURATION_SECS));
+    assert!(!change(100, true).is_lease_held(100));
 }

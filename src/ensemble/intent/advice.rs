@@ -9,13 +9,13 @@ use crate::ensemble::intent::service::ServiceType;
 use crate::ensemble::intent::setting;
 
 impl Ensemble {
-    pub(crate) fn advice(&self) -> Vec<String> {
-        let size = self.replicas.advice().into_iter();
-        size.chain(self.unwise()).collect()
+    pub(crate) fn warnings(&self) -> Vec<String> {
+        let size = self.replicas.even_size_warning().into_iter();
+        size.chain(self.setting_warnings()).collect()
     }
 
     /// Returns all warnings except the one about the number of voters.
-    pub fn unwise(&self) -> Vec<String> {
+    pub fn setting_warnings(&self) -> Vec<String> {
         let mut advice = Vec::new();
         if self.is_ephemeral() {
             advice.push("--ephemeral keeps the data in the pods: if all of them are lost at once, the data is gone, and only a new ensemble can take its place".to_owned());
@@ -26,14 +26,14 @@ impl Ensemble {
                 self.service.kind
             ));
         }
-        if image::is_other(&self.image) {
-            let official = image::tag(&self.image).map(|tag| image::of_release(DEFAULT_IMAGE, tag));
+        if image::is_incompatible(&self.image) {
+            let official = image::tag(&self.image).map(|tag| image::with_tag(DEFAULT_IMAGE, tag));
             advice.push(format!("{} is not configured in the way of the official image, and its servers will not start: use {}", self.image, official.as_deref().unwrap_or(DEFAULT_IMAGE)));
         }
-        if image::is_loose(&self.image) {
+        if image::is_unpinned(&self.image) {
             advice.push(format!("the image {} can be another release tomorrow, and a server that restarts would run it: name a release, as in {DEFAULT_IMAGE}", self.image));
         }
-        for flag in heap::without_effect(&self.jvm_flags) {
+        for flag in heap::ineffective_flags(&self.jvm_flags) {
             advice.push(format!(
                 "{flag} has no effect: the servers are started with -Xmx{}m; use --heap",
                 self.heap_mebibytes()
@@ -98,7 +98,7 @@ mod tests {
         let warns = |image: &str| {
             let usual = Ensemble::new("zk".parse().unwrap());
             let image = image.to_owned();
-            !Ensemble { image, ..usual }.unwise().is_empty()
+            !Ensemble { image, ..usual }.setting_warnings().is_empty()
         };
         assert!(warns("zookeeper") && warns("host:5000/zookeeper:latest"));
         assert!(!warns("zookeeper:3.9.5") && !warns("zookeeper@sha256:0a"));

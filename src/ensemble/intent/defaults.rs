@@ -10,21 +10,25 @@ use crate::ensemble::intent::placement::DEFAULT_USER;
 const FORMER_IMAGE: &str = "zookeeper:3.9.5";
 
 /// The same image with its registry.
-const FORMER_IMAGE_IN_FULL: &str = "docker.io/library/zookeeper:3.9.5";
+const FORMER_IMAGE_QUALIFIED: &str = "docker.io/library/zookeeper:3.9.5";
 
 /// The variable defaults that the command line does not override.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Omitted {
+pub(crate) struct OmittedFlags {
     /// `--image` was not given.
     pub(crate) image: bool,
     /// `--run-as-user` was not given.
     pub(crate) user: bool,
 }
 
-impl Omitted {
+impl OmittedFlags {
     /// The desired ensemble, with the defaults that the existing one was created with. The command line that created an
     /// ensemble therefore still describes it after the plugin was upgraded.
-    pub(crate) fn keeping(self, desired: &Ensemble, existing: &Ensemble) -> Ensemble {
+    pub(crate) fn keep_existing_defaults(
+        self,
+        desired: &Ensemble,
+        existing: &Ensemble,
+    ) -> Ensemble {
         let mut kept = desired.clone();
         if self.image && has_default_image(desired) && has_default_image(existing) {
             kept.image.clone_from(&existing.image);
@@ -41,7 +45,7 @@ impl Omitted {
 /// may resolve it to a mirror.
 pub(crate) fn image_from_backup(image: &str) -> &str {
     match image {
-        FORMER_IMAGE => FORMER_IMAGE_IN_FULL,
+        FORMER_IMAGE => FORMER_IMAGE_QUALIFIED,
         chosen => chosen,
     }
 }
@@ -58,7 +62,7 @@ pub(crate) fn user(ensemble: &Ensemble, is_assigned: bool) -> Option<i64> {
 
 fn has_default_image(ensemble: &Ensemble) -> bool {
     let image = ensemble.image.as_str();
-    image == DEFAULT_IMAGE || image_from_backup(image) == FORMER_IMAGE_IN_FULL
+    image == DEFAULT_IMAGE || image_from_backup(image) == FORMER_IMAGE_QUALIFIED
 }
 
 fn has_default_user(ensemble: &Ensemble) -> bool {
@@ -78,17 +82,20 @@ mod tests {
 
     #[test]
     fn an_existing_ensemble_keeps_its_defaults_but_not_what_was_chosen() {
-        let omitted = Omitted {
+        let omitted = OmittedFlags {
             image: true,
             user: true,
         };
         let desired = ensemble(DEFAULT_IMAGE, None);
         let older = ensemble(FORMER_IMAGE, Some(1000));
-        assert_eq!(omitted.keeping(&desired, &older), older);
-        assert_eq!(Omitted::default().keeping(&desired, &older), desired);
+        assert_eq!(omitted.keep_existing_defaults(&desired, &older), older);
+        assert_eq!(
+            OmittedFlags::default().keep_existing_defaults(&desired, &older),
+            desired
+        );
         let chosen = ensemble("zookeeper:3.8.6", Some(2000));
-        assert_eq!(omitted.keeping(&desired, &chosen), desired);
-        assert_eq!(omitted.keeping(&chosen, &older), chosen);
+        assert_eq!(omitted.keep_existing_defaults(&desired, &chosen), desired);
+        assert_eq!(omitted.keep_existing_defaults(&chosen, &older), chosen);
     }
 
     #[test]

@@ -1,14 +1,14 @@
 //! Parses and validates heap sizes in JVM flags (JDK: the `java` command, "Extra Options"). The
 //! last occurrence of a flag wins, and `zkEnv.sh` puts `--heap` first.
 
-const MOST: [&str; 2] = ["-Xmx", "-XX:MaxHeapSize="];
-const FIRST: [&str; 2] = ["-Xms", "-XX:InitialHeapSize="];
+const MAX_HEAP_FLAGS: [&str; 2] = ["-Xmx", "-XX:MaxHeapSize="];
+const INITIAL_HEAP_FLAGS: [&str; 2] = ["-Xms", "-XX:InitialHeapSize="];
 
 const MEBIBYTE: i128 = 1 << 20;
 
 /// Flags that derive the maximum heap from the available memory. They apply only without an
 /// explicit maximum, which `--heap` always sets.
-const OF_MEMORY: [&str; 4] = [
+const RAM_RATIO_FLAGS: [&str; 4] = [
     "-XX:MaxRAMPercentage=",
     "-XX:MaxRAMFraction=",
     "-XX:MinRAMPercentage=",
@@ -16,12 +16,12 @@ const OF_MEMORY: [&str; 4] = [
 ];
 
 /// The smallest heap that the JVM accepts, in MiB.
-const LEAST: i128 = 2;
+const MIN_HEAP_MIB: i128 = 2;
 
 /// A heap flag with which a server would fail to start or run out of memory.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("--jvm-flags {flag}: {why}")]
-pub struct Unfit {
+pub struct InvalidHeapFlag {
     /// The flag as given.
     pub flag: String,
     /// The reason for rejecting the flag.
@@ -33,15 +33,15 @@ pub struct Unfit {
 ///
 /// # Errors
 /// Returns the first invalid flag.
-pub fn check(flags: &str, heap: i128, limit: i128) -> Result<(), Unfit> {
+pub fn check(flags: &str, heap: i128, limit: i128) -> Result<(), InvalidHeapFlag> {
     let mut most = heap;
-    for (names, is_most) in [(MOST, true), (FIRST, false)] {
-        let Some((flag, size)) = last(flags, names) else {
+    for (names, is_most) in [(MAX_HEAP_FLAGS, true), (INITIAL_HEAP_FLAGS, false)] {
+        let Some((flag, size)) = last_size_flag(flags, names) else {
             continue;
         };
         let unfit = |why: String| {
             let flag = flag.to_owned();
-            Err(Unfit { flag, why })
+            Err(InvalidHeapFlag { flag, why })
         };
         match size {
             None => return unfit("is no size: use 512m, for example".to_owned()),
@@ -50,7 +50,9 @@ pub fn check(flags: &str, heap: i128, limit: i128) -> Result<(), Unfit> {
                     "leaves too little memory for the JVM itself: at most {limit}m of --memory can be heap"
                 ));
             }
-            Some(size) if is_most && size < LEAST => return unfit("is too small".to_owned()),
+            Some(size) if is_most && size < MIN_HEAP_MIB => {
+                return unfit("is too small".to_owned());
+            }
             Some(size) if is_most => most = size,
             Some(size) if most < size => {
                 return unfit(format!("is more than the heap may be, {most}m"));
@@ -62,27 +64,27 @@ pub fn check(flags: &str, heap: i128, limit: i128) -> Result<(), Unfit> {
 }
 
 /// Returns the maximum heap size in MiB, if the flags set one.
-pub fn given(flags: &str) -> Option<i128> {
-    last(flags, MOST)?.1
+pub fn max_from_flags(flags: &str) -> Option<i128> {
+    last_size_flag(flags, MAX_HEAP_FLAGS)?.1
 }
 
 /// Removes the flags that set the maximum, so that `--heap` applies.
 pub(crate) fn without_maximum(flags: &str) -> String {
     let others = flags
         .split_whitespace()
-        .filter(|flag| !MOST.iter().any(|it| flag.starts_with(it)));
+        .filter(|flag| !MAX_HEAP_FLAGS.iter().any(|it| flag.starts_with(it)));
     others.collect::<Vec<&str>>().join(" ")
 }
 
 /// Returns the flags that have no effect because `--heap` sets the maximum.
-pub(crate) fn without_effect(flags: &str) -> impl Iterator<Item = &str> {
-    let has_none = |flag: &str| OF_MEMORY.iter().any(|known| flag.starts_with(known));
+pub(crate) fn ineffective_flags(flags: &str) -> impl Iterator<Item = &str> {
+    let has_none = |flag: &str| RAM_RATIO_FLAGS.iter().any(|known| flag.starts_with(known));
     flags.split_whitespace().filter(move |it| has_none(it))
 }
 
 /// Returns the last flag that starts with one of `names`, with its size in MiB if that can be
 /// parsed.
-fn last<'a>(flags: &'a str, names: [&str; 2]) -> Option<(&'a str, Option<i128>)> {
+fn last_size_flag<'a>(flags: &'a str, names: [&str; 2]) -> Option<(&'a str, Option<i128>)> {
     let size = |flag: &'a str| {
         let text = names.iter().find_map(|name| flag.strip_prefix(name))?;
         Some((flag, mebibytes(text)))
@@ -106,6 +108,12 @@ fn mebibytes(text: &str) -> Option<i128> {
     };
     Some((i128::from(number.ok()?) * unit + MEBIBYTE - 1) / MEBIBYTE)
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::InvalidHeapFlag as Unfit;
+#[doc(hidden)]
+pub use self::max_from_flags as given;
 
 #[cfg(test)]
 mod tests {
@@ -172,7 +180,7 @@ mod tests {
     #[test]
     fn what_counts_without_a_size_alone() {
         let flags = "-XX:MaxRAMPercentage=75.0 -XX:+UseZGC -XX:MaxRAM=4g -XX:InitialRAMPercentage=5 -XX:MinRAMFraction=2";
-        let found: Vec<&str> = without_effect(flags).collect();
+        let found: Vec<&str> = ineffective_flags(flags).collect();
         assert_eq!(found, ["-XX:MaxRAMPercentage=75.0", "-XX:MinRAMFraction=2"]);
     }
 }

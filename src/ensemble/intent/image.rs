@@ -2,7 +2,7 @@
 //! `[HOST[:PORT]/]PATH[:TAG][@DIGEST]`.
 
 /// ZooKeeper images that are configured differently from the official one.
-const OTHERS: &[&str] = &[
+const INCOMPATIBLE_IMAGES: &[&str] = &[
     "bitnami/zookeeper",
     "bitnamilegacy/zookeeper",
     "bitnamisecure/zookeeper",
@@ -10,57 +10,57 @@ const OTHERS: &[&str] = &[
 ];
 
 /// The length of a SHA-256 digest in hexadecimal digits.
-const SHA256: usize = 64;
+const SHA256_HEX_LEN: usize = 64;
 
-const TAG: usize = 128;
+const MAX_TAG_LEN: usize = 128;
 
 /// Whether `image` is a syntactically valid reference.
 pub(crate) fn is_valid(image: &str) -> bool {
-    let (named, tag, digest) = parts(image);
+    let (named, tag, digest) = split_reference(image);
     let (host, path) = match named.split_once('/') {
         Some((host, path)) if is_host(host) => (Some(host), path),
         _ => (None, named),
     };
     let in_host = |c: char| c.is_ascii_alphanumeric() || "-.:[]_".contains(c);
     host.is_none_or(|host| host.chars().all(in_host))
-        && path.split('/').all(is_part)
+        && path.split('/').all(is_path_component)
         && tag.is_none_or(is_tag)
         && digest.is_none_or(is_digest)
 }
 
 /// Whether the image is known to be configured differently from the official one.
-pub(crate) fn is_other(image: &str) -> bool {
-    let (named, ..) = parts(image);
-    OTHERS.iter().any(|other| {
+pub(crate) fn is_incompatible(image: &str) -> bool {
+    let (named, ..) = split_reference(image);
+    INCOMPATIBLE_IMAGES.iter().any(|other| {
         let before = named.strip_suffix(other);
         before.is_some_and(|before| before.is_empty() || before.ends_with('/'))
     })
 }
 
 /// Whether the image has no digest, and either no tag or `latest`.
-pub(crate) fn is_loose(image: &str) -> bool {
-    matches!(parts(image), (_, None | Some("latest"), None))
+pub(crate) fn is_unpinned(image: &str) -> bool {
+    matches!(split_reference(image), (_, None | Some("latest"), None))
 }
 
 /// Whether `image` is the short or fully qualified name of the official image.
 pub(crate) fn is_official(image: &str) -> bool {
-    let (named, ..) = parts(image);
+    let (named, ..) = split_reference(image);
     let path = named.strip_prefix("docker.io/").unwrap_or(named);
     path.strip_prefix("library/").unwrap_or(path) == "zookeeper"
 }
 
 /// An image's tag, without a digest.
 pub(crate) fn tag(image: &str) -> Option<&str> {
-    parts(image).1
+    split_reference(image).1
 }
 
 /// Returns the same repository with `release` as its tag.
-pub(crate) fn of_release(image: &str, release: &str) -> String {
-    format!("{}:{release}", parts(image).0)
+pub(crate) fn with_tag(image: &str, release: &str) -> String {
+    format!("{}:{release}", split_reference(image).0)
 }
 
 /// Splits a reference into repository (including the host), tag and digest.
-fn parts(image: &str) -> (&str, Option<&str>, Option<&str>) {
+fn split_reference(image: &str) -> (&str, Option<&str>, Option<&str>) {
     let (named, digest) = match image.split_once('@') {
         Some((named, digest)) => (named, Some(digest)),
         None => (image, None),
@@ -79,7 +79,7 @@ fn is_host(text: &str) -> bool {
 }
 
 /// Lower-case letters and digits, with separators between them: `.`, `_`, `__`, or any number of `-`.
-fn is_part(text: &str) -> bool {
+fn is_path_component(text: &str) -> bool {
     let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit();
     let between = text.split(plain).filter(|it| !it.is_empty());
     let mut separators =
@@ -90,7 +90,7 @@ fn is_part(text: &str) -> bool {
 fn is_tag(text: &str) -> bool {
     let word = |c: char| c.is_ascii_alphanumeric() || c == '_';
     let all = text.chars().all(|c| word(c) || c == '.' || c == '-');
-    text.starts_with(word) && all && text.len() <= TAG
+    text.starts_with(word) && all && text.len() <= MAX_TAG_LEN
 }
 
 fn is_digest(text: &str) -> bool {
@@ -100,8 +100,10 @@ fn is_digest(text: &str) -> bool {
             .all(|c| c.is_ascii_digit() || ('a'..='f').contains(&c))
     };
     match text.split_once(':') {
-        Some(("sha256", digits)) => digits.len() == SHA256 && hex(digits),
-        Some((kind, digits)) => is_part(kind) && SHA256 / 2 <= digits.len() && hex(digits),
+        Some(("sha256", digits)) => digits.len() == SHA256_HEX_LEN && hex(digits),
+        Some((kind, digits)) => {
+            is_path_component(kind) && SHA256_HEX_LEN / 2 <= digits.len() && hex(digits)
+        }
         None => false,
     }
 }
@@ -119,7 +121,7 @@ mod tests {
             ),
             ("zookeeper", "zookeeper:3.9.5"),
         ] {
-            assert_eq!(of_release(image, "3.9.5"), other);
+            assert_eq!(with_tag(image, "3.9.5"), other);
         }
     }
 
@@ -180,10 +182,10 @@ mod tests {
             "docker.io/bitnami/zookeeper:3.9",
             "r:5000/bitnamilegacy/zookeeper@sha256:x",
         ] {
-            assert!(is_other(image), "{image}");
+            assert!(is_incompatible(image), "{image}");
         }
         for image in ["zookeeper:3.9.5", "mybitnami/zookeeper", "bitnami/kafka"] {
-            assert!(!is_other(image), "{image}");
+            assert!(!is_incompatible(image), "{image}");
         }
     }
 }

@@ -121,7 +121,7 @@ pub fn matching(labels: Labels) -> LabelSelector {
 }
 
 /// Builds the metadata of an applied object from `own` and the user's labels and annotations.
-pub(crate) fn with_owners(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta {
+pub(crate) fn applied_metadata(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta {
     ObjectMeta {
         annotations: Some(ensemble.annotations.clone()).filter(|it| !it.is_empty()),
         ..metadata(
@@ -133,12 +133,12 @@ pub(crate) fn with_owners(ensemble: &Ensemble, name: String, own: Labels) -> Obj
 
 /// Builds the metadata of an object without field ownership, tracking the user's labels and
 /// annotations in [`ADDED`].
-pub(crate) fn with_record(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta {
-    with_added(ensemble, metadata(name, own))
+pub(crate) fn tracked_metadata(ensemble: &Ensemble, name: String, own: Labels) -> ObjectMeta {
+    with_user_metadata(ensemble, metadata(name, own))
 }
 
 /// Replaces the previously recorded user labels and annotations with the current ones.
-pub(crate) fn with_added(ensemble: &Ensemble, mut metadata: ObjectMeta) -> ObjectMeta {
+pub(crate) fn with_user_metadata(ensemble: &Ensemble, mut metadata: ObjectMeta) -> ObjectMeta {
     let record = metadata
         .annotations
         .as_mut()
@@ -164,7 +164,7 @@ pub(crate) fn with_added(ensemble: &Ensemble, mut metadata: ObjectMeta) -> Objec
 }
 
 /// The value of [`ADDED`].
-pub(crate) fn added(metadata: &ObjectMeta) -> Option<&String> {
+pub(crate) fn user_metadata_record(metadata: &ObjectMeta) -> Option<&String> {
     metadata.annotations.as_ref()?.get(ADDED)
 }
 
@@ -252,13 +252,13 @@ mod tests {
         let mut more = plain.clone();
         (more.labels, more.annotations) = (labels(&[("team", "a")]), labels(&[("note", "b")]));
         let theirs = metadata("zk".to_owned(), labels(&[("note", "theirs")]));
-        let both = with_added(&more, theirs.clone());
+        let both = with_user_metadata(&more, theirs.clone());
         assert_eq!(
             both.labels,
             Some(labels(&[("note", "theirs"), ("team", "a")]))
         );
-        assert_eq!(with_added(&more, both.clone()), both);
-        assert_eq!(with_added(&plain, both), theirs);
+        assert_eq!(with_user_metadata(&more, both.clone()), both);
+        assert_eq!(with_user_metadata(&plain, both), theirs);
     }
 
     #[test]

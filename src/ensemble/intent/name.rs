@@ -35,7 +35,7 @@ pub enum InvalidName {
 impl EnsembleName {
     /// Wraps the name of a third-party ensemble without validation, since it may be any object
     /// name. The plugin never creates an ensemble under such a name.
-    pub(crate) fn of_another(name: &str) -> Self {
+    pub(crate) fn third_party(name: &str) -> Self {
         Self(name.to_owned())
     }
 
@@ -70,13 +70,13 @@ impl EnsembleName {
     }
 
     /// The helper pod that writes a backup to the first server's disk.
-    pub(crate) fn restoring_pod(&self) -> String {
+    pub(crate) fn restore_pod(&self) -> String {
         format!("{self}-restore")
     }
 
     /// Returns the command that triggers a scheduled backup immediately. `now`, in Unix seconds, is
     /// used in the job's name.
-    pub(crate) fn backup_now(&self, now: i64) -> String {
+    pub(crate) fn backup_now_command(&self, now: i64) -> String {
         let job = self.backup_job();
         format!("kubectl create job {job}-{now:x} --from=cronjob/{job}")
     }

@@ -11,7 +11,7 @@ use serde_json::Value;
 pub const SERVER: &str = "zookeeper";
 
 /// The pod fields that may be set, including their subfields.
-const OF_POD: [&str; 15] = [
+const ALLOWED_POD_FIELDS: [&str; 15] = [
     "metadata.annotations",
     "metadata.labels",
     "spec.affinity",
@@ -30,7 +30,7 @@ const OF_POD: [&str; 15] = [
 ];
 
 /// The fields of the server container that may be set.
-const OF_SERVER: [&str; 6] = [
+const ALLOWED_SERVER_FIELDS: [&str; 6] = [
     "env",
     "name",
     "resources.limits.ephemeral-storage",
@@ -40,7 +40,7 @@ const OF_SERVER: [&str; 6] = [
 ];
 
 /// Fields that are set by a dedicated flag.
-const FLAGS: [(&str, &str); 8] = [
+const FIELDS_WITH_FLAGS: [(&str, &str); 8] = [
     ("spec.imagePullSecrets", "--image-pull-secret"),
     ("spec.nodeSelector", "--node-selector"),
     ("spec.priorityClassName", "--priority-class"),
@@ -52,7 +52,7 @@ const FLAGS: [(&str, &str); 8] = [
 ];
 
 /// Prefixes of the environment variables that the server, its start script or Java reads.
-const VARIABLES: [&str; 12] = [
+const RESERVED_ENV_PREFIXES: [&str; 12] = [
     "ZK_",
     "ZOO",
     "JMX",
@@ -68,10 +68,10 @@ const VARIABLES: [&str; 12] = [
 ];
 
 /// Prefixes of the annotations that the plugin and `kubectl rollout restart` write.
-const ANNOTATIONS: [&str; 2] = ["kubectl-zk/", "kubectl.kubernetes.io/"];
+const RESERVED_ANNOTATION_PREFIXES: [&str; 2] = ["kubectl-zk/", "kubectl.kubernetes.io/"];
 
 /// The server's volumes and their mount paths.
-const VOLUMES: [(&str, &str); 6] = [
+const RESERVED_VOLUMES: [(&str, &str); 6] = [
     ("data", "/data"),
     ("config", "/zk"),
     ("founded", "/founded"),
@@ -107,7 +107,7 @@ pub enum InvalidTemplate {
 
 impl PodTemplate {
     /// This template, or an empty one, with this `ServiceAccount`.
-    pub(crate) fn with_account(template: Option<&Self>, name: &str) -> Self {
+    pub(crate) fn with_service_account(template: Option<&Self>, name: &str) -> Self {
         let fields = |value: Option<&Value>| {
             value
                 .and_then(Value::as_object)
@@ -172,11 +172,13 @@ struct Problems(Vec<InvalidTemplate>);
 
 impl Problems {
     fn check_pod(&mut self, template: &Value) {
-        self.check_fields(&OF_POD, "", template);
+        self.check_fields(&ALLOWED_POD_FIELDS, "", template);
         let annotations = template["metadata"]["annotations"].as_object();
         for key in annotations.into_iter().flat_map(serde_json::Map::keys) {
             self.reserved_if(
-                ANNOTATIONS.iter().any(|it| key.starts_with(it)),
+                RESERVED_ANNOTATION_PREFIXES
+                    .iter()
+                    .any(|it| key.starts_with(it)),
                 "annotation",
                 key,
             );
@@ -184,7 +186,7 @@ impl Problems {
         let spec = &template["spec"];
         for volume in self.names(&spec["volumes"], "spec.volumes", "name") {
             self.reserved_if(
-                VOLUMES.iter().any(|(name, _)| *name == volume),
+                RESERVED_VOLUMES.iter().any(|(name, _)| *name == volume),
                 "volume",
                 volume,
             );
@@ -201,10 +203,12 @@ impl Problems {
 
     /// The server's own container may get variables and volumes.
     fn check_server(&mut self, container: &Value) {
-        self.check_fields(&OF_SERVER, "", container);
+        self.check_fields(&ALLOWED_SERVER_FIELDS, "", container);
         for variable in self.names(&container["env"], "env", "name") {
             self.reserved_if(
-                VARIABLES.iter().any(|it| variable.starts_with(it)),
+                RESERVED_ENV_PREFIXES
+                    .iter()
+                    .any(|it| variable.starts_with(it)),
                 "variable",
                 variable,
             );
@@ -215,7 +219,11 @@ impl Problems {
                 self.0.push(InvalidTemplate::Path(path.to_owned()));
             }
             let is_at = |own: &str| path == own || path.starts_with(&format!("{own}/"));
-            self.reserved_if(VOLUMES.iter().any(|(_, at)| is_at(at)), "path", path);
+            self.reserved_if(
+                RESERVED_VOLUMES.iter().any(|(_, at)| is_at(at)),
+                "path",
+                path,
+            );
         }
     }
 
@@ -235,7 +243,7 @@ impl Problems {
             }
             return;
         }
-        let flag = FLAGS
+        let flag = FIELDS_WITH_FLAGS
             .iter()
             .find(|(it, _)| path == *it || path.starts_with(&format!("{it}.")));
         let flag = flag.map_or_else(String::new, |(_, flag)| format!("; use {flag}"));

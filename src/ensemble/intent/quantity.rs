@@ -35,7 +35,7 @@ impl Quantity {
         self.units() >> 20
     }
 
-    pub(crate) fn of_mebibytes(number: i128) -> Self {
+    pub(crate) fn from_mebibytes(number: i128) -> Self {
         Self {
             text: match number % 1024 {
                 0 => format!("{}Gi", number / 1024),
@@ -163,7 +163,7 @@ mod tests {
             "1024Mi".parse::<Quantity>().unwrap(),
             "1Gi".parse().unwrap()
         );
-        assert_eq!(Quantity::of_mebibytes(614).mebibytes(), 614);
+        assert_eq!(Quantity::from_mebibytes(614).mebibytes(), 614);
     }
 
     #[test]

@@ -11,14 +11,14 @@ use crate::ensemble::Size;
 use crate::ensemble::membership::Role;
 
 /// The number of observers is limited because the leader replicates to each of them.
-pub(crate) const MOST_OBSERVERS: u8 = 16;
+pub(crate) const MAX_OBSERVERS: u8 = 16;
 
 /// Every server's role by its id.
 pub type Roles = BTreeMap<ServerId, Role>;
 
 /// Returns the roles for the given numbers of voters and observers.
 pub fn roles(voters: Size, observers: u8) -> Roles {
-    let last = voters.get().saturating_add(observers.min(MOST_OBSERVERS));
+    let last = voters.get().saturating_add(observers.min(MAX_OBSERVERS));
     let role = |number| {
         if number <= voters.get() {
             Role::Participant
@@ -36,7 +36,7 @@ impl Ensemble {
     /// may have gaps below the highest. An ensemble that is still growing from a single bootstrap
     /// server, as after `restore`, keeps its size.
     #[must_use]
-    pub(crate) fn of_voters(self, voters: &BTreeSet<ServerId>) -> Self {
+    pub(crate) fn resized_to_voters(self, voters: &BTreeSet<ServerId>) -> Self {
         let alone = voters.iter().copied().eq(Size::ONE.ids());
         if alone && self.founders == Some(Size::ONE) {
             return self;
@@ -79,7 +79,7 @@ impl Ensemble {
     }
 
     /// Returns the ids in the bootstrap member list.
-    pub(crate) fn founding(&self) -> impl Iterator<Item = ServerId> {
+    pub(crate) fn bootstrap_ids(&self) -> impl Iterator<Item = ServerId> {
         self.founders.unwrap_or(self.replicas).ids()
     }
 
@@ -98,7 +98,7 @@ impl Ensemble {
 
     /// Makes the first server bootstrap the ensemble alone. The others join later.
     #[must_use]
-    pub(crate) fn founded_by_one(self) -> Self {
+    pub(crate) fn with_single_bootstrap_server(self) -> Self {
         Self {
             founders: Some(Size::ONE),
             ..self
@@ -143,12 +143,12 @@ mod tests {
             (of(3, 1), &[1, 2, 3, 4], of(4, 0)),
             (of(3, 0), &[1, 2, 5], of(5, 0)),
             (of(3, 0), &[1], of(1, 0)),
-            (of(3, 1).founded_by_one(), &[1], of(3, 1)),
-            (of(3, 0).founded_by_one(), &[1, 2], of(2, 0)),
+            (of(3, 1).with_single_bootstrap_server(), &[1], of(3, 1)),
+            (of(3, 0).with_single_bootstrap_server(), &[1, 2], of(2, 0)),
         ] {
             let told = format!("{remembered:?} {ids:?}");
             assert_eq!(
-                remembered.of_voters(&voted(ids)).roles(),
+                remembered.resized_to_voters(&voted(ids)).roles(),
                 expected.roles(),
                 "{told}"
             );
@@ -159,10 +159,16 @@ mod tests {
     fn who_founded_it_is_remembered_while_it_differs() {
         let three = Ensemble::new("zk".parse().unwrap());
         let five = three.scaled(size(5), 2);
-        assert_eq!((five.founders, five.founding().count()), (Some(size(3)), 3));
+        assert_eq!(
+            (five.founders, five.bootstrap_ids().count()),
+            (Some(size(3)), 3)
+        );
         assert_eq!(five.scaled(size(3), 0), three);
-        let grown = five.clone().founded_by_one();
-        assert_eq!((grown.roles(), grown.founding().count()), (five.roles(), 1));
-        assert_eq!(five.scaled(size(1), 0).founding().count(), 3);
+        let grown = five.clone().with_single_bootstrap_server();
+        assert_eq!(
+            (grown.roles(), grown.bootstrap_ids().count()),
+            (five.roles(), 1)
+        );
+        assert_eq!(five.scaled(size(1), 0).bootstrap_ids().count(), 3);
     }
 }

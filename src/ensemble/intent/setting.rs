@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use crate::ensemble::intent::setting_names::BOOLEAN_KEYS;
 use crate::ensemble::intent::setting_names::DEFAULTS;
 use crate::ensemble::intent::setting_names::FIXED;
 use crate::ensemble::intent::setting_names::KNOWN;
-use crate::ensemble::intent::setting_names::NUMBERS;
-use crate::ensemble::intent::setting_names::OPEN;
-use crate::ensemble::intent::setting_names::PORTS;
-use crate::ensemble::intent::setting_names::PROPERTIES;
-use crate::ensemble::intent::setting_names::SWITCHES;
-use crate::ensemble::intent::setting_names::USED;
-use crate::ensemble::intent::setting_names::WANTS;
+use crate::ensemble::intent::setting_names::NUMERIC_KEYS;
+use crate::ensemble::intent::setting_names::PORT_KEYS;
+use crate::ensemble::intent::setting_names::PREREQUISITES;
+use crate::ensemble::intent::setting_names::PROVIDER_PREFIXES;
+use crate::ensemble::intent::setting_names::RESERVED_PORTS;
+use crate::ensemble::intent::setting_names::SYSTEM_PROPERTIES;
 use strsim::osa_distance;
 
 /// An error from validating a setting. The message suggests an alternative.
@@ -73,8 +73,8 @@ pub fn parse<'a>(
     let mut settings = BTreeMap::new();
     for line in lines {
         let (key, value) = parse_line(line)?;
-        check(key)?;
-        check_words(key, value)?;
+        check_key(key)?;
+        check_whitelist(key, value)?;
         check_value(key, value)?;
         let before = settings.insert(key.to_owned(), value.to_owned());
         if before.is_some_and(|before| before != value) {
@@ -95,10 +95,13 @@ pub(crate) fn effective(user: &BTreeMap<String, String>) -> BTreeMap<String, Str
 /// Whether ZooKeeper is known to support the key. ZooKeeper silently turns any other key into a
 /// system property.
 pub fn is_known(key: &str) -> bool {
-    known().any(|known| known == key) || OPEN.iter().any(|begins| key.starts_with(begins))
+    known_keys().any(|known| known == key)
+        || PROVIDER_PREFIXES
+            .iter()
+            .any(|begins| key.starts_with(begins))
 }
 
-fn known() -> impl Iterator<Item = &'static str> {
+fn known_keys() -> impl Iterator<Item = &'static str> {
     DEFAULTS
         .iter()
         .map(|(key, _)| *key)
@@ -142,21 +145,21 @@ pub(crate) fn check_jvm_flags(flags: &str) -> Result<(), InvalidSetting> {
     for flag in flags.split_whitespace() {
         let property = flag.strip_prefix("-Dzookeeper.").unwrap_or_default();
         let (key, value) = property.split_once('=').unwrap_or((property, ""));
-        if let Some((_, instead)) = fixed(key) {
+        if let Some((_, instead)) = find_fixed_key(key) {
             return Err(InvalidSetting::Fixed {
                 key: format!("zookeeper.{key}"),
                 instead,
             });
         }
         check_value(key, value)?;
-        check_words(key, value)?;
+        check_whitelist(key, value)?;
     }
     Ok(())
 }
 
 /// Checks dependencies and conflicts between settings. A system property also satisfies a
 /// dependency.
-pub(crate) fn check_together(
+pub(crate) fn check_consistency(
     user: &BTreeMap<String, String>,
     jvm_flags: &str,
 ) -> Result<(), InvalidSetting> {
@@ -165,18 +168,18 @@ pub(crate) fn check_together(
         let flag = format!("-Dzookeeper.{key}=");
         user.contains_key(key) || jvm_flags.split_whitespace().any(|it| it.starts_with(&flag))
     };
-    for (key, wanted) in WANTS.iter().filter(|(key, _)| is_on(key)) {
+    for (key, wanted) in PREREQUISITES.iter().filter(|(key, _)| is_on(key)) {
         if let Some(missing) = wanted.iter().find(|key| !has(key)) {
             return Err(InvalidSetting::Alone(key, missing));
         }
     }
     let all = effective(user);
-    let wrong = wrong_timeouts(&all).or_else(|| shared_port(&all));
+    let wrong = timeout_conflict(&all).or_else(|| port_conflict(&all));
     wrong.map_or(Ok(()), |why| Err(InvalidSetting::Together(why)))
 }
 
 /// Session timeouts default to between 2 and 20 ticks (`QuorumPeerConfig`).
-fn wrong_timeouts(all: &BTreeMap<String, String>) -> Option<String> {
+fn timeout_conflict(all: &BTreeMap<String, String>) -> Option<String> {
     let number = |key: &str| all.get(key)?.parse::<i64>().ok().filter(|it| *it != -1);
     let tick = number("tickTime")?;
     let least = number("minSessionTimeout").unwrap_or(2 * tick);
@@ -186,14 +189,14 @@ fn wrong_timeouts(all: &BTreeMap<String, String>) -> Option<String> {
     })
 }
 
-fn shared_port(all: &BTreeMap<String, String>) -> Option<String> {
+fn port_conflict(all: &BTreeMap<String, String>) -> Option<String> {
     let is_open = |key: &str| match key {
         "admin.serverPort" => all["admin.enableServer"] != "false",
         "metricsProvider.httpPort" => all["metricsProvider.className"].contains("Prometheus"),
         _ => true,
     };
     let mut taken = BTreeMap::new();
-    PORTS.iter().filter(|key| is_open(key)).find_map(|key| {
+    PORT_KEYS.iter().filter(|key| is_open(key)).find_map(|key| {
         let port = all.get(*key)?;
         let other = taken.insert(port, key)?;
         Some(format!("{other} and {key} are both {port}"))
@@ -201,20 +204,23 @@ fn shared_port(all: &BTreeMap<String, String>) -> Option<String> {
 }
 
 /// Looks up a fixed key and its alternative, ignoring case.
-fn fixed(key: &str) -> Option<&'static (&'static str, &'static str)> {
+fn find_fixed_key(key: &str) -> Option<&'static (&'static str, &'static str)> {
     let mut all = FIXED.iter();
     all.find(|(fixed, _)| fixed.eq_ignore_ascii_case(key))
 }
 
 /// The four-letter words sent before each step to find the member list, the leader and the servers
 /// in sync.
-const ASKED: [&str; 3] = ["srvr", "mntr", "conf"];
+const REQUIRED_COMMANDS: [&str; 3] = ["srvr", "mntr", "conf"];
 
-fn check_words(key: &str, value: &str) -> Result<(), InvalidSetting> {
+fn check_whitelist(key: &str, value: &str) -> Result<(), InvalidSetting> {
     let bare = key.strip_prefix("zookeeper.").unwrap_or(key);
     let words: Vec<&str> = value.split(',').map(str::trim).collect();
     let lacks = |word: &str| !words.contains(&word) && !words.contains(&"*");
-    let missing: Vec<&'static str> = ASKED.into_iter().filter(|it| lacks(it)).collect();
+    let missing: Vec<&'static str> = REQUIRED_COMMANDS
+        .into_iter()
+        .filter(|it| lacks(it))
+        .collect();
     if bare == "4lw.commands.whitelist" && !missing.is_empty() {
         Err(InvalidSetting::Words(missing))
     } else {
@@ -230,34 +236,34 @@ fn check_value(key: &str, value: &str) -> Result<(), InvalidSetting> {
         value: value.to_owned(),
         wanted,
     };
-    let least = NUMBERS.iter().find(|(known, _)| *known == key);
+    let least = NUMERIC_KEYS.iter().find(|(known, _)| *known == key);
     let is_number =
         |least: i64| number.is_some_and(|it| (least..=i64::from(i32::MAX)).contains(&it));
     match least {
         Some((_, least)) if !is_number(*least) => Err(wrong(format!("a number, {least} or more"))),
-        None if PORTS.contains(&key) && !number.is_some_and(is_free) => Err(wrong(
+        None if PORT_KEYS.contains(&key) && !number.is_some_and(is_available_port) => Err(wrong(
             "a port that the server does not use otherwise, 1 to 65535".to_owned(),
         )),
-        None if SWITCHES.contains(&key) && !is_switch(value) => {
+        None if BOOLEAN_KEYS.contains(&key) && !is_boolean(value) => {
             Err(wrong("true or false".to_owned()))
         }
         _ => Ok(()),
     }
 }
 
-fn is_free(port: i64) -> bool {
-    (1..=65535).contains(&port) && !USED.contains(&port)
+fn is_available_port(port: i64) -> bool {
+    (1..=65535).contains(&port) && !RESERVED_PORTS.contains(&port)
 }
 
-fn is_switch(value: &str) -> bool {
+fn is_boolean(value: &str) -> bool {
     ["true", "false"]
         .iter()
         .any(|it| value.eq_ignore_ascii_case(it))
 }
 
-fn check(key: &str) -> Result<(), InvalidSetting> {
+fn check_key(key: &str) -> Result<(), InvalidSetting> {
     let bare = key.strip_prefix("zookeeper.").unwrap_or(key);
-    let fixed = fixed(bare);
+    let fixed = find_fixed_key(bare);
     let membership = ["server.", "group.", "weight.", "peerType"]
         .iter()
         .any(|prefix| bare.starts_with(prefix));
@@ -274,22 +280,22 @@ fn check(key: &str) -> Result<(), InvalidSetting> {
     if key.to_ascii_lowercase().ends_with("password") {
         return Err(InvalidSetting::Secret(key.to_owned()));
     }
-    if PROPERTIES.contains(&key) {
+    if SYSTEM_PROPERTIES.contains(&key) {
         return Err(InvalidSetting::Property(key.to_owned()));
     }
-    match nearly(key) {
+    match suggest_key(key) {
         Some(known) => Err(InvalidSetting::Misspelt(key.to_owned(), known)),
         None => Ok(()),
     }
 }
 
 /// Returns the known key of which an unknown key is a likely misspelling.
-fn nearly(key: &str) -> Option<&'static str> {
+fn suggest_key(key: &str) -> Option<&'static str> {
     if is_known(key) {
         return None;
     }
     let fixed = FIXED.iter().map(|(key, _)| *key);
-    let mut all = known()
+    let mut all = known_keys()
         .chain(fixed)
         .filter(|known| known.len().abs_diff(key.len()) <= 2);
     all.find(|known| known.eq_ignore_ascii_case(key) || osa_distance(known, key) <= 2)

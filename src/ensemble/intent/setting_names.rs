@@ -88,7 +88,7 @@ pub(crate) const DEFAULTS: &[(&str, &str)] = &[
 
 /// System properties without the `zookeeper.` prefix, which have no effect in `zoo.cfg`.
 /// `jute.maxbuffer` is another.
-pub(crate) const PROPERTIES: &[&str] = &[
+pub(crate) const SYSTEM_PROPERTIES: &[&str] = &[
     "follower.nodelay",
     "leader.nodelay",
     "readonlymode.enabled",
@@ -98,10 +98,10 @@ pub(crate) const PROPERTIES: &[&str] = &[
 ];
 
 /// Prefixes of keys whose remainder is defined elsewhere, such as by the chosen provider.
-pub(crate) const OPEN: &[&str] = &["authProvider.", "metricsProvider."];
+pub(crate) const PROVIDER_PREFIXES: &[&str] = &["authProvider.", "metricsProvider."];
 
 /// Numeric settings and their minimums. Other values prevent startup (`QuorumPeerConfig`).
-pub(crate) const NUMBERS: &[(&str, i64)] = &[
+pub(crate) const NUMERIC_KEYS: &[(&str, i64)] = &[
     ("autopurge.purgeInterval", 0),
     ("autopurge.snapRetainCount", 0),
     ("clientPortListenBacklog", -1),
@@ -119,7 +119,7 @@ pub(crate) const NUMBERS: &[(&str, i64)] = &[
     ("tickTime", 1),
 ];
 
-pub(crate) const PORTS: &[&str] = &[
+pub(crate) const PORT_KEYS: &[&str] = &[
     "admin.serverPort",
     "metricsProvider.httpPort",
     "observerMasterPort",
@@ -127,10 +127,10 @@ pub(crate) const PORTS: &[&str] = &[
 ];
 
 /// The client, peer and election ports.
-pub(crate) const USED: [i64; 3] = [2181, 2888, 3888];
+pub(crate) const RESERVED_PORTS: [i64; 3] = [2181, 2888, 3888];
 
 /// Settings for which any value but `true` or `false` prevents startup (`QuorumPeerConfig`).
-pub(crate) const SWITCHES: &[&str] = &[
+pub(crate) const BOOLEAN_KEYS: &[&str] = &[
     "localSessionsEnabled",
     "localSessionsUpgradingEnabled",
     "portUnification",
@@ -141,7 +141,7 @@ pub(crate) const SWITCHES: &[&str] = &[
 
 /// Settings and their prerequisites, without which servers cannot start or connect to each other
 /// (administrator's guide: "Encryption").
-pub(crate) const WANTS: &[(&str, &[&str])] = &[
+pub(crate) const PREREQUISITES: &[(&str, &[&str])] = &[
     (
         "secureClientPort",
         &["serverCnxnFactory", "ssl.keyStore.location"],

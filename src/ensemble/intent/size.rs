@@ -52,7 +52,7 @@ impl Size {
     }
 
     /// Returns a warning if the number of voters is even.
-    pub(crate) fn advice(self) -> Option<String> {
+    pub(crate) fn even_size_warning(self) -> Option<String> {
         self.0.is_multiple_of(2).then(|| {
             format!(
                 "{} servers survive the loss of {}, as {} would: an even number adds a server that can fail, but no safety",
@@ -125,7 +125,7 @@ mod tests {
         for (number, quorum, tolerance) in expected {
             let size = Size::try_from(number).unwrap();
             assert_eq!((size.quorum(), size.tolerance()), (quorum, tolerance));
-            assert_eq!(size.advice().is_some(), number % 2 == 0);
+            assert_eq!(size.even_size_warning().is_some(), number % 2 == 0);
             assert_eq!(size.ids().count(), usize::from(number));
         }
     }

@@ -19,7 +19,7 @@ pub struct Votes {
 impl Votes {
     /// Adds a `group.NUMBER=VALUE` or `weight.NUMBER=VALUE` line. Returns `None` if it is
     /// malformed.
-    pub(crate) fn read(&mut self, kind: &str, number: &str, value: &str) -> Option<()> {
+    pub(crate) fn parse_line(&mut self, kind: &str, number: &str, value: &str) -> Option<()> {
         if kind == "group" {
             let ids: Result<_, _> = value.split(':').map(|id| id.trim().parse()).collect();
             self.groups.insert(number.parse().ok()?, ids.ok()?);
@@ -31,7 +31,7 @@ impl Votes {
     }
 
     /// Whether each voter has one vote.
-    pub(crate) fn are_equal(&self) -> bool {
+    pub(crate) fn is_simple_majority(&self) -> bool {
         self.groups.is_empty()
     }
 
@@ -88,7 +88,7 @@ mod tests {
         for line in lines {
             let (key, value) = line.split_once('=').unwrap();
             let (kind, number) = key.split_once('.').unwrap();
-            votes.read(kind, number, value).unwrap();
+            votes.parse_line(kind, number, value).unwrap();
         }
         votes.survive(&servers.iter().map(|id| ServerId::any(*id)).collect())
     }
@@ -127,7 +127,7 @@ mod tests {
             ("group", "x", "1"),
             ("weight", "1", "-1"),
         ] {
-            assert_eq!(Votes::default().read(kind, number, value), None);
+            assert_eq!(Votes::default().parse_line(kind, number, value), None);
         }
     }
 }

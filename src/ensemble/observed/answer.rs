@@ -2,7 +2,7 @@
 
 use crate::ensemble::Membership;
 use crate::ensemble::Mode;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::Version;
 use crate::ensemble::Zxid;
@@ -13,7 +13,7 @@ pub enum Probe {
     /// The pod does not exist or is not running.
     NotAsked,
     /// The user lacks this permission to probe the server.
-    Forbidden(Right),
+    Forbidden(Permission),
     /// Nothing listens on the client port.
     Refused,
     /// The probe failed or got no response, for the given reason. The server's state is unknown.
@@ -24,12 +24,12 @@ pub enum Probe {
     /// The server is running, but still starting or looking for a quorum.
     NotServing,
     /// The server is serving.
-    Answered(Box<Answer>),
+    Answered(Box<ProbeResponse>),
 }
 
 impl Probe {
     /// Whether the probe failed in a way that leaves the server's state unknown.
-    pub(crate) fn is_silence(&self) -> bool {
+    pub(crate) fn is_inconclusive(&self) -> bool {
         matches!(
             self,
             Self::Forbidden(_) | Self::Unreachable(_) | Self::UsedUp(_)
@@ -37,7 +37,7 @@ impl Probe {
     }
 
     /// Returns the reason why a probed server did not respond.
-    pub fn silence(&self) -> Option<&str> {
+    pub fn failure_reason(&self) -> Option<&str> {
         match self {
             Self::Refused => Some("connection refused"),
             Self::Unreachable(why) | Self::UsedUp(why) => Some(why),
@@ -48,7 +48,7 @@ impl Probe {
 
 /// A serving server's responses to `srvr` and `conf`, and to `mntr` for a leader or a full probe.
 #[derive(Clone, Debug)]
-pub struct Answer {
+pub struct ProbeResponse {
     /// The id that the server reports. A standalone server always reports 0.
     pub id: Option<ServerId>,
     /// The server's mode.
@@ -109,3 +109,7 @@ pub struct Monitor {
     /// Transactions whose digest differed from the leader's: must stay 0.
     pub digest_mismatches: Option<u64>,
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::ProbeResponse as Answer;

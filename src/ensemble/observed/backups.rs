@@ -35,7 +35,7 @@ pub(crate) const DAY: i64 = 24 * 60 * 60;
 
 /// Returns an upper bound on the seconds between two runs of a cron schedule, or `None` if it runs
 /// less often than monthly.
-pub(crate) fn longest_pause(schedule: &str) -> Option<i64> {
+pub(crate) fn max_schedule_interval(schedule: &str) -> Option<i64> {
     let days = match schedule.split_whitespace().collect::<Vec<_>>()[..] {
         ["@hourly" | "@daily" | "@midnight"] | [_, _, "*", "*", "*"] => 1,
         ["@weekly"] | [_, _, "*", "*", _] => 7,

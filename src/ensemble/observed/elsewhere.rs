@@ -6,12 +6,12 @@ use std::net::IpAddr;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::membership::ITSELF;
+use crate::ensemble::membership::WILDCARD_HOST;
 use crate::ensemble::observed::quorum::voters;
 use crate::ensemble::text::servers;
 
 /// `servers 1 and 2 run standalone, each with its own data`
-pub(crate) fn run_standalone(ids: &[ServerId]) -> String {
+pub(crate) fn describe_standalone(ids: &[ServerId]) -> String {
     let (run, what) = match ids {
         [_] => ("runs", "apart from the others"),
         _ => ("run", "each with its own data"),
@@ -29,7 +29,7 @@ pub(crate) fn namespace_of(host: &str) -> Option<&str> {
 /// Whether a host in the member list is outside the namespace. Returns `None` if the host is
 /// ambiguous, such as an IP address.
 fn is_outside(host: &str, namespace: &str) -> Option<bool> {
-    if host == ITSELF || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok() {
+    if host == WILDCARD_HOST || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok() {
         return None;
     }
     if let Some(other) = namespace_of(host) {
@@ -48,7 +48,7 @@ impl Observed {
     /// Returns the members of a third-party ensemble that run outside this namespace, with their
     /// hosts. They cannot be probed, but may be up. For an ambiguous host, the leader's follower
     /// count decides.
-    pub(crate) fn elsewhere(&self) -> BTreeMap<ServerId, &str> {
+    pub(crate) fn external_members(&self) -> BTreeMap<ServerId, &str> {
         let Some(list) = self.committed().filter(|_| self.maker.is_some()) else {
             return BTreeMap::new();
         };
@@ -56,7 +56,9 @@ impl Observed {
         let uncounted = voters(list)
             .len()
             .saturating_sub(self.voters_in_sync().len());
-        let are_all_counted = self.counted_beyond().is_some_and(|it| uncounted <= it);
+        let are_all_counted = self
+            .unconfirmed_synced_voters()
+            .is_some_and(|it| uncounted <= it);
         let are_all_in_sync = are_all_counted || uncounted == 1 && self.follows_unseen_leader();
         let lines = list.servers.iter();
         let lines = lines.filter(|(id, _)| !has_pod(id) && !self.lacks_pod(**id));
@@ -76,21 +78,21 @@ impl Observed {
 
     /// Returns the voters outside this namespace and, if the local servers reveal it, how many of
     /// them are in sync.
-    pub(crate) fn voters_elsewhere(&self) -> (Vec<ServerId>, Option<usize>) {
+    pub(crate) fn external_voters(&self) -> (Vec<ServerId>, Option<usize>) {
         let all = self.committed().map(voters).unwrap_or_default();
-        let elsewhere = self.elsewhere().into_keys();
+        let elsewhere = self.external_members().into_keys();
         let elsewhere: Vec<ServerId> = elsewhere.filter(|id| all.contains(id)).collect();
         // The only voter that did not respond must be the leader.
         let leads = elsewhere.len() == 1
             && all.len() == self.voters_in_sync().len() + 1
             && self.follows_unseen_leader();
-        let counted = self.counted_beyond().or(leads.then_some(1));
+        let counted = self.unconfirmed_synced_voters().or(leads.then_some(1));
         let in_sync = counted.map(|it| it.min(elsewhere.len()));
         (elsewhere, in_sync)
     }
 
     /// The servers that run standalone although the ensemble has several pods: each has data of its own.
-    pub(crate) fn separate_servers(&self) -> Vec<ServerId> {
+    pub(crate) fn standalone_servers(&self) -> Vec<ServerId> {
         let pods = self.members.values().filter(|it| it.pod.is_some()).count();
         let serving = self.serving();
         let alone = serving.filter(|(_, answer)| 1 < pods && answer.mode == Mode::Standalone);

@@ -26,7 +26,7 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
             ..Pod::default()
         };
         let probe = match (number <= serving, majority) {
-            (true, true) => Probe::Answered(Box::new(answer(
+            (true, true) => Probe::Answered(Box::new(probe_response(
                 number == 1,
                 &config,
                 u64::from(serving) - 1,
@@ -101,7 +101,7 @@ pub(crate) fn ensemble(size: u8, serving: u8) -> Observed {
 }
 
 /// Turns the fixture into a manually created ensemble, without an intent or managed StatefulSets.
-pub(crate) fn by_hand(seen: &mut Observed) {
+pub(crate) fn make_unmanaged(seen: &mut Observed) {
     seen.intent = Intent::Absent;
     for member in seen.members.values_mut() {
         member.workload = None;
@@ -126,8 +126,8 @@ fn routes(servers: &BTreeSet<ServerId>) -> BTreeMap<String, Route> {
     own.chain([client]).collect()
 }
 
-fn answer(leads: bool, config: &Membership, followers: u64) -> Answer {
-    Answer {
+fn probe_response(leads: bool, config: &Membership, followers: u64) -> ProbeResponse {
+    ProbeResponse {
         needs_sasl: false,
         id: None,
         mode: if leads { Mode::Leader } else { Mode::Follower },
@@ -147,7 +147,7 @@ fn answer(leads: bool, config: &Membership, followers: u64) -> Answer {
 }
 
 /// Panics unless the server is serving.
-pub(crate) fn answer_mut(member: &mut Member) -> &mut Answer {
+pub(crate) fn response_mut(member: &mut Member) -> &mut ProbeResponse {
     match &mut member.probe {
         Probe::Answered(answer) => answer,
         other => panic!("{other:?}"),

@@ -9,7 +9,7 @@ use crate::ensemble::intent::labels;
 
 /// A field that was set by another field manager.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Foreign {
+pub struct ExternalEdit {
     /// The object, in the format of `-o name`.
     pub object: String,
     /// The server, if the object is its StatefulSet.
@@ -17,7 +17,7 @@ pub struct Foreign {
     /// The field's path: `spec.template.spec.nodeSelector`.
     pub field: String,
     /// The category of the field.
-    pub part: Part,
+    pub part: EditScope,
     /// The field manager (`metadata.managedFields[].manager`), such as `kubectl-patch`.
     pub by: String,
     /// The time of that manager's last change to the object, in Unix seconds.
@@ -26,7 +26,7 @@ pub struct Foreign {
 
 /// The category of an externally edited field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum EditScope {
     /// A field that affects the server's next pod.
     Pod,
     /// A field that is compared by value: the server's image, or a field with a health rule of its
@@ -38,7 +38,7 @@ pub enum Part {
 
 /// An unrelated pod that the ensemble's Services and disruption budget select.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Stranger {
+pub struct StrayPod {
     /// The pod's name.
     pub pod: String,
     /// The pod's controller, such as `deployment/web`.
@@ -60,13 +60,13 @@ impl Observed {
     pub(crate) fn lacks_objects(&self) -> bool {
         let stands = |member: &Member| member.pod.as_ref().is_some_and(|pod| !pod.deleting);
         let alone = |member: &Member| stands(member) && member.workload.is_none();
-        let lacks = !self.is_ours() || self.members.values().any(alone);
+        let lacks = !self.is_managed() || self.members.values().any(alone);
         lacks && self.missing_rights.is_empty()
     }
 
     /// Returns the command that restores the instance label of the relabelled objects, if there are
     /// any.
-    pub(crate) fn labels_back(&self) -> Option<String> {
+    pub(crate) fn relabel_command(&self) -> Option<String> {
         let objects = self.relabelled.iter().map(|it| it.object.as_str());
         let objects: Vec<&str> = objects.collect();
         let (key, name) = (labels::INSTANCE, &self.name);
@@ -79,7 +79,7 @@ impl Observed {
 
     /// Returns the servers whose StatefulSet has a different image from the intent, with that
     /// image. Empty during an update.
-    pub(crate) fn other_images(&self) -> BTreeMap<ServerId, String> {
+    pub(crate) fn drifted_images(&self) -> BTreeMap<ServerId, String> {
         let Some(ensemble) = self.ensemble().filter(|_| !self.updating) else {
             return BTreeMap::new();
         };
@@ -91,11 +91,19 @@ impl Observed {
     }
 
     /// Whether a server's pod template was edited externally. A restart would roll out the edit.
-    pub(crate) fn is_altered(&self, id: ServerId) -> bool {
+    pub(crate) fn has_template_drift(&self, id: ServerId) -> bool {
         let mut fields = self.foreign.iter();
-        let has_field = fields.any(|it| it.server == Some(id) && it.part == Part::Pod);
+        let has_field = fields.any(|it| it.server == Some(id) && it.part == EditScope::Pod);
         let workload = self.members.get(&id).and_then(|it| it.workload.as_ref());
         let lacks = workload.is_some_and(|it| !it.lacks.is_empty());
-        has_field || lacks || self.other_images().contains_key(&id)
+        has_field || lacks || self.drifted_images().contains_key(&id)
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::EditScope as Part;
+#[doc(hidden)]
+pub use self::ExternalEdit as Foreign;
+#[doc(hidden)]
+pub use self::StrayPod as Stranger;

@@ -61,7 +61,7 @@ pub struct Volume {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AdminReport {
     /// The client with the most connections.
-    pub crowd: Crowd,
+    pub crowd: BusiestClient,
     /// Seconds by which the server's clock is ahead of the local one, if the server reports its
     /// time.
     pub ahead: Option<i64>,
@@ -73,9 +73,9 @@ pub struct AdminReport {
     /// a mismatch.
     pub digests: BTreeMap<Zxid, i64>,
     /// The session with the largest share of the watches.
-    pub watches: Share,
+    pub watches: LargestSession,
     /// The session with the largest share of the ephemeral znodes. Queried only on the leader.
-    pub ephemerals: Share,
+    pub ephemerals: LargestSession,
     /// The encoded size of the watched paths of the session in `watches`, in bytes.
     pub watch_bytes: u64,
     /// The encoded size of the ephemeral paths of the session in `ephemerals`, in bytes.
@@ -89,12 +89,12 @@ pub struct AdminReport {
 impl AdminReport {
     /// The number of transactions after which a snapshot is stale: ten times ZooKeeper's default
     /// `snapCount`.
-    pub(crate) const FAR_BEHIND: u32 = 1_000_000;
+    pub(crate) const STALE_SNAPSHOT_TXNS: u32 = 1_000_000;
 }
 
 /// The session that has the largest share of a server's watches, or of the ephemeral znodes, by the size of the paths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Share {
+pub enum LargestSession {
     /// No session has any listable entries.
     #[default]
     Few,
@@ -105,7 +105,7 @@ pub enum Share {
     Unlisted(u64),
 }
 
-impl Share {
+impl LargestSession {
     /// The threshold for reporting paths whose size could not be measured. At 100 bytes each, this
     /// many fill the default `jute.maxbuffer`.
     pub const MANY: u64 = 10_000;
@@ -113,7 +113,7 @@ impl Share {
 
 /// The address with the most connections to a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Crowd {
+pub struct BusiestClient {
     /// The address, with its pod if that was looked up; empty if nobody is connected.
     pub address: String,
     /// The number of connections from the address.
@@ -121,3 +121,9 @@ pub struct Crowd {
     /// The limit per address (`maxClientCnxns`). 0 means unlimited.
     pub limit: u64,
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::BusiestClient as Crowd;
+#[doc(hidden)]
+pub use self::LargestSession as Share;

@@ -13,7 +13,7 @@ pub(crate) const ADMIN_PORT: u16 = 8080;
 /// The managing tool and layout of an ensemble that neither is managed by the plugin nor follows
 /// the convention.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Maker {
+pub struct ManagedBy {
     /// The tool, such as `Helm release bn (chart zookeeper-13.8.8)`, or `None` for a manually
     /// created ensemble.
     pub name: Option<String>,
@@ -98,8 +98,12 @@ impl Observed {
 
     /// Whether managed StatefulSets exist without an intent. This happens when `delete` races with
     /// `create`, or when the ConfigMap is deleted.
-    pub(crate) fn has_lost_its_intent(&self) -> bool {
+    pub(crate) fn has_lost_intent(&self) -> bool {
         let mut members = self.members.values();
-        !self.is_ours() && members.any(|member| member.workload.is_some())
+        !self.is_managed() && members.any(|member| member.workload.is_some())
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::ManagedBy as Maker;

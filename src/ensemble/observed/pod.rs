@@ -42,7 +42,7 @@ pub struct Pod {
     /// Whether another container precedes the server's. kubectl defaults to the first container.
     pub after_others: bool,
     /// A sidecar or init container that keeps the pod from becoming ready.
-    pub other: Option<Other>,
+    pub other: Option<FailingContainer>,
     /// Whether the pod is terminating.
     pub deleting: bool,
     /// The pod's finalizers.
@@ -78,7 +78,7 @@ pub struct Pod {
     /// The container's restart count.
     pub restarts: i32,
     /// The container's last termination.
-    pub last_end: Option<End>,
+    pub last_end: Option<ContainerExit>,
     /// The revision of the template from which the pod was created.
     pub revision: Option<String>,
     /// The image of the server container.
@@ -93,7 +93,7 @@ pub struct Pod {
 
 /// A failing container other than the server's, such as an injected sidecar.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Other {
+pub struct FailingContainer {
     /// The container's name.
     pub name: String,
     /// A description of the container and its failure:
@@ -108,7 +108,7 @@ pub struct Other {
 
 /// The termination state of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct End {
+pub struct ContainerExit {
     /// The reason from Kubernetes: `Error`, `OOMKilled`, `Completed`.
     pub reason: String,
     /// The exit code.

@@ -9,8 +9,8 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::size;
 use crate::ensemble::membership::Role;
-use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::text::join;
 use crate::ensemble::text::servers;
 use crate::ensemble::zxid;
@@ -49,7 +49,7 @@ pub enum Unverified {
 
 impl Observed {
     /// Returns the serving members with their responses.
-    pub fn serving(&self) -> impl Iterator<Item = (&Member, &Answer)> {
+    pub fn serving(&self) -> impl Iterator<Item = (&Member, &ProbeResponse)> {
         self.members
             .values()
             .filter_map(|member| Some((member, member.answer()?)))
@@ -66,7 +66,7 @@ impl Observed {
     }
 
     /// Returns the leader if there is exactly one.
-    pub fn leader(&self) -> Option<(&Member, &Answer)> {
+    pub fn leader(&self) -> Option<(&Member, &ProbeResponse)> {
         match self.leaders()[..] {
             [leader] => Some((leader, leader.answer()?)),
             _ => None,
@@ -101,7 +101,7 @@ impl Observed {
         let config = answer.config.as_ref().ok_or(Unverified::NoConfig)?;
         for (id, _) in config.voters() {
             let voter = self
-                .answer_of(id)
+                .response_of(id)
                 .filter(|answer| answer.votes())
                 .ok_or(Unverified::Missing(id))?;
             if voter.config.as_ref() != Some(config) {
@@ -117,10 +117,10 @@ impl Observed {
 
     /// Returns the reason to report when no quorum is observed: the error of [`Self::verify`],
     /// unless servers that could not be probed may have a quorum.
-    pub(crate) fn unverified(&self) -> Unverified {
-        let silent = self.members.values().filter(|it| it.is_unasked());
+    pub(crate) fn no_quorum_reason(&self) -> Unverified {
+        let silent = self.members.values().filter(|it| it.is_state_unknown());
         let silent: BTreeSet<ServerId> = silent.map(|it| it.id).collect();
-        let may_serve = |it: &Member| it.answer().is_some() || it.is_unasked();
+        let may_serve = |it: &Member| it.answer().is_some() || it.is_state_unknown();
         match self.verify() {
             Err(Unverified::NoLeader) if !silent.is_empty() && self.is_majority(may_serve) => {
                 Unverified::Unasked(silent)
@@ -131,9 +131,10 @@ impl Observed {
 
     /// Whether enough other voters may be running to form a majority from which server `id` could
     /// sync an empty disk.
-    pub(crate) fn may_fill(&self, id: ServerId) -> bool {
-        let runs =
-            |it: &Member| it.is_unasked() || !matches!(it.probe, Probe::Refused | Probe::NotAsked);
+    pub(crate) fn can_resync(&self, id: ServerId) -> bool {
+        let runs = |it: &Member| {
+            it.is_state_unknown() || !matches!(it.probe, Probe::Refused | Probe::NotAsked)
+        };
         self.is_majority(|it| it.id != id && runs(it))
     }
 
@@ -150,27 +151,27 @@ impl Observed {
     }
 
     /// Returns a server's probe response if it is serving.
-    pub(crate) fn answer_of(&self, id: ServerId) -> Option<&Answer> {
+    pub(crate) fn response_of(&self, id: ServerId) -> Option<&ProbeResponse> {
         self.members.get(&id)?.answer()
     }
 
     /// Whether a server is serving in `role` with the same member list as the leader.
-    pub(crate) fn is_in_step(&self, id: ServerId, role: Role) -> bool {
+    pub(crate) fn is_converged(&self, id: ServerId, role: Role) -> bool {
         let list = self.leader().and_then(|(_, leader)| leader.config.as_ref());
-        let plays = |answer: &Answer| match role {
+        let plays = |answer: &ProbeResponse| match role {
             Role::Participant => answer.votes(),
             Role::Observer => answer.mode == Mode::Observer,
         };
-        let answer = self.answer_of(id).filter(|answer| plays(answer));
+        let answer = self.response_of(id).filter(|answer| plays(answer));
         list.is_some() && answer.is_some_and(|answer| answer.config.as_ref() == list)
     }
 
     /// Returns the servers in the leader's member list that are not serving with that list in their
     /// listed role.
-    pub(crate) fn out_of_step(&self) -> BTreeSet<ServerId> {
+    pub(crate) fn unconverged_members(&self) -> BTreeSet<ServerId> {
         let list = self.leader().and_then(|(_, leader)| leader.config.as_ref());
         let lines = list.into_iter().flat_map(|list| &list.servers);
-        let late = lines.filter(|(id, line)| !self.is_in_step(**id, line.role));
+        let late = lines.filter(|(id, line)| !self.is_converged(**id, line.role));
         late.map(|(id, _)| *id).collect()
     }
 
@@ -181,15 +182,15 @@ impl Observed {
 
     /// Whether a voter that could not be probed must be out of sync, because the responding
     /// followers account for the leader's whole count.
-    pub(crate) fn is_uncounted(&self, id: ServerId) -> bool {
+    pub(crate) fn is_uncounted_by_leader(&self, id: ServerId) -> bool {
         let list = self.leader().and_then(|(_, leader)| leader.config.as_ref());
         let votes = list.is_some_and(|list| list.voters().any(|(voter, _)| voter == id));
-        votes && self.counted_beyond() == Some(0)
+        votes && self.unconfirmed_synced_voters() == Some(0)
     }
 
     /// Returns the number of voters that the leader counts as in sync, including itself, minus
     /// those confirmed by their own responses.
-    pub(crate) fn counted_beyond(&self) -> Option<usize> {
+    pub(crate) fn unconfirmed_synced_voters(&self) -> Option<usize> {
         let (_, leader) = self.leader()?;
         let followers = usize::try_from(leader.voting_followers()?).ok()?;
         Some((followers + 1).saturating_sub(self.voters_in_sync().len()))
@@ -210,7 +211,7 @@ impl Observed {
         let Some(config) = self.committed() else {
             return BTreeSet::new();
         };
-        let serves = |id: &ServerId| self.answer_of(*id).is_some_and(Answer::votes);
+        let serves = |id: &ServerId| self.response_of(*id).is_some_and(ProbeResponse::votes);
         config.voters().map(|(id, _)| id).filter(serves).collect()
     }
 
@@ -219,13 +220,13 @@ impl Observed {
     /// has no lag while the leader's epoch has no transactions.
     pub fn lag(&self, id: ServerId) -> Option<u64> {
         let (_, leader) = self.leader()?;
-        let answer = self.answer_of(id)?;
+        let answer = self.response_of(id)?;
         let fresh = leader.zxid.counter() == 0 && answer.mode == Mode::Follower;
         zxid::lag(leader.zxid, answer.zxid).or(fresh.then_some(0))
     }
 }
 
-impl Answer {
+impl ProbeResponse {
     /// Whether the server is in a voting mode.
     pub fn votes(&self) -> bool {
         matches!(self.mode, Mode::Leader | Mode::Follower | Mode::Standalone)
@@ -252,14 +253,14 @@ mod tests {
     use super::*;
     use crate::ensemble::Zxid;
     use crate::ensemble::observed::fixture;
-    use crate::ensemble::observed::fixture::answer_mut;
+    use crate::ensemble::observed::fixture::response_mut;
 
     #[track_caller]
     fn lag(leader: u64, follower: u64) -> Option<u64> {
         let mut seen = fixture::ensemble(3, 3);
         let [first, second] = [1, 2].map(|id| ServerId::try_from(id).unwrap());
-        answer_mut(seen.members.get_mut(&first).unwrap()).zxid = Zxid(leader);
-        answer_mut(seen.members.get_mut(&second).unwrap()).zxid = Zxid(follower);
+        response_mut(seen.members.get_mut(&first).unwrap()).zxid = Zxid(leader);
+        response_mut(seen.members.get_mut(&second).unwrap()).zxid = Zxid(follower);
         seen.lag(second)
     }
 

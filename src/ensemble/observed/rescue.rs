@@ -39,7 +39,7 @@ pub struct Claim {
 impl Claim {
     /// Returns a placeholder for a claim that was deleted under a running pod because its
     /// protection finalizer was removed.
-    pub(crate) fn gone(name: String) -> Self {
+    pub(crate) fn deleted(name: String) -> Self {
         Self {
             name,
             deleting: true,
@@ -48,7 +48,7 @@ impl Claim {
         }
     }
 
-    pub(crate) fn is_gone(&self) -> bool {
+    pub(crate) fn is_deleted(&self) -> bool {
         self.phase == GONE
     }
 
@@ -62,7 +62,7 @@ impl Claim {
 impl Observed {
     /// Returns the state as it will be once the disks are annotated. Without a member list, nothing
     /// changes.
-    pub(crate) fn with_marks(mut self) -> Self {
+    pub(crate) fn with_marked_disks(mut self) -> Self {
         if self.committed().is_some() {
             let claims = self.members.values_mut().filter_map(|it| it.claim.as_mut());
             claims.for_each(|claim| claim.marked = true);
@@ -72,7 +72,7 @@ impl Observed {
 
     /// Whether the ensemble may hold data: it has had a verified quorum, or that cannot be ruled
     /// out.
-    pub(crate) fn may_be_founded(&self) -> bool {
+    pub(crate) fn may_be_bootstrapped(&self) -> bool {
         let marked = |member: &Member| member.claim.as_ref().is_some_and(|claim| claim.marked);
         let unseen = !self.sealed.is(&false) || !self.missing_rights.is_empty();
         unseen || self.members.values().any(marked)
@@ -88,9 +88,12 @@ impl Observed {
 
     /// Returns the servers whose termination message rejects the disk for having another ensemble's
     /// UUID. Some claim must be annotated with the expected UUID, which rules out a wrong Secret.
-    pub(crate) fn refused_disks(&self) -> BTreeSet<ServerId> {
+    pub(crate) fn mismatched_disks(&self) -> BTreeSet<ServerId> {
         let refuses = |member: &Member| {
-            let pod = member.pod.as_ref().filter(|it| !it.stays_up(self.now))?;
+            let pod = member
+                .pod
+                .as_ref()
+                .filter(|it| !it.is_running_stably(self.now))?;
             let (_, wanted) = pod.last_end.as_ref()?.message.split_once("', not to '")?;
             let mut marks = self
                 .members
@@ -104,7 +107,7 @@ impl Observed {
 
     /// Returns the `scale` command that adds enough voters to form a majority without those that
     /// are losing their disks, or `None` if no allowed size suffices.
-    pub(crate) fn grown(&self) -> Option<String> {
+    pub(crate) fn rescue_scale_command(&self) -> Option<String> {
         let list = self.committed()?;
         let going = self.losing_disks();
         let votes = |id: &ServerId| list.voters().any(|(voter, _)| voter == *id);
@@ -126,7 +129,7 @@ impl Observed {
     }
 
     /// Returns the command that copies a server's data directory to a local file.
-    pub fn copied(&self, id: ServerId) -> Option<String> {
+    pub fn copy_data_command(&self, id: ServerId) -> Option<String> {
         let pod = self.members.get(&id)?.pod.as_ref()?;
         let (name, container, namespace) = (&pod.name, &pod.container, &self.namespace);
         Some(format!(

@@ -27,30 +27,33 @@ pub struct Route {
 }
 
 /// Seconds for which DNS may still report a recreated Service as nonexistent.
-const DENIED: i64 = 60;
+const NEGATIVE_DNS_TTL_SECS: i64 = 60;
 
 impl Observed {
     /// Returns the leader's peer Service if it was recreated and a server that started at `started`
     /// may have missed the new address. The start script resolves addresses only once.
-    pub(crate) fn missed_service(&self, started: i64) -> Option<String> {
+    pub(crate) fn recreated_leader_service(&self, started: i64) -> Option<String> {
         let (Fact::Known(routes), (leader, _)) = (&self.routes, self.leader()?) else {
             return None;
         };
         let name = self.name.peer_service(leader.id);
         let created = routes.get(&name)?.created?;
-        (leader.pod.as_ref()?.created? < created && started < created + DENIED).then_some(name)
+        (leader.pod.as_ref()?.created? < created && started < created + NEGATIVE_DNS_TTL_SECS)
+            .then_some(name)
     }
 
     /// Returns the voters that have a pod to which their peer Service does not route correctly.
     /// Empty if the Services are unknown.
-    pub(crate) fn misled(&self) -> BTreeSet<ServerId> {
+    pub(crate) fn misrouted_voters(&self) -> BTreeSet<ServerId> {
         let (Fact::Known(routes), Some(list)) = (&self.routes, self.committed()) else {
             return BTreeSet::new();
         };
         let stands = |member: &Member| member.pod.as_ref().is_some_and(|pod| !pod.deleting);
         let leads = |id: ServerId| {
             let route = routes.get(&self.name.peer_service(id));
-            route.is_some_and(|it| it.servers.contains(&id) && it.has_ports() && !it.needs_ready)
+            route.is_some_and(|it| {
+                it.servers.contains(&id) && it.has_quorum_ports() && !it.needs_ready
+            })
         };
         let voters = list.voters().map(|(id, _)| id);
         let standing = voters.filter(|id| self.members.get(id).is_some_and(stands));
@@ -60,7 +63,7 @@ impl Observed {
 
 impl Route {
     /// Whether the Service exposes the peer and election ports.
-    pub(crate) fn has_ports(&self) -> bool {
+    pub(crate) fn has_quorum_ports(&self) -> bool {
         PORTS.iter().all(|port| self.ports.contains(port))
     }
 }

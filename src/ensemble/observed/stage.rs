@@ -58,7 +58,7 @@ impl Member {
         let Some(pod) = &self.pod else {
             return Stage::NoPod;
         };
-        match (&self.probe, self.probe.silence()) {
+        match (&self.probe, self.probe.failure_reason()) {
             (Probe::Answered(answer), _) => Stage::Serving(answer.mode.as_str()),
             (Probe::NotServing, _) => Stage::Looking,
             (Probe::Forbidden(_), _) => Stage::Unknown,

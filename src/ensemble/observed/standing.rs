@@ -4,14 +4,14 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::addresses::drifted;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Change;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::Announcement;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
 use crate::ensemble::observed::Fact;
 
 /// The state of an announced change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stand {
+pub enum ChangeState {
     /// A command holds the change lease.
     Driven,
     /// No command holds the lease, but the change may complete by itself.
@@ -23,26 +23,29 @@ pub enum Stand {
 }
 
 /// Classifies a change. An abandoned change is complete if the observed state matches its goal.
-pub(crate) fn stand(change: &Change, seen: &Observed) -> Stand {
-    match (change.is_driven(seen.now), is_over(&change.aim, seen)) {
-        (true, _) => Stand::Driven,
-        (false, true) => Stand::Over,
-        (false, false) if settles(&change.aim, seen) => Stand::Settling,
-        (false, false) => Stand::Left,
+pub(crate) fn classify_change(change: &Announcement, seen: &Observed) -> ChangeState {
+    match (
+        change.is_lease_held(seen.now),
+        is_complete(&change.aim, seen),
+    ) {
+        (true, _) => ChangeState::Driven,
+        (false, true) => ChangeState::Over,
+        (false, false) if may_complete_unattended(&change.aim, seen) => ChangeState::Settling,
+        (false, false) => ChangeState::Left,
     }
 }
 
 /// Returns the command that reverts a change, if there is one.
-pub fn back(aim: &Aim, seen: &Observed) -> Option<String> {
+pub fn revert_command(aim: &ChangeGoal, seen: &Observed) -> Option<String> {
     let name = &seen.name;
     match aim.verb {
         // Before the intent is written, `--undo` would revert the previous update.
-        Verb::Update if seen.updating => Some(format!("kubectl zk update {name} --undo")),
-        Verb::Delete => Some(format!("kubectl zk create {name}")),
-        Verb::Restore | Verb::Quorum if seen.change.as_ref()?.seeded.is_none() => {
+        Operation::Update if seen.updating => Some(format!("kubectl zk update {name} --undo")),
+        Operation::Delete => Some(format!("kubectl zk create {name}")),
+        Operation::Restore | Operation::Quorum if seen.change.as_ref()?.seeded.is_none() => {
             Some(format!("kubectl zk restore {name} --undo"))
         }
-        Verb::Scale => {
+        Operation::Scale => {
             let list = seen.committed()?;
             let (voters, observers) = (list.voters().count(), list.observers().count());
             let is_goal = aim.voters.map(usize::from) == Some(voters)
@@ -60,14 +63,14 @@ pub fn back(aim: &Aim, seen: &Observed) -> Option<String> {
 
 /// Whether the observed state matches the goal. A deletion is complete only when the ensemble no
 /// longer exists.
-fn is_over(aim: &Aim, seen: &Observed) -> bool {
-    let settled = || seen.verify().is_ok() && seen.out_of_step().is_empty();
-    let old = |id: &ServerId| seen.members.get(id).is_some_and(Member::is_old);
+fn is_complete(aim: &ChangeGoal, seen: &Observed) -> bool {
+    let settled = || seen.verify().is_ok() && seen.unconverged_members().is_empty();
+    let old = |id: &ServerId| seen.members.get(id).is_some_and(Member::has_outdated_pod);
     match aim.verb {
-        Verb::Create => seen.sealed == Fact::Known(true) && settled(),
-        Verb::Scale => !seen.is_scaling() && settled(),
-        Verb::Update | Verb::Undo => !seen.updating && settled(),
-        Verb::Restart => {
+        Operation::Create => seen.sealed == Fact::Known(true) && settled(),
+        Operation::Scale => !seen.is_scaling() && settled(),
+        Operation::Update | Operation::Undo => !seen.updating && settled(),
+        Operation::Restart => {
             let all = || seen.members.keys().any(old);
             let some = || aim.servers.iter().any(old);
             let left = if aim.servers.is_empty() {
@@ -77,43 +80,49 @@ fn is_over(aim: &Aim, seen: &Observed) -> bool {
             };
             !left && settled()
         }
-        Verb::Replace => aim.servers.iter().all(|id| has_come_back(*id, seen)),
-        Verb::Repair => {
+        Operation::Replace => aim.servers.iter().all(|id| has_rejoined(*id, seen)),
+        Operation::Repair => {
             let list = seen.committed();
             list.is_some_and(|list| drifted(seen, list).is_empty())
         }
-        Verb::Restore | Verb::Quorum | Verb::Delete | Verb::Other => false,
+        Operation::Restore | Operation::Quorum | Operation::Delete | Operation::Other => false,
     }
 }
 
 /// Whether the server is serving with the leader's member list, and is not losing its disk.
-fn has_come_back(id: ServerId, seen: &Observed) -> bool {
-    let serves = seen.answer_of(id).is_some() && !seen.out_of_step().contains(&id);
+fn has_rejoined(id: ServerId, seen: &Observed) -> bool {
+    let serves = seen.response_of(id).is_some() && !seen.unconverged_members().contains(&id);
     serves && seen.leader().is_some() && !seen.losing_disks().contains(&id)
 }
 
 /// Whether a replaced server may still sync by itself: its StatefulSet exists and it is not stuck.
-fn settles(aim: &Aim, seen: &Observed) -> bool {
+fn may_complete_unattended(aim: &ChangeGoal, seen: &Observed) -> bool {
     let comes = |id: &ServerId| {
         let member = seen.members.get(id).filter(|it| it.workload.is_some());
         member.is_some_and(|member| !member.is_stuck(seen))
     };
-    aim.verb == Verb::Replace && aim.servers.iter().any(comes)
+    aim.verb == Operation::Replace && aim.servers.iter().any(comes)
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::ChangeState as Stand;
+#[doc(hidden)]
+pub use self::revert_command as back;
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ensemble::change::SILENCE;
+    use crate::ensemble::change::LEASE_DURATION_SECS;
     use crate::ensemble::observed::Claim;
     use crate::ensemble::observed::Probe;
     use crate::ensemble::observed::Workload;
     use crate::ensemble::observed::fixture;
 
-    fn change(aim: Aim) -> Change {
-        Change {
+    fn change(aim: ChangeGoal) -> Announcement {
+        Announcement {
             aim,
-            ..Change::unreadable()
+            ..Announcement::unreadable()
         }
     }
 
@@ -121,12 +130,12 @@ mod tests {
     #[test]
     fn a_replacement_that_nobody_drives() {
         let id = ServerId::try_from(3).unwrap();
-        let replace = change(Aim {
+        let replace = change(ChangeGoal {
             servers: [id].into(),
-            ..Aim::of(Verb::Replace)
+            ..ChangeGoal::of(Operation::Replace)
         });
         let mut seen = fixture::ensemble(3, 3);
-        assert_eq!(stand(&replace, &seen), Stand::Over);
+        assert_eq!(classify_change(&replace, &seen), ChangeState::Over);
         let member = seen.members.get_mut(&id).unwrap();
         member.claim = Some(Claim {
             uuid: None,
@@ -148,36 +157,39 @@ mod tests {
             mark: None,
             ..Workload::default()
         });
-        assert_eq!(stand(&replace, &seen), Stand::Settling);
+        assert_eq!(classify_change(&replace, &seen), ChangeState::Settling);
         seen.members.get_mut(&id).unwrap().pod = None;
         seen.members.get_mut(&id).unwrap().probe = Probe::NotAsked;
-        assert_eq!(stand(&replace, &seen), Stand::Settling);
+        assert_eq!(classify_change(&replace, &seen), ChangeState::Settling);
         let workload = seen.members.get_mut(&id).unwrap().workload.as_mut();
         workload.unwrap().replicas = 0;
-        assert_eq!(stand(&replace, &seen), Stand::Left);
+        assert_eq!(classify_change(&replace, &seen), ChangeState::Left);
         seen.members.get_mut(&id).unwrap().workload = None;
-        assert_eq!(stand(&replace, &seen), Stand::Left);
-        let driven = Change {
-            seen: seen.now - SILENCE + 1,
+        assert_eq!(classify_change(&replace, &seen), ChangeState::Left);
+        let driven = Announcement {
+            seen: seen.now - LEASE_DURATION_SECS + 1,
             ..replace
         };
-        assert_eq!(stand(&driven, &seen), Stand::Driven);
+        assert_eq!(classify_change(&driven, &seen), ChangeState::Driven);
     }
 
     #[test]
     fn a_scale_is_taken_back_to_what_the_list_has() {
         let seen = fixture::ensemble(3, 3);
-        let to = |voters| Aim {
+        let to = |voters| ChangeGoal {
             voters: Some(voters),
-            ..Aim::of(Verb::Scale)
+            ..ChangeGoal::of(Operation::Scale)
         };
         assert_eq!(
-            back(&to(5), &seen).as_deref(),
+            revert_command(&to(5), &seen).as_deref(),
             Some("kubectl zk scale zk --replicas 3")
         );
-        assert_eq!(back(&to(3), &seen), None);
-        assert_eq!(back(&Aim::of(Verb::Restart), &seen), None);
-        let unwritten = back(&Aim::of(Verb::Update), &seen);
+        assert_eq!(revert_command(&to(3), &seen), None);
+        assert_eq!(
+            revert_command(&ChangeGoal::of(Operation::Restart), &seen),
+            None
+        );
+        let unwritten = revert_command(&ChangeGoal::of(Operation::Update), &seen);
         assert_eq!(unwritten, None, "it would undo the update before");
     }
 }

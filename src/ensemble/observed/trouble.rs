@@ -18,11 +18,11 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
-use crate::ensemble::observed::trouble::said::Unread;
+use crate::ensemble::observed::trouble::said::DataLoadError;
 
 /// Seconds for which a pod may normally lack a node or a container. The scheduler also reports
 /// "unschedulable" briefly while it waits for a volume or for another pod to terminate.
-const PATIENCE: i64 = 12;
+const GRACE_PERIOD_SECS: i64 = 12;
 
 /// The reason why a server is not serving.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub struct Trouble {
 }
 
 impl Trouble {
-    fn passing(what: String) -> Self {
+    fn transient(what: String) -> Self {
         Self {
             what,
             lasting: false,
@@ -61,24 +61,26 @@ impl Member {
             return None;
         }
         let Some(pod) = &self.pod else {
-            return Some(self.without_pod(seen));
+            return Some(self.diagnose_missing_pod(seen));
         };
-        pod.missing_references()
-            .or_else(|| self.disk(pod, seen))
-            .or_else(|| self.unread(pod, seen))
+        pod.diagnose_missing_references()
+            .or_else(|| self.diagnose_disk(pod, seen))
+            .or_else(|| self.diagnose_load_error(pod, seen))
             .or_else(|| {
-                let trouble = self.outdated(pod, pod.trouble(seen)?);
-                Some(self.bound(pod, seen, trouble))
+                let trouble = self.allow_for_stale_scheduler(pod, pod.trouble(seen)?);
+                Some(self.with_volume_affinity_hint(pod, seen, trouble))
             })
-            .or_else(|| self.cannot_join(pod, seen))
-            .or_else(|| match (&self.probe, self.probe.silence()) {
-                (_, Some(why)) if pod.has_started() => Some(self.silent(pod, seen, why)),
-                (Probe::NotServing, _) => Some(self.looking(pod, seen)),
+            .or_else(|| self.diagnose_join_failure(pod, seen))
+            .or_else(|| match (&self.probe, self.probe.failure_reason()) {
+                (_, Some(why)) if pod.has_started() => {
+                    Some(self.diagnose_unresponsive(pod, seen, why))
+                }
+                (Probe::NotServing, _) => Some(self.diagnose_election(pod, seen)),
                 _ => None,
             })
     }
 
-    fn unlabelled(&self, workload: &Workload, seen: &Observed) -> Trouble {
+    fn diagnose_missing_labels(&self, workload: &Workload, seen: &Observed) -> Trouble {
         let mut wanted = labels::server_selector(&seen.name, self.id);
         if let Some(ensemble) = seen.ensemble() {
             wanted = labels::service_selector(ensemble, wanted);
@@ -91,62 +93,72 @@ impl Member {
         )
     }
 
-    fn without_pod(&self, seen: &Observed) -> Trouble {
+    fn diagnose_missing_pod(&self, seen: &Observed) -> Trouble {
         match &self.workload {
-            Some(workload) if workload.unlabelled => self.unlabelled(workload, seen),
+            Some(workload) if workload.unlabelled => self.diagnose_missing_labels(workload, seen),
             Some(workload) if workload.replicas == 0 => Trouble::lasting(
                 format!("StatefulSet {} was scaled to 0", workload.name),
                 format!("kubectl scale statefulset {} --replicas 1", workload.name),
             ),
             Some(workload) => match &workload.failed_create {
-                Some(why) => workload.refused(why, seen),
-                None => Trouble::passing("its pod does not exist yet".to_owned()),
+                Some(why) => workload.diagnose_failed_create(why, seen),
+                None => Trouble::transient("its pod does not exist yet".to_owned()),
             },
             None if seen.lacks_pod(self.id) => {
-                Trouble::passing("its pod does not exist".to_owned())
+                Trouble::transient("its pod does not exist".to_owned())
             }
-            None => self.without_workload(),
+            None => self.diagnose_missing_workload(),
         }
     }
 
-    fn without_workload(&self) -> Trouble {
+    fn diagnose_missing_workload(&self) -> Trouble {
         match &self.peer_service {
             Some(service) if !service.selector.is_empty() => Trouble {
                 what: format!("Service {} selects no pod", service.name),
                 lasting: false,
                 fix: Some(format!("kubectl get pods -l {}", service.query())),
             },
-            Some(_) => Trouble::passing("it has no pod".to_owned()),
-            None => Trouble::passing("it has neither a StatefulSet nor a pod".to_owned()),
+            Some(_) => Trouble::transient("it has no pod".to_owned()),
+            None => Trouble::transient("it has neither a StatefulSet nor a pod".to_owned()),
         }
     }
 
     /// Diagnoses data that the server failed to load. The fix discards the disk only if the data is
     /// damaged, in which case the other servers have a full copy, and never if the cause may be
     /// harmless.
-    fn unread(&self, pod: &Pod, seen: &Observed) -> Option<Trouble> {
-        let end = pod.last_end.as_ref().filter(|_| !pod.stays_up(seen.now))?;
-        let (what, fix) = match end.unread()? {
-            Unread::TooLong { length, said } => {
+    fn diagnose_load_error(&self, pod: &Pod, seen: &Observed) -> Option<Trouble> {
+        let end = pod
+            .last_end
+            .as_ref()
+            .filter(|_| !pod.is_running_stably(seen.now))?;
+        let (what, fix) = match end.load_error()? {
+            DataLoadError::TooLong { length, said } => {
                 let what = "its data is larger than jute.maxbuffer allows, and not damaged";
-                (format!("{what}: {said}"), seen.raising_max_buffer(length))
+                (
+                    format!("{what}: {said}"),
+                    seen.raise_max_buffer_command(length),
+                )
             }
-            Unread::Snapshots(said) => {
+            DataLoadError::NoValidSnapshot(said) => {
                 let why = "see its log: if it says Unreasonable length, jute.maxbuffer is too small; otherwise they are damaged";
-                (format!("{said}; {why}"), Some(pod.logs()))
+                (format!("{said}; {why}"), Some(pod.crash_logs_command()))
             }
-            Unread::Unwritable => {
+            DataLoadError::Unwritable => {
                 let what = "it cannot write to its disk: mend the owner and the permissions of /data/version-2, or the volume";
                 let replace = self
-                    .replacement(seen)
+                    .replace_command(seen)
                     .map(|it| format!("; or give it an empty disk: {it} -n {}", seen.namespace));
                 (
                     format!("{what}{}", replace.unwrap_or_default()),
-                    Some(pod.logs()),
+                    Some(pod.crash_logs_command()),
                 )
             }
-            Unread::Damaged(said) => {
-                return Some(self.without_data(pod, seen, format!("its data is damaged: {said}")));
+            DataLoadError::Damaged(said) => {
+                return Some(self.diagnose_lost_data(
+                    pod,
+                    seen,
+                    format!("its data is damaged: {said}"),
+                ));
             }
         };
         Some(Trouble {
@@ -158,7 +170,7 @@ impl Member {
 
     /// Makes a missing-claim error transient if the claim exists. A scheduler that lost its
     /// connection to the API server may have a stale cache.
-    fn outdated(&self, pod: &Pod, trouble: Trouble) -> Trouble {
+    fn allow_for_stale_scheduler(&self, pod: &Pod, trouble: Trouble) -> Trouble {
         let why = pod.unschedulable.as_deref().unwrap_or_default();
         let is_there = self.claim.as_ref().is_some_and(|claim| {
             let says =
@@ -173,9 +185,12 @@ impl Member {
 
     /// Adds a hint for a pod whose volume is bound to nodes that cannot run it. Waiting for one of
     /// them to return keeps the data.
-    fn bound(&self, pod: &Pod, seen: &Observed, trouble: Trouble) -> Trouble {
+    fn with_volume_affinity_hint(&self, pod: &Pod, seen: &Observed, trouble: Trouble) -> Trouble {
         let why = pod.unschedulable.as_deref().unwrap_or_default();
-        match self.replacement(seen).filter(|_| said::is_bound(why)) {
+        match self
+            .replace_command(seen)
+            .filter(|_| said::is_volume_affinity_conflict(why))
+        {
             Some(replace) => Trouble {
                 what: format!(
                     "{}; if the node of its disk is gone for good: {replace} -n {}",
@@ -190,19 +205,19 @@ impl Member {
 
     /// Returns the `replace` command if the ensemble is managed and the other servers can resync an
     /// empty disk.
-    fn replacement(&self, seen: &Observed) -> Option<String> {
+    fn replace_command(&self, seen: &Observed) -> Option<String> {
         let (id, workload) = (self.id, self.workload.as_ref()?);
         let name = workload.name.strip_suffix(&format!("-server-{id}"))?;
         let replace = format!("kubectl zk replace {name} --id {id}");
-        seen.may_fill(id).then_some(replace)
+        seen.can_resync(id).then_some(replace)
     }
 
     /// Diagnoses a server whose data is unusable. If the others cannot resync an empty disk, every
     /// recovery may lose writes, so it is mentioned in the message but not offered as the fix. A
     /// single server has no peers to wait for, and its disk is newer than any backup.
-    fn without_data(&self, pod: &Pod, seen: &Observed, what: String) -> Trouble {
-        if !seen.is_ours() || seen.may_fill(self.id) {
-            let (lasting, fix) = (true, self.replacement(seen));
+    fn diagnose_lost_data(&self, pod: &Pod, seen: &Observed, what: String) -> Trouble {
+        if !seen.is_managed() || seen.can_resync(self.id) {
+            let (lasting, fix) = (true, self.replace_command(seen));
             return Trouble { what, lasting, fix };
         }
         let (name, namespace) = (&seen.name, &seen.namespace);
@@ -226,16 +241,16 @@ impl Member {
         let what = format!(
             "{what}; no majority of other servers runs that could fill an empty disk; {way} -n {namespace}"
         );
-        Trouble::lasting(what, pod.logs())
+        Trouble::lasting(what, pod.crash_logs_command())
     }
 
-    fn disk(&self, pod: &Pod, seen: &Observed) -> Option<Trouble> {
+    fn diagnose_disk(&self, pod: &Pod, seen: &Observed) -> Option<Trouble> {
         let claim = self.claim.as_ref()?;
         if claim.phase == "Lost" {
             let what = format!("its disk {} has lost its volume", claim.name);
-            return Some(self.without_data(pod, seen, what));
+            return Some(self.diagnose_lost_data(pod, seen, what));
         }
-        self.unbound(pod, seen)
+        self.diagnose_unbound_claim(pod, seen)
     }
 }
 
@@ -243,20 +258,23 @@ impl Observed {
     /// The `update` that starts the servers again, if every one of them exits at a record that is too long.
     pub(crate) fn max_buffer_fix(&self) -> Option<String> {
         let length = |member: &Member| {
-            let pod = member.pod.as_ref().filter(|it| !it.stays_up(self.now))?;
-            match pod.last_end.as_ref()?.unread()? {
-                Unread::TooLong { length, .. } => Some(length),
+            let pod = member
+                .pod
+                .as_ref()
+                .filter(|it| !it.is_running_stably(self.now))?;
+            match pod.last_end.as_ref()?.load_error()? {
+                DataLoadError::TooLong { length, .. } => Some(length),
                 _ => None,
             }
         };
         let lengths: Option<Vec<u32>> = self.members.values().map(length).collect();
-        self.raising_max_buffer(lengths?.into_iter().max()?)
+        self.raise_max_buffer_command(lengths?.into_iter().max()?)
     }
 
     /// Returns the command that lets the servers of a managed ensemble read a record of `length`
     /// bytes.
-    fn raising_max_buffer(&self, length: u32) -> Option<String> {
-        let flag = max_buffer::flag(&self.ensemble()?.jvm_flags, length);
+    fn raise_max_buffer_command(&self, length: u32) -> Option<String> {
+        let flag = max_buffer::update_flag(&self.ensemble()?.jvm_flags, length);
         Some(format!("kubectl zk update {} {flag}", self.name))
     }
 }

@@ -8,9 +8,9 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::text::servers;
+use crate::health::checks::objects::active_members;
 use crate::health::checks::objects::is_settled;
-use crate::health::checks::objects::standing;
-use crate::health::checks::objects::take_back;
+use crate::health::checks::objects::reconcile_command;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -38,7 +38,7 @@ fn stale_addresses(seen: &Observed) -> Vec<Case> {
     let map = seen.name.addresses();
     let how = match written {
         None => "is missing or does not have the ensemble's labels".to_owned(),
-        Some(written) => match wrong(seen, written) {
+        Some(written) => match stale_servers(seen, written) {
             wrong if wrong.is_empty() => return Vec::new(),
             wrong => format!(
                 "has a missing or outdated address for {}",
@@ -47,18 +47,18 @@ fn stale_addresses(seen: &Observed) -> Vec<Case> {
         },
     };
     let what = format!("ConfigMap {map} {how}: a server that starts finds the others by DNS alone");
-    vec![Case::new(what).mended_by(take_back(seen))]
+    vec![Case::new(what).with_fix(reconcile_command(seen))]
 }
 
 /// Returns the servers whose Service address differs from the recorded one. Skips those whose
 /// member list entry differs too: that repair comes first, and also records the addresses.
-fn wrong(seen: &Observed, written: &BTreeMap<ServerId, String>) -> Vec<ServerId> {
+fn stale_servers(seen: &Observed, written: &BTreeMap<ServerId, String>) -> Vec<ServerId> {
     let listed = |id: ServerId| Some(&seen.committed()?.servers.get(&id)?.host);
     let differs = |member: &Member| {
         let address = member.address.as_ref();
         address.is_some() && listed(member.id) == address && written.get(&member.id) != address
     };
-    standing(seen)
+    active_members(seen)
         .filter(|it| differs(it))
         .map(|it| it.id)
         .collect()
@@ -89,7 +89,7 @@ fn service_links(seen: &Observed) -> Vec<Case> {
         servers(ids.iter().copied())
     );
     let update = in_namespace(seen, &format!("kubectl zk update {}", seen.name));
-    vec![Case::new(what).about(ids).mended_by(update)]
+    vec![Case::new(what).about(ids).with_fix(update)]
 }
 
 #[cfg(test)]
@@ -97,7 +97,7 @@ mod tests {
     use super::*;
     use crate::ensemble::observed::fixture;
     use crate::health::assess;
-    use crate::health::checks::tests::told;
+    use crate::health::checks::tests::finding_lines;
     use crate::health::verdict::Verdict;
 
     fn settled() -> Observed {
@@ -113,7 +113,7 @@ mod tests {
     #[test]
     fn the_file_says_what_the_services_have() {
         let mut seen = settled();
-        assert!(told(&STALE_ADDRESSES, &seen).is_empty());
+        assert!(finding_lines(&STALE_ADDRESSES, &seen).is_empty());
         let says = |how: &str| {
             format!(
                 "stale-addresses: ConfigMap zk-addresses {how}: a server that starts finds the others by DNS alone [kubectl zk update zk --force-conflicts -n default]"
@@ -125,13 +125,13 @@ mod tests {
         written.remove(&id(3));
         seen.addresses = Fact::Known(Some(written));
         let other = "has a missing or outdated address for servers 1 and 3";
-        assert_eq!(told(&STALE_ADDRESSES, &seen), [says(other)]);
+        assert_eq!(finding_lines(&STALE_ADDRESSES, &seen), [says(other)]);
         seen.addresses = Fact::Known(None);
         let missing = "is missing or does not have the ensemble's labels";
-        assert_eq!(told(&STALE_ADDRESSES, &seen), [says(missing)]);
+        assert_eq!(finding_lines(&STALE_ADDRESSES, &seen), [says(missing)]);
         assert_eq!(assess(&seen).summary.verdict, Verdict::Degraded);
         seen.addresses = Fact::Unknown;
-        assert!(told(&STALE_ADDRESSES, &seen).is_empty());
+        assert!(finding_lines(&STALE_ADDRESSES, &seen).is_empty());
     }
 
     #[test]
@@ -141,8 +141,8 @@ mod tests {
         for member in seen.members.values_mut() {
             member.workload.as_mut().unwrap().service_links = true;
         }
-        assert!(told(&STALE_ADDRESSES, &seen).is_empty());
-        let [told] = told(&SERVICE_LINKS, &seen).try_into().unwrap();
+        assert!(finding_lines(&STALE_ADDRESSES, &seen).is_empty());
+        let [told] = finding_lines(&SERVICE_LINKS, &seen).try_into().unwrap();
         assert!(
             told.starts_with("service-links: servers 1, 2 and 3 get variables"),
             "{told}"

@@ -6,9 +6,9 @@ use crate::ensemble::ServerId;
 use crate::ensemble::Zxid;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::inspection::AdminReport;
-use crate::ensemble::observed::inspection::Crowd;
+use crate::ensemble::observed::inspection::BusiestClient;
 use crate::ensemble::text::servers;
-use crate::health::checks::capacity::part;
+use crate::health::checks::capacity::high_usage_percent;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -38,19 +38,19 @@ pub(super) const CROWDED_ADDRESS: Rule = Rule {
 /// closed. The address is often a proxy, or a node shared by many pods.
 fn crowded_address(seen: &Observed) -> Vec<Case> {
     let case = |(id, report): (ServerId, &AdminReport)| {
-        let Crowd {
+        let BusiestClient {
             address,
             connections,
             limit,
         } = &report.crowd;
-        part((*connections).into(), (*limit).into())?;
+        high_usage_percent((*connections).into(), (*limit).into())?;
         let what = format!(
             "{address} has {connections} connections to server {id}, of at most {limit} for one address (maxClientCnxns); at the limit, the server closes new ones"
         );
         let config = format!("--config maxClientCnxns={}", limit * 2);
         let update = format!("kubectl zk update {} {config}", seen.name);
-        let update = seen.is_ours().then(|| in_namespace(seen, &update));
-        Some(Case::new(what).about([id]).mended_by(update))
+        let update = seen.is_managed().then(|| in_namespace(seen, &update));
+        Some(Case::new(what).about([id]).with_fix(update))
     };
     reports(seen).filter_map(case).collect()
 }
@@ -90,7 +90,7 @@ fn different_digests(seen: &Observed) -> Vec<Case> {
             servers(odd.iter().copied())
         );
         let hash = in_namespace(seen, &format!("kubectl zk exec {} hash", seen.name));
-        (!odd.is_empty()).then(|| Case::new(what).about(odd).mended_by(hash))
+        (!odd.is_empty()).then(|| Case::new(what).about(odd).with_fix(hash))
     };
     shared_transaction(seen)
         .and_then(case)
@@ -107,7 +107,7 @@ pub(super) const CLOCK_SKEW: Rule = Rule {
 };
 
 /// The clock skew to report, in seconds. Allows for reading the clocks over slow connections.
-pub(super) const APART: i64 = 10;
+pub(super) const MAX_SKEW_SECONDS: i64 = 10;
 
 fn clock_skew(seen: &Observed) -> Vec<Case> {
     let clocks = reports(seen).filter_map(|(id, report)| Some((report.ahead?, id)));
@@ -116,19 +116,19 @@ fn clock_skew(seen: &Observed) -> Vec<Case> {
     else {
         return Vec::new();
     };
-    if fast - slow < APART {
+    if fast - slow < MAX_SKEW_SECONDS {
         return Vec::new();
     }
     let what = format!(
         "the clock of server {ahead}{} is {} s ahead of that of server {behind}{}",
-        place(seen, *ahead),
+        node_suffix(seen, *ahead),
         fast - slow,
-        place(seen, *behind),
+        node_suffix(seen, *behind),
     );
     vec![Case::new(what).about([*behind, *ahead])]
 }
 
-fn place(seen: &Observed, id: ServerId) -> String {
+fn node_suffix(seen: &Observed, id: ServerId) -> String {
     let pod = seen.members.get(&id).and_then(|it| it.pod.as_ref());
     let node = pod.and_then(|pod| pod.node.as_ref());
     node.map_or_else(String::new, |node| format!(" (node {node})"))
@@ -138,7 +138,7 @@ fn place(seen: &Observed, id: ServerId) -> String {
 mod tests {
     use super::*;
     use crate::ensemble::observed::fixture;
-    use crate::health::checks::tests::told;
+    use crate::health::checks::tests::finding_lines;
 
     /// Returns an ensemble whose first servers have these reports.
     fn reporting<const N: usize>(reports: [AdminReport; N]) -> Observed {
@@ -151,7 +151,7 @@ mod tests {
     #[test]
     fn addresses_with_many_connections() {
         let with = |connections, limit| {
-            let crowd = Crowd {
+            let crowd = BusiestClient {
                 address: "10.0.0.9".to_owned(),
                 connections,
                 limit,
@@ -160,7 +160,7 @@ mod tests {
                 crowd,
                 ..AdminReport::default()
             };
-            told(
+            finding_lines(
                 &CROWDED_ADDRESS,
                 &reporting([report, AdminReport::default()]),
             )
@@ -184,7 +184,7 @@ mod tests {
                     .collect(),
                 ..AdminReport::default()
             });
-            told(&DIFFERENT_DIGESTS, &reporting(reports)).concat()
+            finding_lines(&DIFFERENT_DIGESTS, &reporting(reports)).concat()
         };
         assert_eq!(
             with([&[1, 2, 3], &[9, 2], &[1, 2]]) + &with([&[1], &[], &[2]]),
@@ -203,7 +203,7 @@ mod tests {
                 ahead,
                 ..AdminReport::default()
             });
-            told(&CLOCK_SKEW, &reporting(reports))
+            finding_lines(&CLOCK_SKEW, &reporting(reports))
         };
         // An offset of the local clock is not skew between the servers.
         assert!(with([Some(-3600), Some(-3595)]).is_empty());

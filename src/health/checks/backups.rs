@@ -10,7 +10,7 @@ use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
 /// The time allowed for a backup, in seconds.
-const LONGEST: i64 = 60 * 60;
+const MAX_BACKUP_SECONDS: i64 = 60 * 60;
 
 pub(super) const LATE_BACKUP: Rule = Rule {
     id: "late-backup",
@@ -22,25 +22,26 @@ pub(super) const LATE_BACKUP: Rule = Rule {
 
 /// Reports a scheduled backup that failed, or has not finished an hour after it was due.
 fn late_backup(seen: &Observed) -> Vec<Case> {
-    if seen.backups.is(&None) && seen.has_schedule() {
+    if seen.backups.is(&None) && seen.has_backup_schedule() {
         let (name, job) = (&seen.name, seen.name.backup_job());
         let what = format!(
             "CronJob {job} is missing, so no backups are made: run `backup --schedule` again, or end the schedule"
         );
         let end = format!("kubectl zk backup {name} --schedule none");
-        return vec![Case::new(what).mended_by(in_namespace(seen, &end))];
+        return vec![Case::new(what).with_fix(in_namespace(seen, &end))];
     }
     let Fact::Known(Some(backups)) = seen.backups else {
         return Vec::new();
     };
     if backups.suspended {
         let what = "scheduled backups are suspended: none are made";
-        return vec![Case::new(what).rated(Severity::Info)];
+        return vec![Case::new(what).with_severity(Severity::Info)];
     }
-    let failed = |due: i64| !backups.active || due + LONGEST < seen.now;
+    let failed = |due: i64| !backups.active || due + MAX_BACKUP_SECONDS < seen.now;
     let is_late = |due: i64| backups.made < Some(due) && failed(due);
     // Allow an hour for the backup and one for daylight saving time.
-    let never_began = |next: i64| next + 2 * LONGEST < seen.now && backups.made < Some(next);
+    let never_began =
+        |next: i64| next + 2 * MAX_BACKUP_SECONDS < seen.now && backups.made < Some(next);
     if !backups.due.is_some_and(is_late) && !backups.next.is_some_and(never_began) {
         return Vec::new();
     }
@@ -55,22 +56,22 @@ fn late_backup(seen: &Observed) -> Vec<Case> {
         &format!("kubectl describe cronjob {}", seen.name.backup_job()),
     );
     let what = format!("the last scheduled backup was not made; {newest}; to see why: {why}");
-    vec![Case::new(what).mended_by(in_namespace(seen, &seen.name.backup_now(seen.now)))]
+    vec![Case::new(what).with_fix(in_namespace(seen, &seen.name.backup_now_command(seen.now)))]
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::ensemble::observed::backups::Backups;
-    use crate::ensemble::observed::backups::longest_pause;
+    use crate::ensemble::observed::backups::max_schedule_interval;
     use crate::ensemble::observed::fixture;
-    use crate::health::checks::tests::told;
+    use crate::health::checks::tests::finding_lines;
 
     fn of(backups: Backups) -> Vec<String> {
         let mut seen = fixture::ensemble(3, 3);
         seen.now = 10 * DAY;
         seen.backups = Fact::Known(Some(backups));
-        told(&LATE_BACKUP, &seen)
+        finding_lines(&LATE_BACKUP, &seen)
     }
 
     fn found(due: Option<i64>, made: Option<i64>) -> Vec<String> {
@@ -86,7 +87,7 @@ mod tests {
     #[test]
     fn one_whose_job_was_never_created() {
         let found = |schedule| {
-            let next = longest_pause(schedule).map(|it| 5 * DAY + it);
+            let next = max_schedule_interval(schedule).map(|it| 5 * DAY + it);
             let (due, made) = (Some(5 * DAY), Some(5 * DAY + 60));
             of(Backups {
                 due,
@@ -104,7 +105,7 @@ mod tests {
 
     #[test]
     fn one_that_was_not_made() {
-        let due = Some(10 * DAY - 2 * LONGEST);
+        let due = Some(10 * DAY - 2 * MAX_BACKUP_SECONDS);
         assert_eq!(
             found(due, Some(7 * DAY)),
             [

@@ -3,10 +3,10 @@
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
 use crate::health::checks::objects::is_settled;
-use crate::health::checks::objects::take_back;
+use crate::health::checks::objects::reconcile_command;
 use crate::health::checks::scaling::UNFINISHED_SCALE;
 use crate::health::finding::Severity;
-use crate::health::finding::create_again;
+use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -22,11 +22,11 @@ pub(super) const NO_BUDGET: Rule = Rule {
 /// Reports a disruption budget that is missing or selects other pods.
 fn no_budget(seen: &Observed) -> Vec<Case> {
     match seen.budget {
-        _ if !seen.is_ours() => Vec::new(),
-        Fact::Known(None) => vec![unguarded(seen, "is missing")],
+        _ if !seen.is_managed() => Vec::new(),
+        Fact::Known(None) => vec![unprotected_case(seen, "is missing")],
         _ if seen.budget_strays => {
-            let case = unguarded(seen, "does not select by the servers' labels");
-            vec![case.mended_by(take_back(seen))]
+            let case = unprotected_case(seen, "does not select by the servers' labels");
+            vec![case.with_fix(reconcile_command(seen))]
         }
         _ => Vec::new(),
     }
@@ -42,32 +42,32 @@ pub(super) const LOW_BUDGET: Rule = Rule {
 
 /// Reports a `minAvailable` that is too low.
 fn low_budget(seen: &Observed) -> Vec<Case> {
-    let Some((kept, least)) = kept(seen).filter(|(kept, least)| kept < least) else {
+    let Some((kept, least)) = min_available(seen).filter(|(kept, least)| kept < least) else {
         return Vec::new();
     };
     let how = format!("has minAvailable {kept}, but should have {least}");
-    vec![unguarded(seen, &how)]
+    vec![unprotected_case(seen, &how)]
 }
 
 /// Builds the case for a budget that does not protect the quorum. `how` describes the defect.
-fn unguarded(seen: &Observed, how: &str) -> Case {
+fn unprotected_case(seen: &Observed, how: &str) -> Case {
     let what = format!(
         "PodDisruptionBudget {} {how}: a drain may take more servers than the ensemble survives",
         seen.name
     );
-    Case::new(what).mended_by(create_again(seen))
+    Case::new(what).with_fix(recreate_command(seen))
 }
 
 /// Returns the actual and the required `minAvailable`.
-fn kept(seen: &Observed) -> Option<(i32, i32)> {
+fn min_available(seen: &Observed) -> Option<(i32, i32)> {
     match seen.budget {
-        Fact::Known(Some(kept)) => Some((kept, least(seen)?)),
+        Fact::Known(Some(kept)) => Some((kept, required_min_available(seen)?)),
         _ => None,
     }
 }
 
 /// Returns one less than the desired or the current number of members, whichever is smaller.
-fn least(seen: &Observed) -> Option<i32> {
+fn required_min_available(seen: &Observed) -> Option<i32> {
     let wanted = seen.ensemble()?;
     let wanted = usize::from(wanted.replicas.get()) + usize::from(wanted.observers);
     let have = seen.committed()?.servers.len();
@@ -84,7 +84,7 @@ pub(super) const HIGH_BUDGET: Rule = Rule {
 
 /// Reports a budget that blocks all evictions although the ensemble is in its desired state.
 fn high_budget(seen: &Observed) -> Vec<Case> {
-    let Some((kept, least)) = kept(seen).filter(|(kept, least)| least < kept) else {
+    let Some((kept, least)) = min_available(seen).filter(|(kept, least)| least < kept) else {
         return Vec::new();
     };
     let scales = !UNFINISHED_SCALE.findings(seen).is_empty();
@@ -95,5 +95,5 @@ fn high_budget(seen: &Observed) -> Vec<Case> {
         "PodDisruptionBudget {} has minAvailable {kept}, but should have {least}: no server can be evicted, so no node of one can be drained",
         seen.name
     );
-    vec![Case::new(what).mended_by(take_back(seen))]
+    vec![Case::new(what).with_fix(reconcile_command(seen))]
 }

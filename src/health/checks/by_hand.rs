@@ -13,11 +13,11 @@ pub(super) const SHARED_SERVICE: Rule = Rule {
     severity: Severity::Critical,
     fine: "each peer Service selects one pod",
     sees: &[Source::Services],
-    check: shared,
+    check: shared_service,
 };
 
 /// Reports peer Services that select several pods, so that traffic can reach the wrong server.
-fn shared(seen: &Observed) -> Vec<Case> {
+fn shared_service(seen: &Observed) -> Vec<Case> {
     let services = seen.members.values().filter_map(|member| {
         let service = member.peer_service.as_ref()?;
         (1 < service.pods.len()).then_some((member.id, service))
@@ -32,7 +32,7 @@ fn shared(seen: &Observed) -> Vec<Case> {
         let fix = format!("kubectl get pods --show-labels -l {}", service.query());
         Case::new(what)
             .about([id])
-            .mended_by(in_namespace(seen, &fix))
+            .with_fix(in_namespace(seen, &fix))
     });
     found.collect()
 }
@@ -42,12 +42,12 @@ pub(super) const NO_ELECTION_PORT: Rule = Rule {
     severity: Severity::Critical,
     fine: "the servers reach each other's election ports",
     sees: &[Source::Services],
-    check: one_address,
+    check: no_election_port,
 };
 
 /// Reports peer Services without the election port, if there is no leader. The original 2014 layout
 /// has this defect and cannot elect one.
-fn one_address(seen: &Observed) -> Vec<Case> {
+fn no_election_port(seen: &Observed) -> Vec<Case> {
     if !seen.leaders().is_empty() {
         return Vec::new();
     }
@@ -66,7 +66,7 @@ fn one_address(seen: &Observed) -> Vec<Case> {
         let fix = format!("kubectl patch service {name} --type=json -p '{add}'");
         Case::new(what)
             .about([id])
-            .mended_by(in_namespace(seen, &fix))
+            .with_fix(in_namespace(seen, &fix))
     });
     found.collect()
 }
@@ -76,11 +76,11 @@ pub(super) const MEMBERS_UNKNOWN: Rule = Rule {
     severity: Severity::Warning,
     fine: "the member list is known",
     sees: &[Source::Answers],
-    check: members,
+    check: members_unknown,
 };
 
 /// Reports that no serving server returns its member list.
-fn members(seen: &Observed) -> Vec<Case> {
+fn members_unknown(seen: &Observed) -> Vec<Case> {
     let lists = |mode| !matches!(mode, Mode::ReadOnly | Mode::Standalone);
     if seen.knows_voters() || !seen.serving().any(|(_, answer)| lists(answer.mode)) {
         return Vec::new();
@@ -99,11 +99,11 @@ pub(super) const SYNC_UNKNOWN: Rule = Rule {
     severity: Severity::Info,
     fine: "it is known which servers are in sync",
     sees: &[Source::Answers],
-    check: sync,
+    check: sync_unknown,
 };
 
 /// Reports a leader that does not respond to `mntr`.
-fn sync(seen: &Observed) -> Vec<Case> {
+fn sync_unknown(seen: &Observed) -> Vec<Case> {
     let leader = seen
         .leader()
         .filter(|(_, answer)| answer.mode == Mode::Leader);
@@ -122,11 +122,11 @@ pub(super) const BY_HAND: Rule = Rule {
     severity: Severity::Info,
     fine: "everything about it is known",
     sees: &[],
-    check: limits,
+    check: manually_created,
 };
 
 /// Reports the facts that are unknown because only the plugin records them.
-fn limits(seen: &Observed) -> Vec<Case> {
+fn manually_created(seen: &Observed) -> Vec<Case> {
     let by_hand = |member: &crate::ensemble::Member| member.peer_service.is_some();
     if !seen.members.values().any(by_hand) {
         return Vec::new();

@@ -14,7 +14,7 @@ use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
 /// The percentage of a limit at which usage is reported.
-pub(super) const NEAR: u128 = 80;
+pub(super) const WARN_PERCENT: u128 = 80;
 
 pub(super) const FILLING_DISK: Rule = Rule {
     id: "filling-disk",
@@ -30,15 +30,15 @@ fn filling_disk(seen: &Observed) -> Vec<Case> {
         let size = &member.claim.as_ref()?.size;
         let quantity = size.parse::<Quantity>().ok()?;
         let bytes = u128::try_from(quantity.units()).ok()?;
-        let twice = Quantity::of_mebibytes(2 * quantity.mebibytes());
-        let part = part(data_size(seen, member.id, monitor)?.into(), bytes)?;
+        let twice = Quantity::from_mebibytes(2 * quantity.mebibytes());
+        let part = high_usage_percent(data_size(seen, member.id, monitor)?.into(), bytes)?;
         let id = member.id;
         let what = format!("the data of server {id} takes {part} % of its disk of {size}");
         let fix = format!("kubectl zk update {} --storage {twice}", seen.name);
         Some(
             Case::new(what)
                 .about([id])
-                .mended_by(in_namespace(seen, &fix)),
+                .with_fix(in_namespace(seen, &fix)),
         )
     };
     monitored(seen).filter_map(case).collect()
@@ -71,7 +71,7 @@ pub(super) const OPEN_FILES: Rule = Rule {
 fn open_files(seen: &Observed) -> Vec<Case> {
     let case = |(member, monitor): (&Member, &Monitor)| {
         let (open, most) = (monitor.open_files?, monitor.most_files?);
-        part(open.into(), most.into())?;
+        high_usage_percent(open.into(), most.into())?;
         let id = member.id;
         let what = format!(
             "server {id} has {open} files and connections open, of at most {most}: then it accepts no more clients"
@@ -80,7 +80,7 @@ fn open_files(seen: &Observed) -> Vec<Case> {
         Some(
             Case::new(what)
                 .about([id])
-                .mended_by(in_namespace(seen, &fix)),
+                .with_fix(in_namespace(seen, &fix)),
         )
     };
     monitored(seen).filter_map(case).collect()
@@ -96,13 +96,13 @@ pub(super) const WAITING_REQUESTS: Rule = Rule {
 
 /// The number of outstanding requests to report. Clients are throttled at `globalOutstandingLimit`,
 /// by default 1,000 across all servers.
-pub(super) const WAITING: u64 = 500;
+pub(super) const MAX_OUTSTANDING: u64 = 500;
 
 /// Reports servers that cannot keep up with their clients.
 fn waiting_requests(seen: &Observed) -> Vec<Case> {
     let late = seen
         .serving()
-        .filter(|(_, answer)| WAITING <= answer.outstanding);
+        .filter(|(_, answer)| MAX_OUTSTANDING <= answer.outstanding);
     let case = |(id, waiting): (ServerId, u64)| {
         let what = format!(
             "server {id} has {waiting} requests waiting: it cannot keep up with its clients"
@@ -123,12 +123,15 @@ pub(super) const SLOW_WRITES: Rule = Rule {
 
 /// The write latency to report, in milliseconds. Clients with short timeouts are then close to
 /// losing their sessions.
-pub(super) const SLOW: u64 = 1_000;
+pub(super) const SLOW_WRITE_MS: u64 = 1_000;
 
 /// Reports servers with a high p99 latency of recent writes.
 fn slow_writes(seen: &Observed) -> Vec<Case> {
     let case = |(member, monitor): (&Member, &Monitor)| {
-        let (id, took) = (member.id, monitor.slow_write.filter(|took| SLOW <= *took)?);
+        let (id, took) = (
+            member.id,
+            monitor.slow_write.filter(|took| SLOW_WRITE_MS <= *took)?,
+        );
         let what = format!(
             "one in a hundred recent writes through server {id} took {took} ms or longer: its disk or its processor is too slow, or busy with something else"
         );
@@ -136,7 +139,7 @@ fn slow_writes(seen: &Observed) -> Vec<Case> {
         Some(
             Case::new(what)
                 .about([id])
-                .mended_by(in_namespace(seen, &fix)),
+                .with_fix(in_namespace(seen, &fix)),
         )
     };
     monitored(seen).filter_map(case).collect()
@@ -151,10 +154,10 @@ pub(super) const RECENT_ELECTION: Rule = Rule {
 };
 
 /// The maximum age of a reported election, in seconds.
-const RECENT: i64 = 3_600;
+const RECENT_SECONDS: i64 = 3_600;
 
 /// The time allowed for a server to join a quorum after it starts, in seconds.
-const BEGINNING: i64 = 120;
+const STARTUP_SECONDS: i64 = 120;
 
 /// Reports servers that resumed serving without a container restart, which indicates an election or
 /// a lost connection to the leader.
@@ -162,28 +165,28 @@ fn recent_election(seen: &Observed) -> Vec<Case> {
     let anew = |(member, monitor): (&Member, &Monitor)| {
         let serves = i64::try_from(monitor.uptime? / 1_000).ok()?;
         let runs = seen.now - member.pod.as_ref()?.running_since?;
-        (serves < RECENT && serves + BEGINNING < runs).then_some((member.id, serves))
+        (serves < RECENT_SECONDS && serves + STARTUP_SECONDS < runs).then_some((member.id, serves))
     };
     let case = |(id, serves): (ServerId, i64)| {
         let what = format!(
             "server {id} has served for only {}, but has run for longer: it had no leader before{}",
             count(serves / 60, "minute"),
-            started_then(seen, seen.now - serves).unwrap_or_default()
+            coinciding_start(seen, seen.now - serves).unwrap_or_default()
         );
         let logs = format!("kubectl zk logs {} --since 1h --grep ELECTION", seen.name);
         Case::new(what)
             .about([id])
-            .mended_by(in_namespace(seen, &logs))
+            .with_fix(in_namespace(seen, &logs))
     };
     monitored(seen).filter_map(anew).map(case).collect()
 }
 
 /// Describes a server that started around `time`, the likeliest cause of an election.
-fn started_then(seen: &Observed, time: i64) -> Option<String> {
+fn coinciding_start(seen: &Observed, time: i64) -> Option<String> {
     seen.members.values().find_map(|member| {
         let pod = member.pod.as_ref()?;
         let why = pod.last_end.as_ref().map_or("a new pod", |end| &end.reason);
-        ((pod.running_since? - time).abs() < BEGINNING)
+        ((pod.running_since? - time).abs() < STARTUP_SECONDS)
             .then(|| format!("; server {} started at that time ({why})", member.id))
     })
 }
@@ -194,9 +197,9 @@ pub(super) fn monitored(seen: &Observed) -> impl Iterator<Item = (&Member, &Moni
 }
 
 /// Returns the usage as a percentage of `limit`, if it is high enough to report.
-pub(super) fn part(taken: u128, limit: u128) -> Option<u128> {
+pub(super) fn high_usage_percent(taken: u128, limit: u128) -> Option<u128> {
     let part = (taken * 100).checked_div(limit)?;
-    (NEAR <= part).then_some(part)
+    (WARN_PERCENT <= part).then_some(part)
 }
 
 #[cfg(test)]

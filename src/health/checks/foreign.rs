@@ -13,12 +13,12 @@ use jiff::Timestamp;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
-use crate::ensemble::observed::Foreign;
-use crate::ensemble::observed::Part;
-use crate::ensemble::observed::Stranger;
+use crate::ensemble::observed::EditScope;
+use crate::ensemble::observed::ExternalEdit;
+use crate::ensemble::observed::StrayPod;
 use crate::ensemble::observed::stage::Stage;
 use crate::health::checks::objects::is_settled;
-use crate::health::checks::objects::take_back;
+use crate::health::checks::objects::reconcile_command;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -43,28 +43,30 @@ fn foreign_field(seen: &Observed) -> Vec<Case> {
     if !is_settled(seen) {
         return Vec::new();
     }
-    let told = seen.foreign.iter().filter(|it| it.part != Part::Value);
-    let mut by_object: BTreeMap<(&str, &str), Vec<&Foreign>> = BTreeMap::new();
+    let told = seen.foreign.iter().filter(|it| it.part != EditScope::Value);
+    let mut by_object: BTreeMap<(&str, &str), Vec<&ExternalEdit>> = BTreeMap::new();
     for field in told {
         by_object
             .entry((&field.by, &field.object))
             .or_default()
             .push(field);
     }
-    let mut same: BTreeMap<(&str, Vec<&str>), Vec<&Foreign>> = BTreeMap::new();
+    let mut same: BTreeMap<(&str, Vec<&str>), Vec<&ExternalEdit>> = BTreeMap::new();
     for ((by, _), fields) in by_object {
         let names = fields.iter().map(|it| it.field.as_str()).collect();
         same.entry((by, names)).or_default().extend(fields);
     }
-    let cases = same
-        .into_iter()
-        .map(|((by, names), fields)| rated(told_of(by, &names, &fields), &fields, seen));
-    cases.map(|case| case.mended_by(take_back(seen))).collect()
+    let cases = same.into_iter().map(|((by, names), fields)| {
+        escalate_service_edit(edit_case(by, &names, &fields), &fields, seen)
+    });
+    cases
+        .map(|case| case.with_fix(reconcile_command(seen)))
+        .collect()
 }
 
 /// Escalates an edit of a peer or election Service to critical if all servers are looking for a
 /// quorum. That edit is then the first one to revert.
-fn rated(mut case: Case, fields: &[&Foreign], seen: &Observed) -> Case {
+fn escalate_service_edit(mut case: Case, fields: &[&ExternalEdit], seen: &Observed) -> Case {
     let services = |id: &ServerId| [seen.name.peer_service(*id), seen.name.election_service(*id)];
     let is_changed = |name| {
         fields
@@ -76,11 +78,11 @@ fn rated(mut case: Case, fields: &[&Foreign], seen: &Observed) -> Case {
         return case;
     }
     case.what += ": this may be why the servers have no quorum";
-    case.rated(Severity::Critical)
+    case.with_severity(Severity::Critical)
 }
 
 /// Builds one case for the fields that a field manager set identically in one or more objects.
-fn told_of(by: &str, names: &[&str], fields: &[&Foreign]) -> Case {
+fn edit_case(by: &str, names: &[&str], fields: &[&ExternalEdit]) -> Case {
     let objects: BTreeSet<&str> = fields.iter().map(|it| it.object.as_str()).collect();
     let servers: BTreeSet<ServerId> = fields.iter().filter_map(|it| it.server).collect();
     let last = fields.iter().filter_map(|it| it.since).max();
@@ -96,14 +98,14 @@ pub(super) const STRANGER: Rule = Rule {
     severity: Severity::Warning,
     fine: "no other pod has the ensemble's labels",
     sees: &[Source::Intent],
-    check: strangers,
+    check: unrelated_pods,
 };
 
 /// Reports unrelated pods that have the ensemble's labels.
-fn strangers(seen: &Observed) -> Vec<Case> {
-    let ours = seen.strangers.iter().filter(|_| seen.is_ours());
-    let case = |stranger: &Stranger| {
-        let Stranger { pod, owner } = stranger;
+fn unrelated_pods(seen: &Observed) -> Vec<Case> {
+    let ours = seen.strangers.iter().filter(|_| seen.is_managed());
+    let case = |stranger: &StrayPod| {
+        let StrayPod { pod, owner } = stranger;
         let of = owner.as_ref().map(|owner| format!(" (of {owner})"));
         let what = format!(
             "pod {pod}{} has the ensemble's labels, but is not one of its servers: Service {} and the disruption budget count it as one",
@@ -111,13 +113,13 @@ fn strangers(seen: &Observed) -> Vec<Case> {
             seen.name.client_service(),
         );
         // An owner's kind and name are arbitrary text, so validate them for use in a command.
-        let edited = owner.as_ref().filter(|owner| is_plain(owner));
+        let edited = owner.as_ref().filter(|owner| is_editable_workload(owner));
         let fix = match (edited, owner) {
             (Some(owner), _) => format!("kubectl edit {owner}"),
             (None, Some(_)) => format!("kubectl get pod {pod} -o yaml"),
             (None, None) => format!("kubectl label pod {pod} {}-", labels::INSTANCE),
         };
-        Case::new(what).mended_by(in_namespace(seen, &fix))
+        Case::new(what).with_fix(in_namespace(seen, &fix))
     };
     ours.map(case).collect()
 }
@@ -133,7 +135,7 @@ pub(super) const RELABELLED: Rule = Rule {
 /// Reports objects whose instance label was changed or removed, so that selectors miss them.
 fn relabelled(seen: &Observed) -> Vec<Case> {
     let labels: BTreeSet<&str> = seen.relabelled.iter().map(|it| it.label.as_str()).collect();
-    let Some(back) = seen.labels_back() else {
+    let Some(back) = seen.relabel_command() else {
         return Vec::new();
     };
     let told = |label: &str| match label {
@@ -146,12 +148,12 @@ fn relabelled(seen: &Observed) -> Vec<Case> {
         "the label {key} of {count} of its objects was {}: what selects by labels does not find them",
         how.join(" or ")
     );
-    vec![Case::new(what).mended_by(in_namespace(seen, &back))]
+    vec![Case::new(what).with_fix(in_namespace(seen, &back))]
 }
 
 /// Returns whether `owner` is a shell-safe reference to a workload with an editable template, such
 /// as `deployment/web`.
-fn is_plain(owner: &str) -> bool {
+fn is_editable_workload(owner: &str) -> bool {
     let Some((kind, name)) = owner.split_once('/') else {
         return false;
     };

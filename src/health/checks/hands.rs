@@ -4,13 +4,13 @@
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Change;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::Announcement;
+use crate::ensemble::change::Operation;
 use crate::ensemble::intent::size::quorum;
 use crate::ensemble::membership::Role;
-use crate::ensemble::observed::standing::Stand;
-use crate::ensemble::observed::standing::back;
-use crate::ensemble::observed::standing::stand;
+use crate::ensemble::observed::standing::ChangeState;
+use crate::ensemble::observed::standing::classify_change;
+use crate::ensemble::observed::standing::revert_command;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -22,20 +22,20 @@ pub(super) const DISK_GOING: Rule = Rule {
     severity: Severity::Critical,
     fine: "no disk is being deleted or has lost its volume",
     sees: &[Source::Disks],
-    check: disks_going,
+    check: disks_being_lost,
 };
 
 /// Reports disks that are being deleted. Their servers keep serving, but lose the data with the
 /// pod.
-fn disks_going(seen: &Observed) -> Vec<Case> {
-    let (going, majority) = (seen.losing_disks(), lasting_majority(seen));
+fn disks_being_lost(seen: &Observed) -> Vec<Case> {
+    let (going, majority) = (seen.losing_disks(), has_durable_majority(seen));
     let case = |id: ServerId| {
         let claim = seen.members.get(&id)?.claim.as_ref()?;
         let disk = format!(
             "the disk of server {id}, PersistentVolumeClaim {},",
             claim.name
         );
-        let what = if claim.is_gone() {
+        let what = if claim.is_deleted() {
             format!("{disk} was deleted: its data is gone once its pod is")
         } else if claim.deleting {
             format!("{disk} is being deleted: its data is gone once its pod is")
@@ -43,34 +43,36 @@ fn disks_going(seen: &Observed) -> Vec<Case> {
             format!("{disk} has lost its volume")
         };
         let alone = majority == Some(false);
-        let copy = seen.copied(id).filter(|_| alone && seen.is_ours());
+        let copy = seen
+            .copy_data_command(id)
+            .filter(|_| alone && seen.is_managed());
         let what = copy.map_or(what.clone(), |copy| {
             format!("{what}, and the disks that stay are no majority, so new servers must get the data; take a copy first: {copy}")
         });
         let fix = match majority {
             Some(true) => Some(format!("kubectl zk replace {} --id {id}", seen.name)),
-            Some(false) => seen.grown(),
+            Some(false) => seen.rescue_scale_command(),
             None => Some(format!("kubectl zk status {}", seen.name)),
         };
-        let fix = fix.filter(|_| seen.is_ours());
+        let fix = fix.filter(|_| seen.is_managed());
         let fix = fix.map(|command| in_namespace(seen, &command));
-        Some(Case::new(what).about([id]).mended_by(fix))
+        Some(Case::new(what).about([id]).with_fix(fix))
     };
     going.into_iter().filter_map(case).collect()
 }
 
 /// Returns whether a majority of voters is in sync on disks that are not being deleted, or `None`
 /// if that depends on unreachable servers.
-fn lasting_majority(seen: &Observed) -> Option<bool> {
+fn has_durable_majority(seen: &Observed) -> Option<bool> {
     let list = seen.committed()?;
     let (going, voters) = (seen.losing_disks(), list.voters().count());
     let lasting = |counts: &dyn Fn(ServerId) -> bool| {
         let staying = list.voters().filter(|(id, _)| !going.contains(id));
         quorum(voters) <= staying.filter(|(id, _)| counts(*id)).count()
     };
-    let in_sync = |id| seen.is_in_step(id, Role::Participant);
-    let silent = |id| matches!(seen.members.get(&id), Some(it) if it.probe.is_silence());
-    let serves = |id| seen.answer_of(id).is_some();
+    let in_sync = |id| seen.is_converged(id, Role::Participant);
+    let silent = |id| matches!(seen.members.get(&id), Some(it) if it.probe.is_inconclusive());
+    let serves = |id| seen.response_of(id).is_some();
     match lasting(&in_sync) {
         true => Some(true),
         false if lasting(&|id| in_sync(id) || silent(id)) => None,
@@ -85,15 +87,15 @@ pub(super) const CHANGE_UNDER_WAY: Rule = Rule {
     severity: Severity::Info,
     fine: "nobody is changing the ensemble",
     sees: &[Source::Intent],
-    check: under_way,
+    check: change_in_progress,
 };
 
 /// Reports a change that a command is still driving, and who runs it.
-fn under_way(seen: &Observed) -> Vec<Case> {
+fn change_in_progress(seen: &Observed) -> Vec<Case> {
     let change = seen.change.iter();
-    let driven = change.filter(|change| change.is_driven(seen.now));
+    let driven = change.filter(|change| change.is_lease_held(seen.now));
     driven
-        .map(|change| Case::new(change.told(seen.now)))
+        .map(|change| Case::new(change.describe(seen.now)))
         .collect()
 }
 
@@ -102,32 +104,32 @@ pub(super) const CHANGE_LEFT: Rule = Rule {
     severity: Severity::Warning,
     fine: "no change was left unfinished",
     sees: &[Source::Intent],
-    check: left_alone,
+    check: abandoned_change,
 };
 
 /// Reports an abandoned change, with the commands to resume and to revert it.
-fn left_alone(seen: &Observed) -> Vec<Case> {
-    let left = |change: &Change| {
-        let stand = stand(change, seen);
-        matches!(stand, Stand::Settling | Stand::Left) && !is_told_already(change, seen)
+fn abandoned_change(seen: &Observed) -> Vec<Case> {
+    let left = |change: &Announcement| {
+        let stand = classify_change(change, seen);
+        matches!(stand, ChangeState::Settling | ChangeState::Left) && !has_own_rule(change, seen)
     };
     let Some(change) = seen.change.as_ref().filter(|it| left(it)) else {
         return Vec::new();
     };
-    let back = back(&change.aim, seen).map(|command| in_namespace(seen, &command));
+    let back = revert_command(&change.aim, seen).map(|command| in_namespace(seen, &command));
     let back = back.map_or_else(String::new, |command| format!("; to revert it: {command}"));
-    let told = change.told(seen.now);
+    let told = change.describe(seen.now);
     let what = format!("{told}, but its command is no longer running{back}");
     let fix = change.aim.command(&seen.name);
     let fix = fix.map(|command| in_namespace(seen, &command));
-    vec![Case::new(what).mended_by(fix)]
+    vec![Case::new(what).with_fix(fix)]
 }
 
 /// An unfinished scale or update is reported by its own rule.
-fn is_told_already(change: &Change, seen: &Observed) -> bool {
+fn has_own_rule(change: &Announcement, seen: &Observed) -> bool {
     match change.aim.verb {
-        Verb::Scale => seen.is_scaling(),
-        Verb::Update | Verb::Undo => seen.updating,
+        Operation::Scale => seen.is_scaling(),
+        Operation::Update | Operation::Undo => seen.updating,
         _ => false,
     }
 }
@@ -143,14 +145,14 @@ pub(super) const NO_INTENT: Rule = Rule {
 /// Reports managed StatefulSets without an intent. Either a delete raced with a create, or the
 /// ConfigMap was deleted.
 fn without_intent(seen: &Observed) -> Vec<Case> {
-    if !seen.has_lost_its_intent() {
+    if !seen.has_lost_intent() {
         return Vec::new();
     }
     let name = &seen.name;
     // Disks without a server were retained earlier. Never suggest deleting their data.
     let kept = seen.disks.iter().any(|id| !seen.members.contains_key(id));
-    let may_serve = |it: &Member| it.answer().is_some() || it.is_unasked();
-    let lives = kept || seen.may_be_founded() || seen.members.values().any(may_serve);
+    let may_serve = |it: &Member| it.answer().is_some() || it.is_state_unknown();
+    let lives = kept || seen.may_be_bootstrapped() || seen.members.values().any(may_serve);
     let missing = format!("ConfigMap {name} (the intent) is missing, but its StatefulSets exist");
     let (what, fix) = if lives {
         (missing, format!("kubectl zk create {name}"))
@@ -160,20 +162,20 @@ fn without_intent(seen: &Observed) -> Vec<Case> {
             format!("kubectl zk delete {name} --delete-data"),
         )
     };
-    vec![Case::new(what).mended_by(in_namespace(seen, &fix))]
+    vec![Case::new(what).with_fix(in_namespace(seen, &fix))]
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ensemble::change::Aim;
+    use crate::ensemble::change::ChangeGoal;
     use crate::ensemble::observed::Claim;
     use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::Intent;
     use crate::ensemble::observed::Probe;
     use crate::ensemble::observed::Workload;
     use crate::ensemble::observed::fixture;
-    use crate::health::checks::tests::told;
+    use crate::health::checks::tests::finding_lines;
 
     fn with_disks(size: u8, going: &[u8]) -> Observed {
         let mut seen = fixture::ensemble(size, size);
@@ -193,12 +195,12 @@ mod tests {
     #[test]
     fn a_disk_that_goes() {
         assert_eq!(
-            told(&DISK_GOING, &with_disks(3, &[2])),
+            finding_lines(&DISK_GOING, &with_disks(3, &[2])),
             [
                 "disk-going: the disk of server 2, PersistentVolumeClaim data-zk-server-2-0, is being deleted: its data is gone once its pod is [kubectl zk replace zk --id 2 -n default]"
             ]
         );
-        let last = told(&DISK_GOING, &with_disks(1, &[1])).remove(0);
+        let last = finding_lines(&DISK_GOING, &with_disks(1, &[1])).remove(0);
         assert!(
             last.contains("take a copy first: kubectl exec zk-server-1-0 "),
             "{last}"
@@ -207,16 +209,16 @@ mod tests {
             last.ends_with("[kubectl zk scale zk --replicas 3 -n default]"),
             "{last}"
         );
-        let most = told(&DISK_GOING, &with_disks(3, &[1, 2])).remove(0);
+        let most = finding_lines(&DISK_GOING, &with_disks(3, &[1, 2])).remove(0);
         assert!(
             most.ends_with("[kubectl zk scale zk --replicas 5 -n default]"),
             "{most}"
         );
-        assert!(told(&DISK_GOING, &with_disks(3, &[])).is_empty());
+        assert!(finding_lines(&DISK_GOING, &with_disks(3, &[])).is_empty());
         let mut late = with_disks(3, &[1]);
         let third = late.members.values_mut().last().unwrap();
         third.probe = Probe::Unreachable("no answer within 3s".to_owned());
-        let late = told(&DISK_GOING, &late).remove(0);
+        let late = finding_lines(&DISK_GOING, &late).remove(0);
         let again =
             "is being deleted: its data is gone once its pod is [kubectl zk status zk -n default]";
         assert!(late.ends_with(again), "{late}");
@@ -225,46 +227,46 @@ mod tests {
     #[test]
     fn a_change_under_way_and_one_that_was_left() {
         let mut seen = fixture::ensemble(3, 2);
-        let mut announced = Change {
+        let mut announced = Announcement {
             id: "a".to_owned(),
-            aim: Aim {
+            aim: ChangeGoal {
                 servers: [ServerId::try_from(3).unwrap()].into(),
-                ..Aim::of(Verb::Replace)
+                ..ChangeGoal::of(Operation::Replace)
             },
             since: 0,
             seen: seen.now,
             by: "dev".to_owned(),
-            ..Change::unreadable()
+            ..Announcement::unreadable()
         };
         seen.change = Some(announced.clone());
         assert_eq!(
-            told(&CHANGE_UNDER_WAY, &seen),
+            finding_lines(&CHANGE_UNDER_WAY, &seen),
             ["change-under-way: server 3 is being replaced (since 00:00 UTC, by dev) [-]"]
         );
-        assert!(told(&CHANGE_LEFT, &seen).is_empty());
+        assert!(finding_lines(&CHANGE_LEFT, &seen).is_empty());
         announced.left = true;
         seen.change = Some(announced.clone());
         assert_eq!(
-            told(&CHANGE_LEFT, &seen),
+            finding_lines(&CHANGE_LEFT, &seen),
             [
                 "change-left: server 3 is being replaced (since 00:00 UTC, by dev), but its command is no longer running [kubectl zk replace zk --id 3 -n default]"
             ]
         );
-        assert!(told(&CHANGE_UNDER_WAY, &seen).is_empty());
-        let back = Change {
-            aim: Aim::of(Verb::Delete),
+        assert!(finding_lines(&CHANGE_UNDER_WAY, &seen).is_empty());
+        let back = Announcement {
+            aim: ChangeGoal::of(Operation::Delete),
             ..announced.clone()
         };
         seen.change = Some(back);
         assert_eq!(
-            told(&CHANGE_LEFT, &seen),
+            finding_lines(&CHANGE_LEFT, &seen),
             [
                 "change-left: it is being deleted (since 00:00 UTC, by dev), but its command is no longer running; to revert it: kubectl zk create zk -n default [kubectl zk delete zk -n default]"
             ]
         );
         let mut seen = fixture::ensemble(3, 3);
         seen.change = Some(announced);
-        assert!(told(&CHANGE_LEFT, &seen).is_empty(), "it is over");
+        assert!(finding_lines(&CHANGE_LEFT, &seen).is_empty(), "it is over");
     }
 
     #[test]
@@ -272,8 +274,11 @@ mod tests {
         let mut seen = with_disks(3, &[]);
         seen.intent = Intent::Absent;
         let mut by_hand = seen.clone();
-        fixture::by_hand(&mut by_hand);
-        assert!(told(&NO_INTENT, &by_hand).is_empty(), "made by hand");
+        fixture::make_unmanaged(&mut by_hand);
+        assert!(
+            finding_lines(&NO_INTENT, &by_hand).is_empty(),
+            "made by hand"
+        );
         for member in seen.members.values_mut() {
             member.workload = Some(Workload {
                 name: format!("zk-server-{}", member.id),
@@ -286,24 +291,24 @@ mod tests {
             });
         }
         let lives = "no-intent: ConfigMap zk (the intent) is missing, but its StatefulSets exist [kubectl zk create zk -n default]";
-        assert_eq!(told(&NO_INTENT, &seen), [lives]);
+        assert_eq!(finding_lines(&NO_INTENT, &seen), [lives]);
         for member in seen.members.values_mut() {
             member.probe = Probe::NotAsked;
             member.claim.as_mut().unwrap().marked = false;
         }
-        let torso = told(&NO_INTENT, &seen).remove(0);
+        let torso = finding_lines(&NO_INTENT, &seen).remove(0);
         assert!(
             torso.ends_with("[kubectl zk delete zk --delete-data -n default]"),
             "{torso}"
         );
         let mut sealed = seen.clone();
         sealed.sealed = Fact::Known(true);
-        assert_eq!(told(&NO_INTENT, &sealed), [lives]);
+        assert_eq!(finding_lines(&NO_INTENT, &sealed), [lives]);
         let mut silent = seen.clone();
         silent.members.values_mut().last().unwrap().probe = Probe::Unreachable("late".to_owned());
-        assert_eq!(told(&NO_INTENT, &silent), [lives]);
+        assert_eq!(finding_lines(&NO_INTENT, &silent), [lives]);
         // The disk of another server was retained earlier.
         seen.disks.insert(ServerId::try_from(9).unwrap());
-        assert_eq!(told(&NO_INTENT, &seen), [lives]);
+        assert_eq!(finding_lines(&NO_INTENT, &seen), [lives]);
     }
 }

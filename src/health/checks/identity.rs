@@ -11,8 +11,8 @@ use crate::ensemble::observed::identity::Identity;
 use crate::ensemble::text::servers;
 use crate::health::checks::objects::is_settled;
 use crate::health::finding::Severity;
-use crate::health::finding::create_again;
 use crate::health::finding::in_namespace;
+use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -32,7 +32,7 @@ fn no_identity(seen: &Observed) -> Vec<Case> {
         _ if !is_settled(seen) => Vec::new(),
         Fact::Known(None) => {
             let what = format!("Secret {name} (the identity) is missing: no pod can start");
-            vec![Case::new(what).mended_by(create_again(seen))]
+            vec![Case::new(what).with_fix(recreate_command(seen))]
         }
         Fact::Known(Some(it)) if !it.lacks.is_empty() => vec![incomplete(seen, &it.lacks)],
         _ => Vec::new(),
@@ -49,12 +49,12 @@ fn incomplete(seen: &Observed, lacks: &[&str]) -> Case {
     let remembers = |it: &Member| it.claim.as_ref().is_some_and(|claim| claim.uuid.is_some());
     let fix = if !seen.members.is_empty() && seen.members.values().all(remembers) {
         let delete = in_namespace(seen, &format!("kubectl delete secret {name}"));
-        format!("{delete} && {}", create_again(seen))
+        format!("{delete} && {}", recreate_command(seen))
     } else {
         in_namespace(seen, &format!("kubectl edit secret {name}"))
     };
     let what = format!("Secret {name} (the identity) has no {keys}: {so}");
-    Case::new(what).mended_by(fix).rated(severity)
+    Case::new(what).with_fix(fix).with_severity(severity)
 }
 
 pub(super) const OTHER_IDENTITY: Rule = Rule {
@@ -85,7 +85,7 @@ fn other_identity(seen: &Observed) -> Vec<Case> {
     let claims = seen.members.values().filter_map(|it| it.claim.as_ref());
     let marks: BTreeSet<&String> = claims.filter_map(|it| it.uuid.as_ref()).collect();
     let agreed = marks.first().filter(|it| marks.len() == 1 && **it != has);
-    let Some(uuid) = agreed.filter(|it| is_settled(seen) && is_plain(it)) else {
+    let Some(uuid) = agreed.filter(|it| is_settled(seen) && is_shell_safe(it)) else {
         return Vec::new();
     };
     let name = seen.name.identity();
@@ -94,11 +94,11 @@ fn other_identity(seen: &Observed) -> Vec<Case> {
     );
     let patch =
         format!(r#"kubectl patch secret {name} -p '{{"stringData":{{"ensemble":"{uuid}"}}}}'"#);
-    vec![Case::new(what).mended_by(in_namespace(seen, &patch))]
+    vec![Case::new(what).with_fix(in_namespace(seen, &patch))]
 }
 
 /// Returns whether a UUID read from an annotation is safe to include in a shell command.
-fn is_plain(uuid: &str) -> bool {
+fn is_shell_safe(uuid: &str) -> bool {
     uuid.chars().all(|it| it.is_ascii_hexdigit() || it == '-')
 }
 
@@ -130,7 +130,7 @@ fn new_identity(seen: &Observed) -> Vec<Case> {
         "Secret {name} was {how} after {whose} started: if its password is new, they refuse changes of the member list until they restart"
     );
     let restart = in_namespace(seen, &format!("kubectl zk restart {}", seen.name));
-    vec![Case::new(what).about(older).mended_by(restart)]
+    vec![Case::new(what).about(older).with_fix(restart)]
 }
 
 #[cfg(test)]
@@ -138,7 +138,7 @@ mod tests {
     use super::*;
     use crate::ensemble::observed::Claim;
     use crate::ensemble::observed::fixture;
-    use crate::health::checks::tests::told;
+    use crate::health::checks::tests::finding_lines;
 
     fn with(since: Fact<Option<i64>>) -> Observed {
         let identity = match since {
@@ -159,13 +159,13 @@ mod tests {
     #[test]
     fn one_that_is_missing() {
         assert_eq!(
-            told(&NO_IDENTITY, &with(Fact::Known(None))),
+            finding_lines(&NO_IDENTITY, &with(Fact::Known(None))),
             [
                 "no-identity: Secret zk-identity (the identity) is missing: no pod can start [kubectl zk create zk -n default]"
             ]
         );
         for there in [Fact::Unknown, Fact::Known(Some(5))] {
-            assert!(told(&NO_IDENTITY, &with(there)).is_empty());
+            assert!(finding_lines(&NO_IDENTITY, &with(there)).is_empty());
         }
     }
 
@@ -181,7 +181,7 @@ mod tests {
             for member in seen.members.values_mut() {
                 member.claim.get_or_insert_default().uuid = uuid.map(str::to_owned);
             }
-            told(&NO_IDENTITY, &seen)
+            finding_lines(&NO_IDENTITY, &seen)
         };
         assert_eq!(
             [found("password", Some("a")), found("ensemble", None)].concat(),
@@ -209,7 +209,7 @@ mod tests {
                     ..Claim::default()
                 });
             }
-            told(&OTHER_IDENTITY, &seen)
+            finding_lines(&OTHER_IDENTITY, &seen)
         };
         assert_eq!(
             found("b", ["a"; 3]),
@@ -228,13 +228,13 @@ mod tests {
     #[test]
     fn one_that_is_newer_than_servers() {
         assert_eq!(
-            told(&NEW_IDENTITY, &with(Fact::Known(Some(25)))),
+            finding_lines(&NEW_IDENTITY, &with(Fact::Known(Some(25)))),
             [
                 "new-identity: Secret zk-identity was created after servers 1 and 2 started: if its password is new, they refuse changes of the member list until they restart [kubectl zk restart zk -n default]"
             ]
         );
         for quiet in [Fact::Unknown, Fact::Known(None), Fact::Known(Some(10))] {
-            assert!(told(&NEW_IDENTITY, &with(quiet)).is_empty());
+            assert!(finding_lines(&NEW_IDENTITY, &with(quiet)).is_empty());
         }
     }
 }

@@ -6,17 +6,17 @@ use std::collections::BTreeSet;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Change;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::Announcement;
+use crate::ensemble::change::Operation;
 use crate::ensemble::intent::size::quorum;
 use crate::ensemble::observed::Fact;
-use crate::ensemble::right::each_once;
 use crate::ensemble::right::listed;
+use crate::ensemble::right::sorted_unique;
 use crate::ensemble::text::join;
 use crate::ensemble::text::servers;
 use crate::health::finding::Severity;
-use crate::health::finding::create_again;
 use crate::health::finding::in_namespace;
+use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -26,19 +26,19 @@ pub(super) const UNSEALED: Rule = Rule {
     severity: Severity::Critical,
     fine: "the ensemble is sealed",
     sees: &[Source::Intent],
-    check: seal,
+    check: unsealed,
 };
 
 /// Reports a quorum without a seal. A server that loses its disk could then vote with no data.
-fn seal(seen: &Observed) -> Vec<Case> {
-    if !seen.is_ours() || seen.sealed != Fact::Known(false) || seen.leader().is_none() {
+fn unsealed(seen: &Observed) -> Vec<Case> {
+    if !seen.is_managed() || seen.sealed != Fact::Known(false) || seen.leader().is_none() {
         return Vec::new();
     }
     let what = format!(
         "ConfigMap {} (the seal) is missing: a server that loses its disk could vote with no data",
         seen.name.seal()
     );
-    vec![Case::new(what).mended_by(create_again(seen))]
+    vec![Case::new(what).with_fix(recreate_command(seen))]
 }
 
 pub(super) const UNMADE: Rule = Rule {
@@ -46,11 +46,11 @@ pub(super) const UNMADE: Rule = Rule {
     severity: Severity::Critical,
     fine: "all servers were created",
     sees: &[Source::Intent, Source::Sets],
-    check: unmade,
+    check: uncreated_servers,
 };
 
 /// Reports servers that do not exist because `create` was interrupted or rejected.
-fn unmade(seen: &Observed) -> Vec<Case> {
+fn uncreated_servers(seen: &Observed) -> Vec<Case> {
     let Some(ensemble) = seen.ensemble().filter(|_| !seen.sealed.is(&true)) else {
         return Vec::new();
     };
@@ -66,7 +66,11 @@ fn unmade(seen: &Observed) -> Vec<Case> {
         1 => what,
         _ => what.replacen(" was ", " were ", 1),
     };
-    vec![Case::new(what).about(unmade).mended_by(create_again(seen))]
+    vec![
+        Case::new(what)
+            .about(unmade)
+            .with_fix(recreate_command(seen)),
+    ]
 }
 
 pub(super) const SCALED: Rule = Rule {
@@ -98,7 +102,7 @@ fn scaled(seen: &Observed) -> Vec<Case> {
                 seen,
                 &format!("kubectl scale statefulset {} --replicas 1", workload.name),
             );
-            Case::new(what).about([id]).mended_by(fix)
+            Case::new(what).about([id]).with_fix(fix)
         })
         .collect()
 }
@@ -116,11 +120,11 @@ fn unfinished_update(seen: &Observed) -> Vec<Case> {
     if !seen.updating {
         return Vec::new();
     }
-    let old = old(seen);
+    let old = outdated_servers(seen);
     let left = if old.is_empty() {
         String::new()
     } else {
-        format!(", {} not been updated yet", have(&old))
+        format!(", {} not been updated yet", servers_have(&old))
     };
     let update = format!("kubectl zk update {}", seen.name);
     let undo = in_namespace(seen, &format!("{update} --undo"));
@@ -134,15 +138,15 @@ fn unfinished_update(seen: &Observed) -> Vec<Case> {
         (format!("to go back: {undo}"), update)
     };
     let what = format!("an update is not finished{left}; {other}");
-    vec![Case::new(what).about(old).mended_by(fix)]
+    vec![Case::new(what).about(old).with_fix(fix)]
 }
 
 /// Returns whether an updated server cannot start, so that rerunning the update would fail again.
 fn is_stuck(seen: &Observed) -> bool {
-    let goes_back = |change: &Change| change.aim.verb == Verb::Undo;
+    let goes_back = |change: &Announcement| change.aim.verb == Operation::Undo;
     let mut members = seen.members.values();
     !seen.change.as_ref().is_some_and(goes_back)
-        && members.any(|it| !it.is_old() && it.is_stuck(seen))
+        && members.any(|it| !it.has_outdated_pod() && it.is_stuck(seen))
 }
 
 pub(super) const OLD_TEMPLATE: Rule = Rule {
@@ -156,8 +160,8 @@ pub(super) const OLD_TEMPLATE: Rule = Rule {
 /// Reports pods that were created from an earlier template of their StatefulSet.
 fn old_template(seen: &Observed) -> Vec<Case> {
     // Do not suggest restarting a server whose template was edited externally.
-    let old = old(seen).into_iter();
-    let ids: Vec<ServerId> = old.filter(|id| !seen.is_altered(*id)).collect();
+    let old = outdated_servers(seen).into_iter();
+    let ids: Vec<ServerId> = old.filter(|id| !seen.has_template_drift(*id)).collect();
     if ids.is_empty() || seen.updating {
         return Vec::new();
     }
@@ -172,7 +176,7 @@ fn old_template(seen: &Observed) -> Vec<Case> {
         )
     };
     let what = format!("the pods of {whose} run an older template: {why}");
-    vec![Case::new(what).about(ids).mended_by(fix)]
+    vec![Case::new(what).about(ids).with_fix(fix)]
 }
 
 /// Returns whether a restart marked the template after the pod was created. If not, a field may
@@ -182,12 +186,15 @@ fn was_marked(member: &Member) -> bool {
     marked.is_some() && member.pod.as_ref().and_then(|pod| pod.created) <= marked
 }
 
-fn old(seen: &Observed) -> Vec<ServerId> {
-    let old = seen.members.values().filter(|member| member.is_old());
+fn outdated_servers(seen: &Observed) -> Vec<ServerId> {
+    let old = seen
+        .members
+        .values()
+        .filter(|member| member.has_outdated_pod());
     old.map(|member| member.id).collect()
 }
 
-fn have(ids: &[ServerId]) -> String {
+fn servers_have(ids: &[ServerId]) -> String {
     let verb = if ids.len() == 1 { "has" } else { "have" };
     format!("{} {verb}", servers(ids.iter().copied()))
 }
@@ -232,7 +239,10 @@ pub(super) fn has_majority_without(seen: &Observed, ids: &[ServerId]) -> bool {
         None => seen.members.keys().copied().collect(),
     };
     let left = &voters - &ids.iter().copied().collect();
-    match seen.committed().filter(|list| !list.votes.are_equal()) {
+    match seen
+        .committed()
+        .filter(|list| !list.votes.is_simple_majority())
+    {
         Some(list) => list.votes.survive(&left).is_some(),
         None => quorum(voters.len()) <= left.len(),
     }
@@ -243,12 +253,12 @@ pub(super) const RIGHTS: Rule = Rule {
     severity: Severity::Info,
     fine: "everything could be seen",
     sees: &[],
-    check: rights,
+    check: missing_permissions,
 };
 
 /// Reports missing permissions that left the observation incomplete.
-fn rights(seen: &Observed) -> Vec<Case> {
-    let rights = each_once(seen.missing_rights.iter().cloned());
+fn missing_permissions(seen: &Observed) -> Vec<Case> {
+    let rights = sorted_unique(seen.missing_rights.iter().cloned());
     if rights.is_empty() {
         return Vec::new();
     }
@@ -257,7 +267,7 @@ fn rights(seen: &Observed) -> Vec<Case> {
         listed(&rights)
     );
     let role = in_namespace(seen, "kubectl zk rbac status");
-    vec![Case::new(what).mended_by(role)]
+    vec![Case::new(what).with_fix(role)]
 }
 
 #[cfg(test)]

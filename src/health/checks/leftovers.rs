@@ -15,12 +15,12 @@ pub(super) const KEPT_DISKS: Rule = Rule {
     severity: Severity::Info,
     fine: "no disk is left of a removed server",
     sees: &[Source::Settled, Source::Disks],
-    check: kept_disks,
+    check: retained_disks,
 };
 
 /// Reports disks without a server in a settled ensemble. Suggests no fix, because the only one
 /// would delete data.
-fn kept_disks(seen: &Observed) -> Vec<Case> {
+fn retained_disks(seen: &Observed) -> Vec<Case> {
     if !is_settled(seen) {
         return Vec::new();
     }
@@ -41,24 +41,24 @@ mod tests {
     use super::*;
     use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::fixture;
-    use crate::health::checks::tests::told;
+    use crate::health::checks::tests::finding_lines;
 
     #[test]
     fn disks_that_no_server_uses() {
         let mut seen = fixture::ensemble(3, 3);
         seen.sealed = Fact::Known(true);
-        assert!(told(&KEPT_DISKS, &seen).is_empty());
+        assert!(finding_lines(&KEPT_DISKS, &seen).is_empty());
         seen.disks.insert("4".parse().unwrap());
         assert_eq!(
-            told(&KEPT_DISKS, &seen),
+            finding_lines(&KEPT_DISKS, &seen),
             [
                 "kept-disks: the disk of server 4, which was removed, is kept for when it returns [-]"
             ]
         );
         seen.disks.insert("5".parse().unwrap());
-        let two = told(&KEPT_DISKS, &seen);
+        let two = finding_lines(&KEPT_DISKS, &seen);
         assert!(two[0].contains("the disks of servers 4 and 5, which were removed, are kept"));
         seen.updating = true;
-        assert!(told(&KEPT_DISKS, &seen).is_empty());
+        assert!(finding_lines(&KEPT_DISKS, &seen).is_empty());
     }
 }

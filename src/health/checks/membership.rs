@@ -7,15 +7,15 @@ use std::collections::BTreeSet;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::addresses::mending;
-use crate::ensemble::membership::ITSELF;
+use crate::ensemble::addresses::address_repair_command;
+use crate::ensemble::membership::WILDCARD_HOST;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::elsewhere::run_standalone;
+use crate::ensemble::observed::elsewhere::describe_standalone;
 use crate::ensemble::text::join;
 use crate::health::checks::scaling;
 use crate::health::finding::Severity;
-use crate::health::finding::create_again;
 use crate::health::finding::in_namespace;
+use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -34,7 +34,7 @@ fn leaders(seen: &Observed) -> Vec<Case> {
     if leaders.len() < 2 {
         return Vec::new();
     }
-    let standalone = seen.separate_servers();
+    let standalone = seen.standalone_servers();
     let what = if standalone.is_empty() {
         format!(
             "servers {} both claim to be the leader: clients may be writing to two diverging copies",
@@ -43,11 +43,11 @@ fn leaders(seen: &Observed) -> Vec<Case> {
     } else {
         format!(
             "{}, because zoo.cfg has no server.N lines for the others: what a client writes to one server is missing from the rest",
-            run_standalone(&standalone)
+            describe_standalone(&standalone)
         )
     };
     let fix = in_namespace(seen, &format!("kubectl zk exec {} conf srvr", seen.name));
-    vec![Case::new(what).about(leaders).mended_by(fix)]
+    vec![Case::new(what).about(leaders).with_fix(fix)]
 }
 
 pub(super) const CONFIG_DIFFERS: Rule = Rule {
@@ -78,13 +78,13 @@ fn configurations(seen: &Observed) -> Vec<Case> {
                 hex(committed.version)
             ),
         };
-        let ours = config.version == committed.version && seen.is_ours();
+        let ours = config.version == committed.version && seen.is_managed();
         let fix = if ours {
-            mending(seen)
+            address_repair_command(seen)
         } else {
             in_namespace(seen, &format!("kubectl zk exec {} conf", seen.name))
         };
-        Some(Case::new(what).about([member.id]).mended_by(fix))
+        Some(Case::new(what).about([member.id]).with_fix(fix))
     };
     seen.members.values().filter_map(differs).collect()
 }
@@ -94,13 +94,13 @@ pub(super) const NOT_A_MEMBER: Rule = Rule {
     severity: Severity::Warning,
     fine: "every server is a member",
     sees: &[Source::Answers, Source::Members],
-    check: strangers,
+    check: non_members,
 };
 
 /// Reports servers that have a pod but are not in the committed member list.
-fn strangers(seen: &Observed) -> Vec<Case> {
-    let known = scaling::is_known(seen);
-    let Some(members) = listed(seen).filter(|_| !known) else {
+fn non_members(seen: &Observed) -> Vec<Case> {
+    let known = scaling::knows_desired_members(seen);
+    let Some(members) = committed_ids(seen).filter(|_| !known) else {
         return Vec::new();
     };
     let stranger = |member: &Member| !members.contains(&member.id) && member.pod.is_some();
@@ -110,7 +110,7 @@ fn strangers(seen: &Observed) -> Vec<Case> {
         .map(|member| {
             let what = format!("server {} is running but is not a member of the committed configuration: it does not vote", member.id);
             let fix = in_namespace(seen, &format!("kubectl zk exec {} conf", seen.name));
-            Case::new(what).about([member.id]).mended_by(fix)
+            Case::new(what).about([member.id]).with_fix(fix)
         })
         .collect()
 }
@@ -125,7 +125,7 @@ pub(super) const MEMBER_WITHOUT_POD: Rule = Rule {
 
 /// Reports committed members that have no pod.
 fn without_pod(seen: &Observed) -> Vec<Case> {
-    let Some(members) = listed(seen) else {
+    let Some(members) = committed_ids(seen) else {
         return Vec::new();
     };
     let gone = |id: &ServerId| {
@@ -133,7 +133,7 @@ fn without_pod(seen: &Observed) -> Vec<Case> {
             .get(id)
             .is_none_or(|member| member.pod.is_none() && member.workload.is_none())
     };
-    let elsewhere = seen.elsewhere();
+    let elsewhere = seen.external_members();
     members
         .into_iter()
         .filter(|id| !elsewhere.contains_key(id))
@@ -142,9 +142,9 @@ fn without_pod(seen: &Observed) -> Vec<Case> {
         .map(|id| {
             let what =
                 format!("server {id} is a member of the committed configuration but has no pod");
-            let again = || create_again(seen);
-            let fix = seen.is_ours().then(again);
-            Case::new(what).about([id]).mended_by(fix)
+            let again = || recreate_command(seen);
+            let fix = seen.is_managed().then(again);
+            Case::new(what).about([id]).with_fix(fix)
         })
         .collect()
 }
@@ -154,16 +154,20 @@ pub(super) const NO_ADDRESS: Rule = Rule {
     severity: Severity::Warning,
     fine: "the member list has an address for every server",
     sees: &[Source::Answers, Source::Members],
-    check: unnamed,
+    check: wildcard_addresses,
 };
 
 /// Reports servers that their peers list as `0.0.0.0`. A server with that address in its own file
 /// propagates it if it is the first leader.
-fn unnamed(seen: &Observed) -> Vec<Case> {
+fn wildcard_addresses(seen: &Observed) -> Vec<Case> {
     let names_it = |id: &ServerId| {
         let others = seen.serving().filter(|(member, _)| member.id != *id);
         let mut lists = others.filter_map(|(_, answer)| answer.config.as_ref());
-        lists.any(|list| list.servers.get(id).is_some_and(|it| it.host == ITSELF))
+        lists.any(|list| {
+            list.servers
+                .get(id)
+                .is_some_and(|it| it.host == WILDCARD_HOST)
+        })
     };
     let unnamed = seen.members.keys().copied().filter(names_it);
     let case = |id| {
@@ -201,7 +205,7 @@ fn size(seen: &Observed) -> Vec<Case> {
 }
 
 /// Returns the ids in the committed member list, if it is known.
-fn listed(seen: &Observed) -> Option<BTreeSet<ServerId>> {
+fn committed_ids(seen: &Observed) -> Option<BTreeSet<ServerId>> {
     let ids: BTreeSet<ServerId> = seen.committed()?.servers.keys().copied().collect();
     // A server that could not be probed may have a newer list.
     let asked = seen
@@ -220,23 +224,23 @@ mod tests {
     use super::*;
 
     use crate::ensemble::observed::fixture;
-    use crate::ensemble::observed::fixture::answer_mut;
-    use crate::health::checks::tests::told;
+    use crate::ensemble::observed::fixture::response_mut;
+    use crate::health::checks::tests::finding_lines;
 
     #[test]
     fn a_server_that_the_others_cannot_find() {
         let mut seen = fixture::ensemble(3, 3);
         let third = ServerId::any(3);
         let itself = |member: &mut Member| {
-            let list = answer_mut(member).config.as_mut().unwrap();
-            ITSELF.clone_into(&mut list.servers.get_mut(&third).unwrap().host);
+            let list = response_mut(member).config.as_mut().unwrap();
+            WILDCARD_HOST.clone_into(&mut list.servers.get_mut(&third).unwrap().host);
         };
         // The wildcard address is harmless in the server's own list.
         itself(seen.members.get_mut(&third).unwrap());
-        assert!(told(&NO_ADDRESS, &seen).is_empty());
+        assert!(finding_lines(&NO_ADDRESS, &seen).is_empty());
         seen.members.values_mut().for_each(itself);
         assert_eq!(
-            told(&NO_ADDRESS, &seen),
+            finding_lines(&NO_ADDRESS, &seen),
             [
                 "no-address: server 3 is 0.0.0.0 in the member list of the others: they cannot follow it once it leads [-]"
             ]

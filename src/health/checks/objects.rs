@@ -8,9 +8,9 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Membership;
 use crate::ensemble::Observed;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::Operation;
 use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
@@ -18,8 +18,8 @@ use crate::ensemble::observed::Route;
 use crate::ensemble::observed::route::PORTS;
 use crate::ensemble::text::servers;
 use crate::health::finding::Severity;
-use crate::health::finding::create_again;
 use crate::health::finding::in_namespace;
+use crate::health::finding::recreate_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -43,20 +43,20 @@ fn client_service(seen: &Observed) -> Vec<Case> {
     let name = seen.name.client_service();
     let Some(route) = routes.get(&name) else {
         let what = format!("Service {name}, which clients connect to, {MISSING}");
-        return vec![Case::new(what).mended_by(take_back(seen))];
+        return vec![Case::new(what).with_fix(reconcile_command(seen))];
     };
     if !route.ports.contains(&i32::from(CLIENT_PORT)) {
         let what = format!(
             "Service {name} has no port {CLIENT_PORT} that leads to the servers' port {CLIENT_PORT}: clients cannot connect"
         );
-        return vec![Case::new(what).mended_by(take_back(seen))];
+        return vec![Case::new(what).with_fix(reconcile_command(seen))];
     }
-    missed(seen, &name, route).into_iter().collect()
+    unselected_servers(seen, &name, route).into_iter().collect()
 }
 
 /// Reports the servers that the client Service does not select.
-fn missed(seen: &Observed, name: &str, route: &Route) -> Option<Case> {
-    let all: BTreeSet<ServerId> = standing(seen).map(|member| member.id).collect();
+fn unselected_servers(seen: &Observed, name: &str, route: &Route) -> Option<Case> {
+    let all: BTreeSet<ServerId> = active_members(seen).map(|member| member.id).collect();
     let missed: Vec<ServerId> = all.difference(&route.servers).copied().collect();
     let (what, severity) = match missed.len() {
         0 => return None,
@@ -70,8 +70,10 @@ fn missed(seen: &Observed, name: &str, route: &Route) -> Option<Case> {
         "Service {name}, which clients connect to, {}: its selector is {}",
         what, route.selector
     );
-    let case = Case::new(what).about(missed).mended_by(take_back(seen));
-    Some(case.rated(severity))
+    let case = Case::new(what)
+        .about(missed)
+        .with_fix(reconcile_command(seen));
+    Some(case.with_severity(severity))
 }
 
 pub(super) const SERVER_SERVICE: Rule = Rule {
@@ -93,7 +95,7 @@ fn server_services(seen: &Observed) -> Vec<Case> {
             election(seen, member.id, routes),
         ]
     };
-    standing(seen).flat_map(case).flatten().collect()
+    active_members(seen).flat_map(case).flatten().collect()
 }
 
 /// Checks the peer Service, whose address is in the member list.
@@ -107,7 +109,7 @@ fn peer(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> Opti
             "must select server {id} and no other, and its selector is {}",
             route.selector
         ),
-        Some(route) if !route.has_ports() => {
+        Some(route) if !route.has_quorum_ports() => {
             format!(
                 "must have the ports {} and {}, which lead to the same of the server",
                 PORTS[0], PORTS[1]
@@ -121,7 +123,11 @@ fn peer(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> Opti
     };
     let what =
         format!("Service {name} {how}: the other servers cannot connect to server {id}{when}");
-    Some(Case::new(what).about([id]).mended_by(take_back(seen)))
+    Some(
+        Case::new(what)
+            .about([id])
+            .with_fix(reconcile_command(seen)),
+    )
 }
 
 /// Checks the election Service, from which containers of earlier releases get the election port.
@@ -138,7 +144,10 @@ fn election(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> 
         ("the servers do without it".to_owned(), Severity::Warning)
     };
     let case = Case::new(format!("Service {name} {MISSING}: {what}")).about([id]);
-    Some(case.mended_by(take_back(seen)).rated(severity))
+    Some(
+        case.with_fix(reconcile_command(seen))
+            .with_severity(severity),
+    )
 }
 
 pub(super) const NO_CONFIG: Rule = Rule {
@@ -170,7 +179,7 @@ fn no_config(seen: &Observed) -> Vec<Case> {
         let what = format!(
             "ConfigMap {name} (the configuration of {whose}) {MISSING}: no pod can start with it"
         );
-        Case::new(what).about(ids).mended_by(take_back(seen))
+        Case::new(what).about(ids).with_fix(reconcile_command(seen))
     };
     missing.into_iter().map(case).collect()
 }
@@ -185,21 +194,23 @@ pub(super) const NO_STATEFUL_SET: Rule = Rule {
 
 /// Reports pods without a StatefulSet to recreate them, or an ensemble with no servers.
 fn no_stateful_set(seen: &Observed) -> Vec<Case> {
-    let unseen = Right::new("list", "statefulsets.apps");
+    let unseen = Permission::new("list", "statefulsets.apps");
     if !is_settled(seen) || seen.missing_rights.contains(&unseen) {
         return Vec::new();
     }
     if seen.members.is_empty() && seen.ensemble().is_some() {
         let what = "its StatefulSets and pods are missing: no server runs";
-        return vec![Case::new(what).mended_by(create_again(seen))];
+        return vec![Case::new(what).with_fix(recreate_command(seen))];
     }
-    let orphans = standing(seen).filter(|member| member.workload.is_none());
+    let orphans = active_members(seen).filter(|member| member.workload.is_none());
     let case = |member: &Member| {
         let (name, id) = (seen.name.stateful_set(member.id), member.id);
         let what = format!(
             "StatefulSet {name} {MISSING}: it is not certain that anything creates server {id}'s pod again"
         );
-        Case::new(what).about([id]).mended_by(take_back(seen))
+        Case::new(what)
+            .about([id])
+            .with_fix(reconcile_command(seen))
     };
     orphans.map(case).collect()
 }
@@ -230,11 +241,11 @@ fn bad_intent(seen: &Observed) -> Vec<Case> {
     let delete = in_namespace(seen, &format!("kubectl delete configmap {name}"));
     let quiet = seen.change.is_none() && seen.leaving.is_empty() && !seen.updating;
     let fix = if quiet && seen.remembered {
-        format!("{delete} && {}", create_again(seen))
+        format!("{delete} && {}", recreate_command(seen))
     } else {
         edit
     };
-    vec![Case::new(what).mended_by(fix)]
+    vec![Case::new(what).with_fix(fix)]
 }
 
 /// Returns the Services of a settled, managed ensemble, if they could be listed.
@@ -249,15 +260,16 @@ fn routes(seen: &Observed) -> Option<&BTreeMap<String, Route>> {
 /// not a transient state.
 pub(crate) fn is_settled(seen: &Observed) -> bool {
     let change = seen.change.as_ref();
-    let driven = change.is_some_and(|it| it.is_driven(seen.now) || it.aim.verb == Verb::Delete);
+    let driven =
+        change.is_some_and(|it| it.is_lease_held(seen.now) || it.aim.verb == Operation::Delete);
     // The seal may have been deleted, but marked disks also prove that there was a quorum.
     let mut claims = seen.members.values().filter_map(|it| it.claim.as_ref());
     let founded = seen.sealed.is(&true) || claims.any(|claim| claim.marked);
-    seen.is_ours() && founded && !seen.updating && !driven
+    seen.is_managed() && founded && !seen.updating && !driven
 }
 
 /// Returns the current or desired members that are not leaving and have a non-terminating pod.
-pub(super) fn standing(seen: &Observed) -> impl Iterator<Item = &Member> {
+pub(super) fn active_members(seen: &Observed) -> impl Iterator<Item = &Member> {
     let wanted = seen.ensemble().map(Ensemble::roles).unwrap_or_default();
     let listed = seen.committed().map(Membership::roles).unwrap_or_default();
     let stays = move |member: &Member| {
@@ -269,7 +281,7 @@ pub(super) fn standing(seen: &Observed) -> impl Iterator<Item = &Member> {
 }
 
 /// Returns the command that recreates missing objects and reverts external edits.
-pub(super) fn take_back(seen: &Observed) -> String {
+pub(super) fn reconcile_command(seen: &Observed) -> String {
     let update = format!("kubectl zk update {} --force-conflicts", seen.name);
     in_namespace(seen, &update)
 }

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::addresses::address_repair_command;
 use crate::ensemble::addresses::is_same_host;
-use crate::ensemble::addresses::mending;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::Operation;
 use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
-use crate::ensemble::text::counted;
+use crate::ensemble::text::format_member_counts;
 use crate::ensemble::text::servers;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -29,7 +29,7 @@ pub(super) const UNFINISHED_SCALE: Rule = Rule {
 
 /// Detects an interrupted `scale` by comparing the desired state with the committed member list.
 fn unfinished(seen: &Observed) -> Vec<Case> {
-    let Some((goal, have)) = lists(seen) else {
+    let Some((goal, have)) = desired_and_committed(seen) else {
         return Vec::new();
     };
     let wanted = goal.roles();
@@ -48,7 +48,7 @@ fn unfinished(seen: &Observed) -> Vec<Case> {
         ),
         (missing(&have, &wanted), ["is to leave", "are to leave"]),
         (
-            remains(seen, &wanted, &have),
+            leftover_servers(seen, &wanted, &have),
             [
                 "has left and must be removed",
                 "have left and must be removed",
@@ -68,16 +68,20 @@ fn unfinished(seen: &Observed) -> Vec<Case> {
     if clauses.is_empty() {
         return Vec::new();
     }
-    let size = counted(goal.replicas.get().into(), goal.observers.into());
+    let size = format_member_counts(goal.replicas.get().into(), goal.observers.into());
     let what = format!("scaling to {size} is not finished: {}", clauses.join(", "));
     let ids: BTreeSet<ServerId> = parts.into_iter().flat_map(|(ids, _)| ids).collect();
-    vec![Case::new(what).about(ids).mended_by(again(seen, goal))]
+    vec![
+        Case::new(what)
+            .about(ids)
+            .with_fix(scale_command(seen, goal)),
+    ]
 }
 
 /// Returns whether the desired and the committed members are known. If so, `unfinished-scale`
 /// reports any extra servers.
-pub(super) fn is_known(seen: &Observed) -> bool {
-    lists(seen).is_some()
+pub(super) fn knows_desired_members(seen: &Observed) -> bool {
+    desired_and_committed(seen).is_some()
 }
 
 pub(super) const ADDRESS_DIFFERS: Rule = Rule {
@@ -90,7 +94,7 @@ pub(super) const ADDRESS_DIFFERS: Rule = Rule {
 
 /// Reports member list entries whose address differs from their Service's.
 fn addresses(seen: &Observed) -> Vec<Case> {
-    let Some(list) = seen.committed().filter(|_| seen.is_ours()) else {
+    let Some(list) = seen.committed().filter(|_| seen.is_managed()) else {
         return Vec::new();
     };
     let moved = list.servers.iter().filter_map(|(id, line)| {
@@ -103,13 +107,15 @@ fn addresses(seen: &Observed) -> Vec<Case> {
         let what = format!(
             "server {id} is at {address} (Service {service}), but the member list says {host}: the others cannot reach it there"
         );
-        Case::new(what).about([id]).mended_by(mending(seen))
+        Case::new(what)
+            .about([id])
+            .with_fix(address_repair_command(seen))
     };
     moved.map(case).collect()
 }
 
 /// Returns the desired state and the committed roles, or `None` during bootstrap.
-fn lists(seen: &Observed) -> Option<(&Ensemble, Roles)> {
+fn desired_and_committed(seen: &Observed) -> Option<(&Ensemble, Roles)> {
     let sealed = seen.sealed == Fact::Known(true);
     let list = seen.committed().filter(|_| sealed)?;
     Some((seen.ensemble()?, list.roles()))
@@ -129,7 +135,7 @@ fn changing(wanted: &Roles, have: &Roles, role: Role) -> BTreeSet<ServerId> {
 }
 
 /// Returns the servers in neither list that still need cleanup. A retained disk does not count.
-fn remains(seen: &Observed, wanted: &Roles, have: &Roles) -> BTreeSet<ServerId> {
+fn leftover_servers(seen: &Observed, wanted: &Roles, have: &Roles) -> BTreeSet<ServerId> {
     let runs = seen
         .members
         .values()
@@ -145,7 +151,7 @@ fn remains(seen: &Observed, wanted: &Roles, have: &Roles) -> BTreeSet<ServerId> 
 /// Returns whether a `scale` was announced and has not finished.
 fn is_announced(seen: &Observed) -> bool {
     let change = seen.change.as_ref();
-    change.is_some_and(|change| change.aim.verb == Verb::Scale)
+    change.is_some_and(|change| change.aim.verb == Operation::Scale)
 }
 
 /// A disruption budget that still counts removed servers blocks all evictions.
@@ -154,13 +160,13 @@ fn budget(seen: &Observed, wanted: &Roles, have: &Roles) -> Option<String> {
         return None;
     };
     let listed = wanted.keys().chain(have.keys()).copied();
-    let servers: BTreeSet<ServerId> = listed.chain(remains(seen, wanted, have)).collect();
+    let servers: BTreeSet<ServerId> = listed.chain(leftover_servers(seen, wanted, have)).collect();
     let none_may_go = usize::try_from(kept).is_ok_and(|kept| servers.len() <= kept);
     let count = servers.len();
     none_may_go.then(|| format!("the disruption budget requires {kept} of {count} pods"))
 }
 
-fn again(seen: &Observed, goal: &Ensemble) -> String {
+fn scale_command(seen: &Observed, goal: &Ensemble) -> String {
     let observers = match goal.observers {
         0 => String::new(),
         some => format!(" --observers {some}"),

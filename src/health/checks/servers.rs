@@ -21,7 +21,7 @@ use crate::health::rule::Source;
 
 /// The lag above which a server is reported, in transactions. A few hundred are normal under load,
 /// because the servers are not probed at the same instant.
-pub(super) const LAG: u64 = 1_000;
+pub(super) const MAX_LAG: u64 = 1_000;
 
 pub(crate) const SERVER_DOWN: Rule = Rule {
     id: "server-down",
@@ -34,26 +34,26 @@ pub(crate) const SERVER_DOWN: Rule = Rule {
 /// Reports each server that is not serving, with the cause. A possibly transient cause is only a
 /// warning.
 fn not_serving(seen: &Observed) -> Vec<Case> {
-    let elsewhere = seen.elsewhere();
+    let elsewhere = seen.external_members();
     let here = seen
         .members
         .values()
         .filter(|it| !elsewhere.contains_key(&it.id));
     let down = here.filter_map(|member| {
         let trouble = member.trouble(seen)?;
-        let severity = if member.is_stuck(seen) || member.fails_to_elect(seen) {
+        let severity = if member.is_stuck(seen) || member.is_election_stuck(seen) {
             Severity::Critical
         } else {
             Severity::Warning
         };
-        let limit = limits::too_low(member, seen).unwrap_or_default();
+        let limit = limits::low_limit_clause(member, seen).unwrap_or_default();
         let what = format!("server {}: {}{limit}", member.id, trouble.what);
-        let raise = limits::raise(member, &trouble, seen);
+        let raise = limits::raise_command(member, &trouble, seen);
         let fix = raise.or_else(|| Some(in_namespace(seen, &trouble.fix?)));
         // The stalled leader prevents the server from joining, so its own fix would not help.
         let fix = fix.filter(|_| !(seen.stalled && member.stage() == Stage::Looking));
-        let case = Case::new(what).about([member.id]).mended_by(fix);
-        Some(case.rated(severity))
+        let case = Case::new(what).about([member.id]).with_fix(fix);
+        Some(case.with_severity(severity))
     });
     down.collect()
 }
@@ -67,16 +67,20 @@ pub(super) const NOT_READY: Rule = Rule {
 };
 
 /// The grace period for a pod that is unready because of another container, in seconds.
-const HELD: i64 = 30;
+const SIDECAR_GRACE_SECONDS: i64 = 30;
 
 /// The grace period for any other unready pod, in seconds. Its server may have just begun to serve,
 /// after a startup of unknown length.
-const UNREADY: i64 = 120;
+const UNREADY_GRACE_SECONDS: i64 = 120;
 
 /// Reports serving servers that get no client traffic because their pod is not ready.
 fn not_ready(seen: &Observed) -> Vec<Case> {
     let late = |pod: &Pod| {
-        let patience = if pod.other.is_some() { HELD } else { UNREADY };
+        let patience = if pod.other.is_some() {
+            SIDECAR_GRACE_SECONDS
+        } else {
+            UNREADY_GRACE_SECONDS
+        };
         let since = pod.unready_since;
         since.is_some_and(|since| since + patience < seen.now)
     };
@@ -93,14 +97,14 @@ fn not_ready(seen: &Observed) -> Vec<Case> {
             member.id
         );
         let fix = match &pod.other {
-            Some(other) => pod.look_at(other),
-            None if seen.is_ours() && !seen.is_altered(member.id) => {
+            Some(other) => pod.inspect_container_command(other),
+            None if seen.is_managed() && !seen.has_template_drift(member.id) => {
                 format!("kubectl zk restart {} --id {}", seen.name, member.id)
             }
             None => format!("kubectl describe pod {}", pod.name),
         };
         let fix = in_namespace(seen, &fix);
-        Some(Case::new(what).about([member.id]).mended_by(fix))
+        Some(Case::new(what).about([member.id]).with_fix(fix))
     };
     seen.serving().filter_map(case).collect()
 }
@@ -135,9 +139,9 @@ pub(super) const BEHIND: Rule = Rule {
 };
 
 fn behind(seen: &Observed) -> Vec<Case> {
-    let lags = seen
-        .serving()
-        .filter_map(|(member, _)| Some((member.id, seen.lag(member.id).filter(|&lag| LAG < lag)?)));
+    let lags = seen.serving().filter_map(|(member, _)| {
+        Some((member.id, seen.lag(member.id).filter(|&lag| MAX_LAG < lag)?))
+    });
     let case = |(id, lag): (ServerId, u64)| {
         let what = format!("server {id} is {lag} transactions behind the leader");
         Case::new(what).about([id])
@@ -216,7 +220,7 @@ fn digests(seen: &Observed) -> Vec<Case> {
             // again afterwards.
             let what = format!("server {id} counted {number} transactions whose digest differs from the leader's: its data is damaged if the number rises, or if its `hash` differs from the others' at the newest transaction that they share");
             let fix = in_namespace(seen, &format!("kubectl zk exec {} hash", seen.name));
-            Case::new(what).about([id]).mended_by(fix)
+            Case::new(what).about([id]).with_fix(fix)
         })
         .collect()
 }
@@ -262,9 +266,9 @@ fn restarted(seen: &Observed) -> Vec<Case> {
             end.code,
             end.why()
         );
-        let fix = limits::memory_for(pod, seen).filter(|_| end.lacked_memory());
-        let fix = fix.unwrap_or_else(|| in_namespace(seen, &pod.logs()));
-        Some(Case::new(what).about([member.id]).mended_by(fix))
+        let fix = limits::oom_fix(pod, seen).filter(|_| end.is_out_of_memory());
+        let fix = fix.unwrap_or_else(|| in_namespace(seen, &pod.crash_logs_command()));
+        Some(Case::new(what).about([member.id]).with_fix(fix))
     });
     ends.collect()
 }
@@ -283,7 +287,7 @@ fn evicted(seen: &Observed) -> Vec<Case> {
         let (count, why) = (reasons.len(), reasons.last()?.trim().trim_end_matches('.'));
         let what = format!("server {id} was evicted {count} times in the last 10 minutes: {why}");
         let events = in_namespace(seen, "kubectl get events --field-selector reason=Evicted");
-        (1 < count).then(|| Case::new(what).about([*id]).mended_by(events))
+        (1 < count).then(|| Case::new(what).about([*id]).with_fix(events))
     };
     match &seen.evictions {
         Fact::Known(all) => all.iter().filter_map(case).collect(),

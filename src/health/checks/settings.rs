@@ -30,7 +30,10 @@ pub(super) const KNOWN_DEFECTS: Rule = Rule {
 fn known_defects(seen: &Observed) -> Vec<Case> {
     let mut having: BTreeMap<Version, Vec<ServerId>> = BTreeMap::new();
     for (member, answer) in seen.serving() {
-        if let Some(version) = answer.version.filter(|version| version.loses_data()) {
+        if let Some(version) = answer
+            .version
+            .filter(|version| version.has_data_loss_bugs())
+        {
             having.entry(version).or_default().push(member.id);
         }
     }
@@ -40,7 +43,7 @@ fn known_defects(seen: &Observed) -> Vec<Case> {
         let what = format!(
             "{whose} {verb} ZooKeeper {version}, which can lose committed transactions because of known defects"
         );
-        Case::new(what).about(ids).mended_by(update_to(seen, None))
+        Case::new(what).about(ids).with_fix(update_to(seen, None))
     };
     having.into_iter().map(case).collect()
 }
@@ -50,7 +53,7 @@ fn known_defects(seen: &Observed) -> Vec<Case> {
 fn update_to(seen: &Observed, release: Option<Version>) -> Option<String> {
     let newest = Version::of_image(DEFAULT_IMAGE);
     let release = release.or(newest)?.to_string();
-    let image = shell::word(&image::of_release(&seen.ensemble()?.image, &release));
+    let image = shell::quote(&image::with_tag(&seen.ensemble()?.image, &release));
     let update = format!("kubectl zk update {} --image {image}", seen.name);
     Some(in_namespace(seen, &update))
 }
@@ -70,7 +73,7 @@ fn loose_image(seen: &Observed) -> Vec<Case> {
             "the image {image} can be another release tomorrow, and a server that restarts would run it"
         );
         let runs = seen.serving().filter_map(|(_, answer)| answer.version);
-        Case::new(what).mended_by(update_to(seen, runs.max()))
+        Case::new(what).with_fix(update_to(seen, runs.max()))
     };
     let mut run = seen
         .members
@@ -79,8 +82,8 @@ fn loose_image(seen: &Observed) -> Vec<Case> {
     let image = seen
         .ensemble()
         .map(|it| &it.image)
-        .or_else(|| run.find(|it| image::is_loose(it)));
-    let loose = image.filter(|it| image::is_loose(it));
+        .or_else(|| run.find(|it| image::is_unpinned(it)));
+    let loose = image.filter(|it| image::is_unpinned(it));
     loose.map(case).into_iter().collect()
 }
 
@@ -104,7 +107,7 @@ fn no_purge(seen: &Observed) -> Vec<Case> {
     }
     let what = format!("{PURGE} is 0, so old snapshots and transaction logs fill the disks");
     let update = format!("kubectl zk update {} --config {PURGE}-", seen.name);
-    vec![Case::new(what).mended_by(in_namespace(seen, &update))]
+    vec![Case::new(what).with_fix(in_namespace(seen, &update))]
 }
 
 pub(super) const OPEN_ADMIN: Rule = Rule {
@@ -119,13 +122,13 @@ pub(super) const OPEN_ADMIN: Rule = Rule {
 const ADMIN: &str = "admin.serverAddress";
 
 /// The setting that enables the AdminServer.
-const RUNS: &str = "admin.enableServer";
+const ADMIN_ENABLED: &str = "admin.enableServer";
 
 /// Reports AdminServers reachable from other pods. They expose server and client details without
 /// authentication.
 fn open_admin(seen: &Observed) -> Vec<Case> {
     let config = seen.ensemble().map(|it| &it.config);
-    let config = config.filter(|it| it.get(RUNS).is_none_or(|value| value != "false"));
+    let config = config.filter(|it| it.get(ADMIN_ENABLED).is_none_or(|value| value != "false"));
     let address = config.and_then(|it| it.get(ADMIN));
     let Some(address) = address.filter(|address| !is_loopback(address)) else {
         return Vec::new();
@@ -134,7 +137,7 @@ fn open_admin(seen: &Observed) -> Vec<Case> {
         "{ADMIN} is {address}: anyone who can reach a server's pod may ask its AdminServer about clients and settings"
     );
     let update = format!("kubectl zk update {} --config {ADMIN}-", seen.name);
-    vec![Case::new(what).mended_by(in_namespace(seen, &update))]
+    vec![Case::new(what).with_fix(in_namespace(seen, &update))]
 }
 
 pub(super) const UNWISE_SETTINGS: Rule = Rule {
@@ -147,7 +150,7 @@ pub(super) const UNWISE_SETTINGS: Rule = Rule {
 
 /// Repeats the warnings that `create` prints about settings.
 fn unwise_settings(seen: &Observed) -> Vec<Case> {
-    let advice = seen.ensemble().map(Ensemble::unwise);
+    let advice = seen.ensemble().map(Ensemble::setting_warnings);
     advice.into_iter().flatten().map(Case::new).collect()
 }
 
@@ -157,7 +160,7 @@ mod tests {
     use crate::ensemble::intent::Storage;
     use crate::ensemble::observed::Intent;
     use crate::ensemble::observed::fixture;
-    use crate::health::checks::tests::told;
+    use crate::health::checks::tests::finding_lines;
 
     /// Returns the findings after `change` is applied to the desired state.
     fn found(rule: &Rule, change: impl Fn(&mut Ensemble)) -> Vec<String> {
@@ -165,18 +168,18 @@ mod tests {
         if let Intent::Known(ensemble) = &mut seen.intent {
             change(ensemble);
         }
-        told(rule, &seen)
+        finding_lines(rule, &seen)
     }
 
     #[test]
     fn releases() {
         let mut seen = fixture::ensemble(3, 3);
-        assert!(told(&KNOWN_DEFECTS, &seen).is_empty());
+        assert!(finding_lines(&KNOWN_DEFECTS, &seen).is_empty());
         for member in seen.members.values_mut().take(2) {
-            fixture::answer_mut(member).version = Some(Version(3, 9, 3));
+            fixture::response_mut(member).version = Some(Version(3, 9, 3));
         }
         assert_eq!(
-            told(&KNOWN_DEFECTS, &seen),
+            finding_lines(&KNOWN_DEFECTS, &seen),
             [
                 "known-defects: servers 1 and 2 run ZooKeeper 3.9.3, which can lose committed transactions because of known defects [kubectl zk update zk --image docker.io/library/zookeeper:3.9.7 -n default]"
             ]

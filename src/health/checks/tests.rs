@@ -7,16 +7,16 @@ mod servers;
 use crate::ensemble::Member;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
-use crate::ensemble::Right;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Change;
-use crate::ensemble::change::Verb;
+use crate::ensemble::Permission;
+use crate::ensemble::change::Announcement;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::fixture;
-use crate::ensemble::observed::fixture::answer_mut;
+use crate::ensemble::observed::fixture::response_mut;
 use crate::health::assess;
 use crate::health::finding::Finding;
 use crate::health::rule::Rule;
@@ -28,13 +28,13 @@ fn line(finding: &Finding) -> String {
 }
 
 /// Returns the findings of one rule as lines.
-pub(super) fn told(rule: &Rule, seen: &Observed) -> Vec<String> {
+pub(super) fn finding_lines(rule: &Rule, seen: &Observed) -> Vec<String> {
     screens::fits_80_columns(seen);
     rule.findings(seen).iter().map(line).collect()
 }
 
 /// Returns the findings for a sealed ensemble of three after `change`, as lines.
-fn found(change: impl Fn(&mut Observed)) -> Vec<String> {
+fn findings_after(change: impl Fn(&mut Observed)) -> Vec<String> {
     let mut seen = fixture::ensemble(3, 3);
     seen.sealed = Fact::Known(true);
     change(&mut seen);
@@ -44,7 +44,7 @@ fn found(change: impl Fn(&mut Observed)) -> Vec<String> {
 
 #[track_caller]
 fn check(change: impl Fn(&mut Observed), expected: &[&str]) {
-    assert_eq!(found(change), expected);
+    assert_eq!(findings_after(change), expected);
 }
 
 fn first(seen: &mut Observed) -> &mut Member {
@@ -145,7 +145,7 @@ fn kubernetes_objects() {
         ],
     );
     check(
-        |seen| seen.missing_rights = vec![Right::new("list", "pods"); 2],
+        |seen| seen.missing_rights = vec![Permission::new("list", "pods"); 2],
         &[
             "rights: not everything could be seen; these rights are missing: list pods [kubectl zk rbac status -n default]",
         ],
@@ -156,7 +156,7 @@ fn kubernetes_objects() {
 fn ensembles_of_others_need_no_seal_and_no_budget() {
     check(
         |seen| {
-            fixture::by_hand(seen);
+            fixture::make_unmanaged(seen);
             seen.sealed = Fact::Known(false);
             seen.budget = Fact::Known(None);
         },
@@ -167,20 +167,20 @@ fn ensembles_of_others_need_no_seal_and_no_budget() {
 #[test]
 fn membership() {
     check(
-        |seen| answer_mut(last(seen)).mode = Mode::Leader,
+        |seen| response_mut(last(seen)).mode = Mode::Leader,
         &[
             "two-leaders: servers 1 and 3 both claim to be the leader: clients may be writing to two diverging copies [kubectl zk exec zk conf srvr -n default]",
         ],
     );
     check(
-        |seen| answer_mut(last(seen)).config.as_mut().unwrap().version = Some(7),
+        |seen| response_mut(last(seen)).config.as_mut().unwrap().version = Some(7),
         &[
             "config-differs: server 3 uses version 7 of the member list, the ensemble uses 100000000 [kubectl zk exec zk conf -n default]",
         ],
     );
     check(
         |seen| {
-            answer_mut(last(seen))
+            response_mut(last(seen))
                 .config
                 .as_mut()
                 .unwrap()
@@ -194,14 +194,14 @@ fn membership() {
     );
     check(
         |seen| {
-            fixture::by_hand(seen);
+            fixture::make_unmanaged(seen);
             with_a_fourth(seen);
         },
         &[
             "not-a-member: server 4 is running but is not a member of the committed configuration: it does not vote [kubectl zk exec zk conf -n default]",
         ],
     );
-    let gone = found(|seen| drop(seen.members.pop_last()));
+    let gone = findings_after(|seen| drop(seen.members.pop_last()));
     assert!(
         gone[0].starts_with("member-without-pod: server 3 is a member"),
         "{gone:?}"
@@ -273,11 +273,11 @@ fn a_budget_that_nobody_lowered() {
 
 #[test]
 fn a_budget_that_a_scale_left() {
-    let found = found(|seen| {
+    let found = findings_after(|seen| {
         seen.budget = Fact::Known(Some(4));
-        seen.change = Some(Change {
-            aim: Aim::of(Verb::Scale),
-            ..Change::unreadable()
+        seen.change = Some(Announcement {
+            aim: ChangeGoal::of(Operation::Scale),
+            ..Announcement::unreadable()
         });
     });
     let left = "unfinished-scale: scaling to 3 voters is not finished: the disruption budget requires 4 of 3 pods [kubectl zk scale zk --replicas 3 -n default]";

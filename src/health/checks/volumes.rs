@@ -4,11 +4,11 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
 use crate::ensemble::observed::inspection::Volume;
 use crate::ensemble::text::servers;
-use crate::health::checks::capacity::part;
+use crate::health::checks::capacity::high_usage_percent;
 use crate::health::checks::objects::is_settled;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -34,7 +34,7 @@ fn data_in_pods(seen: &Observed) -> Vec<Case> {
     };
     let without = seen.members.values().filter(|it| has_none(it));
     let without: Vec<ServerId> = without.map(|member| member.id).collect();
-    if without.is_empty() || seen.is_ours() && !is_asked_for {
+    if without.is_empty() || seen.is_managed() && !is_asked_for {
         return Vec::new();
     }
     let (keep, each) = match without.len() {
@@ -45,7 +45,7 @@ fn data_in_pods(seen: &Observed) -> Vec<Case> {
     let what = format!("{whose} {keep}: when {each} is deleted, its data is gone");
     let case = Case::new(what).about(without);
     vec![if is_asked_for {
-        case.rated(Severity::Info)
+        case.with_severity(Severity::Info)
     } else {
         case
     }]
@@ -62,12 +62,12 @@ pub(super) const LOST_DISKS: Rule = Rule {
 /// Reports a quorum that cannot form because disks were lost. An unmarked disk may have synced
 /// since, so the suggested repair reads it and gives up only the disks that are gone.
 fn lost_disks(seen: &Observed) -> Vec<Case> {
-    let may_serve = |it: &Member| it.answer().is_some() || it.probe.is_silence();
+    let may_serve = |it: &Member| it.answer().is_some() || it.probe.is_inconclusive();
     let is_changed = seen.change.as_ref().is_some_and(|it| {
         it.seeded.is_some()
-            || it.aim.verb.seeds()
-            || it.aim.verb == Verb::Scale
-            || it.is_driven(seen.now)
+            || it.aim.verb.reseeds_data()
+            || it.aim.verb == Operation::Scale
+            || it.is_lease_held(seen.now)
     });
     let is_down = !is_changed && !seen.members.values().any(may_serve);
     let voters = seen
@@ -75,7 +75,7 @@ fn lost_disks(seen: &Observed) -> Vec<Case> {
         .filter(|_| is_down)
         .into_iter()
         .flat_map(|it| it.replicas.ids());
-    let refused = seen.refused_disks();
+    let refused = seen.mismatched_disks();
     let is_old = |id: &ServerId| {
         !refused.contains(id)
             && seen
@@ -101,15 +101,15 @@ fn lost_disks(seen: &Observed) -> Vec<Case> {
     let gone = new.iter().copied().filter(|id| {
         !seen.disks.contains(id) || seen.losing_disks().contains(id) || refused.contains(id)
     });
-    let repair = Aim {
+    let repair = ChangeGoal {
         servers: gone.collect(),
-        ..Aim::of(Verb::Quorum)
+        ..ChangeGoal::of(Operation::Quorum)
     }
     .command(&seen.name);
     vec![
         Case::new(what)
             .about(new)
-            .mended_by(repair.map(|it| in_namespace(seen, &it))),
+            .with_fix(repair.map(|it| in_namespace(seen, &it))),
     ]
 }
 
@@ -124,7 +124,7 @@ fn all_lost(seen: &Observed, voters: Vec<ServerId>) -> Option<Case> {
     let what = format!(
         "the disks of all servers are gone or were replaced: unless they were filled since, no quorum can form; bring the old disks back, or restore a backup: {restore}"
     );
-    let is_lost = has_disks && is_known && !voters.is_empty() && seen.refused_disks().is_empty();
+    let is_lost = has_disks && is_known && !voters.is_empty() && seen.mismatched_disks().is_empty();
     is_lost.then(|| Case::new(what).about(voters))
 }
 
@@ -158,7 +158,7 @@ fn unmarked_disk(seen: &Observed) -> Vec<Case> {
         servers(ids.iter().copied())
     );
     let fix = in_namespace(seen, &format!("kubectl zk create {}", seen.name));
-    vec![Case::new(what).about(ids).mended_by(fix)]
+    vec![Case::new(what).about(ids).with_fix(fix)]
 }
 
 pub(super) const FILLING_VOLUME: Rule = Rule {
@@ -172,7 +172,7 @@ pub(super) const FILLING_VOLUME: Rule = Rule {
 /// A file system may be smaller than its claim, or shared with others.
 fn filling_volume(seen: &Observed) -> Vec<Case> {
     let case = |id: ServerId, it: &Volume| {
-        let part = part(
+        let part = high_usage_percent(
             it.used.into(),
             u128::from(it.used) + u128::from(it.available),
         )?;
@@ -196,7 +196,7 @@ mod tests {
     use crate::ensemble::observed::Intent;
     use crate::ensemble::observed::Probe;
     use crate::ensemble::observed::fixture;
-    use crate::health::checks::tests::told;
+    use crate::health::checks::tests::finding_lines;
 
     #[test]
     fn a_majority_of_the_disks_gone_or_new() {
@@ -212,11 +212,11 @@ mod tests {
                 ..Claim::default()
             });
         }
-        assert!(told(&LOST_DISKS, &seen).is_empty());
+        assert!(finding_lines(&LOST_DISKS, &seen).is_empty());
         seen.members
             .values_mut()
             .for_each(|it| it.probe = Probe::NotServing);
-        let said = told(&LOST_DISKS, &seen).concat();
+        let said = finding_lines(&LOST_DISKS, &seen).concat();
         assert!(
             said.starts_with("lost-disks: the disks of servers 2 and 3 are gone"),
             "{said}"
@@ -229,7 +229,7 @@ mod tests {
         seen.members
             .values_mut()
             .for_each(|it| it.claim = Some(Claim::default()));
-        let said = told(&LOST_DISKS, &seen).concat();
+        let said = finding_lines(&LOST_DISKS, &seen).concat();
         assert!(
             said.ends_with("restore zk --from FILE -n default [-]"),
             "{said}"
@@ -248,13 +248,13 @@ mod tests {
             });
         }
         assert_eq!(
-            told(&UNMARKED_DISK, &seen).concat(),
+            finding_lines(&UNMARKED_DISK, &seen).concat(),
             "unmarked-disk: the disk of server 2 is not marked as this ensemble's yet: without a quorum it would count as empty [kubectl zk create zk -n default]"
         );
-        assert!(told(&UNMARKED_DISK, &seen.clone().with_marks()).is_empty());
+        assert!(finding_lines(&UNMARKED_DISK, &seen.clone().with_marked_disks()).is_empty());
         seen.members.get_mut(&ServerId::any(3)).unwrap().probe = Probe::NotServing;
         assert!(
-            told(&UNMARKED_DISK, &seen).is_empty(),
+            finding_lines(&UNMARKED_DISK, &seen).is_empty(),
             "`create` would wait"
         );
     }
@@ -270,7 +270,7 @@ mod tests {
                 available: 20 << 20,
             };
             seen.volumes = Some([(ServerId::any(2), Ok(vec![volume]))].into());
-            told(&FILLING_VOLUME, &seen).concat()
+            finding_lines(&FILLING_VOLUME, &seen).concat()
         };
         assert_eq!(with(79), "");
         assert_eq!(
@@ -285,10 +285,10 @@ mod tests {
         for member in seen.members.values_mut().skip(1) {
             member.pod.as_mut().unwrap().has_no_disk = true;
         }
-        assert!(told(&DATA_IN_PODS, &seen).is_empty());
+        assert!(finding_lines(&DATA_IN_PODS, &seen).is_empty());
         seen.intent = Intent::Absent;
         assert_eq!(
-            told(&DATA_IN_PODS, &seen),
+            finding_lines(&DATA_IN_PODS, &seen),
             [
                 "data-in-pods: servers 2 and 3 keep their data in their pods: when a pod is deleted, its data is gone [-]"
             ]

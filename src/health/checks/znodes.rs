@@ -6,17 +6,17 @@ use crate::ensemble::observed::inspection::Unseen;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
 use crate::ensemble::text::count;
-use crate::health::checks::capacity::part;
+use crate::health::checks::capacity::high_usage_percent;
 use crate::health::finding::Severity;
 use crate::health::max_buffer::MaxBuffer;
 use crate::health::max_buffer::list_size;
-use crate::health::max_buffer::raise;
+use crate::health::max_buffer::raise_buffer_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
 
 /// The maximum number of paths in a message.
-const NAMED: usize = 3;
+const MAX_LISTED_PATHS: usize = 3;
 
 pub(super) const LARGE_ZNODE: Rule = Rule {
     id: "large-znode",
@@ -37,20 +37,20 @@ fn large_znode(seen: &Observed) -> Vec<Case> {
                 limit.bytes
             ));
         }
-        let part = part(bytes.into(), limit.bytes.into())?;
+        let part = high_usage_percent(bytes.into(), limit.bytes.into())?;
         Some(format!(
             "the names of the {children} children of znode {path} take {bytes} bytes, {part} % of {limit}: a client cannot list more than its own jute.maxbuffer, so raise it there, too"
         ))
     };
     let data = |znode: &Znode| {
-        let part = part(znode.size.into(), limit.bytes.into())?;
+        let part = high_usage_percent(znode.size.into(), limit.bytes.into())?;
         Some(format!(
             "znode {} has {part} % of the data that servers and clients accept ({} bytes, jute.maxbuffer)",
             znode.path, limit.bytes
         ))
     };
     let found = znodes(seen).iter().flat_map(|it| [list(it), data(it)]);
-    let case = |what| Case::new(what).mended_by(raise(seen));
+    let case = |what| Case::new(what).with_fix(raise_buffer_command(seen));
     found.flatten().map(case).collect()
 }
 
@@ -69,8 +69,8 @@ fn open_znodes(seen: &Observed) -> Vec<Case> {
     if open.is_empty() {
         return Vec::new();
     }
-    let named = open[..open.len().min(NAMED)].join(", ");
-    let more = match open.len().saturating_sub(NAMED) {
+    let named = open[..open.len().min(MAX_LISTED_PATHS)].join(", ");
+    let more = match open.len().saturating_sub(MAX_LISTED_PATHS) {
         0 => String::new(),
         more => format!(" and {more} more"),
     };
@@ -79,7 +79,7 @@ fn open_znodes(seen: &Observed) -> Vec<Case> {
 }
 
 /// Explains why the scan of the znodes near the root was incomplete, if it was.
-pub(crate) fn left_out(znodes: &Znodes) -> Option<String> {
+pub(crate) fn incomplete_scan_reason(znodes: &Znodes) -> Option<String> {
     let why = |unseen: &Unseen| match unseen {
         Unseen::Forbidden(path) => format!("the ACL of {path} forbids reading it"),
         Unseen::Children(path, many) => {
@@ -90,8 +90,13 @@ pub(crate) fn left_out(znodes: &Znodes) -> Option<String> {
             count(znodes.seen.len(), "znode")
         ),
     };
-    let mut all: Vec<String> = znodes.unseen.iter().take(NAMED).map(why).collect();
-    all.extend((NAMED < znodes.unseen.len()).then(|| "and more".to_owned()));
+    let mut all: Vec<String> = znodes
+        .unseen
+        .iter()
+        .take(MAX_LISTED_PATHS)
+        .map(why)
+        .collect();
+    all.extend((MAX_LISTED_PATHS < znodes.unseen.len()).then(|| "and more".to_owned()));
     (!all.is_empty()).then(|| all.join("; "))
 }
 
@@ -106,7 +111,7 @@ pub(super) fn znodes(seen: &Observed) -> &[Znode] {
 mod tests {
     use super::*;
     use crate::ensemble::observed::fixture;
-    use crate::health::checks::tests::told;
+    use crate::health::checks::tests::finding_lines;
 
     fn found(rule: &Rule, znodes: &[(&str, u64, u64, bool)]) -> Vec<String> {
         let znode = |&(path, children, size, is_open): &(&str, u64, u64, bool)| Znode {
@@ -121,7 +126,7 @@ mod tests {
             seen: znodes.iter().map(znode).collect(),
             unseen: Vec::new(),
         });
-        told(rule, &seen)
+        finding_lines(rule, &seen)
     }
 
     #[test]
@@ -154,7 +159,7 @@ mod tests {
                 seen: vec![znode],
                 unseen: Vec::new(),
             });
-            told(&LARGE_ZNODE, &seen).concat()
+            finding_lines(&LARGE_ZNODE, &seen).concat()
         };
         assert_eq!(with(50_000, 838_859), "");
         assert_eq!(

@@ -1,9 +1,9 @@
 //! Tests the verdict and its summary line for every combination of probe results.
 
 use super::*;
-use crate::ensemble::Right;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Change;
+use crate::ensemble::Permission;
+use crate::ensemble::change::Announcement;
+use crate::ensemble::change::ChangeGoal;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::fixture;
 
@@ -103,7 +103,7 @@ fn told(said: [Word; 3], counted: Option<u64>) -> Observed {
     let mut seen = fixture::ensemble(3, 3);
     seen.sealed = Fact::Known(true);
     for (member, word) in seen.members.values_mut().zip(said) {
-        let answer = fixture::answer_mut(member);
+        let answer = fixture::response_mut(member);
         answer.mode = if word == Word::Leads {
             Mode::Leader
         } else {
@@ -121,7 +121,7 @@ fn told(said: [Word; 3], counted: Option<u64>) -> Observed {
             Word::ReadOnly => (answer.mode, answer.config) = (Mode::ReadOnly, None),
             Word::Silent => member.probe = Probe::Unreachable("no answer within 3s".to_owned()),
             Word::Denied => {
-                member.probe = Probe::Forbidden(Right::new("create", "pods/portforward"));
+                member.probe = Probe::Forbidden(Permission::new("create", "pods/portforward"));
             }
         }
     }
@@ -169,9 +169,9 @@ fn pods_without_their_labels_do_not_say_no() {
 #[test]
 fn the_goal_of_a_scale_does_not_say_who_votes() {
     let mut seen = told([Silent, NoPod, NoPod], None);
-    seen.change = Some(Change {
-        aim: Aim::of(Verb::Scale),
-        ..Change::unreadable()
+    seen.change = Some(Announcement {
+        aim: ChangeGoal::of(Operation::Scale),
+        ..Announcement::unreadable()
     });
     assert_eq!(summarize(&seen).verdict, Verdict::Unknown);
 }
@@ -192,7 +192,7 @@ fn who_follows_has_a_leader() {
 fn who_votes_may_not_be_known() {
     let mut seen = fixture::ensemble(3, 3);
     for member in seen.members.values_mut() {
-        fixture::answer_mut(member).config = None;
+        fixture::response_mut(member).config = None;
     }
     let summary = summarize(&seen);
     assert_eq!((summary.verdict, summary.in_sync), (Verdict::Unknown, None));
@@ -205,7 +205,7 @@ fn who_votes_may_not_be_known() {
 #[test]
 fn a_standalone_server_votes_alone() {
     let mut seen = fixture::ensemble(1, 1);
-    let answer = fixture::answer_mut(seen.members.values_mut().next().unwrap());
+    let answer = fixture::response_mut(seen.members.values_mut().next().unwrap());
     (answer.mode, answer.config) = (Mode::Standalone, None);
     assert_eq!(
         summarize(&seen).line(),
@@ -228,7 +228,7 @@ fn an_unsealed_ensemble_is_not_finished() {
 fn who_may_not_ask_does_not_know() {
     let mut seen = fixture::ensemble(3, 0);
     for member in seen.members.values_mut() {
-        member.probe = Probe::Forbidden(Right::new("create", "pods/portforward"));
+        member.probe = Probe::Forbidden(Permission::new("create", "pods/portforward"));
     }
     assert_eq!(summarize(&seen).in_sync, None);
     assert_eq!(
@@ -248,10 +248,10 @@ fn votes_are_counted_where_they_are_not_equal() {
                 member.probe = Probe::NotServing;
                 continue;
             }
-            let config = &mut fixture::answer_mut(member).config;
+            let config = &mut fixture::response_mut(member).config;
             let votes = &mut config.as_mut().unwrap().votes;
             for (kind, number, value) in [("group", "1", "1:2:3"), ("weight", "1", "10")] {
-                votes.read(kind, number, value).unwrap();
+                votes.parse_line(kind, number, value).unwrap();
             }
         }
         summarize(&seen).line()

@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::difference::Difference;
+use crate::ensemble::existing::ConflictingObject;
 use crate::ensemble::existing::Existing;
-use crate::ensemble::existing::KeptDisk;
-use crate::ensemble::existing::Stranger;
+use crate::ensemble::existing::RetainedDisk;
 use crate::ensemble::intent::DEFAULT_SHUTDOWN_DELAY;
 use crate::ensemble::intent::size::quorum;
 use crate::ensemble::observed::Intent;
@@ -129,7 +129,7 @@ fn remaining(ids: &BTreeSet<ServerId>) -> String {
 }
 
 /// Returns the effective desired state. If the command gives only a name, that is the stored one.
-pub fn meant(desired: &Ensemble, says_nothing: bool, there: &Intent) -> Ensemble {
+pub fn effective_ensemble(desired: &Ensemble, says_nothing: bool, there: &Intent) -> Ensemble {
     match there {
         Intent::Known(have) if says_nothing => (**have).clone(),
         // The user cannot choose the bootstrap members.
@@ -147,9 +147,15 @@ pub fn meant(desired: &Ensemble, says_nothing: bool, there: &Intent) -> Ensemble
 }
 
 /// Returns a refusal if unrelated objects use the ensemble's names or would select its pods.
-pub(crate) fn in_the_way(desired: &Ensemble, found: &Existing) -> Option<Refusal> {
-    let strangers = || found.strangers.iter().map(Stranger::to_string).collect();
-    let is_peer = |stranger: &Stranger| stranger.is_peer_service(&desired.name);
+pub(crate) fn object_conflict(desired: &Ensemble, found: &Existing) -> Option<Refusal> {
+    let strangers = || {
+        found
+            .strangers
+            .iter()
+            .map(ConflictingObject::to_string)
+            .collect()
+    };
+    let is_peer = |stranger: &ConflictingObject| stranger.is_peer_service(&desired.name);
     let by_hand = found.intent == Intent::Absent && found.strangers.iter().any(is_peer);
     match found {
         _ if by_hand => Some(Refusal::ByHand(strangers())),
@@ -164,7 +170,7 @@ pub(crate) fn in_the_way(desired: &Ensemble, found: &Existing) -> Option<Refusal
 /// # Errors
 /// Returns a refusal if the existing objects or disks conflict with `desired`.
 pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
-    if let Some(refusal) = in_the_way(desired, found) {
+    if let Some(refusal) = object_conflict(desired, found) {
         return Err(refusal);
     }
     if found.claims.values().any(|disk| disk.restoring) {
@@ -178,7 +184,7 @@ pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
         Intent::Known(_) => true,
         Intent::Absent => false,
     };
-    let founded = found.is_founded();
+    let founded = found.is_bootstrapped();
     let identity = identity(found, goes_on && !founded)?;
     let voters = voters(desired, found);
     if goes_on {
@@ -188,7 +194,7 @@ pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
     } else {
         check_disks(desired, found, founded, &voters)?;
     }
-    let kept = left(found);
+    let kept = remaining_disks(found);
     let over_disks = !goes_on && !kept.is_empty();
     Ok(Begin {
         identity,
@@ -251,9 +257,9 @@ fn identity(found: &Existing, half_made: bool) -> Result<Identity, Refusal> {
 
 /// Returns the servers that have a disk. If any disk is marked, unmarked ones are ignored, because
 /// they were created empty later.
-fn left(found: &Existing) -> BTreeSet<ServerId> {
+fn remaining_disks(found: &Existing) -> BTreeSet<ServerId> {
     let marked = found.claims.values().any(|disk| disk.founded.is_some());
-    let counts = |disk: &KeptDisk| !marked || disk.founded.is_some();
+    let counts = |disk: &RetainedDisk| !marked || disk.founded.is_some();
     let disks = found.claims.iter().filter(|(_, disk)| counts(disk));
     disks.map(|(id, _)| *id).collect()
 }
@@ -280,7 +286,10 @@ fn check_disks(
     founded: bool,
     voters: &BTreeSet<ServerId>,
 ) -> Result<(), Refusal> {
-    let left: BTreeSet<ServerId> = left(found).intersection(voters).copied().collect();
+    let left: BTreeSet<ServerId> = remaining_disks(found)
+        .intersection(voters)
+        .copied()
+        .collect();
     if left.is_empty() && !founded {
         return Ok(());
     }
@@ -293,7 +302,7 @@ fn check_disks(
     );
     check_majority(desired, &left, founded, &voters)?;
     // A restored ensemble starts with a single disk.
-    let grows = voters.iter().copied().eq(desired.founding());
+    let grows = voters.iter().copied().eq(desired.bootstrap_ids());
     // The ids may have gaps: an interrupted scale can remove a lower id before a higher one.
     if !grows && (!voters.is_subset(&wished) || voters.last() != wished.last()) {
         return Err(Refusal::OtherSize {
@@ -306,6 +315,10 @@ fn check_disks(
     }
     Err(Refusal::Unfinished { left, voters })
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::effective_ensemble as meant;
 
 #[cfg(test)]
 mod tests;

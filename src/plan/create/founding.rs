@@ -14,7 +14,7 @@ use crate::ensemble::observed::trouble::Trouble;
 
 /// The time that a failure may stay visible after its cause is fixed, in seconds. The controllers
 /// retry within this period.
-const PATIENCE: i64 = 10;
+const RETRY_GRACE_SECONDS: i64 = 10;
 
 /// The state of the wait for bootstrap.
 #[derive(Clone, Debug, Default)]
@@ -62,14 +62,16 @@ pub fn next(seen: &Observed, wait: &Waiting) -> Next {
     let troubled = troubled.filter_map(|member| Some((member, member.trouble(seen)?)));
     let again: BTreeSet<ServerId> = troubled
         .clone()
-        .filter(|(member, trouble)| wait.retries(member, trouble) && may_be_renewed(seen, member))
+        .filter(|(member, trouble)| {
+            wait.should_retry(member, trouble) && can_recreate_pod(seen, member)
+        })
         .map(|(member, _)| member.id)
         .collect();
     if !again.is_empty() {
         return Next::Retry(again);
     }
     let lasting: Vec<_> = troubled
-        .filter(|(member, trouble)| trouble.lasting && wait.had_its_time(member, seen.now))
+        .filter(|(member, trouble)| trouble.lasting && wait.is_failure_final(member, seen.now))
         .map(|(member, trouble)| (member.id, trouble))
         .collect();
     if lasting.is_empty() {
@@ -80,7 +82,7 @@ pub fn next(seen: &Observed, wait: &Waiting) -> Next {
 }
 
 impl Waiting {
-    pub(crate) fn tried_again(&mut self, id: ServerId) {
+    pub(crate) fn record_retry(&mut self, id: ServerId) {
         self.retried.insert(id, self.waited);
     }
 
@@ -93,7 +95,7 @@ impl Waiting {
     /// Returns whether to retry a server because the cause may be fixed. The identity has existed
     /// since the wait began, but the kubelet rechecks it only after 10 to 15 s, and backs off image
     /// pulls for up to five minutes.
-    fn retries(&self, member: &Member, trouble: &Trouble) -> bool {
+    fn should_retry(&self, member: &Member, trouble: &Trouble) -> bool {
         let too_early = member.pod.as_ref().is_some_and(Pod::lacks_identity);
         let backs_off = member.pod.as_ref().is_some_and(Pod::fails_to_pull);
         let is_old = (trouble.lasting || backs_off) && !self.is_fresh(member);
@@ -102,16 +104,16 @@ impl Waiting {
 
     /// Returns whether a server's failure is final. A terminating pod's failure does not predict
     /// its replacement's.
-    fn had_its_time(&self, member: &Member, now: i64) -> bool {
+    fn is_failure_final(&self, member: &Member, now: i64) -> bool {
         let due = member.pod.as_ref().and_then(|pod| pod.due);
-        let goes = due.is_some_and(|due| now <= due + PATIENCE);
+        let goes = due.is_some_and(|due| now <= due + RETRY_GRACE_SECONDS);
         let since = self.retried.get(&member.id).copied().unwrap_or_default();
-        self.is_fresh(member) || !goes && since + PATIENCE <= self.waited
+        self.is_fresh(member) || !goes && since + RETRY_GRACE_SECONDS <= self.waited
     }
 }
 
 /// Returns whether deleting the pod loses no data: its disk persists, or its container never ran.
-fn may_be_renewed(seen: &Observed, member: &Member) -> bool {
+fn can_recreate_pod(seen: &Observed, member: &Member) -> bool {
     if seen.losing_disks().contains(&member.id) {
         return false;
     }
@@ -130,7 +132,7 @@ fn has_quorum(seen: &Observed) -> bool {
         return false;
     };
     let agrees = |id: &ServerId| {
-        seen.answer_of(*id)
+        seen.response_of(*id)
             .is_some_and(|answer| answer.votes() && answer.config.as_ref() == Some(config))
     };
     let voters: Vec<ServerId> = config.voters().map(|(id, _)| id).collect();

@@ -10,7 +10,7 @@ use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Toleration;
 
 /// The taint effect that does not prevent scheduling.
-const MILD: &str = "PreferNoSchedule";
+const PREFER_NO_SCHEDULE: &str = "PreferNoSchedule";
 
 /// A node of the cluster.
 #[derive(Clone, Debug, Default)]
@@ -43,7 +43,10 @@ impl Node {
     pub fn takes(&self, ensemble: &Ensemble) -> bool {
         let placement = &ensemble.placement;
         let mut wanted = placement.node_selector.iter();
-        let mut taints = self.taints.iter().filter(|taint| taint.effect != MILD);
+        let mut taints = self
+            .taints
+            .iter()
+            .filter(|taint| taint.effect != PREFER_NO_SCHEDULE);
         let is_tolerated =
             |taint: &Taint| placement.tolerations.iter().any(|it| tolerates(it, taint));
         let fits =
@@ -63,7 +66,7 @@ pub fn places(ensemble: &Ensemble, nodes: &[Node]) -> usize {
         .placement
         .topology_keys
         .first()
-        .filter(|_| is_apart(ensemble))
+        .filter(|_| requires_anti_affinity(ensemble))
     {
         Some(key) => fit
             .filter_map(|node| node.labels.get(key))
@@ -73,12 +76,12 @@ pub fn places(ensemble: &Ensemble, nodes: &[Node]) -> usize {
     }
 }
 
-fn is_apart(ensemble: &Ensemble) -> bool {
+fn requires_anti_affinity(ensemble: &Ensemble) -> bool {
     ensemble.placement.anti_affinity == AntiAffinity::Required
 }
 
 /// Explains why a server would be unschedulable on `nodes`, if any would.
-pub(crate) fn lack_of_nodes(ensemble: &Ensemble, nodes: &[Node]) -> Option<String> {
+pub(crate) fn node_problem(ensemble: &Ensemble, nodes: &[Node]) -> Option<String> {
     let (places, servers) = (places(ensemble, nodes), ensemble.roles().len());
     if !nodes.iter().any(|it| it.takes(ensemble)) {
         return Some("no node can run a server: each is cordoned, too small, lacks a label, or has a taint that is not tolerated".to_owned());
@@ -87,14 +90,21 @@ pub(crate) fn lack_of_nodes(ensemble: &Ensemble, nodes: &[Node]) -> Option<Strin
     let key = ensemble.placement.topology_keys.first();
     let is_free =
         |node: &Node| node.takes(ensemble) && key.is_some_and(|key| !node.labels.contains_key(key));
-    (is_apart(ensemble) && places < servers && !nodes.iter().any(is_free)).then(|| {
-        format!("{servers} servers must be kept apart, and there are only {places} places for them")
-    })
+    (requires_anti_affinity(ensemble) && places < servers && !nodes.iter().any(is_free)).then(
+        || {
+            format!(
+                "{servers} servers must be kept apart, and there are only {places} places for them"
+            )
+        },
+    )
 }
 
 /// Explains why no StorageClass would provision the volumes, if none would. `classes` holds
 /// `(name, is_default)` pairs.
-pub(crate) fn lack_of_class(wanted: Option<&str>, classes: &[(String, bool)]) -> Option<String> {
+pub(crate) fn storage_class_problem(
+    wanted: Option<&str>,
+    classes: &[(String, bool)],
+) -> Option<String> {
     let is_meant =
         |(name, is_default): &(String, bool)| wanted.map_or(*is_default, |it| it == name);
     (!classes.iter().any(is_meant)).then(|| match wanted {
@@ -160,7 +170,7 @@ mod tests {
             let toleration = Toleration { key, value, effect };
             takes(&node, |it| it.placement.tolerations = vec![toleration])
         };
-        assert!(!takes(&node, |_| ()) && takes(&tainted(MILD), |_| ()));
+        assert!(!takes(&node, |_| ()) && takes(&tainted(PREFER_NO_SCHEDULE), |_| ()));
         assert!(tolerate(None, None, None) && tolerate(Some("for"), Some("web"), None));
         assert!(!tolerate(Some("for"), Some("db"), None));
         assert!(!tolerate(Some("for"), None, Some("NoExecute")));

@@ -11,39 +11,39 @@ use crate::ensemble::Membership;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 pub use crate::ensemble::addresses::drifted;
+use crate::ensemble::addresses::drifted_sole_voter;
 use crate::ensemble::addresses::is_same_host;
-use crate::ensemble::addresses::moved_alone;
-use crate::ensemble::observed::Answer;
+use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::plan::disks;
 use crate::plan::refusal::Refusal;
 use crate::plan::run::Run;
-use crate::plan::run::readable;
+use crate::plan::run::observation_refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
 /// Decides the next step.
 pub fn next(seen: &Observed, run: &Run) -> Next {
-    if let Some(refusal) = readable(seen) {
+    if let Some(refusal) = observation_refusal(seen) {
         return Next::Refuse(refusal);
     }
     let leader = seen.leader();
     let Some((leader, config)) =
         leader.and_then(|(it, answer)| Some((it, answer.config.as_ref()?)))
     else {
-        let why = seen.unverified();
-        return undecided(run, Refusal::NoQuorum(why.clone()), Reason::Quorum(why));
+        let why = seen.no_quorum_reason();
+        return wait_or_refuse(run, Refusal::NoQuorum(why.clone()), Reason::Quorum(why));
     };
-    if let Some(id) = moved_alone(seen) {
+    if let Some(id) = drifted_sole_voter(seen) {
         return Next::Refuse(Refusal::Alone(id));
     }
     // This repair deletes nothing, so a server that is losing its disk may get a new address.
-    let (going, first) = (disks::going(seen), !run.changed);
-    if let Some(refusal) = disks::refused(seen, &going).filter(|_| first) {
+    let (going, first) = (disks::affected_voters(seen), !run.changed);
+    if let Some(refusal) = disks::change_refusal(seen, &going).filter(|_| first) {
         return Next::Refuse(refusal);
     }
-    let silent: BTreeSet<ServerId> = silent(seen, config).collect();
+    let silent: BTreeSet<ServerId> = lagging_voters(seen, config).collect();
     if let Some(first) = silent.first().copied() {
         let voters = config.voters().count();
         let refusal = Refusal::Unsynced {
@@ -51,13 +51,13 @@ pub fn next(seen: &Observed, run: &Run) -> Next {
             missing: silent,
             voters,
         };
-        return undecided(run, refusal, Reason::Unsynced(first, None));
+        return wait_or_refuse(run, refusal, Reason::Unsynced(first, None));
     }
     let drifted = drifted(seen, config);
     let next = drifted.iter().min_by_key(|id| **id == leader.id);
     match (next, config.version) {
         (Some(id), Some(version)) => {
-            let first = ahead(seen, config, leader).filter(|_| *id == leader.id);
+            let first = voter_ahead_of_leader(seen, config, leader).filter(|_| *id == leader.id);
             restate(seen, first.unwrap_or(*id), version, leader.id)
         }
         (Some(_), None) => Next::Refuse(Refusal::NoQuorum(Unverified::NoConfig)),
@@ -80,7 +80,7 @@ pub fn next_again(seen: &Observed, run: &Run) -> Next {
 }
 
 /// Waits if the run has already made a change, and refuses otherwise.
-fn undecided(run: &Run, refusal: Refusal, reason: Reason) -> Next {
+fn wait_or_refuse(run: &Run, refusal: Refusal, reason: Reason) -> Next {
     if run.changed {
         Next::Wait(reason)
     } else {
@@ -90,13 +90,13 @@ fn undecided(run: &Run, refusal: Refusal, reason: Reason) -> Next {
 
 /// Returns the voters that are not voting under this version of the member list. Compares only the
 /// version, not the entries.
-fn silent(seen: &Observed, config: &Membership) -> impl Iterator<Item = ServerId> {
-    let plays = |answer: &Answer| {
+fn lagging_voters(seen: &Observed, config: &Membership) -> impl Iterator<Item = ServerId> {
+    let plays = |answer: &ProbeResponse| {
         let version = answer.config.as_ref().and_then(|config| config.version);
         answer.votes() && version == config.version
     };
     let voters = config.voters().map(|(id, _)| id);
-    voters.filter(move |id| !seen.answer_of(*id).is_some_and(plays))
+    voters.filter(move |id| !seen.response_of(*id).is_some_and(plays))
 }
 
 /// Finds a restarted voter that has the leader's new address before the leader does.
@@ -104,13 +104,17 @@ fn silent(seen: &Observed, config: &Membership) -> impl Iterator<Item = ServerId
 /// That voter would see the new list as no change (ZooKeeper: `QuorumPeer.processReconfig`) and
 /// keep following a leader that has handed over and commits nothing. If the two form a majority,
 /// this never ends. Resubmitting the voter's own entry gives it the leader's list first.
-fn ahead(seen: &Observed, config: &Membership, leader: &Member) -> Option<ServerId> {
+fn voter_ahead_of_leader(
+    seen: &Observed,
+    config: &Membership,
+    leader: &Member,
+) -> Option<ServerId> {
     let has_it = |list: &Membership| {
         let both = list.servers.get(&leader.id).zip(leader.address.as_ref());
         both.is_some_and(|(line, address)| is_same_host(address, &line.host))
     };
     let is_ahead = |id: &ServerId| {
-        let list = seen.answer_of(*id).and_then(|it| it.config.as_ref());
+        let list = seen.response_of(*id).and_then(|it| it.config.as_ref());
         list.is_some_and(has_it) && !has_it(config)
     };
     config.voters().map(|(id, _)| id).find(is_ahead)
@@ -142,7 +146,7 @@ fn restate(seen: &Observed, id: ServerId, version: u64, leader: ServerId) -> Nex
 mod tests {
     use super::*;
     use crate::ensemble::observed::fixture;
-    use crate::ensemble::observed::fixture::answer_mut;
+    use crate::ensemble::observed::fixture::response_mut;
     use crate::plan::simulate;
 
     fn id(number: u8) -> ServerId {
@@ -183,7 +187,7 @@ mod tests {
         let mut seen = ensemble();
         moved(&mut seen, 1);
         let learns = |seen: &mut Observed, number| {
-            let answer = answer_mut(seen.members.get_mut(&id(number)).unwrap());
+            let answer = response_mut(seen.members.get_mut(&id(number)).unwrap());
             let line = answer.config.as_mut().unwrap().servers.get_mut(&id(1));
             "10.9.9.9".clone_into(&mut line.unwrap().host);
             match next(seen, &Run::default()) {
@@ -198,7 +202,7 @@ mod tests {
     #[test]
     fn a_text_that_differs_at_the_same_version_is_stated_again() {
         let mut seen = ensemble();
-        let answer = answer_mut(seen.members.get_mut(&id(2)).unwrap());
+        let answer = response_mut(seen.members.get_mut(&id(2)).unwrap());
         let line = answer.config.as_mut().unwrap().servers.get_mut(&id(2));
         "10.9.9.9".clone_into(&mut line.unwrap().host);
         assert!(matches!(

@@ -9,13 +9,13 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::intent::size;
 use crate::ensemble::membership::Role;
-use crate::ensemble::observed::Answer;
+use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::observed::quorum;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::plan::disks;
-use crate::plan::look::waits;
+use crate::plan::look::wait_for_server;
 use crate::plan::members::addresses;
-use crate::plan::members::scale::Look;
+use crate::plan::members::scale::ScalePlanner;
 use crate::plan::refusal::Refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
@@ -23,21 +23,21 @@ use crate::plan::step::Step;
 
 /// A single reconfiguration of the member list.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Change {
+pub(crate) struct MemberListChange {
     /// The servers that join or change role.
     pub(crate) join: Roles,
     /// The servers that leave.
     pub(crate) leave: BTreeSet<ServerId>,
 }
 
-impl Change {
+impl MemberListChange {
     /// Returns whether the server joins, leaves or changes role.
     fn touches(&self, id: ServerId) -> bool {
         self.leave.contains(&id) || self.join.contains_key(&id)
     }
 }
 
-impl Look<'_> {
+impl ScalePlanner<'_> {
     /// Returns the sole leader's member list. A follower's copy is not a safe basis for a
     /// reconfiguration.
     pub(crate) fn config(&self) -> Option<&Membership> {
@@ -53,12 +53,12 @@ impl Look<'_> {
     pub(crate) fn synced_voters(&self) -> BTreeSet<ServerId> {
         let voters = self.voters().into_iter();
         voters
-            .filter(|id| self.is_in_step(*id, Answer::votes))
+            .filter(|id| self.is_in_sync(*id, ProbeResponse::votes))
             .collect()
     }
 
-    fn is_in_step(&self, id: ServerId, plays: impl Fn(&Answer) -> bool) -> bool {
-        let answer = self.seen.answer_of(id);
+    fn is_in_sync(&self, id: ServerId, plays: impl Fn(&ProbeResponse) -> bool) -> bool {
+        let answer = self.seen.response_of(id);
         answer.is_some_and(|answer| plays(answer) && answer.config.as_ref() == self.config())
     }
 
@@ -70,12 +70,12 @@ impl Look<'_> {
     }
 
     /// Returns the next change to the member list, if any. The leader is changed last, on its own.
-    pub(crate) fn change(&self, config: &Membership) -> Option<Change> {
+    pub(crate) fn next_reconfig(&self, config: &Membership) -> Option<MemberListChange> {
         let have = config.roles();
         let differs = |(id, role): &(&ServerId, &Role)| have.get(id) != Some(role);
         let join = self.wanted.iter().filter(differs);
         let gone = |id: &ServerId| !self.wanted.contains_key(id);
-        let mut change = Change {
+        let mut change = MemberListChange {
             join: join.map(|(id, role)| (*id, *role)).collect(),
             leave: have.keys().filter(|it| gone(it)).copied().collect(),
         };
@@ -91,14 +91,14 @@ impl Look<'_> {
 
     /// Checks the preconditions of a reconfiguration. The error is the wait or refusal to return
     /// instead.
-    pub(crate) fn may_reconfigure(&self, change: &Change) -> Result<(), Next> {
-        if let Some(refusal) = self.disks_go(&self.voters_after(change)) {
+    pub(crate) fn may_reconfigure(&self, change: &MemberListChange) -> Result<(), Next> {
+        if let Some(refusal) = self.disk_loss_refusal(&self.voters_after(change)) {
             return Err(Next::Refuse(refusal));
         }
         if let Some(id) = self.unsynced().next() {
-            return Err(waits(self.seen, id, Reason::Unsynced));
+            return Err(wait_for_server(self.seen, id, Reason::Unsynced));
         }
-        let (_, answer) = self.seen.leader().ok_or_else(|| self.waits_for_quorum())?;
+        let (_, answer) = self.seen.leader().ok_or_else(|| self.wait_for_quorum())?;
         let monitor = answer.monitor.as_ref();
         let monitor = monitor.ok_or(Next::Refuse(Refusal::NoMonitor))?;
         let wanted = self.synced_voters().len().saturating_sub(1) as u64;
@@ -107,15 +107,15 @@ impl Look<'_> {
             let why = Unverified::Unsynced { synced, wanted };
             return Err(Next::Wait(Reason::Quorum(why)));
         }
-        let observes = |answer: &Answer| answer.mode == Mode::Observer;
+        let observes = |answer: &ProbeResponse| answer.mode == Mode::Observer;
         let mut promoted = self.promoted(change).into_iter();
-        if let Some(id) = promoted.find(|id| !self.is_in_step(*id, observes)) {
-            return Err(waits(self.seen, id, Reason::Unsynced));
+        if let Some(id) = promoted.find(|id| !self.is_in_sync(*id, observes)) {
+            return Err(wait_for_server(self.seen, id, Reason::Unsynced));
         }
         let joiners: Vec<ServerId> = self.joiners(change).collect();
         let late = joiners.iter().find(|id| !self.follows(**id));
         if let Some(id) = late {
-            return Err(waits(self.seen, *id, Reason::Joining));
+            return Err(wait_for_server(self.seen, *id, Reason::Joining));
         }
         let wanted = joiners.len() as u64;
         match monitor.synced_non_voting_followers.unwrap_or(0) {
@@ -134,15 +134,15 @@ impl Look<'_> {
 
     /// Refuses to delete the disks of removed servers while remaining voters are losing theirs.
     /// They may be the last copies.
-    pub(crate) fn keep_disks(&self) -> Option<Next> {
+    pub(crate) fn check_disk_deletion(&self) -> Option<Next> {
         let spared = BTreeSet::new();
-        let refusal = || disks::refused(self.seen, &spared).map(Next::Refuse);
+        let refusal = || disks::change_refusal(self.seen, &spared).map(Next::Refuse);
         self.goal.delete_data.then(refusal).flatten()
     }
 
     /// Checks a scale while disks are being lost. Servers may join if the new list has a majority
     /// without those disks. No voter may leave, because its disk may be the last copy.
-    pub(crate) fn disks_go(&self, after: &BTreeSet<ServerId>) -> Option<Refusal> {
+    pub(crate) fn disk_loss_refusal(&self, after: &BTreeSet<ServerId>) -> Option<Refusal> {
         let losing = self.seen.losing_disks();
         let going: BTreeSet<ServerId> = losing.intersection(after).copied().collect();
         let (voters, lasting) = (after.len(), after.difference(&losing).count());
@@ -158,7 +158,11 @@ impl Look<'_> {
     /// Returns the reconfiguration if majorities of both lists are in sync. Observers do not count
     /// until promoted, so if the new majority needs them, they first leave the list and become
     /// non-voting followers.
-    pub(crate) fn allowed(&self, config: &Membership, change: Change) -> Next {
+    pub(crate) fn safe_reconfiguration(
+        &self,
+        config: &Membership,
+        change: MemberListChange,
+    ) -> Next {
         let synced = self.synced_voters();
         let joiners: BTreeSet<ServerId> = self.joiners(&change).collect();
         let after = self.voters_after(&change);
@@ -176,10 +180,10 @@ impl Look<'_> {
         }
         let leave = self.promoted(&change);
         let join = Roles::new();
-        self.reconfiguration(config, Change { join, leave })
+        self.reconfiguration(config, MemberListChange { join, leave })
     }
 
-    fn reconfiguration(&self, config: &Membership, change: Change) -> Next {
+    fn reconfiguration(&self, config: &Membership, change: MemberListChange) -> Next {
         let leader = self.seen.leader().map(|(leader, _)| leader.id);
         // A leader that leaves drops the connections of its clients.
         let stays = |id: &ServerId| !change.touches(*id);
@@ -192,11 +196,11 @@ impl Look<'_> {
                 version,
                 via,
             }),
-            _ => self.waits_for_quorum(),
+            _ => self.wait_for_quorum(),
         }
     }
 
-    fn voters_after(&self, change: &Change) -> BTreeSet<ServerId> {
+    fn voters_after(&self, change: &MemberListChange) -> BTreeSet<ServerId> {
         let mut after = self.voters();
         after.retain(|id| !change.touches(*id));
         let votes = change
@@ -208,14 +212,14 @@ impl Look<'_> {
     }
 
     /// Returns the observers that become voters.
-    fn promoted(&self, change: &Change) -> BTreeSet<ServerId> {
+    fn promoted(&self, change: &MemberListChange) -> BTreeSet<ServerId> {
         let observers = self.config().into_iter().flat_map(Membership::observers);
         let votes = |id: &ServerId| change.join.get(id) == Some(&Role::Participant);
         observers.map(|(id, _)| id).filter(votes).collect()
     }
 
     /// Returns the joining servers that are not in the member list yet.
-    fn joiners(&self, change: &Change) -> impl Iterator<Item = ServerId> {
+    fn joiners(&self, change: &MemberListChange) -> impl Iterator<Item = ServerId> {
         let listed = |id: &ServerId| self.config().is_some_and(|it| it.servers.contains_key(id));
         let ids = change.join.keys().copied();
         ids.filter(move |id| !listed(id))
@@ -223,23 +227,23 @@ impl Look<'_> {
 
     /// Returns whether a joining server is in sync: it follows the leader and has its member list.
     fn follows(&self, id: ServerId) -> bool {
-        self.is_in_step(id, |answer| answer.mode == Mode::Follower)
+        self.is_in_sync(id, |answer| answer.mode == Mode::Follower)
     }
 
     /// Waits for the first desired server that is not serving in its role under the committed
     /// member list. Returns `None` if all are.
-    pub(crate) fn all_in_step(&self) -> Option<Next> {
+    pub(crate) fn wait_for_sync(&self) -> Option<Next> {
         let late = self.wanted.iter().find(|(id, role)| {
-            let plays = |answer: &Answer| match role {
+            let plays = |answer: &ProbeResponse| match role {
                 Role::Participant => answer.votes(),
                 Role::Observer => answer.mode == Mode::Observer,
             };
-            !self.is_in_step(**id, plays)
+            !self.is_in_sync(**id, plays)
         });
-        late.map(|(id, _)| waits(self.seen, *id, Reason::Unsynced))
+        late.map(|(id, _)| wait_for_server(self.seen, *id, Reason::Unsynced))
     }
 
-    pub(crate) fn waits_for_quorum(&self) -> Next {
+    pub(crate) fn wait_for_quorum(&self) -> Next {
         let why = self.seen.verify().err();
         Next::Wait(Reason::Quorum(why.unwrap_or(Unverified::NoConfig)))
     }

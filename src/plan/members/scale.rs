@@ -16,14 +16,14 @@ use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
 use crate::plan::refusal::Refusal;
 use crate::plan::run::Run;
-use crate::plan::run::readable;
+use crate::plan::run::observation_refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
 /// The time that leaving servers get to persist the new member list, in seconds. The start script
 /// checks every 5 s whether the server failed to.
-pub(crate) const GUARD: i64 = 10;
+pub(crate) const PERSIST_DELAY: i64 = 10;
 
 /// The desired state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,7 +44,7 @@ impl Goal {
 }
 
 /// The inputs of the scale rules.
-pub(crate) struct Look<'a> {
+pub(crate) struct ScalePlanner<'a> {
     pub(crate) goal: &'a Goal,
     pub(crate) seen: &'a Observed,
     pub(crate) run: &'a Run,
@@ -53,19 +53,19 @@ pub(crate) struct Look<'a> {
 
 /// Decides the next step towards the goal.
 pub fn next(goal: &Goal, seen: &Observed, run: &Run) -> Next {
-    let look = Look {
+    let look = ScalePlanner {
         goal,
         seen,
         run,
         wanted: goal.roles(),
     };
-    let rules: [fn(&Look<'_>) -> Option<Next>; 13] = [
-        |look| look.readable(),
-        |look| look.still_ours(),
-        |look| look.may_begin(),
+    let rules: [fn(&ScalePlanner<'_>) -> Option<Next>; 13] = [
+        |look| look.check_readable(),
+        |look| look.check_superseded(),
+        |look| look.check_preconditions(),
         |look| look.seal(),
-        |look| look.keep_disks(),
-        |look| look.intend(),
+        |look| look.check_disk_deletion(),
+        |look| look.write_goal(),
         |look| look.finish_leaving(),
         |look| look.budget(),
         |look| look.start(),
@@ -78,9 +78,9 @@ pub fn next(goal: &Goal, seen: &Observed, run: &Run) -> Next {
     decided.unwrap_or(Next::Done)
 }
 
-impl Look<'_> {
-    fn readable(&self) -> Option<Next> {
-        readable(self.seen).map(Next::Refuse)
+impl ScalePlanner<'_> {
+    fn check_readable(&self) -> Option<Next> {
+        observation_refusal(self.seen).map(Next::Refuse)
     }
 
     /// Returns whether the stored intent matches the goal.
@@ -93,7 +93,7 @@ impl Look<'_> {
 
     /// Refuses if another scale has replaced the goal. Of two concurrent scales, the later one
     /// wins.
-    fn still_ours(&self) -> Option<Next> {
+    fn check_superseded(&self) -> Option<Next> {
         let ensemble = self.seen.ensemble()?;
         let superseded = Refusal::Superseded {
             voters: ensemble.replicas.get().into(),
@@ -106,19 +106,23 @@ impl Look<'_> {
 
     /// Refuses to start while a remaining voter is out of sync. A scale that has started waits for
     /// it instead.
-    fn may_begin(&self) -> Option<Next> {
+    fn check_preconditions(&self) -> Option<Next> {
         if self.is_intended() {
             return None;
         }
         if self.seen.leaders().len() != 1 || self.config().is_none() {
-            return Some(Next::Refuse(Refusal::NoQuorum(self.seen.unverified())));
+            return Some(Next::Refuse(Refusal::NoQuorum(
+                self.seen.no_quorum_reason(),
+            )));
         }
         let drifted = self.drifted();
         if !drifted.is_empty() {
             return Some(Next::Refuse(Refusal::Drifted(drifted)));
         }
         let wanted = self.wanted.keys().copied();
-        if let Some(refusal) = self.disks_go(&wanted.filter(|id| self.is_voter(*id)).collect()) {
+        if let Some(refusal) =
+            self.disk_loss_refusal(&wanted.filter(|id| self.is_voter(*id)).collect())
+        {
             return Some(Next::Refuse(refusal));
         }
         let missing: BTreeSet<ServerId> = self.unsynced().collect();
@@ -145,7 +149,7 @@ impl Look<'_> {
         })
     }
 
-    fn intend(&self) -> Option<Next> {
+    fn write_goal(&self) -> Option<Next> {
         let step = Step::Intend {
             voters: self.goal.voters.get().into(),
             observers: self.goal.observers.into(),
@@ -162,7 +166,7 @@ impl Look<'_> {
         if self.seen.leaving.is_empty() || self.config().is_none() {
             return None;
         }
-        if let Some(stop) = self.ended(&leaving) {
+        if let Some(stop) = self.stop_and_wait(&leaving) {
             return Some(stop);
         }
         let unwanted = |id: &ServerId| !self.wanted.contains_key(id);
@@ -196,11 +200,11 @@ impl Look<'_> {
 
     fn reconfigure(&self) -> Option<Next> {
         let Some(config) = self.config() else {
-            return Some(self.waits_for_quorum());
+            return Some(self.wait_for_quorum());
         };
-        let change = self.change(config)?;
+        let change = self.next_reconfig(config)?;
         Some(match self.may_reconfigure(&change) {
-            Ok(()) => self.allowed(config, change),
+            Ok(()) => self.safe_reconfiguration(config, change),
             Err(wait) => wait,
         })
     }
@@ -216,16 +220,16 @@ impl Look<'_> {
         if !self.run.changed && extra.is_empty() {
             return None;
         }
-        if let Some(wait) = self.all_in_step() {
+        if let Some(wait) = self.wait_for_sync() {
             return Some(wait);
         }
-        if !extra.is_empty() && !has_barrier && self.run.steady() < GUARD {
+        if !extra.is_empty() && !has_barrier && self.run.steady() < PERSIST_DELAY {
             return Some(Next::Wait(Reason::Guard));
         }
         if !has_barrier {
             return Some(Next::Do(Step::Barrier { via: leader.id }));
         }
-        self.ended(&extra)
+        self.stop_and_wait(&extra)
     }
 
     /// Deletes the leftover objects of removed servers.
@@ -246,12 +250,12 @@ impl Look<'_> {
         }
         match self.seen.verify() {
             Err(why) => Some(Next::Wait(Reason::Quorum(why))),
-            Ok(_) => self.all_in_step(),
+            Ok(_) => self.wait_for_sync(),
         }
     }
 
     /// Stops `ids` and waits for their pods to terminate. Returns `None` once they have.
-    fn ended(&self, ids: &BTreeSet<ServerId>) -> Option<Next> {
+    fn stop_and_wait(&self, ids: &BTreeSet<ServerId>) -> Option<Next> {
         let some = |has: fn(&crate::ensemble::Member) -> bool| -> BTreeSet<ServerId> {
             let there = |id: &ServerId| self.seen.members.get(id).is_some_and(has);
             ids.iter().filter(|it| there(it)).copied().collect()

@@ -8,23 +8,23 @@ use std::collections::BTreeSet;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::Operation;
 use crate::ensemble::intent::size;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
 use crate::plan::disks;
 use crate::plan::look::voters;
-use crate::plan::look::waits;
+use crate::plan::look::wait_for_server;
 use crate::plan::refusal::Refusal;
-use crate::plan::rolling::synced;
+use crate::plan::rolling::synced_voters;
 use crate::plan::run::Run;
-use crate::plan::run::readable;
+use crate::plan::run::observation_refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
 
 /// The time that a pod may outlast its grace period before its kubelet counts as down, in seconds.
-const LATE: i64 = 30;
+const OVERDUE_SECONDS: i64 = 30;
 
 /// The desired state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,35 +40,35 @@ pub struct Goal {
 /// Decides the next step.
 pub fn next(goal: Goal, seen: &Observed, run: &Run) -> Next {
     let id = goal.id;
-    let refused = readable(seen).map(Next::Refuse);
+    let refused = observation_refusal(seen).map(Next::Refuse);
     refused
         .or_else(|| {
             if run.emptied.is_some() {
                 None
             } else {
-                other_image(id, seen).or_else(|| may_empty(id, seen))
+                check_image(id, seen).or_else(|| check_preconditions(id, seen))
             }
         })
         .or_else(|| seal(seen))
-        .or_else(|| empty(goal, seen, run))
-        .or_else(|| filled(id, seen))
+        .or_else(|| delete_disk(goal, seen, run))
+        .or_else(|| wait_for_sync(id, seen))
         .unwrap_or(Next::Done)
 }
 
 /// Refuses if a serving server would return with an unchecked image, or if that image may be the
 /// only reason why it is down. Does not block a server that is down for another reason or a
 /// replacement in progress, because `update` would refuse in those cases.
-fn other_image(id: ServerId, seen: &Observed) -> Option<Next> {
+fn check_image(id: ServerId, seen: &Observed) -> Option<Next> {
     let change = seen.change.as_ref();
-    let has_begun = change.is_some_and(|it| it.aim.verb == Verb::Replace);
-    let image = seen.other_images().remove(&id).filter(|_| !has_begun)?;
+    let has_begun = change.is_some_and(|it| it.aim.verb == Operation::Replace);
+    let image = seen.drifted_images().remove(&id).filter(|_| !has_begun)?;
     let runs_it = seen.members.get(&id)?.pod.as_ref()?.image == image;
-    let serves = seen.answer_of(id).is_some();
+    let serves = seen.response_of(id).is_some();
     (serves != runs_it).then(|| Next::Refuse(Refusal::OtherImage([id].into())))
 }
 
 /// Refuses unless the other voters have every write and keep the quorum without this server.
-fn may_empty(id: ServerId, seen: &Observed) -> Option<Next> {
+fn check_preconditions(id: ServerId, seen: &Observed) -> Option<Next> {
     let refuse = |refusal| Some(Next::Refuse(refusal));
     let has_set = seen
         .members
@@ -78,23 +78,26 @@ fn may_empty(id: ServerId, seen: &Observed) -> Option<Next> {
         return refuse(Refusal::NoServer([id].into()));
     }
     let Some((_, leader)) = seen.leader() else {
-        return refuse(Refusal::NoQuorum(seen.unverified()));
+        return refuse(Refusal::NoQuorum(seen.no_quorum_reason()));
     };
     if seen.is_scaling() {
         return refuse(Refusal::Scaling);
     }
-    let (mut others, all) = (synced(seen), voters(seen));
+    let (mut others, all) = (synced_voters(seen), voters(seen));
     others.remove(&id);
     let (voters, synced) = (all.len(), others.len());
     let ending: BTreeSet<ServerId> = others
         .iter()
         .copied()
-        .filter(|it| ends(seen, *it))
+        .filter(|it| is_terminating(seen, *it))
         .collect();
     if synced < size::quorum(voters) {
         return refuse(Refusal::NoMajority { id, voters, synced });
     }
-    let going: BTreeSet<ServerId> = disks::going(seen).intersection(&others).copied().collect();
+    let going: BTreeSet<ServerId> = disks::affected_voters(seen)
+        .intersection(&others)
+        .copied()
+        .collect();
     let lasting = synced - going.len();
     if lasting < size::quorum(voters) {
         return refuse(Refusal::DisksGo {
@@ -109,7 +112,7 @@ fn may_empty(id: ServerId, seen: &Observed) -> Option<Next> {
     let Some(followers) = leader.voting_followers() else {
         return refuse(Refusal::NoMonitor);
     };
-    let silent = seen.answer_of(id).is_none() && all.contains(&id);
+    let silent = seen.response_of(id).is_none() && all.contains(&id);
     if silent && others.len() as u64 <= followers {
         refuse(Refusal::StillThere(id))
     } else {
@@ -118,7 +121,7 @@ fn may_empty(id: ServerId, seen: &Observed) -> Option<Next> {
 }
 
 /// A server with a terminating pod does not count towards the remaining majority.
-fn ends(seen: &Observed, id: ServerId) -> bool {
+fn is_terminating(seen: &Observed, id: ServerId) -> bool {
     let pod = seen.members.get(&id).and_then(|member| member.pod.as_ref());
     pod.is_some_and(|pod| pod.deleting)
 }
@@ -130,7 +133,7 @@ fn seal(seen: &Observed) -> Option<Next> {
 
 /// Deletes the disk. An unmarked disk is already new and syncing, so it is deleted only if its
 /// server is stuck.
-fn empty(goal: Goal, seen: &Observed, run: &Run) -> Option<Next> {
+fn delete_disk(goal: Goal, seen: &Observed, run: &Run) -> Option<Next> {
     let (id, may_empty) = (goal.id, goal.may_empty);
     let member = seen.members.get(&id)?;
     let claim = member.claim.as_ref();
@@ -142,19 +145,19 @@ fn empty(goal: Goal, seen: &Observed, run: &Run) -> Option<Next> {
         return None;
     }
     let pod = member.pod.as_ref();
-    let overdue = |pod: &Pod| pod.due.is_some_and(|due| due + LATE < seen.now);
+    let overdue = |pod: &Pod| pod.due.is_some_and(|due| due + OVERDUE_SECONDS < seen.now);
     let force = pod.is_some_and(|pod| pod.node_trouble.is_some() || overdue(pod));
     Some(Next::Do(Step::Empty { server: id, force }))
 }
 
 /// Waits until the server is serving and in sync.
-fn filled(id: ServerId, seen: &Observed) -> Option<Next> {
+fn wait_for_sync(id: ServerId, seen: &Observed) -> Option<Next> {
     let member = seen.members.get(&id)?;
     if member.pod.as_ref().is_some_and(|pod| pod.deleting) {
         return Some(Next::Wait(Reason::Ending([id].into())));
     }
-    if seen.answer_of(id).is_none() || seen.out_of_step().contains(&id) {
-        return Some(waits(seen, id, Reason::Joining));
+    if seen.response_of(id).is_none() || seen.unconverged_members().contains(&id) {
+        return Some(wait_for_server(seen, id, Reason::Joining));
     }
     None
 }

@@ -5,24 +5,24 @@ use std::collections::BTreeSet;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::Operation;
 use crate::plan::refusal::Refusal;
-use crate::plan::rolling::Roll;
+use crate::plan::rolling::Rollout;
 use crate::plan::run::Run;
-use crate::plan::run::readable;
+use crate::plan::run::observation_refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 
 /// The servers to restart.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Whom {
+pub enum Targets {
     /// Every server that has a StatefulSet.
     All,
     /// The given servers.
     These(BTreeSet<ServerId>),
 }
 
-impl Whom {
+impl Targets {
     pub(crate) fn ids(&self, seen: &Observed) -> BTreeSet<ServerId> {
         let has_set = |id: &ServerId| seen.members[id].workload.is_some();
         match self {
@@ -33,83 +33,91 @@ impl Whom {
 }
 
 /// Decides the next step.
-pub fn next(whom: &Whom, seen: &Observed, run: &Run) -> Next {
-    let roll = Roll {
+pub fn next(whom: &Targets, seen: &Observed, run: &Run) -> Next {
+    let roll = Rollout {
         seen,
-        whom: whom.ids(seen),
+        targets: whom.ids(seen),
         leaderless: run.leaderless(),
     };
-    let refused = readable(seen).map(Next::Refuse);
+    let refused = observation_refusal(seen).map(Next::Refuse);
     refused
         .or_else(|| {
             if run.acted {
                 None
             } else {
-                roll.may_begin()
-                    .or_else(|| roll.misled())
-                    .or_else(|| other_image(&roll))
-                    .or_else(|| roll.loses())
+                roll.check_preconditions()
+                    .or_else(|| roll.check_services())
+                    .or_else(|| check_image(&roll))
+                    .or_else(|| roll.check_data_loss())
             }
         })
         .or_else(|| roll.seal())
         .or_else(|| mark(&roll, run))
         .or_else(|| roll.next())
-        .or_else(|| roll.settled())
+        .or_else(|| roll.wait_until_settled())
         .unwrap_or(Next::Done)
 }
 
 /// Refuses to change a serving server's image. Only `update` validates an image and can roll it
 /// back.
-fn other_image(roll: &Roll<'_>) -> Option<Next> {
-    let mut images = roll.seen.other_images();
+fn check_image(roll: &Rollout<'_>) -> Option<Next> {
+    let mut images = roll.seen.drifted_images();
     images.retain(|id, image| {
         let pod = roll.seen.members[id].pod.as_ref();
-        roll.whom.contains(id) && roll.serves(*id) && pod.is_some_and(|pod| pod.image != *image)
+        roll.targets.contains(id) && roll.serves(*id) && pod.is_some_and(|pod| pod.image != *image)
     });
     let ids: BTreeSet<ServerId> = images.into_keys().collect();
     (!ids.is_empty()).then_some(Next::Refuse(Refusal::OtherImage(ids)))
 }
 
-fn mark(roll: &Roll<'_>, run: &Run) -> Option<Next> {
-    let begun = roll.old().next().is_some();
-    let told = told(roll);
+fn mark(roll: &Rollout<'_>, run: &Run) -> Option<Next> {
+    let begun = roll.outdated().next().is_some();
+    let told = already_marked(roll);
     let servers = match (run.marked, begun) {
         (true, _) => return None,
-        (false, _) if !told.is_empty() => &roll.whom - &told,
+        (false, _) if !told.is_empty() => &roll.targets - &told,
         (false, true) => unmarked(roll),
-        (false, false) if roll.whom.is_empty() => {
-            return Some(Next::Refuse(Refusal::NoServer(roll.whom.clone())));
+        (false, false) if roll.targets.is_empty() => {
+            return Some(Next::Refuse(Refusal::NoServer(roll.targets.clone())));
         }
-        (false, false) => roll.whom.clone(),
+        (false, false) => roll.targets.clone(),
     };
     (!servers.is_empty()).then_some(Next::Do(Step::Mark { servers }))
 }
 
 /// Returns the targets that have the announced change's mark, from an interrupted run of this
 /// restart.
-fn told(roll: &Roll<'_>) -> BTreeSet<ServerId> {
+fn already_marked(roll: &Rollout<'_>) -> BTreeSet<ServerId> {
     let change = roll.seen.change.as_ref();
-    let change = change.filter(|change| change.aim.verb == Verb::Restart);
+    let change = change.filter(|change| change.aim.verb == Operation::Restart);
     let Some(mark) = change.and_then(|change| change.mark.as_ref()) else {
         return BTreeSet::new();
     };
     let workload = |id: &ServerId| roll.seen.members.get(id)?.workload.as_ref();
     let bears = |id: &ServerId| workload(id).is_some_and(|it| it.mark.as_ref() == Some(mark));
-    roll.whom.iter().filter(|it| bears(it)).copied().collect()
+    roll.targets
+        .iter()
+        .filter(|it| bears(it))
+        .copied()
+        .collect()
 }
 
 /// Returns the targets that an interrupted restart did not mark. Their marks are older than those
 /// of the servers that await a restart.
-fn unmarked(roll: &Roll<'_>) -> BTreeSet<ServerId> {
+fn unmarked(roll: &Rollout<'_>) -> BTreeSet<ServerId> {
     let mark = |id: &ServerId| roll.seen.members.get(id)?.workload.as_ref()?.marked;
-    let last = roll.old().filter_map(|id| mark(&id)).max();
+    let last = roll.outdated().filter_map(|id| mark(&id)).max();
     let is_before = |id: &ServerId| mark(id) < last;
-    roll.whom
+    roll.targets
         .iter()
         .filter(|it| is_before(it))
         .copied()
         .collect()
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::Targets as Whom;
 
 #[cfg(test)]
 mod tests;

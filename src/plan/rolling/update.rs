@@ -7,10 +7,10 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::plan::refusal::Refusal;
-use crate::plan::rolling::Roll;
-use crate::plan::rolling::restart::Whom;
+use crate::plan::rolling::Rollout;
+use crate::plan::rolling::restart::Targets;
 use crate::plan::run::Run;
-use crate::plan::run::readable;
+use crate::plan::run::observation_refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 
@@ -39,32 +39,38 @@ pub struct Changes {
 
 /// Decides the next step.
 pub fn next(changes: &Changes, seen: &Observed, run: &Run) -> Next {
-    let roll = Roll {
+    let roll = Rollout {
         seen,
-        whom: whom(changes, seen),
+        targets: targets(changes, seen),
         leaderless: run.leaderless(),
     };
-    let rolls = !changes.templates.is_empty() || roll.old().next().is_some();
+    let rolls = !changes.templates.is_empty() || roll.outdated().next().is_some();
     let begins = |run: &Run| !run.acted && (rolls || !changes.intent.is_empty());
-    let refused = readable(seen).map(Next::Refuse);
+    let refused = observation_refusal(seen).map(Next::Refuse);
     refused
-        .or_else(|| if begins(run) { roll.may_begin() } else { None })
         .or_else(|| {
-            if begins(run) && rolls {
-                roll.loses()
+            if begins(run) {
+                roll.check_preconditions()
             } else {
                 None
             }
         })
-        .or_else(|| overtaken(changes, seen, run))
+        .or_else(|| {
+            if begins(run) && rolls {
+                roll.check_data_loss()
+            } else {
+                None
+            }
+        })
+        .or_else(|| check_superseded(changes, seen, run))
         .or_else(|| roll.seal())
-        .or_else(|| desired(changes, seen))
+        .or_else(|| write_intent(changes, seen))
         .or_else(|| grow(changes, run))
         .or_else(|| apply(changes, run))
         .or_else(|| roll.next())
         .or_else(|| {
             let settles = run.acted || seen.updating;
-            settles.then(|| roll.settled()).flatten()
+            settles.then(|| roll.wait_until_settled()).flatten()
         })
         .unwrap_or(Next::Done)
 }
@@ -72,26 +78,27 @@ pub fn next(changes: &Changes, seen: &Observed, run: &Run) -> Next {
 /// Returns the servers to skip: those with externally edited templates that this update does not
 /// change. None are skipped when resuming an interrupted update.
 pub fn left(seen: &Observed, templates: &BTreeSet<ServerId>) -> BTreeSet<ServerId> {
-    let stays = |id: &ServerId| !seen.updating && seen.is_altered(*id) && !templates.contains(id);
+    let stays =
+        |id: &ServerId| !seen.updating && seen.has_template_drift(*id) && !templates.contains(id);
     seen.members.keys().copied().filter(stays).collect()
 }
 
-fn whom(changes: &Changes, seen: &Observed) -> BTreeSet<ServerId> {
-    let mut all = Whom::All.ids(seen);
+fn targets(changes: &Changes, seen: &Observed) -> BTreeSet<ServerId> {
+    let mut all = Targets::All.ids(seen);
     all.retain(|id| !changes.left.contains(id));
     all
 }
 
 /// Refuses if the intent is neither the original nor this update's. Of two concurrent updates, the
 /// later one wins.
-fn overtaken(changes: &Changes, seen: &Observed, run: &Run) -> Option<Next> {
+fn check_superseded(changes: &Changes, seen: &Observed, run: &Run) -> Option<Next> {
     let is_found = !run.intended && changes.have.as_deref() == seen.ensemble();
     let is_written = changes.desired.as_deref() == seen.ensemble();
     (!is_found && !is_written).then_some(Next::Refuse(Refusal::Overtaken))
 }
 
 /// Writes the intent only if it differs. A second write would overwrite the saved previous intent.
-fn desired(changes: &Changes, seen: &Observed) -> Option<Next> {
+fn write_intent(changes: &Changes, seen: &Observed) -> Option<Next> {
     let (desired, changes) = (changes.desired.clone()?, changes.intent.clone());
     (seen.ensemble() != Some(&*desired)).then_some(Next::Do(Step::WriteIntent { changes, desired }))
 }

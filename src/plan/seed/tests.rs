@@ -8,23 +8,23 @@ use crate::ensemble::observed::fixture;
 
 /// A model that performs the steps and tracks the actual disk contents.
 struct World {
-    change: Change,
-    site: Site,
+    change: Announcement,
+    site: RestoreState,
     data: Data,
     /// The UUID of the staged data on the first disk. `active` is that of the data in use.
     beside: Option<String>,
     active: Option<String>,
 }
 
-fn giving_up(lost: impl IntoIterator<Item = u8>) -> Aim {
-    Aim {
+fn giving_up(lost: impl IntoIterator<Item = u8>) -> ChangeGoal {
+    ChangeGoal {
         servers: lost.into_iter().map(ServerId::any).collect(),
-        ..Aim::of(Verb::Quorum)
+        ..ChangeGoal::of(Operation::Quorum)
     }
 }
 
 impl World {
-    fn new(aim: Aim) -> Self {
+    fn new(aim: ChangeGoal) -> Self {
         let old = || Some("old".to_owned());
         let disk = |id: u8| {
             (
@@ -36,7 +36,7 @@ impl World {
                 },
             )
         };
-        let site = Site {
+        let site = RestoreState {
             has_sets: true,
             pods: vec!["pod".to_owned()],
             disks: (1..=5).map(disk).collect(),
@@ -44,9 +44,9 @@ impl World {
         };
 
         Self {
-            change: Change {
+            change: Announcement {
                 aim,
-                ..Change::unreadable()
+                ..Announcement::unreadable()
             },
             site,
             data: Data::Unread,
@@ -143,7 +143,7 @@ fn whoever_is_lost_cut_off_anywhere_and_with_servers_that_come_back() {
 
 #[test]
 fn what_another_backup_left_is_not_taken_for_this_one() {
-    let mut world = World::new(Aim::of(Verb::Restore));
+    let mut world = World::new(ChangeGoal::of(Operation::Restore));
     while world.change.seeded.is_none() {
         world.step("new".to_owned());
     }
@@ -176,7 +176,7 @@ fn refusals() {
     assert_eq!(of(&seen, &[2, 3]), Some(Refusal::Serves(one)));
     seen.updating = true;
     assert_eq!(
-        refusal(&Aim::of(Verb::Restore), &seen),
+        refusal(&ChangeGoal::of(Operation::Restore), &seen),
         Some(Refusal::Unfinished)
     );
     seen.members
@@ -189,10 +189,10 @@ fn refusals() {
     assert_eq!(of(&seen, &[1, 2, 3]), Some(Refusal::NoneLeft));
     assert_eq!(of(&seen, &[2, 3]), None);
     seen.members.get_mut(&one).unwrap().probe = Probe::Unreachable(String::new());
-    assert_eq!(of(&seen, &[2, 3]), Some(Refusal::Silent(one)));
+    assert_eq!(of(&seen, &[2, 3]), Some(Refusal::Unreachable(one)));
     assert_eq!(
-        refusal(&Aim::of(Verb::Restore), &seen),
-        Some(Refusal::Silent(one))
+        refusal(&ChangeGoal::of(Operation::Restore), &seen),
+        Some(Refusal::Unreachable(one))
     );
 }
 
@@ -219,22 +219,22 @@ fn whichever_old_disk_comes_back_at_any_step() {
 /// A single server starts by itself after an interruption, and clients may have written since.
 #[test]
 fn what_has_finished_by_itself_is_not_restored_again_within_an_hour() {
-    let (aim, mut seen) = (Aim::of(Verb::Restore), fixture::ensemble(1, 1));
+    let (aim, mut seen) = (ChangeGoal::of(Operation::Restore), fixture::ensemble(1, 1));
     (seen.sealed, seen.now) = (Fact::Known(true), 10_000);
     let continues = [3_599, 3_600].map(|ago| {
         let (disk, uuid) = ("disk".to_owned(), "new".to_owned());
-        let change = Change {
-            aim: Aim::of(Verb::Create),
+        let change = Announcement {
+            aim: ChangeGoal::of(Operation::Create),
             seen: seen.now - ago,
             seeded: Some(Seeded {
                 aim: aim.clone(),
                 disk,
                 uuid,
             }),
-            ..Change::unreadable()
+            ..Announcement::unreadable()
         };
         seen.change = Some(change);
-        only_starts(&aim, &seen, &Site::default()).is_some()
+        resumable_uuid(&aim, &seen, &RestoreState::default()).is_some()
     });
     assert_eq!(continues, [true, false]);
 }

@@ -7,10 +7,10 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Zxid;
 use crate::ensemble::membership::Role;
-use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::ProbeResponse;
 
 /// Makes every server with a StatefulSet serve in sync in its role, and removes the others' pods.
 pub fn settle(seen: &mut Observed) {
@@ -66,8 +66,8 @@ fn running_pod(member: &Member) -> Pod {
     }
 }
 
-fn answer(list: &Membership, mode: Mode) -> Answer {
-    Answer {
+fn answer(list: &Membership, mode: Mode) -> ProbeResponse {
+    ProbeResponse {
         id: None,
         mode,
         version: None,

@@ -39,7 +39,7 @@ fn who_is_made_anew_serves_once_the_world_is_left_alone() {
     for (step, marked) in [(restart, true), (empty, false)] {
         let mut seen = World::new(goal(3, 0), id(1)).seen;
         perform(&mut seen, &step);
-        assert!(seen.answer_of(server).is_none());
+        assert!(seen.response_of(server).is_none());
         let claim = seen.members[&server].claim.as_ref();
         assert_eq!(claim.map(|claim| claim.marked), Some(marked));
         settle(&mut seen);

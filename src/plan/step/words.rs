@@ -6,7 +6,7 @@ use std::fmt;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::membership::Role;
-use crate::ensemble::text::counted;
+use crate::ensemble::text::format_member_counts;
 use crate::ensemble::text::join;
 use crate::ensemble::text::servers;
 use crate::plan::step::Step;
@@ -17,7 +17,11 @@ impl fmt::Display for Step {
         match self {
             Self::Seal => f.write_str("create the seal"),
             Self::Intend { voters, observers } => {
-                write!(f, "set the goal: {}", counted(*voters, *observers))
+                write!(
+                    f,
+                    "set the goal: {}",
+                    format_member_counts(*voters, *observers)
+                )
             }
             Self::Budget { servers } => {
                 let kept = servers.saturating_sub(1);

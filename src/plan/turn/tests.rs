@@ -4,40 +4,40 @@ use super::*;
 use crate::ensemble::change::Seeded;
 use crate::ensemble::observed::fixture;
 
-const VERBS: [Verb; 8] = [
-    Verb::Create,
-    Verb::Scale,
-    Verb::Restart,
-    Verb::Update,
-    Verb::Undo,
-    Verb::Replace,
-    Verb::Repair,
-    Verb::Delete,
+const VERBS: [Operation; 8] = [
+    Operation::Create,
+    Operation::Scale,
+    Operation::Restart,
+    Operation::Update,
+    Operation::Undo,
+    Operation::Replace,
+    Operation::Repair,
+    Operation::Delete,
 ];
 
-fn change(aim: Aim) -> Change {
-    Change {
+fn change(aim: ChangeGoal) -> Announcement {
+    Announcement {
         id: "theirs".to_owned(),
         aim,
-        ..Change::unreadable()
+        ..Announcement::unreadable()
     }
 }
 
 /// Returns a different goal even for the same verb, because an identical one would resume.
-fn theirs(verb: Verb) -> Aim {
-    Aim {
+fn theirs(verb: Operation) -> ChangeGoal {
+    ChangeGoal {
         voters: Some(9),
         desired: Some("another".to_owned()),
-        ..Aim::of(verb)
+        ..ChangeGoal::of(verb)
     }
 }
 
-fn row(mine: Verb, stand: Stand) -> String {
+fn row(mine: Operation, stand: ChangeState) -> String {
     let told = VERBS.map(|verb| {
         let announced = change(theirs(verb));
-        match beside(&Aim::of(mine), Some(&announced), |_| stand) {
-            Turn::Overtakes => 'o',
-            Turn::Refused(_) => '-',
+        match resolve(&ChangeGoal::of(mine), Some(&announced), |_| stand) {
+            Resolution::Overtakes => 'o',
+            Resolution::Refused(_) => '-',
             other => panic!("{other:?}"),
         }
     });
@@ -67,83 +67,112 @@ fn every_cell() {
         "ooooo-oo", "ooooo-o-", "ooooo-o-", "ooooo-o-", "ooooo-o-", "ooooo-o-", "ooooo-o-",
         "oooooooo",
     ];
-    assert_eq!(table(Stand::Driven), driven);
-    assert_eq!(table(Stand::Left), left);
-    assert_eq!(table(Stand::Settling), settling);
+    assert_eq!(table(ChangeState::Driven), driven);
+    assert_eq!(table(ChangeState::Left), left);
+    assert_eq!(table(ChangeState::Settling), settling);
 }
 
 #[test]
 fn the_same_goes_on_and_what_is_over_is_nothing() {
     for verb in VERBS {
-        let mine = Aim::of(verb);
+        let mine = ChangeGoal::of(verb);
         let announced = change(mine.clone());
-        for stand in [Stand::Driven, Stand::Left, Stand::Over] {
-            let turn = beside(&mine, Some(&announced), |_| stand);
-            assert_eq!(turn, Turn::GoesOn);
+        for stand in [ChangeState::Driven, ChangeState::Left, ChangeState::Over] {
+            let turn = resolve(&mine, Some(&announced), |_| stand);
+            assert_eq!(turn, Resolution::GoesOn);
         }
-        let over = beside(&mine, Some(&change(theirs(verb))), |_| Stand::Over);
-        assert_eq!(over, Turn::Free);
-        assert_eq!(beside(&mine, None, |_| Stand::Driven), Turn::Free);
+        let over = resolve(&mine, Some(&change(theirs(verb))), |_| ChangeState::Over);
+        assert_eq!(over, Resolution::Free);
+        assert_eq!(
+            resolve(&mine, None, |_| ChangeState::Driven),
+            Resolution::Free
+        );
     }
 }
 
 #[test]
 fn data_may_be_given_up_while_the_rest_is_deleted() {
-    let keep = Aim::of(Verb::Delete);
-    let all = Aim {
+    let keep = ChangeGoal::of(Operation::Delete);
+    let all = ChangeGoal {
         delete_data: true,
         ..keep.clone()
     };
-    let told =
-        |mine: &Aim, theirs: &Aim, stand| beside(mine, Some(&change(theirs.clone())), |_| stand);
-    assert_eq!(told(&all, &keep, Stand::Driven), Turn::Overtakes);
-    assert!(matches!(told(&keep, &all, Stand::Driven), Turn::Refused(_)));
-    assert_eq!(told(&keep, &all, Stand::Left), Turn::Overtakes);
+    let told = |mine: &ChangeGoal, theirs: &ChangeGoal, stand| {
+        resolve(mine, Some(&change(theirs.clone())), |_| stand)
+    };
+    assert_eq!(
+        told(&all, &keep, ChangeState::Driven),
+        Resolution::Overtakes
+    );
+    assert!(matches!(
+        told(&keep, &all, ChangeState::Driven),
+        Resolution::Refused(_)
+    ));
+    assert_eq!(told(&keep, &all, ChangeState::Left), Resolution::Overtakes);
 }
 
 /// An announcement that this release cannot read is not preempted.
 #[test]
 fn a_newer_release_is_not_overtaken() {
     let seen = fixture::ensemble(3, 3);
-    let unknown = Change::unreadable();
-    assert_eq!(stand(&unknown, &seen), Stand::Left);
-    for verb in VERBS.into_iter().filter(|verb| *verb != Verb::Delete) {
-        let turn = beside(&Aim::of(verb), Some(&unknown), |_| Stand::Left);
-        assert!(matches!(turn, Turn::Refused(_)), "{verb:?}");
+    let unknown = Announcement::unreadable();
+    assert_eq!(classify_change(&unknown, &seen), ChangeState::Left);
+    for verb in VERBS.into_iter().filter(|verb| *verb != Operation::Delete) {
+        let turn = resolve(&ChangeGoal::of(verb), Some(&unknown), |_| ChangeState::Left);
+        assert!(matches!(turn, Resolution::Refused(_)), "{verb:?}");
     }
 }
 
 #[test]
 fn while_the_data_is_replaced_only_what_replaces_or_deletes_it_may_follow() {
-    for verb in [Verb::Restore, Verb::Quorum] {
+    for verb in [Operation::Restore, Operation::Quorum] {
         let mut there = change(theirs(verb));
-        let may = |mine: Aim, there: &Change, stand| {
-            beside(&mine, Some(there), |_| stand) == Turn::Overtakes
+        let may = |mine: ChangeGoal, there: &Announcement, stand| {
+            resolve(&mine, Some(there), |_| stand) == Resolution::Overtakes
         };
         assert!(
             !VERBS
                 .iter()
-                .any(|mine| may(Aim::of(*mine), &there, Stand::Left))
+                .any(|mine| may(ChangeGoal::of(*mine), &there, ChangeState::Left))
         );
         assert!(may(
-            Aim {
+            ChangeGoal {
                 delete_data: true,
-                ..Aim::of(Verb::Delete)
+                ..ChangeGoal::of(Operation::Delete)
             },
             &there,
-            Stand::Driven
+            ChangeState::Driven
         ));
-        assert!(!may(Aim::of(Verb::Restore), &there, Stand::Driven));
-        assert!(may(Aim::of(Verb::Quorum), &there, Stand::Left));
+        assert!(!may(
+            ChangeGoal::of(Operation::Restore),
+            &there,
+            ChangeState::Driven
+        ));
+        assert!(may(
+            ChangeGoal::of(Operation::Quorum),
+            &there,
+            ChangeState::Left
+        ));
         there.seeded = Some(Seeded {
             aim: theirs(verb),
             disk: String::new(),
             uuid: String::new(),
         });
-        assert!(!may(Aim::of(Verb::Quorum), &there, Stand::Left));
-        assert!(may(Aim::of(Verb::Restore), &there, Stand::Left));
+        assert!(!may(
+            ChangeGoal::of(Operation::Quorum),
+            &there,
+            ChangeState::Left
+        ));
+        assert!(may(
+            ChangeGoal::of(Operation::Restore),
+            &there,
+            ChangeState::Left
+        ));
         assert_eq!(
-            [row(verb, Stand::Driven), row(verb, Stand::Settling)],
+            [
+                row(verb, ChangeState::Driven),
+                row(verb, ChangeState::Settling)
+            ],
             ["--------", "ooooooo-"]
         );
     }

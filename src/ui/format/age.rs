@@ -22,25 +22,25 @@ fn duration(seconds: i64) -> String {
     if seconds < 120 {
         format!("{seconds}s")
     } else if minutes < 10 {
-        two((minutes, "m"), (seconds % 60, "s"))
+        two_units((minutes, "m"), (seconds % 60, "s"))
     } else if minutes < 180 {
         format!("{minutes}m")
     } else if hours < 8 {
-        two((hours, "h"), (minutes % 60, "m"))
+        two_units((hours, "h"), (minutes % 60, "m"))
     } else if hours < 48 {
         format!("{hours}h")
     } else if days < 8 {
-        two((days, "d"), (hours % 24, "h"))
+        two_units((days, "d"), (hours % 24, "h"))
     } else if years < 2 {
         format!("{days}d")
     } else if years < 8 {
-        two((years, "y"), (days % 365, "d"))
+        two_units((years, "y"), (days % 365, "d"))
     } else {
         format!("{years}y")
     }
 }
 
-fn two(large: (i64, &str), small: (i64, &str)) -> String {
+fn two_units(large: (i64, &str), small: (i64, &str)) -> String {
     match small.0 {
         0 => format!("{}{}", large.0, large.1),
         _ => format!("{}{}{}{}", large.0, large.1, small.0, small.1),

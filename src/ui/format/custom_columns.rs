@@ -59,7 +59,7 @@ impl FromStr for CustomColumns {
 
 impl CustomColumns {
     /// Parses a file with a line of headers and a line of paths.
-    pub(crate) fn of_file(text: &str) -> Result<Self, ColumnsError> {
+    pub(crate) fn parse_file(text: &str) -> Result<Self, ColumnsError> {
         let mut lines = text.lines().map(|line| line.split_whitespace());
         let (Some(heads), Some(paths)) = (lines.next(), lines.next()) else {
             return Err(ColumnsError::Lines);
@@ -69,7 +69,7 @@ impl CustomColumns {
             return Err(ColumnsError::Counts(heads.len(), paths.len()));
         }
         let columns = heads.into_iter().zip(paths);
-        let columns = columns.map(|(head, path)| one(head, path));
+        let columns = columns.map(|(head, path)| compile_column(head, path));
         Ok(Self {
             columns: columns.collect::<Result<_, _>>()?,
         })
@@ -93,10 +93,10 @@ fn column(spec: &str) -> Result<(String, Query), ColumnsError> {
     let (head, path) = spec
         .split_once(':')
         .ok_or_else(|| ColumnsError::NoPath(spec.to_owned()))?;
-    one(head, path)
+    compile_column(head, path)
 }
 
-fn one(head: &str, path: &str) -> Result<(String, Query), ColumnsError> {
+fn compile_column(head: &str, path: &str) -> Result<(String, Query), ColumnsError> {
     match Query::parse(&relaxed(path)) {
         Ok(query) => Ok((head.to_owned(), query)),
         Err(reason) => Err(ColumnsError::Path {
@@ -169,7 +169,7 @@ mod tests {
             error("NAME:.a,AGE"),
             "unexpected custom-columns spec: AGE, expected <header>:<json-path-expr>"
         );
-        let file = |text: &str| CustomColumns::of_file(text).unwrap_err().to_string();
+        let file = |text: &str| CustomColumns::parse_file(text).unwrap_err().to_string();
         assert_eq!(
             file("NAME"),
             "expected format is one line of space separated headers, one line of space separated column specs"
@@ -178,7 +178,7 @@ mod tests {
             file("A B\n.a\n"),
             "number of headers (2) and field specifications (1) don't match"
         );
-        assert!(CustomColumns::of_file("A B\n.a .b\n").is_ok());
+        assert!(CustomColumns::parse_file("A B\n.a .b\n").is_ok());
         assert_eq!(
             error("NAME:.a[x]"),
             "error parsing jsonpath .a[x], invalid array index x"

@@ -136,7 +136,7 @@ fn selector(text: &str) -> Result<Vec<String>, Reason> {
 fn filter(condition: &str) -> Result<String, Reason> {
     let is_operator = |c: char| "!<>=~".contains(c);
     let Some(start) = quotes::find_outside(condition, is_operator) else {
-        return here(condition);
+        return filter_path(condition);
     };
     let (left, rest) = condition.split_at(start);
     let right = rest.trim_start_matches(is_operator);
@@ -157,7 +157,7 @@ fn filter(condition: &str) -> Result<String, Reason> {
 /// One side of a comparison.
 fn operand(text: &str) -> Result<String, Reason> {
     match text.chars().next() {
-        Some('@' | '.' | '$' | '[') => here(text),
+        Some('@' | '.' | '$' | '[') => filter_path(text),
         Some('"' | '\'') => Ok(Value::from(quotes::unquote(text)?).to_string()),
         _ if text == "true" || text == "false" => Ok(text.to_owned()),
         _ => match text.parse::<f64>() {
@@ -168,7 +168,7 @@ fn operand(text: &str) -> Result<String, Reason> {
 }
 
 /// Translates a path inside a filter. Unions are rejected, since an operand must be a single query.
-fn here(path: &str) -> Result<String, Reason> {
+fn filter_path(path: &str) -> Result<String, Reason> {
     let mut queries = translate("@", path)?;
     match queries.pop() {
         Some(query) if queries.is_empty() => Ok(query),

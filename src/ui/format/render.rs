@@ -3,8 +3,8 @@
 use serde::Serialize;
 
 use crate::ui::format::Format;
-use crate::ui::format::table::Paper;
 use crate::ui::format::table::Table;
+use crate::ui::format::table::TableStyle;
 use crate::ui::format::value::RenderError;
 use crate::ui::format::value::json;
 use crate::ui::format::value::yaml;
@@ -12,7 +12,7 @@ use crate::ui::terminal::escape;
 
 /// Options for human-readable output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Look {
+pub(crate) struct TextOptions {
     /// Whether to include the columns of `-o wide`.
     pub wide: bool,
     /// False with `--no-headers`.
@@ -22,9 +22,9 @@ pub(crate) struct Look {
     pub width: Option<usize>,
 }
 
-impl Look {
-    pub(crate) fn paper(&self) -> Paper {
-        Paper {
+impl TextOptions {
+    pub(crate) fn table_style(&self) -> TableStyle {
+        TableStyle {
             color: self.color,
             width: self.width,
         }
@@ -41,8 +41,9 @@ pub(crate) trait View: Serialize {
     fn names(&self) -> Vec<String>;
 
     /// The complete human-readable output. Defaults to the table.
-    fn text(&self, look: Look) -> String {
-        self.table(look.wide).render(look.headers, look.paper())
+    fn text(&self, look: TextOptions) -> String {
+        self.table(look.wide)
+            .render(look.headers, look.table_style())
     }
 }
 
@@ -52,10 +53,10 @@ pub(crate) fn render(
     view: &impl View,
     format: &Format,
     headers: bool,
-    paper: impl Into<Paper>,
+    paper: impl Into<TableStyle>,
 ) -> Result<String, RenderError> {
-    let Paper { color, width } = paper.into();
-    let look = |wide| Look {
+    let TableStyle { color, width } = paper.into();
+    let look = |wide| TextOptions {
         wide,
         headers,
         color,

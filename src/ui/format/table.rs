@@ -10,14 +10,14 @@ use unicode_width::UnicodeWidthStr as _;
 use crate::ui::terminal::escape;
 
 /// The minimum width of a column including its gutter (`minwidth` in kubectl's tabwriter).
-const NARROWEST: u16 = 6;
+const MIN_COLUMN_WIDTH: u16 = 6;
 /// The gutter width (`padding` in kubectl's tabwriter).
 const GUTTER: u16 = 3;
 
 /// Headers and rows. All text is escaped on insertion.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Table {
-    heads: Vec<String>,
+    headers: Vec<String>,
     rows: Vec<Vec<Cell>>,
     /// The number of leading columns that identify a row.
     keys: usize,
@@ -46,13 +46,13 @@ pub(crate) enum Tone {
 
 /// The colour and width settings for rendering a table.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Paper {
+pub(crate) struct TableStyle {
     pub color: bool,
     /// The terminal width, or `None` for no limit.
     pub width: Option<usize>,
 }
 
-impl From<bool> for Paper {
+impl From<bool> for TableStyle {
     /// Creates a style without a width limit.
     fn from(color: bool) -> Self {
         Self { color, width: None }
@@ -69,7 +69,7 @@ impl Table {
     pub(crate) fn verbatim<S: AsRef<str>>(heads: impl IntoIterator<Item = S>) -> Self {
         let shown = |head: S| escape::cell(head.as_ref());
         Self {
-            heads: heads.into_iter().map(shown).collect(),
+            headers: heads.into_iter().map(shown).collect(),
             ..Self::default()
         }
     }
@@ -77,23 +77,23 @@ impl Table {
     /// Marks the first `keys` columns as identifying a row. Columns that do not fit the terminal
     /// move to a table below, which repeats the keys.
     #[must_use]
-    pub(crate) fn keyed(self, keys: usize) -> Self {
+    pub(crate) fn with_key_columns(self, keys: usize) -> Self {
         Self { keys, ..self }
     }
 
     /// Splits the table before `column`, repeating the key columns in the second half.
     pub(crate) fn split_at(&self, column: usize) -> [Self; 2] {
         [
-            self.only(|it| it < column),
-            self.only(|it| it < self.keys || column <= it),
+            self.select_columns(|it| it < column),
+            self.select_columns(|it| it < self.keys || column <= it),
         ]
     }
 
-    fn only(&self, is_kept: impl Fn(usize) -> bool) -> Self {
-        let kept = || (0..self.heads.len()).filter(|it| is_kept(*it));
+    fn select_columns(&self, is_kept: impl Fn(usize) -> bool) -> Self {
+        let kept = || (0..self.headers.len()).filter(|it| is_kept(*it));
         let cells = |row: &Vec<Cell>| kept().filter_map(|it| row.get(it).cloned()).collect();
         Self {
-            heads: kept().map(|it| self.heads[it].clone()).collect(),
+            headers: kept().map(|it| self.headers[it].clone()).collect(),
             rows: self.rows.iter().map(cells).collect(),
             keys: self.keys,
         }
@@ -106,21 +106,21 @@ impl Table {
 
     /// Renders the table, ending each line with a newline. A table that is too wide gets narrower
     /// gutters or is split; no column is dropped.
-    pub(crate) fn render(&self, headers: bool, paper: impl Into<Paper>) -> String {
+    pub(crate) fn render(&self, headers: bool, paper: impl Into<TableStyle>) -> String {
         let paper = paper.into();
-        if let Some(lines) = self.within(headers, paper.width) {
+        if let Some(lines) = self.layout_within(headers, paper.width) {
             return self.painted(&lines, headers, paper.color);
         }
-        let columns = (self.keys + 1..self.heads.len()).filter(|_| headers && 0 < self.keys);
+        let columns = (self.keys + 1..self.headers.len()).filter(|_| headers && 0 < self.keys);
         let mut halves = columns.rev().map(|column| self.split_at(column));
-        match halves.find(|[first, _]| first.within(headers, paper.width).is_some()) {
+        match halves.find(|[first, _]| first.layout_within(headers, paper.width).is_some()) {
             Some(halves) => halves.map(|it| it.render(headers, paper)).join("\n"),
             None => self.painted(&self.layout(headers, 1), headers, paper.color),
         }
     }
 
     /// Lays out the table with the widest gutter that fits.
-    fn within(&self, headers: bool, width: Option<usize>) -> Option<Vec<String>> {
+    fn layout_within(&self, headers: bool, width: Option<usize>) -> Option<Vec<String>> {
         let fits = |line: &String| width.is_none_or(|width| line.chars().count() <= width);
         let mut layouts = (1..=GUTTER).rev().map(|it| self.layout(headers, it));
         layouts.find(|lines| lines.iter().all(fits))
@@ -143,14 +143,16 @@ impl Table {
         let mut table = comfy_table::Table::new();
         table.load_style(comfy_table::presets::NOTHING);
         if headers {
-            table.set_header(&self.heads);
+            table.set_header(&self.headers);
         }
         for row in &self.rows {
             table.add_row(row.iter().map(|cell| &cell.text));
         }
         for column in table.column_iter_mut() {
             column.set_padding((0, gutter));
-            column.set_constraint(ColumnConstraint::LowerBoundary(Width::Fixed(NARROWEST)));
+            column.set_constraint(ColumnConstraint::LowerBoundary(Width::Fixed(
+                MIN_COLUMN_WIDTH,
+            )));
         }
         let lines = table.lines();
         lines.map(|line| line.trim_end().to_owned()).collect()
@@ -165,7 +167,7 @@ pub(crate) fn lines<const N: usize>(
     let rows = rows.map(|row| row.map(|text| Cell::new(text).text));
     let widths = rows
         .clone()
-        .fold([usize::from(NARROWEST); N], |widths, row| {
+        .fold([usize::from(MIN_COLUMN_WIDTH); N], |widths, row| {
             std::array::from_fn(|column| {
                 widths[column].max(row[column].width() + usize::from(GUTTER))
             })

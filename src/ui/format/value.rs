@@ -34,7 +34,7 @@ pub(crate) fn json_line(value: &impl Serialize) -> Result<String, RenderError> {
 /// Returns YAML as kubectl prints it: long lines are not folded, and multi-line strings are literal
 /// blocks.
 pub fn yaml(value: &impl Serialize) -> Result<String, RenderError> {
-    Ok(yaml::written(&serde_json::to_value(value)?)?)
+    Ok(yaml::to_string(&serde_json::to_value(value)?)?)
 }
 
 /// A value as kubectl's jsonpath prints it: strings bare, lists and maps as JSON, null as `null`.

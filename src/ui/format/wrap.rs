@@ -4,7 +4,7 @@
 use crate::ui::terminal::escape;
 
 /// The minimum wrap width, however narrow the terminal.
-const SHORTEST: usize = 20;
+const MIN_WIDTH: usize = 20;
 
 /// Escapes and wraps prose. The first line is prefixed with `first`, the others with `next`.
 pub(crate) fn prose(first: &str, next: &str, text: &str, width: Option<usize>) -> String {
@@ -26,7 +26,7 @@ pub fn command(indent: &str, text: &str, width: Option<usize>) -> String {
     let width = width.filter(|_| cfg!(unix));
     let (mut lines, mut rest, mut lead) = (String::new(), escape::line(text), indent.to_owned());
     while overflow(&rest, &lead, width).is_some() {
-        let cut = Cut::within(&rest, room(&lead, width) - 2);
+        let cut = LineBreak::within(&rest, available_width(&lead, width) - 2);
         let (line, after) = rest.split_at(cut.at);
         let quote = cut.quote.map(String::from).unwrap_or_default();
         lines.extend([&lead, line, &quote, "\\\n"]);
@@ -77,14 +77,14 @@ fn first_command(line: &str) -> Option<(&str, &str, &str)> {
 
 /// A position at which a command can be wrapped.
 #[derive(Clone, Copy, Default)]
-struct Cut {
+struct LineBreak {
     at: usize,
     /// The quote that is open at this position.
     quote: Option<char>,
     is_between_words: bool,
 }
 
-impl Cut {
+impl LineBreak {
     /// Returns the last word boundary within `count` characters, or else the last possible
     /// position.
     fn within(command: &str, count: usize) -> Self {
@@ -113,15 +113,15 @@ impl Cut {
 
 /// Returns the byte offset of the first character that does not fit after `lead`.
 fn overflow(text: &str, lead: &str, width: Option<usize>) -> Option<usize> {
-    let (at, _) = text.char_indices().nth(room(lead, width))?;
+    let (at, _) = text.char_indices().nth(available_width(lead, width))?;
     Some(at)
 }
 
-fn room(lead: &str, width: Option<usize>) -> usize {
+fn available_width(lead: &str, width: Option<usize>) -> usize {
     let room = width
         .unwrap_or(usize::MAX)
         .saturating_sub(lead.chars().count());
-    room.max(SHORTEST)
+    room.max(MIN_WIDTH)
 }
 
 #[cfg(test)]

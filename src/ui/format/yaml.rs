@@ -11,9 +11,9 @@ use crate::ui::terminal::escape;
 
 /// Serialises a document as kubectl does: long lines are not folded, and multi-line strings are
 /// literal blocks.
-pub(crate) fn written(document: &Value) -> Result<String, serde_saphyr::ser::Error> {
+pub(crate) fn to_string(document: &Value) -> Result<String, serde_saphyr::ser::Error> {
     let whole_lines = serde_saphyr::ser_options! { folded_wrap_chars: usize::MAX };
-    let text = serde_saphyr::to_string_with_options(&Harmless(document), whole_lines)?;
+    let text = serde_saphyr::to_string_with_options(&SafeValue(document), whole_lines)?;
     Ok(escape::quoted(&text))
 }
 
@@ -22,15 +22,15 @@ fn needs_quotes(text: &str) -> bool {
     !escape::is_harmless(text) || (text.contains('\n') && text.starts_with(char::is_whitespace))
 }
 
-struct Harmless<'a>(&'a Value);
+struct SafeValue<'a>(&'a Value);
 
-impl Serialize for Harmless<'_> {
+impl Serialize for SafeValue<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self.0 {
             Value::String(text) if needs_quotes(text) => DoubleQuoted(text).serialize(serializer),
-            Value::Array(items) => serializer.collect_seq(items.iter().map(Harmless)),
+            Value::Array(items) => serializer.collect_seq(items.iter().map(SafeValue)),
             Value::Object(fields) => {
-                serializer.collect_map(fields.iter().map(|(key, value)| (key, Harmless(value))))
+                serializer.collect_map(fields.iter().map(|(key, value)| (key, SafeValue(value))))
             }
             plain => plain.serialize(serializer),
         }
@@ -45,7 +45,7 @@ mod tests {
 
     #[test]
     fn lines_that_begin_with_a_tab_are_quoted() {
-        let yaml = written(&json!({"a": "\tx\ny", "b": "\n\tx"})).unwrap();
+        let yaml = to_string(&json!({"a": "\tx\ny", "b": "\n\tx"})).unwrap();
         assert_eq!(yaml, "a: \"\\tx\\ny\"\nb: \"\\n\\tx\"\n");
     }
 
@@ -59,15 +59,15 @@ mod tests {
             "\u{1b}\u{202e}\"\\",
         ] {
             let document = json!({"text": text, "list": [text]});
-            let yaml = written(&document).unwrap();
+            let yaml = to_string(&document).unwrap();
             assert!(escape::is_harmless(&yaml), "{yaml:?}");
             let back: Value = serde_saphyr::from_str(&yaml).unwrap();
             assert_eq!(back, document, "{yaml}");
         }
-        let key = written(&json!({"\u{202e}": 1})).unwrap();
+        let key = to_string(&json!({"\u{202e}": 1})).unwrap();
         assert!(escape::is_harmless(&key), "{key:?}");
         assert_eq!(
-            written(&json!({"a": "x\n\ty\n"})).unwrap(),
+            to_string(&json!({"a": "x\n\ty\n"})).unwrap(),
             "a: |\n  x\n  \ty\n"
         );
     }

@@ -45,7 +45,7 @@ impl FromStr for ColorChoice {
 }
 
 impl Environment {
-    pub(crate) fn of_process() -> Self {
+    pub(crate) fn from_process() -> Self {
         let old_console = cfg!(windows) && env::var_os("WT_SESSION").is_none();
         Self {
             dumb: old_console || env::var_os("TERM").is_some_and(|term| term == "dumb"),

@@ -11,8 +11,8 @@ use crate::ui::terminal::escape;
 const DELAY: Duration = Duration::from_millis(250);
 
 /// The update intervals of a counter, on a terminal and elsewhere.
-const OFTEN: Duration = Duration::from_millis(500);
-const SELDOM: Duration = Duration::from_secs(10);
+const TERMINAL_INTERVAL: Duration = Duration::from_millis(500);
+const PIPE_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The spinner frames, one per update. ASCII works on every terminal.
 const SPINNER: [char; 4] = ['|', '/', '-', '\\'];
@@ -36,8 +36,8 @@ pub(crate) struct Progress<'a> {
     ui: &'a Ui,
     began: Instant,
     delay: Duration,
-    looks: usize,
-    said: Vec<Line>,
+    frames: usize,
+    printed: Vec<Line>,
     counted: Instant,
     is_transient: bool,
 }
@@ -45,7 +45,7 @@ pub(crate) struct Progress<'a> {
 impl<'a> Progress<'a> {
     /// Creates a display on stderr. On a terminal, it appears after 250 ms.
     pub(crate) fn new(ui: &'a Ui) -> Self {
-        Self::after(ui, DELAY)
+        Self::with_delay(ui, DELAY)
     }
 
     /// Like [`Self::new`], but the lines are erased from a terminal at the end.
@@ -55,13 +55,13 @@ impl<'a> Progress<'a> {
         progress
     }
 
-    fn after(ui: &'a Ui, delay: Duration) -> Self {
+    fn with_delay(ui: &'a Ui, delay: Duration) -> Self {
         Self {
             ui,
             began: Instant::now(),
             delay,
-            looks: 0,
-            said: Vec::new(),
+            frames: 0,
+            printed: Vec::new(),
             counted: Instant::now(),
             is_transient: false,
         }
@@ -69,7 +69,11 @@ impl<'a> Progress<'a> {
 
     /// Updates a counter line, at a limited rate.
     pub(crate) fn count(&mut self, label: &str, state: impl FnOnce() -> String) {
-        let pace = if self.ui.can_redraw() { OFTEN } else { SELDOM };
+        let pace = if self.ui.can_redraw() {
+            TERMINAL_INTERVAL
+        } else {
+            PIPE_INTERVAL
+        };
         if self.counted.elapsed() < pace {
             return;
         }
@@ -87,21 +91,21 @@ impl<'a> Progress<'a> {
             return;
         }
         if !self.ui.can_redraw() {
-            self.say_changes(lines);
+            self.print_changes(lines);
         } else if self.delay <= self.began.elapsed() {
-            self.looks += 1;
+            self.frames += 1;
             self.ui.redraw(&self.block(lines));
         }
     }
 
-    fn say_changes(&mut self, lines: &[Line]) {
+    fn print_changes(&mut self, lines: &[Line]) {
         for line in lines {
             let same = |said: &Line| said.label == line.label && said.state == line.state;
-            if !self.said.iter().any(same) {
+            if !self.printed.iter().any(same) {
                 self.ui.status(&format!("{}: {}", line.label, line.state));
             }
         }
-        self.said = lines.to_vec();
+        self.printed = lines.to_vec();
     }
 
     fn block(&self, lines: &[Line]) -> Vec<String> {
@@ -110,24 +114,24 @@ impl<'a> Progress<'a> {
         let label_width = longest.unwrap_or_default();
         let show = |line: &Line| {
             let gap = " ".repeat(label_width - columns(&line.label) + 3);
-            let (mark, elapsed) = self.around(line);
+            let (mark, elapsed) = self.mark_and_elapsed(line);
             let plain = format!("{mark} {}{gap}{}{elapsed}", line.label, line.state);
             let plain = escape::line(&plain);
             let tone = if color { line.tone() } else { Tone::Plain };
             let style = tone.style();
-            format!("{style}{}{style:#}", cut(&plain, width))
+            format!("{style}{}{style:#}", truncate(&plain, width))
         };
         lines.iter().map(show).collect()
     }
 
     /// Returns a line's status mark and elapsed time, so that colour is never the only signal.
-    fn around(&self, line: &Line) -> (char, String) {
+    fn mark_and_elapsed(&self, line: &Line) -> (char, String) {
         let seconds = self.began.elapsed().as_secs();
         match line {
             Line { bad: true, .. } => ('!', String::new()),
             Line { done: true, .. } => ('*', String::new()),
             _ => (
-                SPINNER[self.looks % SPINNER.len()],
+                SPINNER[self.frames % SPINNER.len()],
                 format!("   {seconds}s"),
             ),
         }
@@ -136,10 +140,10 @@ impl<'a> Progress<'a> {
 
 impl Drop for Progress<'_> {
     fn drop(&mut self) {
-        if self.is_transient && 0 < self.looks {
+        if self.is_transient && 0 < self.frames {
             self.ui.redraw(&[]);
         }
-        self.ui.settle();
+        self.ui.keep_progress();
     }
 }
 
@@ -154,7 +158,7 @@ impl Line {
 }
 
 /// Truncates text to one terminal line. A wrapped line would be redrawn in the wrong place.
-fn cut(text: &str, width: usize) -> String {
+fn truncate(text: &str, width: usize) -> String {
     let mut left = width.saturating_sub(1);
     let fits = |c: &char| {
         let fit = columns(c.encode_utf8(&mut [0; 4])) <= left;
@@ -210,7 +214,7 @@ mod tests {
     #[test]
     fn a_terminal_gets_one_block_redrawn() {
         let (ui, capture) = terminal(80);
-        let mut progress = Progress::after(&ui, Duration::ZERO);
+        let mut progress = Progress::with_delay(&ui, Duration::ZERO);
         progress.update(&[line("server 1", "starting"), line("server 12", "failed")]);
         progress.update(&[line("server 1", "ready"), line("server 12", "failed")]);
         drop(progress);
@@ -225,7 +229,7 @@ mod tests {
     #[test]
     fn what_is_said_meanwhile_stands_above() {
         let (ui, capture) = terminal(80);
-        let mut progress = Progress::after(&ui, Duration::ZERO);
+        let mut progress = Progress::with_delay(&ui, Duration::ZERO);
         progress.update(&[line("server 1", "starting")]);
         ui.status("sealed");
         ui.data("x").unwrap();
@@ -239,18 +243,18 @@ mod tests {
     fn a_line_never_wraps() {
         for text in ["abcdefghijkl", "日本語日本語日本語"] {
             for width in 0..12 {
-                assert!(columns(&cut(text, width)) <= width.saturating_sub(1));
+                assert!(columns(&truncate(text, width)) <= width.saturating_sub(1));
             }
         }
-        assert_eq!(cut("abcdef", 4), "abc");
-        assert_eq!(cut("日本語", 6), "日本");
-        assert_eq!(cut("日ab", 4), "日a");
+        assert_eq!(truncate("abcdef", 4), "abc");
+        assert_eq!(truncate("日本語", 6), "日本");
+        assert_eq!(truncate("日ab", 4), "日a");
     }
 
     #[test]
     fn what_is_over_soon_leaves_no_trace() {
         let (ui, capture) = terminal(80);
-        let mut progress = Progress::after(&ui, Duration::from_secs(3600));
+        let mut progress = Progress::with_delay(&ui, Duration::from_secs(3600));
         progress.update(&[line("server 1", "ready")]);
         drop(progress);
         assert_eq!(capture.stderr(), "");
@@ -265,7 +269,7 @@ mod tests {
         });
         Progress::new(&ui).update(&[line("server 1", "ready")]);
         capture.pretend_terminal(80);
-        Progress::after(&ui, Duration::ZERO).update(&[line("server 1", "ready")]);
+        Progress::with_delay(&ui, Duration::ZERO).update(&[line("server 1", "ready")]);
         assert_eq!(capture.stderr(), "");
     }
 }

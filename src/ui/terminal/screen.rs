@@ -20,25 +20,25 @@ impl Screen {
     /// Erases the block, so that the next output does not mix with it.
     pub(crate) fn erase(&mut self) {
         if 0 < self.block {
-            self.console.write_err(&self.above());
+            self.console.write_err(&self.erase_sequence());
             self.block = 0;
         }
     }
 
     /// Replaces the block in a single write, to avoid flicker.
     pub(crate) fn draw(&mut self, lines: &[String]) {
-        let above = self.above();
+        let above = self.erase_sequence();
         let block = lines.join("\n");
         self.console.write_err(&format!("{above}{block}\n"));
         self.block = lines.len();
     }
 
     /// Leaves the block on screen permanently.
-    pub(crate) fn settle(&mut self) {
+    pub(crate) fn keep_block(&mut self) {
         self.block = 0;
     }
 
-    fn above(&self) -> String {
+    fn erase_sequence(&self) -> String {
         match self.block {
             0 => String::new(),
             lines => format!("\u{1b}[{lines}A{CLEAR_BELOW}"),

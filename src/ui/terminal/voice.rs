@@ -6,7 +6,7 @@ use anstyle::AnsiColor;
 
 /// The prefixes of messages to which kubectl adds no `error:` (`StandardErrorMessage` of
 /// k8s.io/kubectl).
-const OWN_FORMS: [&str; 5] = [
+const STANDARD_PREFIXES: [&str; 5] = [
     "error:",
     "Error from server",
     "Error in configuration",
@@ -25,7 +25,7 @@ const COLORS: [AnsiColor; 6] = [
 ];
 
 /// An error and its causes, `message: cause: cause`; a cause that its parent already includes is not repeated.
-pub(crate) fn chain(error: &dyn Error) -> String {
+pub(crate) fn error_chain(error: &dyn Error) -> String {
     let mut told = error.to_string();
     let mut source = error.source();
     while let Some(cause) = source {
@@ -39,8 +39,10 @@ pub(crate) fn chain(error: &dyn Error) -> String {
 }
 
 /// Whether a message has one of kubectl's standard forms, which are printed verbatim.
-pub(crate) fn is_kubectls_own(message: &str) -> bool {
-    OWN_FORMS.iter().any(|form| message.starts_with(form))
+pub(crate) fn has_standard_prefix(message: &str) -> bool {
+    STANDARD_PREFIXES
+        .iter()
+        .any(|form| message.starts_with(form))
 }
 
 /// Formats a label and a trailing space, bold and coloured like kubectl's `Warning:`.
@@ -59,7 +61,7 @@ pub(crate) fn label(label: &str, color: bool) -> String {
 }
 
 /// Colours a line prefix; `number` selects the colour.
-pub(crate) fn whose(number: usize, whose: &str, color: bool) -> String {
+pub(crate) fn colored_prefix(number: usize, whose: &str, color: bool) -> String {
     if color && !whose.is_empty() {
         let style = COLORS[number % COLORS.len()].on_default();
         format!("{style}{whose}{style:#}")
@@ -99,7 +101,7 @@ mod tests {
             (&["a: b", "b", "c"], "a: b: c"),
             (&["same", "same"], "same"),
         ] {
-            assert_eq!(chain(&layers(texts)), told);
+            assert_eq!(error_chain(&layers(texts)), told);
         }
     }
 
@@ -111,9 +113,9 @@ mod tests {
             "The connection to the server x:1 was refused - did you specify the right host or port?",
             "error: You must be logged in to the server (Unauthorized)",
         ] {
-            assert!(is_kubectls_own(own), "{own}");
+            assert!(has_standard_prefix(own), "{own}");
         }
-        assert!(!is_kubectls_own("no ensemble"));
+        assert!(!has_standard_prefix("no ensemble"));
     }
 
     #[test]

@@ -14,7 +14,7 @@ use crate::backup::compression::Compression;
 use crate::cluster::bucket::address::Address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
-use crate::flags::backup::Endpoint;
+use crate::flags::backup::S3EndpointFlags;
 use crate::flags::common::DryRun;
 use crate::flags::cron;
 use crate::flags::parse;
@@ -41,7 +41,7 @@ pub(super) const NONE: &str = "none";
 pub struct BackupArgs {
     /// What is done with a backup that exists.
     #[command(subcommand)]
-    pub(crate) offline: Option<Offline>,
+    pub(crate) offline: Option<BackupCommand>,
     /// The ensemble
     #[arg(value_parser = parse::any_ensemble, required = true)]
     pub name: Option<EnsembleName>,
@@ -56,18 +56,18 @@ pub struct BackupArgs {
     #[arg(long, value_name = "gzip|zstd", hide_possible_values = true)]
     pub(super) compression: Option<Compression>,
     #[command(flatten)]
-    pub(super) endpoint: Endpoint,
+    pub(super) endpoint: S3EndpointFlags,
     /// Take what a server has on its disk, not what the leader sends: its data directory, or an archive of it, - for standard
     /// input
     #[arg(long, value_name = "FILE", value_hint = ValueHint::AnyPath, conflicts_with = "at")]
     pub(super) from: Option<PathBuf>,
     #[command(flatten)]
-    pub(super) keep: Keep,
+    pub(super) keep: RetentionFlags,
     /// How long the leader may take to send the data; until then, it keeps what clients write in its memory
     #[arg(long, default_value = "10m", value_name = "DURATION", value_parser = duration)]
     pub(super) timeout: Duration,
     #[command(flatten)]
-    pub(super) schedule: Scheduling,
+    pub(super) schedule: ScheduleFlags,
     /// Note the backup where `status` finds it, as the jobs of a schedule do
     #[arg(long, hide = true, conflicts_with = "at")]
     pub(super) record: bool,
@@ -78,7 +78,7 @@ pub struct BackupArgs {
 
 /// Which backups stay: each that either flag keeps.
 #[derive(Args, Clone, Copy, Debug, Default)]
-pub(super) struct Keep {
+pub(super) struct RetentionFlags {
     /// In the folder, keep only so many backups of the ensemble, the newest; with --schedule, 7 if neither flag is given
     #[arg(long = "keep", id = "keep", value_name = "N", requires = "place", value_parser = at_least_one)]
     pub(super) count: Option<NonZeroU32>,
@@ -89,7 +89,7 @@ pub(super) struct Keep {
 
 /// The flags of a schedule.
 #[derive(Args, Debug, Default)]
-pub(super) struct Scheduling {
+pub(super) struct ScheduleFlags {
     /// Have Kubernetes make backups at these times, as in a crontab: "0 3 * * *", @daily; none ends that
     #[arg(long = "schedule", value_name = "CRON|none", value_parser = cron_or_none)]
     pub(super) at: Option<String>,
@@ -113,9 +113,9 @@ pub(super) struct Scheduling {
 
 /// What is done with a backup that exists.
 #[derive(Subcommand, Debug)]
-pub(crate) enum Offline {
+pub(crate) enum BackupCommand {
     /// Check that a backup, or what a server has on its disk, is whole
-    Verify(Named),
+    Verify(SourceArgs),
     /// Show what is in a backup: its parts by size, or one node
     Show(ShowArgs),
     /// Compare a backup with another, or with an ensemble
@@ -124,7 +124,7 @@ pub(crate) enum Offline {
     /// that end with their session are left out, and so is the member list. Exits with 1 if there is any difference.
     Diff {
         #[command(flatten)]
-        before: Named,
+        before: SourceArgs,
         /// The newer one; if there is no such file, the name of an ensemble
         #[arg(value_name = "FILE|NAME", value_hint = ValueHint::AnyPath)]
         after: PathBuf,
@@ -134,24 +134,24 @@ pub(crate) enum Offline {
     },
     /// The earlier form of --schedule with --dry-run
     #[command(hide = true)]
-    Schedule(Printing),
+    Schedule(LegacyScheduleArgs),
 }
 
 /// A backup to read.
 #[derive(Args, Debug)]
-pub(crate) struct Named {
+pub(crate) struct SourceArgs {
     /// A backup, also as s3://BUCKET/KEY; a server's data directory; an archive of either; a snapshot or a log; - for standard input
     #[arg(value_name = "FILE", value_hint = ValueHint::AnyPath)]
     pub(super) file: PathBuf,
     #[command(flatten)]
-    pub(super) endpoint: Endpoint,
+    pub(super) endpoint: S3EndpointFlags,
 }
 
 /// The flags of `show`.
 #[derive(Args, Debug)]
 pub(crate) struct ShowArgs {
     #[command(flatten)]
-    pub(super) backup: Named,
+    pub(super) backup: SourceArgs,
     /// The node whose data is printed; the root's children by size if not given
     #[arg(value_name = "PATH")]
     pub(super) path: Option<String>,
@@ -168,7 +168,7 @@ pub(crate) struct ShowArgs {
 
 /// The flags of `schedule`.
 #[derive(Args, Debug)]
-pub(crate) struct Printing {
+pub(crate) struct LegacyScheduleArgs {
     /// The ensemble, which `create` made
     #[arg(value_parser = parse::ensemble)]
     pub(super) name: EnsembleName,
@@ -192,7 +192,11 @@ pub(crate) struct Printing {
 impl BackupArgs {
     /// Returns the arguments for the safety backup that is taken before an ensemble's data is
     /// replaced.
-    pub(crate) fn of(name: &EnsembleName, folder: PathBuf, timeout: Duration) -> Self {
+    pub(crate) fn for_safety_backup(
+        name: &EnsembleName,
+        folder: PathBuf,
+        timeout: Duration,
+    ) -> Self {
         Self {
             name: Some(name.clone()),
             file: Some(folder),
@@ -203,19 +207,19 @@ impl BackupArgs {
     }
 
     /// Returns the subcommand if it needs no cluster.
-    pub(crate) fn offline(&self) -> Option<&Offline> {
+    pub(crate) fn offline(&self) -> Option<&BackupCommand> {
         self.offline
             .as_ref()
             .filter(|it| it.against_ensemble().is_none())
     }
 
     /// Returns the output file or folder, if one was given.
-    pub(super) fn place(&self) -> Option<&Path> {
+    pub(super) fn destination(&self) -> Option<&Path> {
         self.file.as_deref().or(self.folder.as_deref())
     }
 }
 
-impl Keep {
+impl RetentionFlags {
     /// Returns the name of a retention flag that was given, or `None` if all backups are retained.
     pub(super) fn flag(self) -> Option<&'static str> {
         let count = self.count.map(|_| "--keep");
@@ -223,10 +227,10 @@ impl Keep {
     }
 }
 
-impl Offline {
+impl BackupCommand {
     /// Returns the backup, ensemble and timeout if `diff` compares with an ensemble. Only that case
     /// needs a cluster.
-    pub(crate) fn against_ensemble(&self) -> Option<(&Named, EnsembleName, Duration)> {
+    pub(crate) fn against_ensemble(&self) -> Option<(&SourceArgs, EnsembleName, Duration)> {
         let Self::Diff {
             before,
             after,
@@ -248,7 +252,7 @@ fn store(text: &str) -> Result<Store, String> {
     if let Some(claim) = text.strip_prefix("pvc/") {
         return parse::object_name(claim).map(Store::Claim);
     }
-    let mut folder = Address::of(text)?.ok_or("expected pvc/CLAIM or s3://BUCKET/FOLDER/")?;
+    let mut folder = Address::parse(text)?.ok_or("expected pvc/CLAIM or s3://BUCKET/FOLDER/")?;
     folder.is_folder = true;
     Ok(Store::Bucket(folder.to_string()))
 }

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::backup::capture::Copying;
+use crate::backup::capture::BackupCapture;
 use crate::backup::reader::Dataset;
 use crate::backup::reader::Summary;
 use crate::backup::source::BackupSource;
@@ -18,33 +18,33 @@ use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 use crate::ui::Ui;
 use crate::ui::terminal::escape;
-use crate::verbs::backup::args::Named;
+use crate::verbs::backup::args::SourceArgs;
 use crate::zookeeper::copy::tree::Part;
 use crate::zookeeper::message::record::Acl;
 
 /// The member list, which is ignored because a restored ensemble has its own.
-const MEMBERS: &str = "/zookeeper/config";
+const CONFIG_ZNODE: &str = "/zookeeper/config";
 
 /// Like [`diff`], but compares with a fresh capture of the ensemble.
 pub(super) async fn with_ensemble(
     context: &Context<'_>,
-    before: &Named,
+    before: &SourceArgs,
     name: &EnsembleName,
-    verb: &Verb,
+    verb: &VerbSpec,
     timeout: Duration,
 ) -> Result<Exit, Error> {
     let before = BackupSource::new(context.ui, &before.file, &before.endpoint).await?;
-    let copying = Copying {
+    let copying = BackupCapture {
         context,
         name,
         verb,
         folder: &std::env::temp_dir(),
         now: Timestamp::now(),
     };
-    let now = copying.of_leader(timeout).await?;
+    let now = copying.copy_leader(timeout).await?;
     if !now.manifest.is_good() {
         context.ui.warning(
             "the copy of the ensemble is not exact: some differences may be false, or missing",
@@ -53,7 +53,7 @@ pub(super) async fn with_ensemble(
     diff(
         context.ui,
         &before,
-        &BackupSource::of(name.as_str(), now.snapshot),
+        &BackupSource::from_file(name.as_str(), now.snapshot),
     )
 }
 
@@ -63,20 +63,22 @@ pub(super) fn diff(ui: &Ui, before: &BackupSource, after: &BackupSource) -> Resu
     let old = Dataset::open(ui, before).map_err(|why| before.unreadable(why))?;
     let new = Dataset::open(ui, after).map_err(|why| after.unreadable(why))?;
     let mut now = HashMap::new();
-    nodes(after, &new, |path, has| {
-        now.insert(number(&path), has);
+    hash_znodes(after, &new, |path, has| {
+        now.insert(hash_of(&path), has);
     })?
     .warn(ui);
     let mut differs = BTreeMap::new();
-    nodes(before, &old, |path, had| match now.remove(&number(&path)) {
-        Some(has) if has == had => {}
-        Some(_) => drop(differs.insert(path, '~')),
-        None => drop(differs.insert(path, '-')),
+    hash_znodes(before, &old, |path, had| {
+        match now.remove(&hash_of(&path)) {
+            Some(has) if has == had => {}
+            Some(_) => drop(differs.insert(path, '~')),
+            None => drop(differs.insert(path, '-')),
+        }
     })?
     .warn(ui);
     if !now.is_empty() {
-        nodes(after, &new, |path, _| {
-            if now.contains_key(&number(&path)) {
+        hash_znodes(after, &new, |path, _| {
+            if now.contains_key(&hash_of(&path)) {
                 differs.insert(path, '+');
             }
         })?;
@@ -94,7 +96,7 @@ pub(super) fn diff(ui: &Ui, before: &BackupSource, after: &BackupSource) -> Resu
 
 /// Calls `node` with each znode's path and a hash of its data and ACL. Skips ephemeral znodes and
 /// the member list.
-fn nodes(
+fn hash_znodes(
     source: &BackupSource,
     dataset: &Dataset<'_>,
     mut node: impl FnMut(String, u64),
@@ -102,8 +104,8 @@ fn nodes(
     let mut lists = HashMap::from([(-1, vec![Acl::world(Acl::ALL)])]);
     let summary = dataset.scan(|part| match part {
         Part::Acl(number, list) => drop(lists.insert(number, list)),
-        Part::Node(it) if it.stat.session().is_none() && it.path != MEMBERS => {
-            let has = number(&(it.data, lists.get(&it.acl)));
+        Part::Node(it) if it.stat.session().is_none() && it.path != CONFIG_ZNODE => {
+            let has = hash_of(&(it.data, lists.get(&it.acl)));
             node(it.path, has);
         }
         _ => {}
@@ -111,7 +113,7 @@ fn nodes(
     summary.map_err(|why| source.unreadable(why))
 }
 
-fn number(it: &impl Hash) -> u64 {
+fn hash_of(it: &impl Hash) -> u64 {
     let mut hasher = DefaultHasher::new();
     it.hash(&mut hasher);
     hasher.finish()

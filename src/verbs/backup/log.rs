@@ -16,16 +16,16 @@ use crate::ui::terminal::escape;
 use crate::zookeeper::copy::log;
 use crate::zookeeper::copy::log::BadLog;
 use crate::zookeeper::copy::log::Ending;
-use crate::zookeeper::copy::transaction::Change;
 use crate::zookeeper::copy::transaction::Transaction;
+use crate::zookeeper::copy::transaction::TxnOp;
 use crate::zookeeper::copy::transaction::follows;
 
-pub(super) struct Log<'a> {
+pub(super) struct TxnLog<'a> {
     source: &'a BackupSource,
     bytes: Box<dyn Read>,
 }
 
-impl<'a> Log<'a> {
+impl<'a> TxnLog<'a> {
     /// Returns `None` if the source is anything but a log.
     pub(super) fn of(source: &'a BackupSource) -> Option<Self> {
         let (format, bytes) = decompress(source.open().ok()?).ok()?;
@@ -35,7 +35,7 @@ impl<'a> Log<'a> {
     /// Verifies each transaction's checksum and checks for gaps between zxids.
     pub(super) fn verify(self, ui: &Ui) -> Result<(), Error> {
         let (name, mut count, mut ends, mut gap) = (self.source.name(), 0_u64, None, None);
-        self.each(ui, |it| {
+        self.for_each_transaction(ui, |it| {
             let (first, last) = ends.unwrap_or((it.zxid, it.zxid.wrapping_sub(1)));
             gap = gap.or((!follows(last, it.zxid)).then_some(last));
             (count, ends) = (count + 1, Some((first, it.zxid)));
@@ -54,7 +54,7 @@ impl<'a> Log<'a> {
     /// Prints the zxid, time, session and description of each operation.
     pub(super) fn show(self, ui: &Ui) -> Result<(), Error> {
         let mut shown = Ok(());
-        self.each(ui, |it| {
+        self.for_each_transaction(ui, |it| {
             if shown.is_ok() {
                 shown = ui.data(&lines(&it));
             }
@@ -62,7 +62,7 @@ impl<'a> Log<'a> {
         Ok(shown?)
     }
 
-    fn each(self, ui: &Ui, mut each: impl FnMut(Transaction)) -> Result<(), Error> {
+    fn for_each_transaction(self, ui: &Ui, mut each: impl FnMut(Transaction)) -> Result<(), Error> {
         let name = self.source.name();
         let failed = |why: BadLog| {
             ReadError::from(why).explain(format!("cannot read {name}"), &self.source.path)
@@ -90,18 +90,18 @@ impl<'a> Log<'a> {
 fn lines(it: &Transaction) -> String {
     let time = Timestamp::from_millisecond(it.time).unwrap_or_default();
     let begins = format!("{:#x} {time:.3} {:#x}", it.zxid, it.session);
-    let line = |change| format!("{begins} {}\n", escape::name(&words(change)));
+    let line = |change| format!("{begins} {}\n", escape::name(&describe_op(change)));
     it.changes.iter().map(line).collect()
 }
 
 /// Describes an operation using ZooKeeper's request names.
-fn words(change: &Change) -> String {
+fn describe_op(change: &TxnOp) -> String {
     match change {
-        Change::Create { path, .. } => format!("create {path}"),
-        Change::Delete(path) => format!("delete {path}"),
-        Change::Data { path, .. } => format!("setData {path}"),
-        Change::Acl { path, .. } => format!("setACL {path}"),
-        Change::Begin(_) => "createSession".to_owned(),
-        Change::End(_) => "closeSession".to_owned(),
+        TxnOp::Create { path, .. } => format!("create {path}"),
+        TxnOp::Delete(path) => format!("delete {path}"),
+        TxnOp::Data { path, .. } => format!("setData {path}"),
+        TxnOp::Acl { path, .. } => format!("setACL {path}"),
+        TxnOp::Begin(_) => "createSession".to_owned(),
+        TxnOp::End(_) => "closeSession".to_owned(),
     }
 }

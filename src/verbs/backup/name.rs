@@ -17,7 +17,7 @@ pub(super) fn shared_stem(ensemble: &str, now: Timestamp) -> String {
 }
 
 /// Returns true if `file` exactly matches a generated name. Renamed backups must not be pruned.
-pub(super) fn is_given(file: &str, ensemble: &str) -> bool {
+pub(super) fn is_generated(file: &str, ensemble: &str) -> bool {
     let rest = file.strip_prefix(&format!("{ensemble}-backup-"));
     let (time, extension) = rest.and_then(|it| it.split_once('.')).unwrap_or_default();
     let form = time.replace(|it: char| it.is_ascii_digit(), "0");
@@ -33,17 +33,17 @@ mod tests {
     #[test]
     fn only_its_own_names_are_known_again() {
         let now = "2026-12-25T03:00:00.25Z".parse().unwrap();
-        assert!(is_given(&format!("{}.tgz", stem("zk", now)), "zk"));
-        assert!(is_given(
+        assert!(is_generated(&format!("{}.tgz", stem("zk", now)), "zk"));
+        assert!(is_generated(
             &format!("{}.tar.zst", shared_stem("zk", now)),
             "zk"
         ));
         for end in ["-before-upgrade.tgz", ".tgz.keep", "", "1.tgz"] {
             assert!(
-                !is_given(&format!("{}{end}", stem("zk", now)), "zk"),
+                !is_generated(&format!("{}{end}", stem("zk", now)), "zk"),
                 "{end}"
             );
         }
-        assert!(!is_given("zk-backup-golden.tgz", "zk"));
+        assert!(!is_generated("zk-backup-golden.tgz", "zk"));
     }
 }

@@ -12,10 +12,10 @@ use crate::flags::parse;
 use crate::ui::Ui;
 use crate::ui::format::age::size;
 use crate::verbs::backup::args::BackupArgs;
-use crate::verbs::backup::args::Named;
-use crate::verbs::backup::args::Offline;
+use crate::verbs::backup::args::BackupCommand;
+use crate::verbs::backup::args::SourceArgs;
 use crate::verbs::backup::diff::diff;
-use crate::verbs::backup::log::Log;
+use crate::verbs::backup::log::TxnLog;
 use crate::verbs::backup::schedule;
 use crate::verbs::backup::show::show;
 use crate::verbs::backup::verb::VERB;
@@ -28,25 +28,25 @@ pub(crate) async fn offline(
     args: &BackupArgs,
     namespace: impl FnOnce() -> Result<String, BadConfig>,
 ) -> Result<Exit, Error> {
-    let given = async |it: &Named| BackupSource::new(ui, &it.file, &it.endpoint).await;
+    let given = async |it: &SourceArgs| BackupSource::new(ui, &it.file, &it.endpoint).await;
     let Some(what) = args.offline() else {
         return Ok(Exit::Success);
     };
     match what {
-        Offline::Schedule(args) => {
+        BackupCommand::Schedule(args) => {
             schedule::print(ui, args, &namespace().map_err(Fault::from)?, &VERB)?;
         }
-        Offline::Verify(named) => {
+        BackupCommand::Verify(named) => {
             let file = given(named).await?;
-            Log::of(&file).map_or_else(|| verify(ui, &file), |log| log.verify(ui))?;
+            TxnLog::of(&file).map_or_else(|| verify(ui, &file), |log| log.verify(ui))?;
         }
-        Offline::Show(args) => {
+        BackupCommand::Show(args) => {
             let file = given(&args.backup).await?;
             let wants_tree = args.path.is_some() || args.tree || args.output.is_some();
-            let log = Log::of(&file).filter(|_| !wants_tree);
+            let log = TxnLog::of(&file).filter(|_| !wants_tree);
             log.map_or_else(|| show(ui, &file, args), |log| log.show(ui))?;
         }
-        Offline::Diff { before, after, .. } => {
+        BackupCommand::Diff { before, after, .. } => {
             if is_standard_input(&before.file) && is_standard_input(after) {
                 return Err(Error::new(
                     Kind::Usage,

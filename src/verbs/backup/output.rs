@@ -19,10 +19,10 @@ use crate::backup::compression::Compression;
 use crate::cluster::bucket::Bucket;
 use crate::cluster::bucket::address::Address;
 use crate::engine::output_file;
-use crate::engine::output_file::Target;
+use crate::engine::output_file::OutputKind;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::file::unwritten;
+use crate::flags::file::write_error;
 use crate::poll::signal;
 use crate::ui::Progress;
 use crate::ui::Ui;
@@ -32,23 +32,23 @@ use crate::verbs::backup::args::BackupArgs;
 use crate::verbs::backup::name;
 use crate::view::backup::BackupView;
 
-pub(super) struct Place<'a> {
+pub(super) struct BackupDestination<'a> {
     ui: &'a Ui,
     /// The path or URL shown in messages.
     pub(super) path: PathBuf,
     /// The directory for temporary files. For a local file, this is its parent.
-    pub(super) room: PathBuf,
-    pub(super) way: Way,
+    pub(super) temp_dir: PathBuf,
+    pub(super) sink: Sink,
     compression: Compression,
     /// The name used in a folder if the first is taken by a backup from the same second, possibly
     /// of another namespace.
-    second_name: Option<String>,
+    fallback_name: Option<String>,
 }
 
-pub(super) enum Way {
-    Standard,
+pub(super) enum Sink {
+    Stdout,
     /// A device or pipe, which is written to and never replaced.
-    Through,
+    Stream,
     File,
     Bucket {
         bucket: Box<Bucket>,
@@ -58,7 +58,7 @@ pub(super) enum Way {
     },
 }
 
-impl<'a> Place<'a> {
+impl<'a> BackupDestination<'a> {
     /// Resolves the destination and checks that its temporary directory is writable. In a folder,
     /// the file is named after the ensemble and the time.
     pub(super) async fn new(
@@ -67,8 +67,8 @@ impl<'a> Place<'a> {
         ensemble: &str,
         now: Timestamp,
     ) -> Result<Self, Error> {
-        let named = args.place().unwrap_or(Path::new(""));
-        let address = bucket::address(named)?;
+        let named = args.destination().unwrap_or(Path::new(""));
+        let address = bucket::parse_address(named)?;
         let is_folder = address
             .as_ref()
             .map_or_else(|| output_file::is_folder(named), |it| it.is_folder);
@@ -87,35 +87,35 @@ impl<'a> Place<'a> {
             let text = format!("there is no folder {}", named.display());
             return Err(Error::new(Kind::Usage, text).hint("create it, or name a file with -o"));
         }
-        let promised = (!is_folder).then(|| Compression::of(named));
+        let promised = (!is_folder).then(|| Compression::from_path(named));
         let compression = args.compression.or(promised).unwrap_or_default();
         let end = if args.is_last { "-before-restore" } else { "" };
         let [name, second_name] = [name::stem(ensemble, now), name::shared_stem(ensemble, now)]
             .map(|stem| is_folder.then(|| format!("{stem}{end}.{}", compression.extension())));
         let (path, way) = match address {
-            Some(address) => in_bucket(address, second_name.clone(), args).await?,
-            None => here(
+            Some(address) => bucket_sink(address, second_name.clone(), args).await?,
+            None => local_sink(
                 ui,
                 name.map_or_else(|| named.to_owned(), |it| named.join(it)),
             )?,
         };
         let room = match &way {
-            Way::File => output_file::folder_of(&path).to_owned(),
+            Sink::File => output_file::folder_of(&path).to_owned(),
             _ => std::env::temp_dir(),
         };
-        let blamed = if matches!(way, Way::File) {
+        let blamed = if matches!(way, Sink::File) {
             &path
         } else {
             &room
         };
-        tempfile::tempfile_in(&room).map_err(|error| unwritten(blamed, error))?;
+        tempfile::tempfile_in(&room).map_err(|error| write_error(blamed, error))?;
         Ok(Self {
             ui,
             path,
-            room,
-            way,
+            temp_dir: room,
+            sink: way,
             compression,
-            second_name,
+            fallback_name: second_name,
         })
     }
 
@@ -126,22 +126,22 @@ impl<'a> Place<'a> {
         backup: &mut Backup,
         now: Timestamp,
     ) -> Result<Option<u64>, Error> {
-        let lost = |error| self.lost(error);
-        match &self.way {
-            Way::Standard => self.pack(&mut Stdout(self.ui), backup, now).await?,
-            Way::Through => {
+        let lost = |error| self.write_error(error);
+        match &self.sink {
+            Sink::Stdout => self.pack(&mut Stdout(self.ui), backup, now).await?,
+            Sink::Stream => {
                 let file = OpenOptions::new().write(true).open(&self.path);
                 self.pack(&mut file.map_err(lost)?, backup, now).await?;
             }
-            Way::File => {
-                let mut file = output_file::draft(&self.path).map_err(lost)?;
+            Sink::File => {
+                let mut file = output_file::temp_file_beside(&self.path).map_err(lost)?;
                 self.pack(&mut file, backup, now).await?;
                 return self
-                    .name(file, &backup.manifest)
-                    .map_err(|it| self.lost(it));
+                    .persist(file, &backup.manifest)
+                    .map_err(|it| self.write_error(it));
             }
-            Way::Bucket { bucket, file, .. } => {
-                let mut packed = tempfile::tempfile_in(&self.room).map_err(lost)?;
+            Sink::Bucket { bucket, file, .. } => {
+                let mut packed = tempfile::tempfile_in(&self.temp_dir).map_err(lost)?;
                 self.pack(&mut packed, backup, now).await?;
                 return self.upload(bucket, file, packed, &backup.manifest).await;
             }
@@ -151,16 +151,16 @@ impl<'a> Place<'a> {
 
     /// Renames the complete file and returns its size, or `None` if the existing file stays. Only a
     /// file that the user named is ever replaced.
-    fn name(&mut self, file: NamedTempFile, made: &BackupView) -> io::Result<Option<u64>> {
+    fn persist(&mut self, file: NamedTempFile, made: &BackupView) -> io::Result<Option<u64>> {
         file.as_file().sync_all()?;
         let size = file.as_file().metadata()?.len();
         let Err(refused) = file.persist_noclobber(&self.path) else {
             return Ok(Some(size));
         };
         // Some file systems reject `persist_noclobber` even if the name is free.
-        match (self.path.try_exists()?, &self.second_name) {
+        match (self.path.try_exists()?, &self.fallback_name) {
             (true, Some(name)) => self.path.set_file_name(name),
-            (true, None) if !replaces(made, self.existing()) => return Ok(None),
+            (true, None) if !may_replace(made, self.existing()) => return Ok(None),
             _ => {}
         }
         refused.file.persist(&self.path)?;
@@ -168,7 +168,7 @@ impl<'a> Place<'a> {
     }
 
     fn existing(&self) -> Option<BackupView> {
-        File::open(&self.path).ok().and_then(archive::manifest)
+        File::open(&self.path).ok().and_then(archive::read_manifest)
     }
 
     async fn pack(
@@ -179,7 +179,7 @@ impl<'a> Place<'a> {
     ) -> Result<(), Error> {
         let time = now.as_second().unsigned_abs();
         tokio::select! {
-            done = archive::write(to, time, backup, self.compression) => done.map(drop).map_err(|it| self.lost(it)),
+            done = archive::write(to, time, backup, self.compression) => done.map(drop).map_err(|it| self.write_error(it)),
             ended = signal() => Err(ended.into()),
         }
     }
@@ -191,18 +191,23 @@ impl<'a> Place<'a> {
         mut file: File,
         made: &BackupView,
     ) -> Result<Option<u64>, Error> {
-        let failed = |why| bucket::failed("write", to, why);
+        let failed = |why| bucket::to_error("write", to, why);
         if !made.is_good() {
-            let begins = bucket.beginning(&to.key, archive::BEGINNING).await;
+            let begins = bucket
+                .read_prefix(&to.key, archive::MANIFEST_PREFIX_SIZE)
+                .await;
             let there = begins.map_err(failed)?;
-            if there.is_some_and(|it| !replaces(made, archive::manifest(&*it))) {
+            if there.is_some_and(|it| !may_replace(made, archive::read_manifest(&*it))) {
                 return Ok(None);
             }
         }
         let all = file
             .stream_position()
             .and_then(|all| file.rewind().map(|()| all));
-        let (all, mut progress) = (all.map_err(|it| self.lost(it))?, Progress::new(self.ui));
+        let (all, mut progress) = (
+            all.map_err(|it| self.write_error(it))?,
+            Progress::new(self.ui),
+        );
         let sent = |bytes| progress.count("sent", || format!("{} of {}", size(bytes), size(all)));
         let stopped = bucket
             .put(&to.key, &file, sent, signal())
@@ -213,9 +218,9 @@ impl<'a> Place<'a> {
 
     /// Unlike for other output, a broken pipe is an error, because the reader has no complete
     /// backup.
-    fn lost(&self, error: io::Error) -> Error {
+    fn write_error(&self, error: io::Error) -> Error {
         if error.kind() != io::ErrorKind::BrokenPipe {
-            return unwritten(&self.path, error);
+            return write_error(&self.path, error);
         }
         let what = format!("cannot write {}: {error}", self.path.display());
         Error::new(Kind::Cluster, what).hint("whatever was to read it has ended")
@@ -224,29 +229,29 @@ impl<'a> Place<'a> {
 
 /// Returns true if the new backup may overwrite an existing file. One that may lack data overwrites
 /// nothing, and an inexact one never overwrites a good backup.
-fn replaces(made: &BackupView, there: Option<BackupView>) -> bool {
+fn may_replace(made: &BackupView, there: Option<BackupView>) -> bool {
     made.is_good() || made.verified != Some(false) && !there.is_some_and(|it| it.is_good())
 }
 
-fn here(ui: &Ui, path: PathBuf) -> Result<(PathBuf, Way), Error> {
-    let way = match Target::of(ui, &path, "a backup")? {
-        Target::Stdout => Way::Standard,
-        Target::Stream => Way::Through,
-        Target::File => Way::File,
+fn local_sink(ui: &Ui, path: PathBuf) -> Result<(PathBuf, Sink), Error> {
+    let way = match OutputKind::of(ui, &path, "a backup")? {
+        OutputKind::Stdout => Sink::Stdout,
+        OutputKind::Stream => Sink::Stream,
+        OutputKind::File => Sink::File,
     };
     Ok((path, way))
 }
 
-async fn in_bucket(
+async fn bucket_sink(
     named: Address,
     name: Option<String>,
     args: &BackupArgs,
-) -> Result<(PathBuf, Way), Error> {
+) -> Result<(PathBuf, Sink), Error> {
     let bucket = Box::new(Box::pin(bucket::open(&named, &args.endpoint)).await?);
     let file = name.map_or_else(|| named.clone(), |it| named.join(&it));
     Ok((
         file.to_string().into(),
-        Way::Bucket {
+        Sink::Bucket {
             bucket,
             named,
             file,

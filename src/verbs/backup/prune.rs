@@ -16,18 +16,18 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::poll::signal;
 use crate::ui::Ui;
-use crate::verbs::backup::args::Keep;
-use crate::verbs::backup::name::is_given;
-use crate::verbs::backup::output::Place;
-use crate::verbs::backup::output::Way;
+use crate::verbs::backup::args::RetentionFlags;
+use crate::verbs::backup::name::is_generated;
+use crate::verbs::backup::output::BackupDestination;
+use crate::verbs::backup::output::Sink;
 use crate::view::backup::BackupView;
 
 /// Deletes the backups that `keep` does not retain. `made` is the backup just written to `place`.
 pub(super) async fn prune(
     ui: &Ui,
-    place: &Place<'_>,
+    place: &BackupDestination<'_>,
     made: &BackupView,
-    keep: Keep,
+    keep: RetentionFlags,
 ) -> Result<(), Error> {
     if keep.flag().is_none() {
         return Ok(());
@@ -38,10 +38,10 @@ pub(super) async fn prune(
     }
     let work = async {
         let own = place.path.file_name().unwrap_or_default().to_string_lossy();
-        let mut older = others(ui, place, made).await?;
+        let mut older = other_backups(ui, place, made).await?;
         // Concurrent backups must not delete each other.
-        older.retain(|(name, it)| moment(name, it) < moment(&own, made));
-        for name in going_after_verifying(ui, place, older, made, keep).await? {
+        older.retain(|(name, it)| sort_key(name, it) < sort_key(&own, made));
+        for name in expired_after_verifying(ui, place, older, made, keep).await? {
             remove(place, &name).await?;
             ui.status(&format!(
                 "deleted {}",
@@ -59,14 +59,14 @@ pub(super) async fn prune(
 
 /// Like `expired`, but a backup displaces another only after it has been verified. Damaged backups
 /// are not deleted.
-async fn going_after_verifying(
+async fn expired_after_verifying(
     ui: &Ui,
-    place: &Place<'_>,
+    place: &BackupDestination<'_>,
     mut older: Vec<(String, BackupView)>,
     made: &BackupView,
-    keep: Keep,
+    keep: RetentionFlags,
 ) -> Result<Vec<String>, BucketError> {
-    if going(older.clone(), made, keep).is_empty() {
+    if expired(older.clone(), made, keep).is_empty() {
         return Ok(Vec::new());
     }
     let own = place.path.file_name().unwrap_or_default().to_string_lossy();
@@ -85,15 +85,19 @@ async fn going_after_verifying(
             None => verified += 1,
         }
     }
-    Ok(going(older, made, keep))
+    Ok(expired(older, made, keep))
 }
 
-async fn damage(ui: &Ui, place: &Place<'_>, name: &str) -> Result<Option<String>, BucketError> {
-    let source = match &place.way {
-        Way::Bucket { bucket, named, .. } => {
-            BackupSource::of(name, fetch(ui, bucket, &named.join(name)).await?)
+async fn damage(
+    ui: &Ui,
+    place: &BackupDestination<'_>,
+    name: &str,
+) -> Result<Option<String>, BucketError> {
+    let source = match &place.sink {
+        Sink::Bucket { bucket, named, .. } => {
+            BackupSource::from_file(name, fetch(ui, bucket, &named.join(name)).await?)
         }
-        _ => BackupSource::at(&place.room.join(name)),
+        _ => BackupSource::from_path(&place.temp_dir.join(name)),
     };
     let damage = match Dataset::open(ui, &source).and_then(|it| it.scan(drop)) {
         Ok(summary) => summary.diagnosis.flaws.first().map(ToString::to_string),
@@ -107,28 +111,32 @@ async fn damage(ui: &Ui, place: &Place<'_>, name: &str) -> Result<Option<String>
 /// Puts the exact and complete backups first, and among equals the newest.
 fn rank(backups: &mut [(String, BackupView)]) {
     backups.sort_by(|(name, it), (other_name, other)| {
-        (other.is_good(), moment(other_name, other)).cmp(&(it.is_good(), moment(name, it)))
+        (other.is_good(), sort_key(other_name, other)).cmp(&(it.is_good(), sort_key(name, it)))
     });
 }
 
 /// Returns the sort key: the capture time, then the name to order backups within one second.
-fn moment<'a>(name: &'a str, backup: &'a BackupView) -> (&'a str, Option<&'a str>) {
+fn sort_key<'a>(name: &'a str, backup: &'a BackupView) -> (&'a str, Option<&'a str>) {
     (&backup.taken_at, name.split('.').next())
 }
 
 /// Returns the names of the backups to delete. Exact and complete backups are retained first,
 /// newest first. An inexact new backup never displaces a good one.
-fn going(mut others: Vec<(String, BackupView)>, made: &BackupView, keep: Keep) -> Vec<String> {
+fn expired(
+    mut others: Vec<(String, BackupView)>,
+    made: &BackupView,
+    keep: RetentionFlags,
+) -> Vec<String> {
     rank(&mut others);
     let goes = |(before, (name, it)): (u32, (String, BackupView))| {
         let newer = before + u32::from(made.exact || !it.is_good());
-        (0 < newer && !keeps(keep, newer, &it.taken_at, &made.taken_at)).then_some(name)
+        (0 < newer && !is_retained(keep, newer, &it.taken_at, &made.taken_at)).then_some(name)
     };
     (0..).zip(others).filter_map(goes).collect()
 }
 
 /// Returns true if a backup with `newer` newer ones is retained. An unknown age counts as zero.
-fn keeps(keep: Keep, newer: u32, taken_at: &str, now: &str) -> bool {
+fn is_retained(keep: RetentionFlags, newer: u32, taken_at: &str, now: &str) -> bool {
     let seconds = |time: &str| time.parse().ok().map(Timestamp::as_second);
     let times = seconds(now).zip(seconds(taken_at));
     let age = times.map_or(0, |(now, then)| now - then);
@@ -139,15 +147,15 @@ fn keeps(keep: Keep, newer: u32, taken_at: &str, now: &str) -> bool {
 }
 
 /// Lists the ensemble's other backups with their manifests.
-async fn others(
+async fn other_backups(
     ui: &Ui,
-    place: &Place<'_>,
+    place: &BackupDestination<'_>,
     made: &BackupView,
 ) -> Result<Vec<(String, BackupView)>, BucketError> {
     let of = |it: &BackupView| (it.name.clone(), it.namespace.clone(), it.uid.clone());
     let mut others = Vec::new();
     for name in names(place).await? {
-        if is_given(&name, &made.name) && !place.path.ends_with(&name) {
+        if is_generated(&name, &made.name) && !place.path.ends_with(&name) {
             match manifest(place, &name).await {
                 Ok(Some(manifest)) if of(&manifest) == of(made) => others.push((name, manifest)),
                 Ok(Some(_)) => {}
@@ -159,34 +167,37 @@ async fn others(
     Ok(others)
 }
 
-async fn names(place: &Place<'_>) -> Result<Vec<String>, BucketError> {
-    if let Way::Bucket { bucket, named, .. } = &place.way {
-        return bucket.names(&named.key).await;
+async fn names(place: &BackupDestination<'_>) -> Result<Vec<String>, BucketError> {
+    if let Sink::Bucket { bucket, named, .. } = &place.sink {
+        return bucket.list(&named.key).await;
     }
-    let files = place.room.read_dir()?.collect::<io::Result<Vec<_>>>()?;
+    let files = place.temp_dir.read_dir()?.collect::<io::Result<Vec<_>>>()?;
     let files = files.into_iter().filter(|it| it.path().is_file());
     Ok(files
         .filter_map(|it| it.file_name().into_string().ok())
         .collect())
 }
 
-async fn manifest(place: &Place<'_>, name: &str) -> Result<Option<BackupView>, BucketError> {
-    if let Way::Bucket { bucket, named, .. } = &place.way {
+async fn manifest(
+    place: &BackupDestination<'_>,
+    name: &str,
+) -> Result<Option<BackupView>, BucketError> {
+    if let Sink::Bucket { bucket, named, .. } = &place.sink {
         let begins = bucket
-            .beginning(&named.join(name).key, archive::BEGINNING)
+            .read_prefix(&named.join(name).key, archive::MANIFEST_PREFIX_SIZE)
             .await?;
-        return Ok(begins.and_then(|it| archive::manifest(&*it)));
+        return Ok(begins.and_then(|it| archive::read_manifest(&*it)));
     }
-    Ok(File::open(place.room.join(name))
+    Ok(File::open(place.temp_dir.join(name))
         .ok()
-        .and_then(archive::manifest))
+        .and_then(archive::read_manifest))
 }
 
-async fn remove(place: &Place<'_>, name: &str) -> Result<(), BucketError> {
-    if let Way::Bucket { bucket, named, .. } = &place.way {
+async fn remove(place: &BackupDestination<'_>, name: &str) -> Result<(), BucketError> {
+    if let Sink::Bucket { bucket, named, .. } = &place.sink {
         return bucket.remove(&named.join(name).key).await;
     }
-    match std::fs::remove_file(place.room.join(name)) {
+    match std::fs::remove_file(place.temp_dir.join(name)) {
         // Another job deleted it first.
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
         done => Ok(done?),
@@ -197,8 +208,8 @@ async fn remove(place: &Place<'_>, name: &str) -> Result<(), BucketError> {
 mod tests {
     use super::*;
 
-    fn keep(count: u32, days: u32) -> Keep {
-        Keep {
+    fn keep(count: u32, days: u32) -> RetentionFlags {
+        RetentionFlags {
             count: NonZeroU32::new(count),
             days: NonZeroU32::new(days),
         }
@@ -212,7 +223,7 @@ mod tests {
                 (2, "2026-12-23T02:59:59Z"),
                 (3, ""),
             ];
-            all.map(|(newer, at)| keeps(keep(count, days), newer, at, "2026-12-25T03:00:00Z"))
+            all.map(|(newer, at)| is_retained(keep(count, days), newer, at, "2026-12-25T03:00:00Z"))
         };
         assert_eq!(kept(2, 0), [true, false, false]);
         assert_eq!(kept(0, 2), [true, false, true]);
@@ -221,7 +232,7 @@ mod tests {
 
     #[test]
     fn one_that_is_not_exact_takes_the_place_of_none_that_is() {
-        let any = archive::manifest(File::open("tests/cli/restore/zk.tgz").unwrap()).unwrap();
+        let any = archive::read_manifest(File::open("tests/cli/restore/zk.tgz").unwrap()).unwrap();
         let on = |day: u8, exact| {
             let taken_at = format!("2026-12-0{day}T00:00:00Z");
             (
@@ -234,12 +245,15 @@ mod tests {
             )
         };
         let others = || vec![on(1, true), on(2, true), on(3, false)];
-        assert_eq!(going(others(), &on(4, true).1, keep(1, 0)), ["2", "1", "3"]);
-        assert_eq!(going(others(), &on(4, false).1, keep(1, 0)), ["1", "3"]);
-        assert_eq!(going(others(), &on(9, false).1, keep(0, 1)), ["1", "3"]);
+        assert_eq!(
+            expired(others(), &on(4, true).1, keep(1, 0)),
+            ["2", "1", "3"]
+        );
+        assert_eq!(expired(others(), &on(4, false).1, keep(1, 0)), ["1", "3"]);
+        assert_eq!(expired(others(), &on(9, false).1, keep(0, 1)), ["1", "3"]);
         let same_second = ["0.tgz", "0-6.tgz"].map(|name| (name.to_owned(), on(1, true).1));
         assert_eq!(
-            going(same_second.into(), &on(4, true).1, keep(2, 0)),
+            expired(same_second.into(), &on(4, true).1, keep(2, 0)),
             ["0.tgz"]
         );
     }

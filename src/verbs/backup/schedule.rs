@@ -7,10 +7,10 @@ use clap::ValueEnum as _;
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::cluster::change::schedule::Scheduled;
+use crate::cluster::change::schedule::ScheduleObject;
 use crate::engine::Context;
 use crate::engine::manifests;
-use crate::engine::target::ours;
+use crate::engine::target::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::placement::DEFAULT_USER;
@@ -24,65 +24,66 @@ use crate::manifest::backup_job::Schedule;
 use crate::manifest::backup_job::Store;
 use crate::rights::Grant;
 use crate::rights::Holder;
-use crate::rights::Rights;
-use crate::rights::verb::Verb;
+use crate::rights::RbacObjects;
+use crate::rights::verb::VerbSpec;
 use crate::ui::Format;
 use crate::ui::Ui;
 use crate::verbs::backup::args::BackupArgs;
-use crate::verbs::backup::args::Keep;
+use crate::verbs::backup::args::LegacyScheduleArgs;
 use crate::verbs::backup::args::NONE;
-use crate::verbs::backup::args::Printing;
+use crate::verbs::backup::args::RetentionFlags;
 
-const KEPT: Option<NonZeroU32> = NonZeroU32::new(7);
+const DEFAULT_KEEP_COUNT: Option<NonZeroU32> = NonZeroU32::new(7);
 
 /// How long a dry run waits for the cluster, which is optional.
-const DRY_RUN_PATIENCE: Duration = Duration::from_secs(5);
+const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Creates, updates or deletes the schedule. Its jobs get the permissions of `verb`.
 pub(super) async fn run(
     context: &Context<'_>,
     name: &EnsembleName,
     args: &BackupArgs,
-    verb: &'static Verb,
+    verb: &'static VerbSpec,
 ) -> Result<Exit, Error> {
     let flags = &args.schedule;
     let done = match (flags.at.as_deref(), &flags.to, &flags.image) {
-        (Some(NONE), None, None) => end(context, name).await,
+        (Some(NONE), None, None) => delete_schedule(context, name).await,
         (Some(NONE), ..) => Err(usage("--schedule none takes neither --to nor --image")),
         (Some(at), Some(store), Some(image)) => {
             let schedule = Schedule {
                 ensemble: name,
                 namespace: &context.cluster.namespace,
-                at,
+                cron: at,
                 store,
                 secret: flags.s3_secret.as_deref(),
                 image,
                 ephemeral_storage: flags.ephemeral_storage.as_ref(),
-                flags: passed_on(args)?,
+                flags: job_flags(args)?,
             };
-            begin(context, &schedule, verb, flags.dry_run).await
+            apply_schedule(context, &schedule, verb, flags.dry_run).await
         }
         _ => Err(usage("--schedule needs --to and --image")),
     };
-    done.map(|()| Exit::Success).map_err(for_an_administrator)
+    done.map(|()| Exit::Success)
+        .map_err(with_administrator_hint)
 }
 
 /// `backup schedule`: prints the objects without contacting a cluster.
 pub(super) fn print(
     ui: &Ui,
-    args: &Printing,
+    args: &LegacyScheduleArgs,
     namespace: &str,
-    verb: &'static Verb,
+    verb: &'static VerbSpec,
 ) -> Result<(), Error> {
     let schedule = Schedule {
         ensemble: &args.name,
         namespace,
-        at: &args.at,
+        cron: &args.at,
         store: &Store::Claim(args.claim.clone()),
         secret: None,
         image: &args.image,
         ephemeral_storage: None,
-        flags: keeping(Keep {
+        flags: retention_flags(RetentionFlags {
             count: args.keep,
             days: None,
         }),
@@ -90,13 +91,13 @@ pub(super) fn print(
     let format = args.output.as_ref().unwrap_or(&Format::Yaml);
     parse::check_image(schedule.image)?;
     let documents = documents(&schedule, &Ensemble::new(args.name.clone()), verb)?;
-    Ok(ui.data(&manifests::show(&documents, format)?)?)
+    Ok(ui.data(&manifests::render_documents(&documents, format)?)?)
 }
 
-async fn begin(
+async fn apply_schedule(
     context: &Context<'_>,
     schedule: &Schedule<'_>,
-    verb: &'static Verb,
+    verb: &'static VerbSpec,
     dry_run: DryRun,
 ) -> Result<(), Error> {
     parse::check_image(schedule.image)?;
@@ -106,24 +107,24 @@ async fn begin(
     let print = || {
         Ok(context
             .ui
-            .data(&manifests::show(&documents, &Format::Yaml)?)?)
+            .data(&manifests::render_documents(&documents, &Format::Yaml)?)?)
     };
     if dry_run == DryRun::Client {
         return print();
     }
-    if let Some(missing) = context.cluster.lacks_for(schedule).await {
+    if let Some(missing) = context.cluster.missing_schedule_dependency(schedule).await {
         let text = format!("{missing} not found in namespace {:?}", schedule.namespace);
         return Err(Error::new(Kind::NotFound, text).hint("docs/backup.md shows how to create it"));
     }
-    scheduled(context, name).await?;
+    schedule_objects(context, name).await?;
     if dry_run == DryRun::Server {
         context.cluster.check_schedule(&documents).await?;
-        context.pass_on_warnings();
+        context.print_api_warnings();
         return print();
     }
     context.cluster.apply_schedule(&documents).await?;
-    context.pass_on_warnings();
-    let (at, store, flags) = (schedule.at, schedule.store, schedule.flags.join(" "));
+    context.print_api_warnings();
+    let (at, store, flags) = (schedule.cron, schedule.store, schedule.flags.join(" "));
     context.ui.status(&format!(
         "ensemble/{name}: backups are scheduled at {at:?} to {store}, with {flags}"
     ));
@@ -132,7 +133,7 @@ async fn begin(
     }
     context.ui.hint(&format!(
         "make one now, to see that it works: {}",
-        context.in_namespace(&name.backup_now(context.cluster.now()))
+        context.in_namespace(&name.backup_now_command(context.cluster.now()))
     ));
     Ok(())
 }
@@ -144,12 +145,12 @@ async fn settings(
     is_dry_run: bool,
 ) -> Result<Ensemble, Error> {
     let known = if is_dry_run {
-        match tokio::time::timeout(DRY_RUN_PATIENCE, context.cluster.intent(name)).await {
+        match tokio::time::timeout(DRY_RUN_TIMEOUT, context.cluster.intent(name)).await {
             Ok(Ok((Intent::Known(ensemble), _))) => Some(*ensemble),
             _ => None,
         }
     } else {
-        let seen = ours(context, name, "schedule backups of").await?;
+        let seen = require_managed(context, name, "schedule backups of").await?;
         seen.ensemble().cloned()
     };
     Ok(known.unwrap_or_else(|| {
@@ -160,8 +161,8 @@ async fn settings(
     }))
 }
 
-async fn end(context: &Context<'_>, name: &EnsembleName) -> Result<(), Error> {
-    let objects = scheduled(context, name).await?;
+async fn delete_schedule(context: &Context<'_>, name: &EnsembleName) -> Result<(), Error> {
+    let objects = schedule_objects(context, name).await?;
     if objects.is_empty() {
         context
             .ui
@@ -169,7 +170,7 @@ async fn end(context: &Context<'_>, name: &EnsembleName) -> Result<(), Error> {
         return Ok(());
     }
     for object in objects {
-        context.cluster.remove_scheduled(&object).await?;
+        context.cluster.delete_schedule_object(&object).await?;
         context.ui.data(&format!("{object} deleted\n"))?;
     }
     context.ui.status("the backups that were made stay");
@@ -177,8 +178,11 @@ async fn end(context: &Context<'_>, name: &EnsembleName) -> Result<(), Error> {
 }
 
 /// Returns the schedule's existing objects. Fails if an unrelated object has one of their names.
-async fn scheduled(context: &Context<'_>, name: &EnsembleName) -> Result<Vec<Scheduled>, Error> {
-    let objects = context.cluster.scheduled(name).await?;
+async fn schedule_objects(
+    context: &Context<'_>,
+    name: &EnsembleName,
+) -> Result<Vec<ScheduleObject>, Error> {
+    let objects = context.cluster.existing_schedule_objects(name).await?;
     let Some(other) = objects.iter().find(|it| !it.is_ours) else {
         return Ok(objects);
     };
@@ -189,7 +193,7 @@ async fn scheduled(context: &Context<'_>, name: &EnsembleName) -> Result<Vec<Sch
 }
 
 /// Returns the `backup` flags that are passed to the jobs.
-fn passed_on(args: &BackupArgs) -> Result<Vec<String>, Error> {
+fn job_flags(args: &BackupArgs) -> Result<Vec<String>, Error> {
     let (endpoint, flags) = (args.endpoint.url.as_ref(), &args.schedule);
     if matches!(flags.to, Some(Store::Claim(_)))
         && (endpoint.is_some() || flags.s3_secret.is_some())
@@ -205,15 +209,17 @@ fn passed_on(args: &BackupArgs) -> Result<Vec<String>, Error> {
         );
     }
     let method = args.compression.and_then(|it| it.to_possible_value());
-    let mut all = keeping(args.keep);
+    let mut all = retention_flags(args.keep);
     all.extend(method.map(|it| format!("--compression={}", it.get_name())));
     all.extend(endpoint.map(|it| format!("--s3-endpoint={it}")));
     all.push(format!("--timeout={}s", args.timeout.as_secs()));
     Ok(all)
 }
 
-fn keeping(keep: Keep) -> Vec<String> {
-    let count = keep.count.or(KEPT.filter(|_| keep.days.is_none()));
+fn retention_flags(keep: RetentionFlags) -> Vec<String> {
+    let count = keep
+        .count
+        .or(DEFAULT_KEEP_COUNT.filter(|_| keep.days.is_none()));
     let count = count.map(|it| format!("--keep={it}"));
     let days = keep.days.map(|it| format!("--keep-days={it}"));
     count.into_iter().chain(days).collect()
@@ -223,22 +229,25 @@ fn keeping(keep: Keep) -> Vec<String> {
 fn documents(
     schedule: &Schedule<'_>,
     settings: &Ensemble,
-    verb: &'static Verb,
+    verb: &'static VerbSpec,
 ) -> Result<Vec<Value>, Error> {
-    let mut documents = vec![written(&schedule.record())?, written(&schedule.account())?];
-    if let Rights::Here(mut role, Some(mut binding)) = grant(schedule, verb).rights() {
+    let mut documents = vec![
+        to_document(&schedule.record_config_map())?,
+        to_document(&schedule.service_account())?,
+    ];
+    if let RbacObjects::Here(mut role, Some(mut binding)) = grant(schedule, verb).rbac_objects() {
         role.rules
             .get_or_insert_default()
-            .push(schedule.may_record());
+            .push(schedule.record_rule());
         role.metadata.labels = schedule.metadata().labels;
         binding.metadata.labels = schedule.metadata().labels;
-        documents.extend([written(&role)?, written(&binding)?]);
+        documents.extend([to_document(&role)?, to_document(&binding)?]);
     }
-    documents.push(written(&schedule.job(settings))?);
+    documents.push(to_document(&schedule.cron_job(settings))?);
     Ok(documents)
 }
 
-fn grant(schedule: &Schedule<'_>, verb: &'static Verb) -> Grant {
+fn grant(schedule: &Schedule<'_>, verb: &'static VerbSpec) -> Grant {
     let (namespace, name) = (
         schedule.namespace.to_owned(),
         schedule.ensemble.backup_job(),
@@ -253,13 +262,13 @@ fn grant(schedule: &Schedule<'_>, verb: &'static Verb) -> Grant {
     }
 }
 
-fn written(object: &impl Serialize) -> Result<Value, Error> {
+fn to_document(object: &impl Serialize) -> Result<Value, Error> {
     let failed = |error| Error::new(Kind::Internal, "cannot write the manifests").caused_by(error);
     serde_json::to_value(object).map_err(failed)
 }
 
 /// Suggests an administrator instead of `rbac`, whose Roles never allow creating Roles.
-fn for_an_administrator(mut error: Error) -> Error {
+fn with_administrator_hint(mut error: Error) -> Error {
     match error.lacks.take() {
         Some(_) => error.hint(
             "an administrator can run the same command, or apply what it prints with --dry-run",

@@ -19,15 +19,15 @@ use crate::view::backup::BackupView;
 use crate::view::contents::ContentsView;
 use crate::view::contents::NodeView;
 use crate::view::contents::SubtreeSizes;
-use crate::zookeeper::copy::node::Node;
+use crate::zookeeper::copy::node::StoredZnode;
 use crate::zookeeper::copy::tree::Part;
 use crate::zookeeper::message::record::Acl;
 
 /// Longer child lists are printed in chunks of this size.
 const PAGE: usize = 10_000;
 
-struct Found {
-    node: Node,
+struct RequestedZnode {
+    node: StoredZnode,
     /// `None` if the ACL is missing from the file.
     acl: Option<Vec<Acl>>,
     manifest: Option<BackupView>,
@@ -43,7 +43,7 @@ pub(super) fn show(ui: &Ui, file: &BackupSource, args: &ShowArgs) -> Result<(), 
         return Ok(ui.bytes(&found.node.data.unwrap_or_default())?);
     }
     let mut sizes = SubtreeSizes::default();
-    let Found {
+    let RequestedZnode {
         node,
         acl,
         manifest,
@@ -58,7 +58,7 @@ fn print(ui: &Ui, mut view: ContentsView, format: &Format) -> Result<(), Error> 
         Format::Json => stream::json(ui, &view)?,
         Format::Table | Format::Wide if is_long => {
             if matches!(format, Format::Wide) {
-                ui.data(&view.heading(ui.paper().width))?;
+                ui.data(&view.heading(ui.table_style().width))?;
             }
             print_lines(ui, view.table_lines())?;
         }
@@ -76,7 +76,7 @@ fn print(ui: &Ui, mut view: ContentsView, format: &Format) -> Result<(), Error> 
             }
             ui.data(after)?;
         }
-        _ => ui.data(&render(&view, format, true, ui.paper())?)?,
+        _ => ui.data(&render(&view, format, true, ui.table_style())?)?,
     }
     Ok(())
 }
@@ -104,8 +104,8 @@ fn walk(
     ui: &Ui,
     file: &BackupSource,
     path: &str,
-    mut visit: impl FnMut(&Node),
-) -> Result<Found, Error> {
+    mut visit: impl FnMut(&StoredZnode),
+) -> Result<RequestedZnode, Error> {
     let (wanted, mut found) = (path.trim_end_matches('/'), None);
     let mut lists = HashMap::from([(-1, vec![Acl::world(Acl::ALL)])]);
     let summary = reader::scan(ui, file, |part| match part {
@@ -121,12 +121,12 @@ fn walk(
         let text = format!("{} has no node {path:?}", file.name());
         let show = format!(
             "to see what it has: kubectl zk backup show {}",
-            shell::word(&file.path.to_string_lossy())
+            shell::quote(&file.path.to_string_lossy())
         );
         return Err(Error::new(Kind::NotFound, text).hint(show));
     };
     let acl = lists.remove(&node.acl);
-    Ok(Found {
+    Ok(RequestedZnode {
         node,
         acl,
         manifest: summary.manifest,

@@ -1,14 +1,14 @@
 //! Examples and required permissions of `backup`.
 
-use crate::rights::need::BY_HAND;
-use crate::rights::need::FORWARD;
-use crate::rights::need::fails;
-use crate::rights::need::less;
+use crate::rights::need::DISCOVER_UNMANAGED;
+use crate::rights::need::PORT_FORWARD;
+use crate::rights::need::optional;
+use crate::rights::need::required;
 use crate::rights::verb::Group;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 
 /// Examples and required permissions of `backup`.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "backup",
     group: Group::Look,
     place: 3,
@@ -37,11 +37,15 @@ pub const VERB: Verb = Verb {
         ),
     ],
     needs: &[
-        fails("pods", "list", "the servers"),
-        fails(FORWARD, "get", "receives the data over a port-forward"),
-        fails(FORWARD, "create", "receives the data over a port-forward"),
-        less("configmaps", "get", "the ensemble's settings"),
-        BY_HAND,
+        required("pods", "list", "the servers"),
+        required(PORT_FORWARD, "get", "receives the data over a port-forward"),
+        required(
+            PORT_FORWARD,
+            "create",
+            "receives the data over a port-forward",
+        ),
+        optional("configmaps", "get", "the ensemble's settings"),
+        DISCOVER_UNMANAGED,
     ],
     formats: &[],
 };

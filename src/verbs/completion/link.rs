@@ -11,21 +11,21 @@ pub(crate) const LINK: &str = "kubectl_complete-zk";
 
 /// The current content of the link's path.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Found {
-    Nothing,
+pub(crate) enum LinkState {
+    Absent,
     /// The plugin's link and its target. On Windows, the target is the copy itself.
     Ours(PathBuf),
     /// An unrelated file, with a short description.
-    Others(String),
+    Unrelated(String),
 }
 
 /// Returns the path of the executable `name` in `dir`.
-pub(crate) fn at(dir: &Path, name: &str) -> PathBuf {
+pub(crate) fn executable_path(dir: &Path, name: &str) -> PathBuf {
     dir.join(format!("{name}{}", std::env::consts::EXE_SUFFIX))
 }
 
 /// Returns true if the path exists, even as a dangling link.
-pub(crate) fn is_there(path: &Path) -> bool {
+pub(crate) fn exists(path: &Path) -> bool {
     fs::symlink_metadata(path).is_ok()
 }
 
@@ -42,26 +42,26 @@ pub(crate) fn remove(path: &Path) -> io::Result<()> {
 }
 
 #[cfg(unix)]
-pub(crate) fn make(target: &Path, at: &Path) -> io::Result<()> {
+pub(crate) fn create(target: &Path, at: &Path) -> io::Result<()> {
     std::os::unix::fs::symlink(target, at)
 }
 
 /// Classifies the file at `at`. A link belongs to the plugin if it points to the running executable
 /// or to any `kubectl-zk`, even another version or a removed one.
 #[cfg(unix)]
-pub(crate) fn look(at: &Path, program: &Path) -> Found {
+pub(crate) fn inspect(at: &Path, program: &Path) -> LinkState {
     let named = |target: &Path| target.file_name().is_some_and(|name| name == "kubectl-zk");
     match (fs::symlink_metadata(at), fs::read_link(at)) {
-        (Err(_), _) => Found::Nothing,
-        (Ok(_), Ok(target)) if named(&target) || is_same(at, program) => Found::Ours(target),
-        (Ok(_), Ok(target)) => Found::Others(format!("a link to {}", target.display())),
-        (Ok(there), Err(_)) if there.is_dir() => Found::Others("a directory".to_owned()),
-        (Ok(_), Err(_)) => Found::Others("a file".to_owned()),
+        (Err(_), _) => LinkState::Absent,
+        (Ok(_), Ok(target)) if named(&target) || is_same(at, program) => LinkState::Ours(target),
+        (Ok(_), Ok(target)) => LinkState::Unrelated(format!("a link to {}", target.display())),
+        (Ok(there), Err(_)) if there.is_dir() => LinkState::Unrelated("a directory".to_owned()),
+        (Ok(_), Err(_)) => LinkState::Unrelated("a file".to_owned()),
     }
 }
 
 #[cfg(not(unix))]
-pub(crate) fn make(target: &Path, at: &Path) -> io::Result<()> {
+pub(crate) fn create(target: &Path, at: &Path) -> io::Result<()> {
     // A bare file name is relative to the link's directory.
     let beside = at.with_file_name(target.file_name().unwrap_or_default());
     let from = if target.is_absolute() {
@@ -75,15 +75,15 @@ pub(crate) fn make(target: &Path, at: &Path) -> io::Result<()> {
 /// Classifies the file at `at`. An executable belongs to the plugin if it contains the link's name,
 /// as every version does.
 #[cfg(not(unix))]
-pub(crate) fn look(at: &Path, _: &Path) -> Found {
+pub(crate) fn inspect(at: &Path, _: &Path) -> LinkState {
     let mark = LINK.as_bytes();
     match fs::read(at) {
         Ok(bytes) if bytes.windows(mark.len()).any(|part| part == mark) => {
-            Found::Ours(at.to_owned())
+            LinkState::Ours(at.to_owned())
         }
-        Ok(_) => Found::Others("another program".to_owned()),
-        Err(_) if !is_there(at) => Found::Nothing,
-        Err(error) => Found::Others(error.to_string()),
+        Ok(_) => LinkState::Unrelated("another program".to_owned()),
+        Err(_) if !exists(at) => LinkState::Absent,
+        Err(error) => LinkState::Unrelated(error.to_string()),
     }
 }
 
@@ -95,23 +95,26 @@ mod tests {
     #[test]
     fn what_is_ours_and_what_is_not() {
         let dir = tempfile::tempdir().unwrap();
-        let at = at(dir.path(), "kubectl_complete-zk");
+        let at = executable_path(dir.path(), "kubectl_complete-zk");
         let program = dir.path().join("zk-of-another-name");
         fs::write(&program, "").unwrap();
-        let look = |at: &Path| look(at, &program);
-        assert_eq!(look(&at), Found::Nothing);
+        let look = |at: &Path| inspect(at, &program);
+        assert_eq!(look(&at), LinkState::Absent);
         for target in ["kubectl-zk", "/gone/kubectl-zk"] {
-            make(Path::new(target), &at).unwrap();
-            assert_eq!(look(&at), Found::Ours(PathBuf::from(target)));
+            create(Path::new(target), &at).unwrap();
+            assert_eq!(look(&at), LinkState::Ours(PathBuf::from(target)));
             remove(&at).unwrap();
         }
-        make(&program, &at).unwrap();
-        assert_eq!(look(&at), Found::Ours(program.clone()));
+        create(&program, &at).unwrap();
+        assert_eq!(look(&at), LinkState::Ours(program.clone()));
         remove(&at).unwrap();
-        make(Path::new("/bin/sh"), &at).unwrap();
-        assert_eq!(look(&at), Found::Others("a link to /bin/sh".to_owned()));
+        create(Path::new("/bin/sh"), &at).unwrap();
+        assert_eq!(
+            look(&at),
+            LinkState::Unrelated("a link to /bin/sh".to_owned())
+        );
         remove(&at).unwrap();
         fs::write(&at, "#!/bin/sh").unwrap();
-        assert_eq!(look(&at), Found::Others("a file".to_owned()));
+        assert_eq!(look(&at), LinkState::Unrelated("a file".to_owned()));
     }
 }

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use crate::cluster::observe::client_services::ClientService;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::address::address;
-use crate::engine::address::checked;
-use crate::engine::ask::may_ask;
-use crate::engine::target::not_found_by;
+use crate::engine::address::service_address;
+use crate::engine::address::validated_address;
+use crate::engine::ask::require_probe_permission;
+use crate::engine::target::not_found_for_verb;
 use crate::ensemble::ConnectString;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -19,7 +19,7 @@ use crate::ensemble::text::servers;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::verbs::connection_string::ConnectionStringArgs;
-use crate::verbs::connection_string::Found;
+use crate::verbs::connection_string::Resolved;
 use crate::verbs::connection_string::VERB;
 use crate::verbs::connection_string::others;
 use crate::verbs::connection_string::others::service_of;
@@ -27,35 +27,35 @@ use crate::verbs::connection_string::others::warn_of_standalone;
 
 /// Resolves to `zk-client.NAMESPACE.svc:2181` with one request. Does not probe the servers, which
 /// may all be down temporarily.
-pub(crate) async fn of_all(
+pub(crate) async fn resolve_client_service(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
-) -> Result<Found, Error> {
+) -> Result<Resolved, Error> {
     let service = client_service(context, &args.name).await?;
     let port = port_of(context, &args.name, &service)?;
     let domain = args.cluster_domain.as_deref();
     let route = Route {
-        address: address(context, &service.name, domain, port)?,
+        address: service_address(context, &service.name, domain, port)?,
         service: service.name.clone(),
         server: None,
     };
-    Ok(found(args, vec![route], vec![service], None))
+    Ok(resolved(args, vec![route], vec![service], None))
 }
 
 /// Resolves each member of the committed configuration to its own Service.
-pub(crate) async fn of_servers(
+pub(crate) async fn resolve_servers(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
-) -> Result<Found, Error> {
+) -> Result<Resolved, Error> {
     let seen = observe(context, args).await?;
-    let are_separate = !seen.separate_servers().is_empty() && seen.committed().is_none();
+    let are_separate = !seen.standalone_servers().is_empty() && seen.committed().is_none();
     if seen.maker.is_some() && (seen.standalone().is_some() || are_separate) {
-        return of_all(context, args).await;
+        return resolve_client_service(context, args).await;
     }
-    let ids = listed(context, &seen)?;
+    let ids = member_ids(context, &seen)?;
     warn_of_standalone(context, &seen);
     if seen.maker.is_some() {
-        return of_other(context, args, &ids, seen).await;
+        return resolve_third_party_servers(context, args, &ids, seen).await;
     }
     let mut services = context.cluster.peer_services(&args.name).await?;
     services.retain(|id, _| ids.contains(id));
@@ -70,13 +70,13 @@ pub(crate) async fn of_servers(
         }
     }
     if routes.is_empty() {
-        return Err(no_list(
+        return Err(member_list_error(
             context,
             &args.name,
             "no server has a Service of its own",
         ));
     }
-    Ok(found(
+    Ok(resolved(
         args,
         routes,
         services.into_values().collect(),
@@ -86,12 +86,12 @@ pub(crate) async fn of_servers(
 
 /// Resolves the servers of a third-party ensemble, which have no Services of their own. Uses the
 /// host names in the member list and the client Service's target port.
-async fn of_other(
+async fn resolve_third_party_servers(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     ids: &[ServerId],
     seen: Observed,
-) -> Result<Found, Error> {
+) -> Result<Resolved, Error> {
     let service = service_of(context, &seen, true).await?;
     let behind = context.cluster.endpoints(&service).await?;
     let port = behind.first().map_or(CLIENT_PORT, |pod| pod.port);
@@ -99,26 +99,26 @@ async fn of_other(
     for id in ids {
         let Some(host) = others::host(args, &seen, *id) else {
             let why = format!("no server tells the address of server {id}");
-            return Err(no_list(context, &args.name, &why));
+            return Err(member_list_error(context, &args.name, &why));
         };
         routes.push(Route {
-            address: checked(&host, port)?,
+            address: validated_address(&host, port)?,
             service: service.name.clone(),
             server: Some(*id),
         });
     }
-    Ok(found(args, routes, vec![service], Some(seen)))
+    Ok(resolved(args, routes, vec![service], Some(seen)))
 }
 
 /// Builds the result, adding the requested chroot.
-pub(crate) fn found(
+pub(crate) fn resolved(
     args: &ConnectionStringArgs,
     routes: Vec<Route>,
     services: Vec<ClientService>,
     seen: Option<Observed>,
-) -> Found {
+) -> Resolved {
     let chroot = args.chroot.clone().unwrap_or_default();
-    Found {
+    Resolved {
         string: ConnectString { routes, chroot },
         services,
         seen,
@@ -135,11 +135,15 @@ pub(crate) async fn client_service(
     if let Some(service) = service.as_ref().filter(|service| service.is_known) {
         return Ok(service.clone());
     }
-    match context.cluster.observe(name, Asking::nobody()).await? {
+    match context
+        .cluster
+        .observe(name, ProbeOptions::nobody())
+        .await?
+    {
         Some(_) => service.ok_or_else(|| no_service(context, name)),
         None => match context
             .cluster
-            .observe_other(name, Asking::default())
+            .observe_third_party(name, ProbeOptions::default())
             .await?
         {
             Some(seen) => {
@@ -147,7 +151,7 @@ pub(crate) async fn client_service(
                 warn_of_standalone(context, &seen);
                 Ok(service)
             }
-            None => Err(not_found_by(context, name, &VERB).await),
+            None => Err(not_found_for_verb(context, name, &VERB).await),
         },
     }
 }
@@ -197,7 +201,7 @@ fn route(
 ) -> Result<Route, Error> {
     let port = port_of(context, &args.name, service)?;
     Ok(Route {
-        address: address(context, &service.name, args.cluster_domain.as_deref(), port)?,
+        address: service_address(context, &service.name, args.cluster_domain.as_deref(), port)?,
         service: service.name.clone(),
         server: Some(id),
     })
@@ -208,21 +212,21 @@ pub(crate) async fn observe(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
 ) -> Result<Observed, Error> {
-    let (cluster, asking) = (context.cluster, Asking::default());
+    let (cluster, asking) = (context.cluster, ProbeOptions::default());
     if let Some(seen) = cluster.observe(&args.name, asking).await? {
         if seen.serving().next().is_none() {
-            may_ask(context, &seen).await?;
+            require_probe_permission(context, &seen).await?;
         }
         return Ok(seen);
     }
-    match cluster.observe_other(&args.name, asking).await? {
+    match cluster.observe_third_party(&args.name, asking).await? {
         Some(seen) => Ok(seen),
-        None => Err(not_found_by(context, &args.name, &VERB).await),
+        None => Err(not_found_for_verb(context, &args.name, &VERB).await),
     }
 }
 
 /// The members of the committed configuration; for a standalone server, only itself.
-fn listed(context: &Context<'_>, seen: &Observed) -> Result<Vec<ServerId>, Error> {
+fn member_ids(context: &Context<'_>, seen: &Observed) -> Result<Vec<ServerId>, Error> {
     if let Some(config) = seen.committed().filter(|config| !config.servers.is_empty()) {
         return Ok(config.servers.keys().copied().collect());
     }
@@ -230,7 +234,7 @@ fn listed(context: &Context<'_>, seen: &Observed) -> Result<Vec<ServerId>, Error
     match seen.leader() {
         Some((member, _)) if alone => Ok(vec![member.id]),
         _ => {
-            let error = no_list(context, &seen.name, &silence(seen));
+            let error = member_list_error(context, &seen.name, &missing_list_reason(seen));
             let rights = seen.missing_rights.iter();
             Err(rights.fold(error, |error, right| {
                 error.hint(format!("this right is missing: {right}"))
@@ -241,7 +245,7 @@ fn listed(context: &Context<'_>, seen: &Observed) -> Result<Vec<ServerId>, Error
 
 /// Explains why no server reports the member list:
 /// `servers 1 and 2: unreachable; server 3: no pod`.
-fn silence(seen: &Observed) -> String {
+fn missing_list_reason(seen: &Observed) -> String {
     let mut stages: BTreeMap<String, Vec<ServerId>> = BTreeMap::new();
     for member in seen.members.values() {
         let stage = member.stage().to_string();
@@ -256,7 +260,7 @@ fn silence(seen: &Observed) -> String {
     )
 }
 
-fn no_list(context: &Context<'_>, name: &EnsembleName, why: &str) -> Error {
+fn member_list_error(context: &Context<'_>, name: &EnsembleName, why: &str) -> Error {
     let status = format!("kubectl zk status {name}");
     Error::new(
         Kind::Cluster,

@@ -1,7 +1,7 @@
 //! `--create-chroot`: creates the znodes of a chroot and reads them back.
 
 use crate::cluster::server::access::Access;
-use crate::cluster::server::access::Opened;
+use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::engine::session;
 use crate::ensemble::Chroot;
@@ -11,7 +11,7 @@ use crate::ensemble::observed::Pod;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::verbs::connection_string::ConnectionStringArgs;
-use crate::verbs::connection_string::Found;
+use crate::verbs::connection_string::Resolved;
 use crate::verbs::connection_string::addresses;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
@@ -22,7 +22,7 @@ use crate::zookeeper::message::record::Acl;
 pub(crate) async fn create(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
-    found: &Found,
+    found: &Resolved,
 ) -> Result<(), Error> {
     let looked;
     let seen = if let Some(seen) = &found.seen {
@@ -45,7 +45,7 @@ pub(crate) async fn create(
     }
     session::refuse_standalone(context, seen, &format!("create the node {path}")).await?;
     let mut session = connect(context, seen).await.map_err(failed)?;
-    let made = make(&mut session, chroot).await;
+    let made = create_missing(&mut session, chroot).await;
     // A failure to close the session does not affect the result.
     let _ = session.close().await;
     context.ui.status(&match made.map_err(failed)? {
@@ -56,7 +56,7 @@ pub(crate) async fn create(
 }
 
 /// A session with a serving server, preferably the leader.
-async fn connect(context: &Context<'_>, seen: &Observed) -> Result<Opened, String> {
+async fn connect(context: &Context<'_>, seen: &Observed) -> Result<ServerSession, String> {
     let leads = |mode| matches!(mode, Mode::Leader | Mode::Standalone);
     let mut serving: Vec<(bool, &Pod)> = seen
         .serving()
@@ -67,7 +67,13 @@ async fn connect(context: &Context<'_>, seen: &Observed) -> Result<Opened, Strin
     let dial = context.cluster.dial(&seen.namespace);
     let mut last = "no server serves".to_owned();
     for (_, pod) in serving {
-        match session::open(Access::seen(&*dial, pod, context.cluster.deadline())).await {
+        match session::open(Access::observed_pod(
+            &*dial,
+            pod,
+            context.cluster.deadline(),
+        ))
+        .await
+        {
             Ok(session) => return Ok(session),
             Err(why) => last = format!("pod {}: {why}", pod.name),
         }
@@ -76,30 +82,42 @@ async fn connect(context: &Context<'_>, seen: &Observed) -> Result<Opened, Strin
 }
 
 /// Creates the missing znodes and reads the last one back. Returns the number created.
-async fn make(session: &mut Opened, chroot: &Chroot) -> Result<usize, String> {
+async fn create_missing(session: &mut ServerSession, chroot: &Chroot) -> Result<usize, String> {
     let mut made = 0;
     sync(session).await?;
     for node in chroot.nodes() {
         // On a create, the server checks the parent's ACL before it checks whether the znode
         // exists.
-        if session.exists(node).await.map_err(session::why)?.is_none() {
-            made += usize::from(create_node(session, node).await?);
+        if session
+            .exists(node)
+            .await
+            .map_err(session::describe_session_error)?
+            .is_none()
+        {
+            made += usize::from(create_znode(session, node).await?);
         }
     }
     sync(session).await?;
     let path = chroot.path().unwrap_or("/");
-    match session.exists(path).await.map_err(session::why)? {
+    match session
+        .exists(path)
+        .await
+        .map_err(session::describe_session_error)?
+    {
         Some(_) => Ok(made),
         None => Err("it was created, but is gone again".to_owned()),
     }
 }
 
-async fn sync(session: &mut Opened) -> Result<(), String> {
-    session.sync("/").await.map_err(session::why)
+async fn sync(session: &mut ServerSession) -> Result<(), String> {
+    session
+        .sync("/")
+        .await
+        .map_err(session::describe_session_error)
 }
 
 /// Returns false if the znode already exists.
-async fn create_node(session: &mut Opened, node: &str) -> Result<bool, String> {
+async fn create_znode(session: &mut ServerSession, node: &str) -> Result<bool, String> {
     let acl = [Acl::world(Acl::ALL)];
     match session
         .create(node, &[], &acl, CreateMode::Persistent)
@@ -113,6 +131,9 @@ async fn create_node(session: &mut Opened, node: &str) -> Result<bool, String> {
                 "the access list of {above} does not let everyone create nodes (NoAuth)"
             ))
         }
-        Err(error) => Err(format!("{node}: {}", session::why(error))),
+        Err(error) => Err(format!(
+            "{node}: {}",
+            session::describe_session_error(error)
+        )),
     }
 }

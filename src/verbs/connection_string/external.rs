@@ -7,7 +7,7 @@ use crate::cluster::Fault;
 use crate::cluster::observe::client_services::ClientService;
 use crate::cluster::observe::client_services::Exposure;
 use crate::engine::Context;
-use crate::engine::address::checked;
+use crate::engine::address::validated_address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::connect_string::Route;
@@ -17,44 +17,50 @@ use crate::poll;
 use crate::ui::Line;
 use crate::ui::Progress;
 use crate::verbs::connection_string::ConnectionStringArgs;
-use crate::verbs::connection_string::Found;
+use crate::verbs::connection_string::Resolved;
 use crate::verbs::connection_string::addresses;
 
-enum Seen {
+enum ExternalAddress {
     /// Hosts and their port.
     Hosts(BTreeSet<String>, u16),
     /// No address yet, for the given reason.
     Pending(String),
     /// The Service is not exposed. Holds its type.
-    Inside(String),
+    NotExposed(String),
 }
 
 /// Resolves the external addresses, waiting for them with `--wait`.
 pub(crate) async fn find(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
-) -> Result<Found, Error> {
+) -> Result<Resolved, Error> {
     let name = &args.name;
     let service = addresses::client_service(context, name).await?;
     let port = addresses::port_of(context, name, &service)?;
-    let seen = match look(context, &service, port).await? {
-        Seen::Pending(_) if args.wait => wait(context, args, &service.name, port).await?,
+    let seen = match external_address(context, &service, port).await? {
+        ExternalAddress::Pending(_) if args.wait => {
+            wait(context, args, &service.name, port).await?
+        }
         seen => seen,
     };
     let (hosts, port) = match seen {
-        Seen::Hosts(hosts, port) => (hosts, port),
-        Seen::Pending(why) => return Err(pending(context, name, &service.name, &why)),
-        Seen::Inside(kind) => return Err(not_exposed(context, name, &service, &kind)),
+        ExternalAddress::Hosts(hosts, port) => (hosts, port),
+        ExternalAddress::Pending(why) => {
+            return Err(pending_error(context, name, &service.name, &why));
+        }
+        ExternalAddress::NotExposed(kind) => {
+            return Err(not_exposed(context, name, &service, &kind));
+        }
     };
     let mut routes = Vec::new();
     for host in &hosts {
         routes.push(Route {
-            address: checked(host, port)?,
+            address: validated_address(host, port)?,
             service: service.name.clone(),
             server: None,
         });
     }
-    Ok(addresses::found(args, routes, vec![service], None))
+    Ok(addresses::resolved(args, routes, vec![service], None))
 }
 
 async fn wait(
@@ -62,15 +68,15 @@ async fn wait(
     args: &ConnectionStringArgs,
     service: &str,
     port: u16,
-) -> Result<Seen, Error> {
+) -> Result<ExternalAddress, Error> {
     let progress = RefCell::new(Progress::new(context.ui));
     let last = RefCell::new(String::new());
     let step = || async {
-        let why = match look_again(context, args, service, port).await {
-            Ok(Seen::Pending(why)) => why,
+        let why = match refresh_external_address(context, args, service, port).await {
+            Ok(ExternalAddress::Pending(why)) => why,
             Ok(seen) => return Ok(Some(seen)),
             // The API server may be briefly unavailable, and reads are safe to retry.
-            Err(fault) if fault.may_pass() => fault.to_string(),
+            Err(fault) if fault.is_transient() => fault.to_string(),
             Err(fault) => return Err(fault.into()),
         };
         progress.borrow_mut().update(&[Line {
@@ -84,41 +90,47 @@ async fn wait(
     let result = poll::until(args.timeout, step).await;
     drop(progress);
     result.map_err(|error: Error| match error.kind {
-        Kind::Deadline => late(context, args, service, &last.borrow()),
+        Kind::Deadline => timeout_error(context, args, service, &last.borrow()),
         _ => error,
     })
 }
 
-async fn look_again(
+async fn refresh_external_address(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     service: &str,
     port: u16,
-) -> Result<Seen, Fault> {
-    let seen = context.cluster.service_called(service, &args.name);
+) -> Result<ExternalAddress, Fault> {
+    let seen = context.cluster.client_service_named(service, &args.name);
     match seen.await? {
-        Some(service) => look(context, &service, port).await,
-        None => Ok(Seen::Pending("it is gone".to_owned())),
+        Some(service) => external_address(context, &service, port).await,
+        None => Ok(ExternalAddress::Pending("it is gone".to_owned())),
     }
 }
 
-async fn look(context: &Context<'_>, service: &ClientService, port: u16) -> Result<Seen, Fault> {
-    let pending = |why: &str| Ok(Seen::Pending(why.to_owned()));
+async fn external_address(
+    context: &Context<'_>,
+    service: &ClientService,
+    port: u16,
+) -> Result<ExternalAddress, Fault> {
+    let pending = |why: &str| Ok(ExternalAddress::Pending(why.to_owned()));
     match service.exposure.clone() {
-        Exposure::Inside(kind) => Ok(Seen::Inside(kind)),
+        Exposure::Internal(kind) => Ok(ExternalAddress::NotExposed(kind)),
         Exposure::LoadBalancer(hosts) if hosts.is_empty() => {
             pending("no load balancer has given it an address")
         }
-        Exposure::LoadBalancer(hosts) => Ok(Seen::Hosts(hosts.into_iter().collect(), port)),
-        Exposure::Nodes(None) => pending("it has no node port"),
-        Exposure::Nodes(Some(port)) => {
+        Exposure::LoadBalancer(hosts) => {
+            Ok(ExternalAddress::Hosts(hosts.into_iter().collect(), port))
+        }
+        Exposure::NodePort(None) => pending("it has no node port"),
+        Exposure::NodePort(Some(port)) => {
             let endpoints = context.cluster.endpoints(service).await?;
             let ready = endpoints.into_iter().filter(|endpoint| endpoint.ready);
             let hosts: BTreeSet<String> = ready.filter_map(|endpoint| endpoint.host_ip).collect();
             if hosts.is_empty() {
                 return pending("no pod behind it is ready, so no node is known to answer");
             }
-            Ok(Seen::Hosts(hosts, port))
+            Ok(ExternalAddress::Hosts(hosts, port))
         }
     }
 }
@@ -145,7 +157,7 @@ fn not_exposed(
     .hint(format!("for all clients (NodePort works as well): {}", context.in_namespace(&expose)))
 }
 
-fn pending(context: &Context<'_>, name: &EnsembleName, service: &str, why: &str) -> Error {
+fn pending_error(context: &Context<'_>, name: &EnsembleName, service: &str, why: &str) -> Error {
     let wait = format!("kubectl zk connection-string {name} --external --wait");
     Error::new(
         Kind::NotFound,
@@ -154,7 +166,12 @@ fn pending(context: &Context<'_>, name: &EnsembleName, service: &str, why: &str)
     .hint(format!("to wait for it: {}", context.in_namespace(&wait)))
 }
 
-fn late(context: &Context<'_>, args: &ConnectionStringArgs, service: &str, why: &str) -> Error {
+fn timeout_error(
+    context: &Context<'_>,
+    args: &ConnectionStringArgs,
+    service: &str,
+    why: &str,
+) -> Error {
     let name = &args.name;
     let describe = format!("kubectl describe service {service}");
     Error::new(

@@ -5,13 +5,13 @@ use crate::engine::Context;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::connect_string::Route;
-use crate::ensemble::membership::ITSELF;
-use crate::ensemble::observed::elsewhere::run_standalone;
+use crate::ensemble::membership::WILDCARD_HOST;
+use crate::ensemble::observed::elsewhere::describe_standalone;
 use crate::ensemble::observed::maker::Reach;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::verbs::connection_string::ConnectionStringArgs;
-use crate::verbs::connection_string::Found;
+use crate::verbs::connection_string::Resolved;
 
 /// Returns the client Service, or a headless one if there is no other. A broken client Service is
 /// an error, unless only the servers' own names are needed (`for_servers`).
@@ -24,7 +24,7 @@ pub(crate) async fn service_of(
         Some(Reach::NoServer(name, _) | Reach::OtherPort(name, _)) if !for_servers => Some(name),
         _ => None,
     };
-    let service = context.cluster.service_of_other(seen, broken.is_none());
+    let service = context.cluster.third_party_service(seen, broken.is_none());
     service.await?.ok_or_else(|| {
         let has_pods = seen.members.values().any(|it| it.pod.is_some());
         let what = match broken {
@@ -42,11 +42,11 @@ pub(crate) async fn service_of(
 
 /// Warns about standalone servers behind one address, where each connection may see different data.
 pub(crate) fn warn_of_standalone(context: &Context<'_>, seen: &Observed) {
-    let separate = seen.separate_servers();
+    let separate = seen.standalone_servers();
     if !separate.is_empty() {
         context.ui.warning(&format!(
             "{}: what a client reads depends on the server that it reaches; see {}",
-            run_standalone(&separate),
+            describe_standalone(&separate),
             context.in_namespace(&format!("kubectl zk status {}", seen.name))
         ));
     }
@@ -56,7 +56,7 @@ pub(crate) fn warn_of_standalone(context: &Context<'_>, seen: &Observed) {
 pub(crate) fn host(args: &ConnectionStringArgs, seen: &Observed, id: ServerId) -> Option<String> {
     let list = seen.committed()?;
     let host = match list.servers.get(&id)?.host.as_str() {
-        ITSELF => like_the_others(seen, id)?,
+        WILDCARD_HOST => infer_host(seen, id)?,
         host if host.contains(['.', ':']) => host.to_owned(),
         // Servers before 3.5 report no member list, so this one was derived from pods.
         _ if list.version.is_none() => return None,
@@ -70,7 +70,7 @@ pub(crate) fn host(args: &ConnectionStringArgs, seen: &Observed, id: ServerId) -
 
 /// Infers a server's host from a peer whose host starts with its pod name. A leader configured as
 /// `0.0.0.0` distributes that entry to all servers.
-fn like_the_others(seen: &Observed, id: ServerId) -> Option<String> {
+fn infer_host(seen: &Observed, id: ServerId) -> Option<String> {
     let pod = |id: &ServerId| Some(seen.members.get(id)?.pod.as_ref()?.name.as_str());
     let own = pod(&id)?;
     let mut lines = seen.committed()?.servers.iter();
@@ -82,7 +82,7 @@ fn like_the_others(seen: &Observed, id: ServerId) -> Option<String> {
 
 /// Returns true if `pod` runs the route's server. A third-party ensemble's Service also selects the
 /// other servers' pods.
-pub(crate) fn is_its_pod(found: &Found, route: &Route, pod: &str) -> bool {
+pub(crate) fn is_route_pod(found: &Resolved, route: &Route, pod: &str) -> bool {
     let seen = found.seen.as_ref().filter(|seen| seen.maker.is_some());
     let Some((seen, id)) = seen.zip(route.server) else {
         return true;

@@ -3,7 +3,7 @@
 use crate::cluster::Cluster;
 use crate::cluster::observe::client_services::Endpoint;
 use crate::cluster::server::access::Access;
-use crate::cluster::server::access::Opened;
+use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::asking::Depth;
 use crate::cluster::server::probe::probe_at;
 use crate::engine::session::open;
@@ -11,9 +11,13 @@ use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::observed::Probe;
 
 /// Opens a session with the endpoint's pod. The error has the same diagnosis as `status`.
-pub(crate) async fn behind(cluster: &Cluster, endpoint: &Endpoint) -> Result<Opened, String> {
+pub(crate) async fn open_at_endpoint(
+    cluster: &Cluster,
+    endpoint: &Endpoint,
+) -> Result<ServerSession, String> {
     let dial = cluster.dial(&cluster.namespace);
-    let server = Access::pod(&*dial, &endpoint.pod, cluster.deadline()).at(endpoint.port);
+    let server =
+        Access::pod(&*dial, &endpoint.pod, cluster.deadline()).with_client_port(endpoint.port);
     let why = match open(server).await {
         Err(why) => why,
         opened => return opened,
@@ -22,18 +26,18 @@ pub(crate) async fn behind(cluster: &Cluster, endpoint: &Endpoint) -> Result<Ope
         [] => None,
         secrets => {
             cluster
-                .ask_by_tls(server, &cluster.namespace, secrets, Depth::Brief)
+                .probe_over_tls(server, &cluster.namespace, secrets, Depth::Brief)
                 .await
         }
     };
     let probe = match secure {
-        Some((tls, Probe::Answered(_))) => return open(server.by(Some(&tls))).await,
+        Some((tls, Probe::Answered(_))) => return open(server.with_tls(Some(&tls))).await,
         Some((_, probe)) => probe,
         None if endpoint.port == CLIENT_PORT => probe_at(server, Depth::Brief).await,
         None => return Err(why),
     };
     match probe {
         Probe::NotServing => Err("it does not serve: it looks for a quorum".to_owned()),
-        probe => Err(probe.silence().map_or(why, str::to_owned)),
+        probe => Err(probe.failure_reason().map_or(why, str::to_owned)),
     }
 }

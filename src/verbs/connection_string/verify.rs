@@ -10,7 +10,7 @@ use futures::future::join_all;
 
 use crate::cluster::observe::client_services::ClientService;
 use crate::cluster::server::access::Access;
-use crate::cluster::server::access::Opened;
+use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::engine::session;
 use crate::ensemble::connect_string::Route;
@@ -20,14 +20,14 @@ use crate::poll;
 use crate::ui::Line;
 use crate::ui::Progress;
 use crate::verbs::connection_string::ConnectionStringArgs;
-use crate::verbs::connection_string::Found;
+use crate::verbs::connection_string::Resolved;
 use crate::verbs::connection_string::others;
 use crate::verbs::connection_string::reached;
 
 /// The result of one attempt to reach an address: the route, and why it failed if it did.
 struct Check {
     address: String,
-    way: String,
+    via: String,
     result: Result<(), String>,
 }
 
@@ -36,13 +36,13 @@ struct Check {
 pub(crate) async fn verify(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
-    found: &Found,
+    found: &Resolved,
     patience: Duration,
 ) -> Result<(), Error> {
     let checks = if args.wait {
         wait(context, args, found, patience).await?
     } else {
-        all(context, args, found).await?
+        check_all(context, args, found).await?
     };
     for check in checks.iter().filter(|check| check.result.is_ok()) {
         context.ui.status(&check.line());
@@ -50,19 +50,19 @@ pub(crate) async fn verify(
     if checks.iter().all(|check| check.result.is_ok()) {
         return Ok(());
     }
-    Err(unverified(context, args, &checks, Kind::Cluster))
+    Err(verification_error(context, args, &checks, Kind::Cluster))
 }
 
 async fn wait(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
-    found: &Found,
+    found: &Resolved,
     patience: Duration,
 ) -> Result<Vec<Check>, Error> {
     let progress = RefCell::new(Progress::new(context.ui));
     let last = RefCell::new(Vec::new());
     let step = || async {
-        let checks = all(context, args, found).await?;
+        let checks = check_all(context, args, found).await?;
         let failed = checks.iter().filter(|check| check.result.is_err());
         let lines: Vec<Line> = failed.map(Check::progress).collect();
         progress.borrow_mut().update(&lines);
@@ -75,29 +75,29 @@ async fn wait(
     let result = poll::until(patience, step).await;
     drop(progress);
     result.map_err(|error: Error| match error.kind {
-        Kind::Deadline => unverified(context, args, &last.borrow(), Kind::Deadline),
+        Kind::Deadline => verification_error(context, args, &last.borrow(), Kind::Deadline),
         _ => error,
     })
 }
 
-async fn all(
+async fn check_all(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
-    found: &Found,
+    found: &Resolved,
 ) -> Result<Vec<Check>, Error> {
     let mut checks = Vec::new();
     for route in &found.string.routes {
         if args.external {
-            checks.push(directly(context, found, route).await);
+            checks.push(check_directly(context, found, route).await);
         } else {
-            checks.extend(by_forward(context, args, found, route).await?);
+            checks.extend(check_by_port_forward(context, args, found, route).await?);
         }
     }
     Ok(checks)
 }
 
 /// Builds the error that lists the failed addresses.
-fn unverified(
+fn verification_error(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     checks: &[Check],
@@ -121,7 +121,7 @@ fn unverified(
 impl Check {
     /// `ADDRESS by port-forward to pod NAME: a session was opened`
     fn line(&self) -> String {
-        format!("{} {}: {}", self.address, self.way, self.outcome())
+        format!("{} {}: {}", self.address, self.via, self.outcome())
     }
 
     fn outcome(&self) -> &str {
@@ -132,31 +132,31 @@ impl Check {
 
     fn progress(&self) -> Line {
         Line {
-            label: format!("{} {}", self.address, self.way),
+            label: format!("{} {}", self.address, self.via),
             state: self.outcome().to_owned(),
             ..Line::default()
         }
     }
 }
 
-async fn directly(context: &Context<'_>, found: &Found, route: &Route) -> Check {
+async fn check_directly(context: &Context<'_>, found: &Resolved, route: &Route) -> Check {
     let dial = context.cluster.dial(&context.cluster.namespace);
     let (host, port) = (route.address.host(), route.address.port());
-    let server = Access::host(&*dial, host, context.cluster.deadline()).at(port);
+    let server = Access::host(&*dial, host, context.cluster.deadline()).with_client_port(port);
     let opened = session::open(server).await;
     Check {
         address: route.address.to_string(),
-        way: "from this machine".to_owned(),
-        result: look(opened, found).await,
+        via: "from this machine".to_owned(),
+        result: check_session(opened, found).await,
     }
 }
 
 /// Tests the route's own server, or else each ready pod of the Service, since only those receive
 /// clients.
-async fn by_forward(
+async fn check_by_port_forward(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
-    found: &Found,
+    found: &Resolved,
     route: &Route,
 ) -> Result<Vec<Check>, Error> {
     let of_route = |service: &ClientService| service.name == route.service;
@@ -168,21 +168,21 @@ async fn by_forward(
     let none = |why: String| {
         Ok(vec![Check {
             address: address.clone(),
-            way: "by port-forward".to_owned(),
+            via: "by port-forward".to_owned(),
             result: Err(why),
         }])
     };
     let server = found.seen.as_ref().zip(route.server);
-    if server.is_some_and(|(seen, id)| seen.elsewhere().contains_key(&id)) {
+    if server.is_some_and(|(seen, id)| seen.external_members().contains_key(&id)) {
         return none("its server runs outside this namespace, and cannot be asked".to_owned());
     }
     let mut endpoints = match behind {
         Ok(endpoints) => endpoints,
         // The API server may be briefly unavailable.
-        Err(fault) if args.wait && fault.may_pass() => return none(fault.to_string()),
+        Err(fault) if args.wait && fault.is_transient() => return none(fault.to_string()),
         Err(fault) => return Err(fault.into()),
     };
-    endpoints.retain(|endpoint| others::is_its_pod(found, route, &endpoint.pod));
+    endpoints.retain(|endpoint| others::is_route_pod(found, route, &endpoint.pod));
     endpoints.retain(|endpoint| endpoint.ready || route.server.is_some());
     if endpoints.is_empty() {
         return none("no pod is ready behind it".to_owned());
@@ -190,11 +190,11 @@ async fn by_forward(
     let checks = endpoints.iter().map(|endpoint| {
         let address = address.clone();
         async move {
-            let opened = Box::pin(reached::behind(context.cluster, endpoint)).await;
+            let opened = Box::pin(reached::open_at_endpoint(context.cluster, endpoint)).await;
             Check {
                 address,
-                way: format!("by port-forward to pod {}", endpoint.pod),
-                result: look(opened, found).await,
+                via: format!("by port-forward to pod {}", endpoint.pod),
+                result: check_session(opened, found).await,
             }
         }
     });
@@ -203,13 +203,22 @@ async fn by_forward(
 
 /// Checks that the session opened, which proves a quorum, and that the chroot exists, since clients
 /// do not create it.
-async fn look(opened: Result<Opened, String>, found: &Found) -> Result<(), String> {
+async fn check_session(
+    opened: Result<ServerSession, String>,
+    found: &Resolved,
+) -> Result<(), String> {
     let mut session = opened?;
     let missing = match found.string.chroot.path() {
         Some(path) => {
             // A follower may not have applied a recent create yet.
-            session.sync("/").await.map_err(session::why)?;
-            let there = session.exists(path).await.map_err(session::why)?;
+            session
+                .sync("/")
+                .await
+                .map_err(session::describe_session_error)?;
+            let there = session
+                .exists(path)
+                .await
+                .map_err(session::describe_session_error)?;
             there.is_none().then_some(path)
         }
         None => None,

@@ -16,30 +16,30 @@ use crate::plan::create::room;
 /// # Errors
 /// A quota, limit range, Pod Security Standard or admission webhook would reject one of them, or a
 /// server would have no node or volume.
-pub(crate) async fn admitted(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
+pub(crate) async fn check_admission(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
     let Some(set) = found.objects.stateful_sets.first() else {
         return Ok(());
     };
-    told(context, "pods", context.cluster.admit_pod(set).await)?;
+    warn_if_forbidden(context, "pods", context.cluster.admit_pod(set).await)?;
     if found.existing.claims.is_empty() {
-        told(context, "disks", context.cluster.admit_disk(set).await)?;
+        warn_if_forbidden(context, "disks", context.cluster.admit_disk(set).await)?;
     }
-    within_quotas(context, found).await?;
+    check_quotas(context, found).await?;
     if found.existing.claims.is_empty() {
-        has_volumes(context, &found.ensemble).await?;
+        check_volumes(context, &found.ensemble).await?;
     }
-    has_nodes(context, &found.ensemble).await
+    check_nodes(context, &found.ensemble).await
 }
 
 /// Manually created volumes need only a class name, not a StorageClass object.
-async fn has_volumes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+async fn check_volumes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
     let Storage::Claim { class, .. } = &ensemble.storage else {
         return Ok(());
     };
     let (cluster, class) = (context.cluster, class.as_deref());
     let lack = match cluster.storage_classes().await {
-        Ok(classes) => room::lack_of_class(class, &classes),
-        Err(fault) => return told(context, "StorageClass", Err(fault)),
+        Ok(classes) => room::storage_class_problem(class, &classes),
+        Err(fault) => return warn_if_forbidden(context, "StorageClass", Err(fault)),
     };
     let Some(why) = lack else { return Ok(()) };
     match cluster.free_volumes(class).await {
@@ -50,34 +50,38 @@ async fn has_volumes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), E
     Ok(())
 }
 
-async fn has_nodes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+async fn check_nodes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
     match context
         .cluster
         .nodes()
         .await
-        .map(|all| room::lack_of_nodes(ensemble, &all))
+        .map(|all| room::node_problem(ensemble, &all))
     {
         Ok(Some(why)) => Err(Error::new(Kind::Refused, why)
             .hint("kubectl describe nodes")
             .hint("a dry run cannot know of nodes that an autoscaler would add")),
-        answer => told(context, "size and placement", answer.map(drop)),
+        answer => warn_if_forbidden(context, "size and placement", answer.map(drop)),
     }
 }
 
 /// Checks the servers' combined requirements against the resource quotas.
-pub(super) async fn within_quotas(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
+pub(super) async fn check_quotas(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
     let (sets, new_disks) = (
         &found.objects.stateful_sets,
         found.existing.claims.is_empty(),
     );
     let hint = context.in_namespace("kubectl describe resourcequota");
-    match context.cluster.lack_of_quota(sets, new_disks).await {
+    match context.cluster.quota_shortfall(sets, new_disks).await {
         Some(why) => Err(Error::new(Kind::Refused, why).hint(hint)),
         None => Ok(()),
     }
 }
 
-fn told(context: &Context<'_>, what: &str, admitted: Result<(), Fault>) -> Result<(), Error> {
+fn warn_if_forbidden(
+    context: &Context<'_>,
+    what: &str,
+    admitted: Result<(), Fault>,
+) -> Result<(), Error> {
     match admitted {
         Err(Fault::Forbidden(denied)) if denied.right.is_named() => {
             let right = &denied.right;

@@ -8,10 +8,10 @@ use futures::stream;
 
 use crate::cluster::Fault;
 use crate::cluster::observe::preflight::Preflight;
-use crate::cluster::observe::preflight::policies::Barriers;
+use crate::cluster::observe::preflight::policies::BlockingPolicies;
 use crate::engine::Context;
-use crate::engine::target::defaults::fitted;
-use crate::engine::target::defaults::keeping;
+use crate::engine::target::defaults::with_cluster_defaults;
+use crate::engine::target::defaults::with_existing_defaults;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::Storage;
@@ -20,90 +20,96 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::ensemble::EnsembleFlags;
 use crate::manifest;
-use crate::plan::create::begin::meant;
+use crate::plan::create::begin::effective_ensemble;
 use crate::plan::create::room;
-use crate::rights::first_object;
+use crate::rights::first_resource_name;
+use crate::rights::need::IfDenied;
+use crate::rights::need::NETWORK_POLICIES;
 use crate::rights::need::Need;
-use crate::rights::need::POLICIES;
-use crate::rights::need::Without;
 use crate::verbs::create::VERB;
-use crate::verbs::create::admitted::within_quotas;
-use crate::verbs::create::begin::decided;
+use crate::verbs::create::admitted::check_quotas;
+use crate::verbs::create::begin::check_create_conflict;
 use crate::verbs::create::begin::exists;
-use crate::verbs::create::begin::turn;
+use crate::verbs::create::begin::plan_creation;
 use crate::view::check::CheckResult;
 use crate::view::check::CheckedView;
 use crate::view::preflight::PreflightView;
 
 /// The number of concurrent access reviews.
-const AT_ONCE: usize = 8;
+const CONCURRENT_REVIEWS: usize = 8;
 
 /// The desired ensemble, and its existing objects if the user may read them.
-struct Before<'a> {
+struct PreflightChecks<'a> {
     context: &'a Context<'a>,
     ensemble: &'a Ensemble,
     found: Option<&'a Preflight>,
 }
 
 /// Runs all preflight checks. Fails only on invalid flags or an API fault.
-pub(crate) async fn look(
+pub(crate) async fn run_checks(
     context: &Context<'_>,
     name: &EnsembleName,
     desired: EnsembleFlags,
 ) -> Result<PreflightView, Error> {
     let name = name.as_str().parse();
     let name = name.map_err(|why| Error::new(Kind::Usage, format!("{why}")))?;
-    let (says_nothing, omitted) = (desired.says_nothing(), desired.omitted());
-    let desired = fitted(context, desired.intent(name)?, omitted).await?;
-    let meant = |there: &Intent| meant(&keeping(&desired, omitted, there), says_nothing, there);
+    let (says_nothing, omitted) = (desired.is_empty(), desired.omitted());
+    let desired = with_cluster_defaults(context, desired.intent(name)?, omitted).await?;
+    let meant = |there: &Intent| {
+        effective_ensemble(
+            &with_existing_defaults(&desired, omitted, there),
+            says_nothing,
+            there,
+        )
+    };
     let (found, hidden) = match context.cluster.preflight(&desired.name, meant).await {
         Ok(found) => (Some(found), None),
         Err(fault) if fault.is_forbidden() => (None, Some(fault)),
         Err(fault) => return Err(fault.into()),
     };
-    let before = Before {
+    let before = PreflightChecks {
         context,
         ensemble: found.as_ref().map_or(&desired, |found| &found.ensemble),
         found: found.as_ref(),
     };
     let (rights, class, nodes, network) = join!(
-        before.rights(),
+        before.permissions(),
         before.class(),
         before.nodes(),
         before.network()
     );
     let mut checks = vec![rights, before.name(hidden).await];
-    checks.extend(before.admitted().await);
+    checks.extend(before.admission().await);
     checks.extend([class, nodes, network]);
     checks.extend(before.settings());
     let namespace = &context.cluster.namespace;
     Ok(PreflightView::new(before.ensemble, namespace, checks))
 }
 
-impl Before<'_> {
-    async fn rights(&self) -> CheckedView {
+impl PreflightChecks<'_> {
+    async fn permissions(&self) -> CheckedView {
         let (id, fine) = ("rights", "you have the rights that `create` needs");
         let is_needed = |need: &Need| {
-            let is_asked = need.resource != POLICIES || self.ensemble.network_policy;
-            need.without == Without::Fails && is_asked
+            let is_asked = need.resource != NETWORK_POLICIES || self.ensemble.network_policy;
+            need.without == IfDenied::Fails && is_asked
         };
         let ask = |need: &'static Need| {
             let (right, on) = (need.right, need.group_and_resource());
-            let object = first_object(&self.ensemble.name, right, on);
+            let object = first_resource_name(&self.ensemble.name, right, on);
             async move { (need, self.context.cluster.may(right, on, object).await) }
         };
         let asked = stream::iter(VERB.needs.iter().filter(|it| is_needed(it)).map(ask));
-        let answers: Vec<_> = asked.buffered(AT_ONCE).collect().await;
+        let answers: Vec<_> = asked.buffered(CONCURRENT_REVIEWS).collect().await;
         let mut missing = Vec::new();
         for (need, answer) in answers {
             match answer {
                 Ok(true) => {}
                 Ok(false) => missing.push(need.rule()),
-                Err(fault) => return judged(id, fine, Err(fault)),
+                Err(fault) => return check_result(id, fine, Err(fault)),
             }
         }
         if missing.is_empty() {
-            return judged(id, fine, Ok(()));
+            return check_result(id, fine, Ok(()));
         }
         let what = format!("these rights are missing: {}", missing.join(", "));
         let role = self.context.in_namespace("kubectl zk rbac create");
@@ -114,23 +120,23 @@ impl Before<'_> {
     async fn name(&self, hidden: Option<Fault>) -> CheckedView {
         let (id, fine) = ("name", "the name is free, or the ensemble's own");
         let Some(found) = self.found else {
-            return judged(id, fine, hidden.map_or(Ok(()), Err));
+            return check_result(id, fine, hidden.map_or(Ok(()), Err));
         };
-        if !found.going.is_empty() {
-            let going = found.going.join(", ");
+        if !found.terminating.is_empty() {
+            let going = found.terminating.join(", ");
             let why = format!("{fine}: `create` waits until these are deleted: {going}");
             return CheckedView::before(id, CheckResult::Unknown, why, None);
         }
-        let begun = decided(self.context, found).await;
-        match begun.and_then(|_| turn(self.context, self.ensemble, found)) {
-            Ok(_) => judged(id, fine, Ok(())),
-            Err(error) => stops(id, error),
+        let begun = plan_creation(self.context, found).await;
+        match begun.and_then(|_| check_create_conflict(self.context, self.ensemble, found)) {
+            Ok(_) => check_result(id, fine, Ok(())),
+            Err(error) => critical_result(id, error),
         }
     }
 
     /// Checks admission. Skipped for an existing ensemble, which was admitted and already counts
     /// against quotas.
-    async fn admitted(&self) -> Vec<CheckedView> {
+    async fn admission(&self) -> Vec<CheckedView> {
         let (pod, disk) = (
             "Kubernetes accepts a server's pod",
             "Kubernetes accepts a server's disk",
@@ -144,15 +150,15 @@ impl Before<'_> {
             return vec![skipped("pod", pod, why), skipped("disk", disk, why)];
         }
         let cluster = self.context.cluster;
-        let pod = judged("pod", pod, cluster.admit_pod(set).await);
+        let pod = check_result("pod", pod, cluster.admit_pod(set).await);
         let disk = match self.has_no_new_disks() {
             Some(why) => skipped("disk", disk, why),
-            None => judged("disk", disk, cluster.admit_disk(set).await),
+            None => check_result("disk", disk, cluster.admit_disk(set).await),
         };
         if let Some(found) = self.found
-            && let Err(error) = within_quotas(self.context, found).await
+            && let Err(error) = check_quotas(self.context, found).await
         {
-            return vec![pod, disk, stops("quota", error)];
+            return vec![pod, disk, critical_result("quota", error)];
         }
         vec![pod, disk]
     }
@@ -181,10 +187,10 @@ impl Before<'_> {
             .cluster
             .storage_classes()
             .await
-            .map(|all| room::lack_of_class(class, &all))
+            .map(|all| room::storage_class_problem(class, &all))
         {
             Ok(Some(what)) => what,
-            answer => return judged(id, fine, answer.map(drop)),
+            answer => return check_result(id, fine, answer.map(drop)),
         };
         let fix = "kubectl get storageclass".to_owned();
         CheckedView::before(id, CheckResult::Warning, what, Some(fix))
@@ -195,15 +201,15 @@ impl Before<'_> {
         let (id, fine) = ("nodes", "there are nodes for all servers");
         let nodes = match self.context.cluster.nodes().await {
             Ok(nodes) => nodes,
-            Err(fault) => return judged(id, fine, Err(fault)),
+            Err(fault) => return check_result(id, fine, Err(fault)),
         };
         let (places, servers) = (
             room::places(self.ensemble, &nodes),
             self.ensemble.roles().len(),
         );
-        let what = match room::lack_of_nodes(self.ensemble, &nodes) {
+        let what = match room::node_problem(self.ensemble, &nodes) {
             Some(what) => what,
-            None if servers <= places => return judged(id, fine, Ok(())),
+            None if servers <= places => return check_result(id, fine, Ok(())),
             None => format!(
                 "there are only {places} places to keep servers apart: some of the {servers} servers would fail together"
             ),
@@ -219,12 +225,15 @@ impl Before<'_> {
             "no NetworkPolicy keeps the servers from each other",
         );
         let objects = manifest::build(self.ensemble);
-        let Barriers { inwards, outwards } = match self.context.cluster.barriers(&objects).await {
+        let BlockingPolicies {
+            ingress: inwards,
+            egress: outwards,
+        } = match self.context.cluster.blocking_policies(&objects).await {
             Ok(barriers) => barriers,
-            Err(fault) => return judged(id, fine, Err(fault)),
+            Err(fault) => return check_result(id, fine, Err(fault)),
         };
         let fix = match (outwards.is_empty(), inwards.is_empty()) {
-            (true, true) => return judged(id, fine, Ok(())),
+            (true, true) => return check_result(id, fine, Ok(())),
             (true, false) if self.found.is_some_and(exists) => {
                 let update = format!("kubectl zk update {} --network-policy", self.ensemble.name);
                 self.context.in_namespace(&update)
@@ -247,11 +256,11 @@ impl Before<'_> {
 
     fn settings(&self) -> Vec<CheckedView> {
         let (id, fine) = ("settings", "nothing is unwise about the settings");
-        let advice = self.ensemble.advice().into_iter();
+        let advice = self.ensemble.warnings().into_iter();
         let warnings = advice.map(|what| CheckedView::before(id, CheckResult::Warning, what, None));
         let warnings: Vec<CheckedView> = warnings.collect();
         if warnings.is_empty() {
-            vec![judged(id, fine, Ok(()))]
+            vec![check_result(id, fine, Ok(()))]
         } else {
             warnings
         }
@@ -259,7 +268,7 @@ impl Before<'_> {
 }
 
 /// Converts an API response to a check result. Only a rejection would block `create`.
-fn judged(id: &'static str, fine: &str, answer: Result<(), Fault>) -> CheckedView {
+fn check_result(id: &'static str, fine: &str, answer: Result<(), Fault>) -> CheckedView {
     let unknown = |why: String| {
         let why = format!("{fine}: {why}");
         CheckedView::before(id, CheckResult::Unknown, why, None)
@@ -270,8 +279,10 @@ fn judged(id: &'static str, fine: &str, answer: Result<(), Fault>) -> CheckedVie
             unknown(format!("this right is missing: {}", denied.right))
         }
         // "Already exists" means that an earlier object is still being deleted.
-        Err(fault) if fault.may_pass() || fault.is_already_exists() => unknown(fault.to_string()),
-        Err(fault) => stops(id, fault.into()),
+        Err(fault) if fault.is_transient() || fault.is_already_exists() => {
+            unknown(fault.to_string())
+        }
+        Err(fault) => critical_result(id, fault.into()),
     }
 }
 
@@ -279,7 +290,7 @@ fn skipped(id: &'static str, fine: &str, why: &str) -> CheckedView {
     CheckedView::before(id, CheckResult::Skipped, format!("{fine}: {why}"), None)
 }
 
-fn stops(id: &'static str, error: Error) -> CheckedView {
+fn critical_result(id: &'static str, error: Error) -> CheckedView {
     let fix = Some(error.hints.join("; ")).filter(|hints| !hints.is_empty());
     CheckedView::before(id, CheckResult::Critical, error.message, fix)
 }

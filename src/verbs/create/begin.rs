@@ -3,24 +3,24 @@
 
 use std::cell::RefCell;
 
-use crate::cluster::change::announce::Relied;
+use crate::cluster::change::announce::FenceScope;
 use crate::cluster::change::announce::annotation;
 use crate::cluster::change::intent::Written;
+use crate::cluster::change::making::AppliedObject;
 use crate::cluster::change::making::ApplyOptions;
-use crate::cluster::change::making::Made;
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
-use crate::engine::refused::create::refused;
+use crate::engine::refused::create::create_refusal_error;
 use crate::engine::relabelled;
-use crate::engine::target::defaults::keeping;
-use crate::engine::turn::Taken;
-use crate::engine::turn::change_for;
+use crate::engine::target::defaults::with_existing_defaults;
+use crate::engine::turn::ChangeLease;
+use crate::engine::turn::announcement_for;
 use crate::ensemble::Ensemble;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Change;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::Announcement;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
 use crate::ensemble::observed::Intent;
-use crate::ensemble::observed::standing::Stand;
+use crate::ensemble::observed::standing::ChangeState;
 use crate::ensemble::text::servers;
 use crate::error::Error;
 use crate::error::Kind;
@@ -28,50 +28,50 @@ use crate::flags::common::DryRun;
 use crate::manifest::config_map;
 use crate::plan::create::begin;
 use crate::plan::create::begin::Begin;
-use crate::plan::turn::Turn;
-use crate::plan::turn::beside;
+use crate::plan::turn::Resolution;
+use crate::plan::turn::resolve;
 use crate::poll;
-use crate::verbs::create::admitted::admitted;
-use crate::verbs::create::again::still_exists;
+use crate::verbs::create::admitted::check_admission;
+use crate::verbs::create::again::require_not_deleted;
 use crate::verbs::create::discard;
-use crate::verbs::create::options::Options;
-use crate::verbs::create::restored::has_the_backup;
-use crate::verbs::create::restored::keeps_its_settings;
+use crate::verbs::create::options::CreateOptions;
+use crate::verbs::create::restored::require_restored_disk;
+use crate::verbs::create::restored::require_restored_settings;
 
 /// The number of attempts when racing with other commands.
-const TRIES: usize = 5;
+const MAX_ATTEMPTS: usize = 5;
 
 /// The result of the first phase of `create`.
-pub(crate) struct Settled<'a> {
+pub(crate) struct Reservation<'a> {
     /// The planner's decision.
     pub(crate) begin: Begin,
     /// The existing and the desired objects.
     pub(crate) found: Preflight,
     /// The intent, if this phase created it.
-    pub(crate) made: Vec<Made>,
+    pub(crate) created: Vec<AppliedObject>,
     /// The change lease, or `None` in a dry run.
-    pub(crate) taken: Option<Taken<'a>>,
+    pub(crate) lease: Option<ChangeLease<'a>>,
 }
 
 /// Observes, plans and reserves the name. Retries after losing a race.
-pub(crate) async fn settle<'a>(
+pub(crate) async fn reserve<'a>(
     context: &'a Context<'a>,
     desired: &'a Ensemble,
-    options: &Options,
+    options: &CreateOptions,
     making: ApplyOptions<'_>,
-) -> Result<Settled<'a>, Error> {
-    for _ in 0..TRIES {
+) -> Result<Reservation<'a>, Error> {
+    for _ in 0..MAX_ATTEMPTS {
         let found = preflight(context, desired, options).await?;
         let ensemble = &found.ensemble;
-        still_exists(context, &found, options).await?;
+        require_not_deleted(context, &found, options).await?;
         if options.discard_data
             && discard::discard(context, &ensemble.name, &found.existing, options.dry_run).await?
         {
             continue;
         }
-        let begin = decided(context, &found).await?;
-        let turn = turn(context, desired, &found)?;
-        say_begin(context, &begin);
+        let begin = plan_creation(context, &found).await?;
+        let turn = check_create_conflict(context, desired, &found)?;
+        report_disk_reuse(context, &begin);
         let name = &desired.name;
         let announced = found.existing.change.as_ref();
         let exists = exists(&found);
@@ -80,32 +80,38 @@ pub(crate) async fn settle<'a>(
                 Vec::new()
             } else {
                 let intent = &found.objects.intent;
-                let made = context.cluster.take_name(intent, making).await?;
-                admitted(context, &found).await?;
+                let made = context.cluster.create_intent(intent, making).await?;
+                check_admission(context, &found).await?;
                 vec![made]
             };
-            return Ok(Settled {
+            return Ok(Reservation {
                 begin,
                 found,
-                made,
-                taken: None,
+                created: made,
+                lease: None,
             });
         }
-        let change = change_for(context, &Aim::of(Verb::Create), &turn, announced).await?;
-        let Some(made) = take(context, &found, &change, making).await? else {
+        let change = announcement_for(
+            context,
+            &ChangeGoal::of(Operation::Create),
+            &turn,
+            announced,
+        )
+        .await?;
+        let Some(made) = announce(context, &found, &change, making).await? else {
             continue;
         };
-        let taken = Taken::new(context, name, change, true);
-        let again = Box::pin(relied_on(context, &taken, &found, desired, options));
+        let taken = ChangeLease::new(context, name, change, true);
+        let again = Box::pin(fence_and_replan(context, &taken, &found, desired, options));
         let (begin, found) = taken
-            .leaving_on_error(again)
+            .abandon_on_error(again)
             .await?
             .unwrap_or((begin, found));
-        return Ok(Settled {
+        return Ok(Reservation {
             begin,
             found,
-            made,
-            taken: Some(taken),
+            created: made,
+            lease: Some(taken),
         });
     }
     Err(Error::new(
@@ -121,37 +127,45 @@ pub(super) fn exists(found: &Preflight) -> bool {
     !matches!(found.existing.intent, Intent::Absent)
 }
 
-pub(super) async fn decided(context: &Context<'_>, found: &Preflight) -> Result<Begin, Error> {
+pub(super) async fn plan_creation(
+    context: &Context<'_>,
+    found: &Preflight,
+) -> Result<Begin, Error> {
     let refusal = match begin::begin(&found.ensemble, &found.existing) {
         Ok(begin) => return Ok(begin),
         Err(refusal) => refusal,
     };
     if !found.existing.strangers.is_empty() {
-        relabelled::refuse(context, &found.ensemble.name, "create").await?;
+        relabelled::refuse_relabelled(context, &found.ensemble.name, "create").await?;
     }
-    Err(refused(context, &found.ensemble, exists(found), refusal))
+    Err(create_refusal_error(
+        context,
+        &found.ensemble,
+        exists(found),
+        refusal,
+    ))
 }
 
 /// Fails if the announced change conflicts with `create`.
-pub(super) fn turn(
+pub(super) fn check_create_conflict(
     context: &Context<'_>,
     desired: &Ensemble,
     found: &Preflight,
-) -> Result<Turn, Error> {
+) -> Result<Resolution, Error> {
     let now = context.cluster.now();
-    let stand = |change: &Change| {
-        if change.is_driven(now) {
-            Stand::Driven
+    let stand = |change: &Announcement| {
+        if change.is_lease_held(now) {
+            ChangeState::Driven
         } else {
-            Stand::Left
+            ChangeState::Left
         }
     };
     let announced = found.existing.change.as_ref();
-    let turn = beside(&Aim::of(Verb::Create), announced, stand);
+    let turn = resolve(&ChangeGoal::of(Operation::Create), announced, stand);
     match (&turn, announced) {
-        (Turn::Refused(why), Some(change)) => {
+        (Resolution::Refused(why), Some(change)) => {
             let name = &desired.name;
-            let told = change.told(now);
+            let told = change.describe(now);
             let error = Error::new(
                 Kind::Refused,
                 format!("cannot create ensemble {name}: {told}: {why}"),
@@ -167,12 +181,12 @@ pub(super) fn turn(
 }
 
 /// Announces the change in a new or the existing intent. Returns `None` after losing a race.
-async fn take(
+async fn announce(
     context: &Context<'_>,
     found: &Preflight,
-    change: &Change,
+    change: &Announcement,
     making: ApplyOptions<'_>,
-) -> Result<Option<Vec<Made>>, Error> {
+) -> Result<Option<Vec<AppliedObject>>, Error> {
     let (cluster, name) = (context.cluster, &found.ensemble.name);
     if exists(found) {
         let announced = found.existing.change.as_ref();
@@ -183,9 +197,9 @@ async fn take(
             Err(fault) => Err(fault.into()),
         };
     }
-    try_out(context, found, making).await?;
-    let intent = config_map::announcing(found.objects.intent.clone(), &annotation(change));
-    match cluster.take_name(&intent, making).await {
+    validate_pod_template(context, found, making).await?;
+    let intent = config_map::with_announcement(found.objects.intent.clone(), &annotation(change));
+    match cluster.create_intent(&intent, making).await {
         Ok(made) => Ok(Some(vec![made])),
         Err(fault) if fault.is_already_exists() => Ok(None),
         Err(fault) => Err(fault.into()),
@@ -194,7 +208,7 @@ async fn take(
 
 /// Validates a custom pod template with a server-side dry run before anything is created. Only the
 /// API server can validate it.
-async fn try_out(
+async fn validate_pod_template(
     context: &Context<'_>,
     found: &Preflight,
     making: ApplyOptions<'_>,
@@ -208,7 +222,7 @@ async fn try_out(
     };
     let (objects, versions) = (&found.objects, &found.versions);
     match context.cluster.apply_servers(objects, versions, dry).await {
-        Err(fault) if !fault.may_pass() => Err(fault.into()),
+        Err(fault) if !fault.is_transient() => Err(fault.into()),
         _ => Ok(()),
     }
 }
@@ -216,23 +230,23 @@ async fn try_out(
 /// Fences the existing objects if another change may be unfinished or has left disks, then observes
 /// again, because decisions must rest on the state after the fence. Returns `None` if the first
 /// decision stands.
-async fn relied_on(
+async fn fence_and_replan(
     context: &Context<'_>,
-    taken: &Taken<'_>,
+    taken: &ChangeLease<'_>,
     found: &Preflight,
     desired: &Ensemble,
-    options: &Options,
+    options: &CreateOptions,
 ) -> Result<Option<(Begin, Preflight)>, Error> {
     let (existed, disks) = (exists(found), &found.existing.claims);
     if existed && found.existing.change.is_some() || !disks.is_empty() && !existed {
-        taken.fence(Relied::All).await?;
+        taken.fence(FenceScope::All).await?;
     }
     if !existed && disks.is_empty() {
         return Ok(None);
     }
     let again = preflight(context, desired, options).await?;
     if existed {
-        return Ok(Some((decided(context, &again).await?, again)));
+        return Ok(Some((plan_creation(context, &again).await?, again)));
     }
     if again.existing.claims == *disks {
         Ok(None)
@@ -249,24 +263,24 @@ async fn relied_on(
 async fn preflight(
     context: &Context<'_>,
     desired: &Ensemble,
-    options: &Options,
+    options: &CreateOptions,
 ) -> Result<Preflight, Error> {
     let going = RefCell::new(Vec::new());
     let look = || async {
         let remembered = RefCell::new(Intent::Absent);
         let meant = |there: &Intent| {
             remembered.replace(there.clone());
-            let desired = keeping(desired, options.omitted, there);
-            begin::meant(&desired, options.says_nothing, there)
+            let desired = with_existing_defaults(desired, options.omitted, there);
+            begin::effective_ensemble(&desired, options.name_only, there)
         };
         let found = context.cluster.preflight(&desired.name, meant).await?;
-        if found.going.is_empty() {
-            has_the_backup(context, &found, options)?;
-            keeps_its_settings(context, &found, options, &remembered.into_inner())?;
+        if found.terminating.is_empty() {
+            require_restored_disk(context, &found, options)?;
+            require_restored_settings(context, &found, options, &remembered.into_inner())?;
             return Ok(Some(found));
         }
-        if going.replace(found.going.clone()) != found.going {
-            let text = format!("waiting for deletion: {}", found.going.join(", "));
+        if going.replace(found.terminating.clone()) != found.terminating {
+            let text = format!("waiting for deletion: {}", found.terminating.join(", "));
             context.ui.status(&text);
         }
         Ok(None)
@@ -283,7 +297,7 @@ async fn preflight(
     })
 }
 
-fn say_begin(context: &Context<'_>, begin: &Begin) {
+fn report_disk_reuse(context: &Context<'_>, begin: &Begin) {
     if !begin.taken_back.is_empty() {
         context.ui.status(&format!(
             "reusing the disks of {} with their data",

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::cluster::change::remove;
-use crate::cluster::change::remove::Thing;
+use crate::cluster::change::remove::OwnedObject;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::existing::Existing;
@@ -15,7 +15,7 @@ use crate::flags::common::DryRun;
 use crate::poll;
 
 /// The timeout for deleting the disks.
-const PATIENCE: Duration = Duration::from_secs(60);
+const DELETE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Deletes the remains of a deleted ensemble after confirmation. Returns true if any were deleted.
 ///
@@ -46,7 +46,7 @@ pub async fn discard(
         .hint(format!("to continue with it and its data: {create}"))
         .hint(format!("or delete all data, permanently: {delete}")));
     }
-    let things = idle(context, name).await?;
+    let things = unused_objects(context, name).await?;
     let names: Vec<String> = things.iter().map(ToString::to_string).collect();
     let question = format!(
         "Permanently delete the data of ensemble {name} ({}) in namespace {}, context {}?",
@@ -58,21 +58,22 @@ pub async fn discard(
         return Err(Error::new(Kind::Refused, "nothing was changed"));
     }
     // Another command may have reused the data while the prompt was open.
-    idle(context, name).await?;
+    unused_objects(context, name).await?;
     for thing in &things {
         context.cluster.remove(thing, false).await?;
     }
-    let gone = poll::until(PATIENCE, || async {
+    let gone = poll::until(DELETE_TIMEOUT, || async {
         // Compare UIDs, because another `create` may have created new objects meanwhile.
-        let is_old = |it: &Thing| things.iter().any(|old| old.uid == it.uid);
-        let left = context.cluster.things(name).await?;
+        let is_old = |it: &OwnedObject| things.iter().any(|old| old.uid == it.uid);
+        let left = context.cluster.owned_objects(name).await?;
         Ok::<_, Error>((!left.iter().any(is_old)).then_some(true))
     });
-    gone.await.map_err(|error| not_gone(context, name, error))
+    gone.await
+        .map_err(|error| explain_timeout(context, name, error))
 }
 
 /// A finalizer keeps a disk as long as any pod uses it.
-fn not_gone(context: &Context<'_>, name: &EnsembleName, error: Error) -> Error {
+fn explain_timeout(context: &Context<'_>, name: &EnsembleName, error: Error) -> Error {
     if error.kind != Kind::Deadline {
         return error;
     }
@@ -88,11 +89,15 @@ fn not_gone(context: &Context<'_>, name: &EnsembleName, error: Error) -> Error {
 }
 
 /// Returns the ensemble's remaining objects. Fails if they are in use.
-async fn idle(context: &Context<'_>, name: &EnsembleName) -> Result<Vec<Thing>, Error> {
-    let things = context.cluster.things(name).await?;
-    let lives =
-        |thing: &Thing| thing.kind == remove::Kind::StatefulSet || thing.name == name.intent();
-    if things.iter().any(lives) || !context.cluster.pods_left(name).await?.is_empty() {
+async fn unused_objects(
+    context: &Context<'_>,
+    name: &EnsembleName,
+) -> Result<Vec<OwnedObject>, Error> {
+    let things = context.cluster.owned_objects(name).await?;
+    let lives = |thing: &OwnedObject| {
+        thing.kind == remove::Kind::StatefulSet || thing.name == name.intent()
+    };
+    if things.iter().any(lives) || !context.cluster.remaining_pods(name).await?.is_empty() {
         let create = context.in_namespace(&format!("kubectl zk create {name}"));
         let delete = context.in_namespace(&format!("kubectl zk delete {name}"));
         let text = format!("ensemble {name} exists: its data is in use");

@@ -9,11 +9,11 @@ use crate::engine::Context;
 use crate::engine::drive::Drive;
 use crate::engine::quorum;
 use crate::engine::refused::Attempt;
-use crate::engine::turn::Taken;
+use crate::engine::turn::ChangeLease;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::plan::members::scale;
@@ -23,9 +23,9 @@ use crate::plan::step::Next;
 use crate::ui::Format;
 
 /// Scales the member list to the desired state, unless a step would remove something.
-pub(crate) async fn complete(
+pub(crate) async fn add_missing_members(
     context: &Context<'_>,
-    taken: &Taken<'_>,
+    taken: &ChangeLease<'_>,
     seen: Observed,
     timeout: Duration,
 ) -> Result<Observed, Error> {
@@ -48,13 +48,15 @@ pub(crate) async fn complete(
         attempt: Attempt::members(),
         next: move |seen: &Observed, run: &Run| -> Next { scale::next(&goal, seen, run) },
         desired: &Ensemble::clone,
-        making: ApplyOptions::default(),
+        apply_options: ApplyOptions::default(),
         timeout,
         output: &Format::Table,
     };
-    let (now, plan) = drive.preview(&Aim::of(Verb::Create), &seen).await?;
+    let (now, plan) = drive
+        .preview(&ChangeGoal::of(Operation::Create), &seen)
+        .await?;
     let steps = plan.steps;
-    if steps.is_empty() || steps.iter().any(|step| step.takes_away(&now)) {
+    if steps.is_empty() || steps.iter().any(|step| step.is_destructive(&now)) {
         return Ok(seen);
     }
     let driven = drive.run(taken).await?;
@@ -62,16 +64,16 @@ pub(crate) async fn complete(
 }
 
 /// Exits without waiting for the quorum. A rerun continues the bootstrap.
-pub(super) async fn stop(
+pub(super) async fn exit_without_waiting(
     context: &Context<'_>,
     found: &Preflight,
-    taken: &Taken<'_>,
+    taken: &ChangeLease<'_>,
 ) -> Result<Exit, Error> {
     if found.existing.sealed {
-        taken.ends().await?;
+        taken.release().await?;
         return Ok(Exit::Success);
     }
-    taken.leave().await;
+    taken.abandon().await;
     let name = &found.ensemble.name;
     let again = context.in_namespace(&format!("kubectl zk create {name}"));
     context.ui.hint(&format!(

@@ -1,18 +1,23 @@
 //! Prints a one-line summary of the applied objects.
 
-use crate::cluster::change::making::Change;
-use crate::cluster::change::making::Made;
+use crate::cluster::change::making::AppliedObject;
+use crate::cluster::change::making::ApplyResult;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::flags::common::DryRun;
 
 /// `ensemble/zk: 1 object created, 13 unchanged`
-pub(super) fn say_made(context: &Context<'_>, name: &EnsembleName, made: &[Made], dry_run: DryRun) {
+pub(super) fn print_apply_summary(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    made: &[AppliedObject],
+    dry_run: DryRun,
+) {
     let count = |change| made.iter().filter(|made| made.change == change).count();
     let counts = [
-        (count(Change::Created), "created"),
-        (count(Change::Configured), "configured"),
-        (count(Change::Unchanged), "unchanged"),
+        (count(ApplyResult::Created), "created"),
+        (count(ApplyResult::Configured), "configured"),
+        (count(ApplyResult::Unchanged), "unchanged"),
     ];
     let some = counts.iter().filter(|(count, _)| 0 < *count);
     let part = |(count, word): &(usize, &str)| match (count, *word) {

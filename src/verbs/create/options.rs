@@ -2,16 +2,16 @@
 
 use std::time::Duration;
 
-use crate::ensemble::intent::defaults::Omitted;
+use crate::ensemble::intent::defaults::OmittedFlags;
 use crate::flags::common::DryRun;
 use crate::ui::Format;
 
 /// The options that are not part of the intent.
-pub(crate) struct Options {
+pub(crate) struct CreateOptions {
     /// Only the name was given.
-    pub(crate) says_nothing: bool,
+    pub(crate) name_only: bool,
     /// The settings for which an existing ensemble keeps the defaults that it was created with.
-    pub(crate) omitted: Omitted,
+    pub(crate) omitted: OmittedFlags,
     /// The UUID of the data to start with: of a restored backup, or of the old data after `restore --undo`.
     pub(crate) restored: Option<String>,
     /// Set when resuming, so that an ensemble deleted in the meantime is not recreated.
@@ -25,12 +25,12 @@ pub(crate) struct Options {
     pub(crate) timeout: Duration,
 }
 
-impl Options {
+impl CreateOptions {
     /// Returns the options for resuming with a plain `create NAME`.
-    pub(crate) fn continuing(restored: Option<String>, timeout: Duration) -> Self {
+    pub(crate) fn for_resume(restored: Option<String>, timeout: Duration) -> Self {
         Self {
-            says_nothing: true,
-            omitted: Omitted::default(),
+            name_only: true,
+            omitted: OmittedFlags::default(),
             restored,
             must_exist: true,
             discard_data: false,

@@ -13,7 +13,7 @@ use crate::ui::Ui;
 use crate::verbs::create::CreateArgs;
 
 /// How long to wait for the cluster, which is optional.
-const PATIENCE: Duration = Duration::from_secs(5);
+const CLUSTER_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Prints the manifests for `--dry-run=client`. If only a name is given and `reach` connects to a
 /// cluster with that ensemble, prints the existing ensemble's manifests.
@@ -27,10 +27,10 @@ pub async fn print(
     reach: impl AsyncFnOnce() -> Result<Cluster, Error>,
 ) -> Result<Exit, Error> {
     let (mut ensemble, options) = args.into_intent(ui)?;
-    if options.says_nothing && !options.with_identity {
+    if options.name_only && !options.with_identity {
         let name = ensemble.name.clone();
         let look = async { Ok::<_, Error>(reach().await?.intent(&name).await?.0) };
-        match tokio::time::timeout(PATIENCE, Box::pin(look)).await {
+        match tokio::time::timeout(CLUSTER_TIMEOUT, Box::pin(look)).await {
             Ok(Ok(Intent::Known(have))) => {
                 ui.status(&format!("ensemble {name} exists: these are its objects"));
                 ensemble = *have;

@@ -6,53 +6,55 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::verbs::create::options::Options;
+use crate::verbs::create::options::CreateOptions;
 
 /// Fails if the restored disk is missing. Otherwise an empty ensemble would be bootstrapped and
 /// mistaken for the backup.
-pub(super) fn has_the_backup(
+pub(super) fn require_restored_disk(
     context: &Context<'_>,
     found: &Preflight,
-    options: &Options,
+    options: &CreateOptions,
 ) -> Result<(), Error> {
     let mut disks = found.existing.claims.values();
     if options.restored.is_none() || disks.any(|disk| disk.founded == options.restored) {
         return Ok(());
     }
     if options.must_exist {
-        return Err(replaced_in(context, &found.ensemble.name));
+        return Err(replaced_error_with_hint(context, &found.ensemble.name));
     }
-    Err(replaced().hint("run the same command again"))
+    Err(replaced_error().hint("run the same command again"))
 }
 
 /// Checks the UUID of an ensemble that another command finished, which may be a new one of the same
 /// name.
-pub(super) async fn still_has_the_backup(
+pub(super) async fn require_restored_uuid(
     context: &Context<'_>,
     name: &EnsembleName,
-    options: &Options,
+    options: &CreateOptions,
 ) -> Result<(), Error> {
     match &options.restored {
-        Some(uuid) if *uuid != context.cluster.uuid(name).await? => Err(replaced_in(context, name)),
+        Some(uuid) if *uuid != context.cluster.uuid(name).await? => {
+            Err(replaced_error_with_hint(context, name))
+        }
         _ => Ok(()),
     }
 }
 
-fn replaced_in(context: &Context<'_>, name: &EnsembleName) -> Error {
-    replaced().hint(context.in_namespace(&format!("kubectl zk status {name}")))
+fn replaced_error_with_hint(context: &Context<'_>, name: &EnsembleName) -> Error {
+    replaced_error().hint(context.in_namespace(&format!("kubectl zk status {name}")))
 }
 
-fn replaced() -> Error {
+fn replaced_error() -> Error {
     let text = "someone deleted or replaced the data that the servers were to start with";
     Error::new(Kind::Refused, text)
 }
 
 /// Refuses flags that would drop the backup's settings, which are recorded on the disk. Flags
 /// describe a whole ensemble, not a patch.
-pub(super) fn keeps_its_settings(
+pub(super) fn require_restored_settings(
     context: &Context<'_>,
     found: &Preflight,
-    options: &Options,
+    options: &CreateOptions,
     remembered: &Intent,
 ) -> Result<(), Error> {
     let (existing, name) = (&found.existing, &found.ensemble.name);

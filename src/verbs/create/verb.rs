@@ -1,18 +1,18 @@
 //! Examples and required permissions of `create`.
 
-use crate::rights::need::ASKS;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
-use crate::rights::need::FORWARD;
-use crate::rights::need::POLICIES;
-use crate::rights::need::SETS;
-use crate::rights::need::fails;
-use crate::rights::need::less;
+use crate::rights::need::NETWORK_POLICIES;
+use crate::rights::need::PORT_FORWARD;
+use crate::rights::need::STATEFUL_SETS;
+use crate::rights::need::WHY_PROBE;
+use crate::rights::need::optional;
+use crate::rights::need::required;
 use crate::rights::verb::Group;
-use crate::rights::verb::Verb;
+use crate::rights::verb::VerbSpec;
 
 /// Examples and required permissions of `create`. Permissions are listed in request order.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "create",
     group: Group::Change,
     place: 0,
@@ -32,64 +32,64 @@ pub const VERB: Verb = Verb {
         ),
     ],
     needs: &[
-        fails(
+        required(
             "configmaps",
             "get",
             "what exists already: intent, seal and configuration",
         ),
-        fails(DISKS, "list", "disks left by a deleted ensemble"),
-        fails("secrets", "get", "the identity that kept disks belong to"),
-        fails(
+        required(DISKS, "list", "disks left by a deleted ensemble"),
+        required("secrets", "get", "the identity that kept disks belong to"),
+        required(
             BUDGETS,
             "get",
             "whether an existing one belongs to this ensemble",
         ),
-        fails(POLICIES, "get", "the same, with --network-policy"),
-        fails(
+        required(NETWORK_POLICIES, "get", "the same, with --network-policy"),
+        required(
             "services",
             "list",
             "other Services that would select the servers",
         ),
-        fails(
-            SETS,
+        required(
+            STATEFUL_SETS,
             "list",
             "whether existing ones belong to this ensemble",
         ),
-        fails(
+        required(
             "configmaps",
             "create",
             "the intent, which takes the name, and the seal",
         ),
-        fails(BUDGETS, "patch", "applied"),
-        fails(BUDGETS, "create", "applied for the first time"),
-        fails(POLICIES, "patch", "applied, with --network-policy"),
-        fails(
-            POLICIES,
+        required(BUDGETS, "patch", "applied"),
+        required(BUDGETS, "create", "applied for the first time"),
+        required(NETWORK_POLICIES, "patch", "applied, with --network-policy"),
+        required(
+            NETWORK_POLICIES,
             "create",
             "applied for the first time, with --network-policy",
         ),
-        fails("services", "patch", "applied"),
-        fails("services", "create", "applied for the first time"),
-        fails(
+        required("services", "patch", "applied"),
+        required("services", "create", "applied for the first time"),
+        required(
             "configmaps",
             "patch",
             "the servers' configuration, applied; the announced change",
         ),
-        fails("secrets", "create", "the identity"),
-        fails(SETS, "patch", "applied"),
-        fails(SETS, "create", "applied for the first time"),
-        fails("pods", "list", "the progress of the servers"),
-        fails(FORWARD, "get", ASKS),
-        fails(FORWARD, "create", ASKS),
-        fails(
+        required("secrets", "create", "the identity"),
+        required(STATEFUL_SETS, "patch", "applied"),
+        required(STATEFUL_SETS, "create", "applied for the first time"),
+        required("pods", "list", "the progress of the servers"),
+        required(PORT_FORWARD, "get", WHY_PROBE),
+        required(PORT_FORWARD, "create", WHY_PROBE),
+        required(
             DISKS,
             "patch",
             "marks the disks as those of a founded ensemble; writes to the disks that it reuses",
         ),
-        less("configmaps", "list", "the status shown at the end"),
-        less(BUDGETS, "list", "the status shown at the end"),
-        less("events", "list", "why a server does not come up"),
-        less(
+        optional("configmaps", "list", "the status shown at the end"),
+        optional(BUDGETS, "list", "the status shown at the end"),
+        optional("events", "list", "why a server does not come up"),
+        optional(
             "pods/log",
             "get",
             "the end of the log of a server that crashed",

@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 
 use crate::cluster::Fault;
 use crate::cluster::change::remove::Kind as Of;
-use crate::cluster::change::remove::Thing;
+use crate::cluster::change::remove::OwnedObject;
 use crate::engine::Context;
-use crate::engine::turn::Taken;
-use crate::engine::turn::overtaken;
+use crate::engine::turn::ChangeLease;
+use crate::engine::turn::preempted_error;
 use crate::ensemble::ServerId;
 use crate::error::Error;
 use crate::error::Kind;
@@ -21,7 +21,7 @@ use crate::verbs::delete::DeleteArgs;
 enum Stage {
     /// Servers whose disks disappear with their pods. They stop first so that the others receive
     /// all writes.
-    Going,
+    ServersLosingDisks,
     /// The servers, and their pods.
     Servers,
     /// Everything else to be deleted.
@@ -34,38 +34,38 @@ enum Stage {
 pub(super) async fn run(
     context: &Context<'_>,
     args: &DeleteArgs,
-    taken: Option<&Taken<'_>>,
+    taken: Option<&ChangeLease<'_>>,
     going: &BTreeSet<ServerId>,
 ) -> Result<(), Error> {
-    let first = (!going.is_empty() && !args.delete_data).then_some(Stage::Going);
+    let first = (!going.is_empty() && !args.delete_data).then_some(Stage::ServersLosingDisks);
     let rest = [Stage::Servers, Stage::Rest, Stage::Intent];
     for stage in first.into_iter().chain(rest) {
         let sweep = async || sweep(context, args, taken, (stage, going)).await;
         if args.no_wait {
             drop(sweep().await??);
         } else {
-            await_gone(context, args, sweep).await?;
+            wait_for_deletion(context, args, sweep).await?;
         }
     }
     Ok(())
 }
 
 /// The names of a stage's remaining objects, or the fault that prevented listing them.
-type Left = Result<Vec<String>, Fault>;
+type Remaining = Result<Vec<String>, Fault>;
 
 /// Deletes a stage's objects at their observed versions, and returns those that remain.
 async fn sweep(
     context: &Context<'_>,
     args: &DeleteArgs,
-    taken: Option<&Taken<'_>>,
+    taken: Option<&ChangeLease<'_>>,
     stage: (Stage, &BTreeSet<ServerId>),
-) -> Result<Left, Error> {
-    let things = match found(context, args, stage).await {
+) -> Result<Remaining, Error> {
+    let things = match stage_objects(context, args, stage).await {
         Ok(things) => things,
         Err(fault) => return Ok(Err(fault)),
     };
     if !things.is_empty() {
-        still_ours(context, args, taken).await?;
+        check_lease(context, args, taken).await?;
     }
     for thing in things.iter().filter(|thing| !thing.going) {
         match remove(context, thing).await {
@@ -74,51 +74,51 @@ async fn sweep(
             removed => removed?,
         }
     }
-    Ok(left(context, args, stage).await)
+    Ok(list_remaining(context, args, stage).await)
 }
 
 /// Tries once more if the connection breaks: a deletion names a uid and a version, so it cannot be carried out twice.
-async fn remove(context: &Context<'_>, thing: &Thing) -> Result<(), Fault> {
+async fn remove(context: &Context<'_>, thing: &OwnedObject) -> Result<(), Fault> {
     match context.cluster.remove(thing, false).await {
-        Err(fault) if fault.is_cut() => context.cluster.remove(thing, false).await,
+        Err(fault) if fault.is_disconnect() => context.cluster.remove(thing, false).await,
         removed => removed,
     }
 }
 
 /// Fails if the lease was preempted or, when deleting remains without an intent, if an intent has
 /// appeared.
-async fn still_ours(
+async fn check_lease(
     context: &Context<'_>,
     args: &DeleteArgs,
-    taken: Option<&Taken<'_>>,
+    taken: Option<&ChangeLease<'_>>,
 ) -> Result<(), Error> {
     let (cluster, name) = (context.cluster, &args.name);
     let Some(taken) = taken else {
         return match cluster.announced(name).await {
             Err(fault) if fault.is_not_found() => Ok(()),
-            Ok(_) => Err(overtaken(context, name, "delete").await),
+            Ok(_) => Err(preempted_error(context, name, "delete").await),
             Err(fault) => Err(fault.into()),
         };
     };
     let id = taken.id();
-    match cluster.hold(taken.held(&id)).await {
-        Err(fault) if fault.is_stale() => Err(overtaken(context, name, "delete").await),
+    match cluster.check_fence(taken.fence_token(&id)).await {
+        Err(fault) if fault.is_stale() => Err(preempted_error(context, name, "delete").await),
         held => Ok(held?),
     }
 }
 
 /// Lists a stage's remaining objects, including the pods of servers.
-async fn left(
+async fn list_remaining(
     context: &Context<'_>,
     args: &DeleteArgs,
     (stage, going): (Stage, &BTreeSet<ServerId>),
-) -> Left {
-    let things = found(context, args, (stage, going)).await?;
+) -> Remaining {
+    let things = stage_objects(context, args, (stage, going)).await?;
     let mut left: Vec<String> = things.iter().map(ToString::to_string).collect();
     if matches!(stage, Stage::Rest | Stage::Intent) {
         return Ok(left);
     }
-    let pods = context.cluster.pods_left(&args.name).await?;
+    let pods = context.cluster.remaining_pods(&args.name).await?;
     let of_these = going.iter().map(|id| format!("pod/{}", args.name.pod(*id)));
     let of_these: BTreeSet<String> = of_these.collect();
     let counts = |pod: &String| stage == Stage::Servers || of_these.contains(pod);
@@ -126,20 +126,22 @@ async fn left(
     Ok(left)
 }
 
-async fn found(
+async fn stage_objects(
     context: &Context<'_>,
     args: &DeleteArgs,
     (stage, going): (Stage, &BTreeSet<ServerId>),
-) -> Result<Vec<Thing>, Fault> {
-    let mut things = context.cluster.things(&args.name).await?;
+) -> Result<Vec<OwnedObject>, Fault> {
+    let mut things = context.cluster.owned_objects(&args.name).await?;
     let intent = args.name.intent();
-    let goes = |thing: &Thing| {
+    let goes = |thing: &OwnedObject| {
         going
             .iter()
             .any(|id| args.name.stateful_set(*id) == thing.name)
     };
-    let of = |thing: &Thing| match thing.kind {
-        Of::StatefulSet if stage == Stage::Going && goes(thing) => Stage::Going,
+    let of = |thing: &OwnedObject| match thing.kind {
+        Of::StatefulSet if stage == Stage::ServersLosingDisks && goes(thing) => {
+            Stage::ServersLosingDisks
+        }
         Of::StatefulSet => Stage::Servers,
         Of::ConfigMap if thing.name == intent => Stage::Intent,
         _ => Stage::Rest,
@@ -149,16 +151,16 @@ async fn found(
 }
 
 /// Waits until no objects remain. The timeout error names those that do.
-async fn await_gone(
+async fn wait_for_deletion(
     context: &Context<'_>,
     args: &DeleteArgs,
-    look: impl AsyncFn() -> Result<Left, Error>,
+    look: impl AsyncFn() -> Result<Remaining, Error>,
 ) -> Result<(), Error> {
     let last = RefCell::new(Ok(Vec::new()));
     let gone = || async {
         match look().await? {
             // The API server may be briefly unavailable, and reads are safe to retry.
-            Err(fault) if fault.may_pass() => drop(last.replace(Err(fault))),
+            Err(fault) if fault.is_transient() => drop(last.replace(Err(fault))),
             seen => drop(last.replace(Ok(seen.map_err(Error::from)?))),
         }
         let is_gone = last.borrow().as_ref().is_ok_and(Vec::is_empty);

@@ -1,20 +1,20 @@
 //! Examples and required permissions of `delete`.
 
-use crate::rights::need::ANNOUNCED;
-use crate::rights::need::ANNOUNCES;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
-use crate::rights::need::FORWARD;
-use crate::rights::need::POLICIES;
-use crate::rights::need::SETS;
-use crate::rights::need::fails;
-use crate::rights::need::less;
+use crate::rights::need::NETWORK_POLICIES;
+use crate::rights::need::PORT_FORWARD;
+use crate::rights::need::STATEFUL_SETS;
+use crate::rights::need::WHY_ACQUIRE_LEASE;
+use crate::rights::need::WHY_READ_LEASE;
+use crate::rights::need::optional;
+use crate::rights::need::required;
 use crate::rights::verb::Group;
-use crate::rights::verb::STEPS;
-use crate::rights::verb::Verb;
+use crate::rights::verb::STEP_FORMATS;
+use crate::rights::verb::VerbSpec;
 
 /// Examples and required permissions of `delete`. Permissions are listed in request order.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "delete",
     group: Group::Change,
     place: 6,
@@ -27,35 +27,35 @@ pub const VERB: Verb = Verb {
         ("Delete it with its data", "delete zk --delete-data"),
     ],
     needs: &[
-        fails("pods", "list", "the servers; whether they are gone"),
-        less(FORWARD, "get", "how many clients are connected"),
-        less(FORWARD, "create", "how many clients are connected"),
-        fails(SETS, "list", "what there is to delete"),
-        fails("services", "list", "what there is to delete"),
-        fails(POLICIES, "list", "what there is to delete"),
-        fails(BUDGETS, "list", "what there is to delete"),
-        fails(DISKS, "list", "what there is to delete, or to keep"),
-        fails("secrets", "get", "the identity: to delete, or to keep"),
-        fails("configmaps", "list", "what there is to delete"),
-        fails(
+        required("pods", "list", "the servers; whether they are gone"),
+        optional(PORT_FORWARD, "get", "how many clients are connected"),
+        optional(PORT_FORWARD, "create", "how many clients are connected"),
+        required(STATEFUL_SETS, "list", "what there is to delete"),
+        required("services", "list", "what there is to delete"),
+        required(NETWORK_POLICIES, "list", "what there is to delete"),
+        required(BUDGETS, "list", "what there is to delete"),
+        required(DISKS, "list", "what there is to delete, or to keep"),
+        required("secrets", "get", "the identity: to delete, or to keep"),
+        required("configmaps", "list", "what there is to delete"),
+        required(
             "configmaps",
             "create",
             "the seal, if `create` did not get that far",
         ),
-        fails("configmaps", "get", ANNOUNCED),
-        fails("configmaps", "patch", ANNOUNCES),
-        fails(DISKS, "patch", "writes to the disks that stay"),
-        fails(
-            SETS,
+        required("configmaps", "get", WHY_READ_LEASE),
+        required("configmaps", "patch", WHY_ACQUIRE_LEASE),
+        required(DISKS, "patch", "writes to the disks that stay"),
+        required(
+            STATEFUL_SETS,
             "delete",
             "the servers; their pods are deleted with them",
         ),
-        fails("services", "delete", "deleted"),
-        fails(POLICIES, "delete", "deleted"),
-        fails(BUDGETS, "delete", "deleted"),
-        fails(DISKS, "delete", "the disks, with --delete-data"),
-        fails("secrets", "delete", "the identity, with --delete-data"),
-        fails("configmaps", "delete", "deleted"),
+        required("services", "delete", "deleted"),
+        required(NETWORK_POLICIES, "delete", "deleted"),
+        required(BUDGETS, "delete", "deleted"),
+        required(DISKS, "delete", "the disks, with --delete-data"),
+        required("secrets", "delete", "the identity, with --delete-data"),
+        required("configmaps", "delete", "deleted"),
     ],
-    formats: STEPS,
+    formats: STEP_FORMATS,
 };

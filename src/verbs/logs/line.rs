@@ -11,7 +11,7 @@ pub(super) struct Line {
     /// The timestamp, from the node's clock.
     pub(super) time: Timestamp,
     /// The timestamp of the message's first line. Sorting by it keeps multi-line messages together.
-    pub(super) begun: Timestamp,
+    pub(super) message_start: Timestamp,
     /// The level of the enclosing message, if known.
     pub(super) level: Option<Level>,
     pub(super) text: String,

@@ -11,72 +11,74 @@ use tokio::time::timeout;
 
 use crate::verbs::logs::line::Line;
 
-pub(super) struct Merged<S> {
-    logs: Vec<One<S>>,
+pub(super) struct LogMerger<S> {
+    logs: Vec<BufferedStream<S>>,
     /// How long to wait for a stream's next line while others have one. `None` waits indefinitely.
-    patience: Option<Duration>,
+    max_wait: Option<Duration>,
 }
 
-struct One<S> {
+struct BufferedStream<S> {
     lines: S,
     next: Option<Line>,
-    state: State,
+    state: StreamState,
 }
 
 /// Whether the merge must wait for a stream.
 #[derive(PartialEq)]
-enum State {
+enum StreamState {
     /// The stream may yield a line older than the buffered ones.
-    Speaks,
+    Active,
     /// The stream timed out, and the merge continues without it.
     Quiet,
     Ended,
 }
 
-impl<S: Stream<Item = Line> + Unpin> Merged<S> {
+impl<S: Stream<Item = Line> + Unpin> LogMerger<S> {
     pub(super) fn new(logs: impl Iterator<Item = S>, patience: Option<Duration>) -> Self {
-        let log = |lines| One {
+        let log = |lines| BufferedStream {
             lines,
             next: None,
-            state: State::Speaks,
+            state: StreamState::Active,
         };
         Self {
             logs: logs.map(log).collect(),
-            patience,
+            max_wait: patience,
         }
     }
 
     /// Returns the oldest line, or `None` when all streams have ended.
     pub(super) async fn next(&mut self) -> Option<Line> {
-        self.look().await;
+        self.fill_buffers().await;
         let there = self.logs.iter_mut().filter(|log| log.next.is_some());
         there
-            .min_by_key(|log| log.next.as_ref().map(|line| line.begun))?
+            .min_by_key(|log| log.next.as_ref().map(|line| line.message_start))?
             .next
             .take()
     }
 
     /// Waits until every active stream has buffered a line or timed out.
-    async fn look(&mut self) {
-        let patience = self.patience.unwrap_or(Duration::MAX);
+    async fn fill_buffers(&mut self) {
+        let patience = self.max_wait.unwrap_or(Duration::MAX);
         while timeout(patience, poll_fn(|told| self.poll(told)))
             .await
             .is_err()
         {
-            let silent = |log: &One<S>| log.next.is_none() && log.state == State::Speaks;
+            let silent =
+                |log: &BufferedStream<S>| log.next.is_none() && log.state == StreamState::Active;
             self.logs
                 .iter_mut()
                 .filter(|it| silent(it))
-                .for_each(|log| log.state = State::Quiet);
+                .for_each(|log| log.state = StreamState::Quiet);
         }
     }
 
     fn poll(&mut self, told: &mut Context<'_>) -> Poll<()> {
         let logs = self.logs.iter_mut();
         logs.for_each(|log| log.poll(told));
-        let is_open = |log: &One<S>| log.next.is_none() && log.state == State::Speaks;
+        let is_open =
+            |log: &BufferedStream<S>| log.next.is_none() && log.state == StreamState::Active;
         let has_line = self.logs.iter().any(|log| log.next.is_some());
-        let is_over = self.logs.iter().all(|log| log.state == State::Ended);
+        let is_over = self.logs.iter().all(|log| log.state == StreamState::Ended);
         if !self.logs.iter().any(is_open) && (has_line || is_over) {
             Poll::Ready(())
         } else {
@@ -85,14 +87,14 @@ impl<S: Stream<Item = Line> + Unpin> Merged<S> {
     }
 }
 
-impl<S: Stream<Item = Line> + Unpin> One<S> {
+impl<S: Stream<Item = Line> + Unpin> BufferedStream<S> {
     fn poll(&mut self, told: &mut Context<'_>) {
-        if self.next.is_some() || self.state == State::Ended {
+        if self.next.is_some() || self.state == StreamState::Ended {
             return;
         }
         match self.lines.poll_next_unpin(told) {
-            Poll::Ready(Some(line)) => (self.next, self.state) = (Some(line), State::Speaks),
-            Poll::Ready(None) => self.state = State::Ended,
+            Poll::Ready(Some(line)) => (self.next, self.state) = (Some(line), StreamState::Active),
+            Poll::Ready(None) => self.state = StreamState::Ended,
             Poll::Pending => {}
         }
     }
@@ -117,7 +119,7 @@ mod tests {
             Line {
                 server,
                 time,
-                begun: time,
+                message_start: time,
                 level: None,
                 text: at.to_string(),
             }
@@ -131,7 +133,7 @@ mod tests {
         let logs = logs
             .into_iter()
             .map(|(server, times, late)| log(server, times, late).boxed());
-        let mut merged = Merged::new(logs, patience.map(Duration::from_millis));
+        let mut merged = LogMerger::new(logs, patience.map(Duration::from_millis));
         let mut times = Vec::new();
         while let Some(line) = merged.next().await {
             times.push(line.text.parse().unwrap());

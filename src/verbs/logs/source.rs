@@ -13,8 +13,8 @@ use tokio::time::timeout;
 use crate::cluster::Fault;
 use crate::cluster::observe::logs::Container;
 use crate::cluster::observe::logs::Log;
+use crate::cluster::observe::logs::LogOptions;
 use crate::cluster::observe::logs::Since;
-use crate::cluster::observe::logs::Wanted;
 use crate::engine::Context;
 use crate::engine::log::Level;
 use crate::ensemble::EnsembleName;
@@ -24,13 +24,13 @@ use crate::ensemble::observed::Pod;
 use crate::verbs::logs::line::Line;
 
 /// The initial and the maximum delay before reopening a log.
-const PAUSE: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(10)];
+const REOPEN_BACKOFF: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(10)];
 
 /// How long a log may be silent before the read fails. With `--follow`, the pod is looked up again
 /// instead, because a lost node does not close the stream.
-const SILENCE: Duration = Duration::from_secs(30);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 
-pub(super) struct Source<'a> {
+pub(super) struct ServerLog<'a> {
     context: &'a Context<'a>,
     name: EnsembleName,
     id: ServerId,
@@ -38,7 +38,7 @@ pub(super) struct Source<'a> {
     pod: Option<Pod>,
     /// The UID of the pod that the timestamps below refer to.
     uid: String,
-    wanted: Wanted,
+    options: LogOptions,
     log: Option<Log>,
     /// When this pod's log was first opened.
     since: Option<Instant>,
@@ -51,12 +51,12 @@ pub(super) struct Source<'a> {
     pause: Duration,
 }
 
-impl<'a> Source<'a> {
+impl<'a> ServerLog<'a> {
     pub(super) fn new(
         context: &'a Context<'a>,
         seen: &Observed,
         id: ServerId,
-        wanted: Wanted,
+        wanted: LogOptions,
     ) -> Self {
         let pod = pod_of(seen, id);
         Self {
@@ -65,20 +65,20 @@ impl<'a> Source<'a> {
             id,
             uid: pod.as_ref().map_or_else(String::new, |pod| pod.uid.clone()),
             pod,
-            wanted,
+            options: wanted,
             log: None,
             since: None,
             last: None,
             message: None,
             read: None,
-            pause: PAUSE[0],
+            pause: REOPEN_BACKOFF[0],
         }
     }
 
     /// With `--follow`, tries to open the log up front, so that the existing lines of several logs
     /// are merged in order.
-    pub(super) async fn opened(mut self) -> Self {
-        if self.wanted.follow && self.pod.is_some() {
+    pub(super) async fn open_eagerly(mut self) -> Self {
+        if self.options.follow && self.pod.is_some() {
             self.log = self.try_open().await.ok();
         }
         self
@@ -95,7 +95,7 @@ impl<'a> Source<'a> {
                 Ok(line) => return Some((line?, source)),
                 Err(fault) => fault,
             };
-            if source.wanted.follow {
+            if source.options.follow {
                 let text = format!("the log of server {} ends here: {fault}", source.id);
                 source.context.ui.warning(&text);
             }
@@ -110,29 +110,29 @@ impl<'a> Source<'a> {
                 self.open().await?;
                 continue;
             };
-            let said = timeout(SILENCE, log.next()).await;
+            let said = timeout(IDLE_TIMEOUT, log.next()).await;
             match said {
                 Ok(Ok(Some((time, text)))) => {
                     if self.read.is_none_or(|read| read < time) {
                         return Ok(Some(self.line(time, text)));
                     }
                 }
-                Ok(end) if !self.wanted.follow => return end.map(|_| None),
-                Err(_) if !self.wanted.follow => return Err(self.has_no_end()),
+                Ok(end) if !self.options.follow => return end.map(|_| None),
+                Err(_) if !self.options.follow => return Err(self.idle_fault()),
                 Ok(_) => self.wait().await?,
-                Err(_) => self.again().await?,
+                Err(_) => self.refresh_pod().await?,
             }
         }
     }
 
     fn line(&mut self, time: Timestamp, text: String) -> Line {
-        (self.last, self.pause) = (Some(time), PAUSE[0]);
+        (self.last, self.pause) = (Some(time), REOPEN_BACKOFF[0]);
         let message = Level::of(&text).map(|level| (level, time));
         self.message = message.or(self.message);
         Line {
             server: self.id,
             time,
-            begun: self.message.map_or(time, |(_, begun)| begun),
+            message_start: self.message.map_or(time, |(_, begun)| begun),
             level: self.message.map(|(level, _)| level),
             text,
         }
@@ -144,7 +144,7 @@ impl<'a> Source<'a> {
             return self.wait().await;
         }
         match self.try_open().await {
-            Err(fault) if !self.wanted.follow || is_final(&fault) => return Err(fault),
+            Err(fault) if !self.options.follow || is_final(&fault) => return Err(fault),
             Err(_) => self.wait().await?,
             Ok(log) => self.log = Some(log),
         }
@@ -160,7 +160,7 @@ impl<'a> Source<'a> {
         let log = self
             .context
             .cluster
-            .open_log(container, self.wanted)
+            .open_log(container, self.options)
             .await?;
         self.since.get_or_insert_with(Instant::now);
         Ok(log)
@@ -168,44 +168,44 @@ impl<'a> Source<'a> {
 
     async fn wait(&mut self) -> Result<(), Fault> {
         sleep(self.pause).await;
-        self.pause = PAUSE[1].min(self.pause * 2);
-        self.again().await
+        self.pause = REOPEN_BACKOFF[1].min(self.pause * 2);
+        self.refresh_pod().await
     }
 
     /// Looks up the pod before the log is reopened. Reading resumes after the last line in the same
     /// pod, or starts at the beginning in a new one.
-    async fn again(&mut self) -> Result<(), Fault> {
+    async fn refresh_pod(&mut self) -> Result<(), Fault> {
         (self.log, self.message) = (None, None);
         let seen = match self.context.cluster.observe_pods(&self.name).await {
-            Err(fault) if fault.may_pass() => None,
+            Err(fault) if fault.is_transient() => None,
             seen => seen?,
         };
         self.pod = seen.and_then(|seen| pod_of(&seen, self.id));
         let Some(pod) = self.pod.as_ref().filter(|pod| pod.uid != self.uid) else {
-            self.go_on();
+            self.resume();
             return Ok(());
         };
         self.uid.clone_from(&pod.uid);
         (self.last, self.since, self.read) = (None, None, None);
-        (self.wanted.tail, self.wanted.since) = (None, None);
+        (self.options.tail, self.options.since) = (None, None);
         Ok(())
     }
 
     /// Resumes after the last line, or from the first open if there was no line. A log that was
     /// never opened keeps its original options.
-    fn go_on(&mut self) {
+    fn resume(&mut self) {
         if let Some(since) = self.since {
             let unread = Since::Ago(since.elapsed());
-            self.wanted.tail = None;
-            self.wanted.since = Some(self.last.map_or(unread, Since::Time));
+            self.options.tail = None;
+            self.options.since = Some(self.last.map_or(unread, Since::Time));
         }
         self.read = self.last;
     }
 
-    fn has_no_end(&self) -> Fault {
+    fn idle_fault(&self) -> Fault {
         Fault::Deadline {
             what: format!("the log of server {}", self.id),
-            after: SILENCE,
+            after: IDLE_TIMEOUT,
         }
     }
 }

@@ -35,13 +35,13 @@ impl Archive {
 
     /// Adds an object as YAML.
     pub(super) fn yaml(&mut self, path: &str, object: &impl Serialize) -> io::Result<()> {
-        let text = value::yaml(&cleaned(object)?).map_err(io::Error::other)?;
+        let text = value::yaml(&redacted(object)?).map_err(io::Error::other)?;
         self.add(path, &text)
     }
 
     /// Adds an object as JSON.
     pub(super) fn json(&mut self, path: &str, object: &impl Serialize) -> io::Result<()> {
-        let text = value::json(&cleaned(object)?).map_err(io::Error::other)?;
+        let text = value::json(&redacted(object)?).map_err(io::Error::other)?;
         self.add(path, &text)
     }
 
@@ -54,12 +54,12 @@ impl Archive {
         self.builder.append_data(&mut header, path, text.as_bytes())
     }
 
-    pub(super) fn finished(self) -> io::Result<Vec<u8>> {
+    pub(super) fn finish(self) -> io::Result<Vec<u8>> {
         self.builder.into_inner()?.finish()
     }
 }
 
-fn cleaned(object: &impl Serialize) -> io::Result<Value> {
+fn redacted(object: &impl Serialize) -> io::Result<Value> {
     let mut object = serde_json::to_value(object)?;
     clean::object(&mut object);
     Ok(object)

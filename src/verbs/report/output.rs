@@ -12,24 +12,28 @@ use crate::backup::compression::decompress;
 use crate::backup::format;
 use crate::backup::format::Format;
 use crate::engine::output_file;
-use crate::engine::output_file::Target;
+use crate::engine::output_file::OutputKind;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::file::unwritten;
+use crate::flags::file::write_error;
 use crate::ui::Ui;
 
 /// Resolves the output path and its kind. `name` is the file name to use in a folder.
-pub(super) fn destination(ui: &Ui, named: PathBuf, name: &str) -> Result<(PathBuf, Target), Error> {
+pub(super) fn destination(
+    ui: &Ui,
+    named: PathBuf,
+    name: &str,
+) -> Result<(PathBuf, OutputKind), Error> {
     output_file::check_local(&named)?;
     let path = if output_file::is_folder(&named) {
         named.join(name)
     } else {
         named
     };
-    let target = Target::of(ui, &path, "a report")?;
-    if target == Target::File {
+    let target = OutputKind::of(ui, &path, "a report")?;
+    if target == OutputKind::File {
         tempfile::tempfile_in(output_file::folder_of(&path))
-            .map_err(|why| unwritten(&path, why))?;
+            .map_err(|why| write_error(&path, why))?;
         if File::open(&path).is_ok_and(|it| may_hold_data(&it)) {
             let text = format!(
                 "{} is not replaced: it is not a report, and may be a backup",
@@ -55,11 +59,11 @@ fn may_hold_data(file: &File) -> bool {
     }
 }
 
-pub(super) fn write(path: &Path, target: Target, bytes: &[u8]) -> io::Result<()> {
-    if target == Target::Stream {
+pub(super) fn write(path: &Path, target: OutputKind, bytes: &[u8]) -> io::Result<()> {
+    if target == OutputKind::Stream {
         return File::options().write(true).open(path)?.write_all(bytes);
     }
-    let mut draft = output_file::draft(path)?;
+    let mut draft = output_file::temp_file_beside(path)?;
     draft.as_file_mut().write_all(bytes)?;
     draft.as_file().sync_all()?;
     draft.persist(path)?;

@@ -6,42 +6,42 @@ use futures::future::join_all;
 
 use crate::cluster::change::making::ApplyOptions;
 use crate::engine::Context;
-use crate::engine::log::last_in;
-use crate::engine::refused::create::refused;
+use crate::engine::log::fold_log;
+use crate::engine::refused::create::create_refusal_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Aim;
+use crate::ensemble::change::ChangeGoal;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::text::count;
 use crate::ensemble::text::servers;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::file::unwritten;
+use crate::flags::file::write_error;
 use crate::manifest::restore;
-use crate::plan::create::begin::in_the_way;
+use crate::plan::create::begin::object_conflict;
 use crate::plan::seed::Refusal;
-use crate::rights::first_object;
+use crate::rights::first_resource_name;
 use crate::rights::need::DISKS;
+use crate::rights::need::IfDenied;
+use crate::rights::need::NETWORK_POLICIES;
 use crate::rights::need::Need;
-use crate::rights::need::POLICIES;
-use crate::rights::need::SETS;
-use crate::rights::need::Without;
-use crate::rights::need::fails;
+use crate::rights::need::STATEFUL_SETS;
+use crate::rights::need::required;
 use crate::verbs::restore::top;
 use crate::view::backup::BackupView;
 use crate::zookeeper::vote;
 use crate::zookeeper::vote::Vote;
 
 /// Permissions needed in addition to those of `create` and `restore`.
-const MORE: &[Need] = &[
-    fails(SETS, "delete", "stops the servers"),
-    fails(DISKS, "delete", "the old disks"),
-    fails("secrets", "patch", "the new UUID"),
+const EXTRA_PERMISSIONS: &[Need] = &[
+    required(STATEFUL_SETS, "delete", "stops the servers"),
+    required(DISKS, "delete", "the old disks"),
+    required("secrets", "patch", "the new UUID"),
 ];
 
 /// Converts the planner's refusal, if any, into an error with hints.
-pub(super) fn may_begin(
+pub(super) fn check_refusal(
     context: &Context<'_>,
     refusal: Option<Refusal>,
     seen: &Observed,
@@ -66,7 +66,7 @@ pub(super) fn may_begin(
             ),
             force(id),
         ],
-        Refusal::Silent(id) => vec![status, force(id)],
+        Refusal::Unreachable(id) => vec![status, force(id)],
         Refusal::NoneLeft => vec![format!("kubectl zk restore {name} --from FILE")],
         _ => vec![status],
     };
@@ -82,26 +82,31 @@ pub(super) fn may_begin(
 
 /// Checks that the user can save copies to `folder` and start the servers again after stopping
 /// them.
-pub(super) async fn can_finish(
+pub(super) async fn check_can_finish(
     context: &Context<'_>,
     ensemble: &Ensemble,
     needs: [&[Need]; 2],
     folder: &Path,
 ) -> Result<(), Error> {
-    tempfile::tempfile_in(folder).map_err(|why| unwritten(folder, why))?;
+    tempfile::tempfile_in(folder).map_err(|why| write_error(folder, why))?;
     let is_needed = |it: &Need| {
-        it.without == Without::Fails && (it.resource != POLICIES || ensemble.network_policy)
+        it.without == IfDenied::Fails
+            && (it.resource != NETWORK_POLICIES || ensemble.network_policy)
     };
     for need in needs
         .into_iter()
         .flatten()
-        .chain(MORE)
+        .chain(EXTRA_PERMISSIONS)
         .filter(|it| is_needed(it))
     {
         let on = need.group_and_resource();
         if !context
             .cluster
-            .may(need.right, on, first_object(&ensemble.name, need.right, on))
+            .may(
+                need.right,
+                on,
+                first_resource_name(&ensemble.name, need.right, on),
+            )
             .await?
         {
             let role = context.in_namespace("kubectl zk rbac create restore update delete");
@@ -115,17 +120,17 @@ pub(super) async fn can_finish(
             return Err(error.hint(format!("this Role has all that it takes: {role}")));
         }
     }
-    Box::pin(can_start(context, ensemble)).await
+    Box::pin(check_can_start(context, ensemble)).await
 }
 
 /// Checks for anything that would block `create` or the helper pods.
-async fn can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+async fn check_can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
     let preflight = context
         .cluster
         .preflight(&ensemble.name, |_| ensemble.clone())
         .await?;
-    if let Some(refusal) = in_the_way(ensemble, &preflight.existing) {
-        return Err(refused(context, ensemble, true, refusal));
+    if let Some(refusal) = object_conflict(ensemble, &preflight.existing) {
+        return Err(create_refusal_error(context, ensemble, true, refusal));
     }
     let dry = ApplyOptions {
         dry_run: true,
@@ -145,7 +150,7 @@ async fn can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Err
         }
         applied => applied?,
     };
-    match context.cluster.admit(restore::swapping(ensemble, "")).await {
+    match context.cluster.admit(restore::swap_pod(ensemble, "")).await {
         // Stopping the servers frees their share of the quota.
         Err(fault) if fault.is_already_exists() || fault.to_string().contains("exceeded quota") => {
             Ok(())
@@ -155,7 +160,7 @@ async fn can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Err
 }
 
 /// Describes the consequences of a restore for the confirmation prompt.
-pub(super) async fn of_backup(
+pub(super) async fn restore_warning(
     context: &Context<'_>,
     seen: &Observed,
     backup: &BackupView,
@@ -174,11 +179,11 @@ pub(super) async fn of_backup(
             it.znodes.saturating_sub(1),
             it.zxid,
             count(clients, "client"),
-            Box::pin(top::of(context, seen)).await
+            Box::pin(top::describe(context, seen)).await
         ),
         None => "no server leads\n".to_owned(),
     };
-    let first = first(backs_up);
+    let first = backup_notice(backs_up);
     let when = Some(&backup.taken_at)
         .filter(|it| !it.is_empty())
         .map(|it| format!(" at {it}"))
@@ -194,14 +199,14 @@ pub(super) async fn of_backup(
 
 /// Describes the consequences of resuming after the point of no return. There is no way to tell
 /// whether servers have run since.
-pub(super) fn of_going_on(backs_up: bool) -> String {
+pub(super) fn resume_warning(backs_up: bool) -> String {
     format!(
         "an earlier run was interrupted after the new data had arrived\n{}\nIF SERVERS HAVE RUN WITH THEIR OLD DATA SINCE, WHAT WAS WRITTEN TO THEM IS LOST.",
-        first(backs_up)
+        backup_notice(backs_up)
     )
 }
 
-fn first(backs_up: bool) -> &'static str {
+fn backup_notice(backs_up: bool) -> &'static str {
     if backs_up {
         "the ensemble is backed up to this machine first"
     } else {
@@ -210,11 +215,18 @@ fn first(backs_up: bool) -> &'static str {
 }
 
 /// Describes the consequences of `repair --quorum`.
-pub(super) async fn of_quorum(context: &Context<'_>, seen: &Observed, aim: &Aim) -> String {
+pub(super) async fn repair_warning(
+    context: &Context<'_>,
+    seen: &Observed,
+    aim: &ChangeGoal,
+) -> String {
     let left = &seen.disks - &aim.servers;
-    let far = join_all(left.iter().map(|id| how_far(context, seen, *id)))
-        .await
-        .concat();
+    let far = join_all(
+        left.iter()
+            .map(|id| describe_last_transaction(context, seen, *id)),
+    )
+    .await
+    .concat();
     let left = servers(left.into_iter());
     let lost = if aim.servers.is_empty() {
         String::new()
@@ -231,15 +243,15 @@ pub(super) async fn of_quorum(context: &Context<'_>, seen: &Observed, aim: &Aim)
 
 /// Describes a server's last transaction according to its log. Only the disk is authoritative, but
 /// it cannot be read until the server has stopped.
-async fn how_far(context: &Context<'_>, seen: &Observed, id: ServerId) -> String {
+async fn describe_last_transaction(context: &Context<'_>, seen: &Observed, id: ServerId) -> String {
     let looking = seen
         .members
         .get(&id)
         .filter(|it| matches!(it.probe, Probe::NotServing));
     // An isolated server logs its vote once, followed only by connection failures.
     let vote = async {
-        last_in(context, looking?.pod.as_ref()?, |last, line| {
-            vote::after(last, id, line)
+        fold_log(context, looking?.pod.as_ref()?, |last, line| {
+            vote::update_vote(last, id, line)
         })
         .await
     };
@@ -258,7 +270,7 @@ async fn how_far(context: &Context<'_>, seen: &Observed, id: ServerId) -> String
 }
 
 /// Requires the user to type the ensemble's name. `--yes` alone is not enough.
-pub(super) fn ask(
+pub(super) fn confirm_by_name(
     context: &Context<'_>,
     seen: &Observed,
     cost: &str,
@@ -271,7 +283,9 @@ pub(super) fn ask(
     ));
     let typed = match confirm {
         Some(typed) => Some(typed.to_owned()),
-        None => context.ui.ask("To go ahead, type the ensemble's name:")?,
+        None => context
+            .ui
+            .prompt("To go ahead, type the ensemble's name:")?,
     };
     match typed {
         Some(typed) if typed == name => Ok(()),

@@ -3,7 +3,7 @@
 
 use crate::cluster::Fault;
 use crate::engine::Context;
-use crate::engine::target::ours;
+use crate::engine::target::require_managed;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -15,9 +15,9 @@ use crate::ui::format::age::size;
 
 /// Deletes the old data after confirmation. Fails unless server 1 is serving the new data.
 pub(super) async fn run(context: &Context<'_>, name: &EnsembleName) -> Result<Exit, Error> {
-    let seen = ours(context, name, "discard the old data of").await?;
-    let (cluster, pod) = (context.cluster, first(context, &seen)?);
-    let bytes = cluster.put_aside(pod, false).await.map_err(without_role)?;
+    let seen = require_managed(context, name, "discard the old data of").await?;
+    let (cluster, pod) = (context.cluster, serving_first_pod(context, &seen)?);
+    let bytes = cluster.put_aside(pod, false).await.map_err(exec_error)?;
     if bytes == 0 {
         context.ui.status(&format!(
             "ensemble/{name} keeps no data from before a restore"
@@ -33,8 +33,8 @@ pub(super) async fn run(context: &Context<'_>, name: &EnsembleName) -> Result<Ex
         return Err(Error::new(Kind::Refused, "nothing was deleted"));
     }
     // A restore during the prompt would have set different data aside.
-    let now = ours(context, name, "discard the old data of").await?;
-    if first(context, &now)?.uid != pod.uid || 0 < cluster.put_aside(pod, true).await? {
+    let now = require_managed(context, name, "discard the old data of").await?;
+    if serving_first_pod(context, &now)?.uid != pod.uid || 0 < cluster.put_aside(pod, true).await? {
         let error = Error::new(Kind::Cluster, "the old data is still there");
         return Err(error.hint("run the same command again"));
     }
@@ -45,7 +45,7 @@ pub(super) async fn run(context: &Context<'_>, name: &EnsembleName) -> Result<Ex
 }
 
 /// Returns the pod of server 1. Fails until the new data is known to be served.
-fn first<'a>(context: &Context<'_>, seen: &'a Observed) -> Result<&'a Pod, Error> {
+fn serving_first_pod<'a>(context: &Context<'_>, seen: &'a Observed) -> Result<&'a Pod, Error> {
     let serves = seen
         .members
         .get(&ServerId::any(1))
@@ -64,7 +64,7 @@ fn first<'a>(context: &Context<'_>, seen: &'a Observed) -> Result<&'a Pod, Error
 }
 
 /// Omits the `rbac` hint, because none of its Roles grants `pods/exec`.
-fn without_role(fault: Fault) -> Error {
+fn exec_error(fault: Fault) -> Error {
     if !fault.is_forbidden() {
         return fault.into();
     }

@@ -17,20 +17,20 @@ use tokio::io::AsyncWriteExt as _;
 use tokio::time::Instant;
 
 use crate::cluster::Unreachable;
-use crate::cluster::change::restore::Filler;
+use crate::cluster::change::restore::HelperPodState;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::stream::Stream;
 use crate::engine::Context;
-use crate::engine::turn::Taken;
-use crate::engine::turn::overtaken;
+use crate::engine::turn::ChangeLease;
+use crate::engine::turn::preempted_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::Operation;
 use crate::ensemble::observed::trouble::admission::is_refused_user;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore;
-use crate::manifest::restore::Filling;
+use crate::manifest::restore::FillParams;
 use crate::poll;
 use crate::poll::Pace;
 use crate::ui::Line;
@@ -41,38 +41,38 @@ use crate::ui::format::age::bytes;
 /// not exist.
 const UNBOUND: &str = "unbound immediate PersistentVolumeClaims";
 
-const PIECE: usize = 64 << 10;
+const CHUNK_BYTES: usize = 64 << 10;
 
 /// The minimum timeout for connecting to the pod. Abandoning a connection costs more than waiting
 /// for it.
-const SLOW: Duration = Duration::from_secs(15);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// The time within which a pod usually starts, or exits after receiving all data.
-const SOON: Duration = Duration::from_secs(4);
+const FAST_POLL_PERIOD: Duration = Duration::from_secs(4);
 
 /// The number of bytes between progress updates.
-const OFTEN: u64 = 16 << 20;
+const PROGRESS_BYTES: u64 = 16 << 20;
 
 /// The basis on which a run owns the disks.
 #[derive(Clone, Copy)]
 pub(super) enum Ownership<'a> {
     /// The ensemble exists, and the run holds its change lease.
-    Change(&'a Taken<'a>),
+    Change(&'a ChangeLease<'a>),
     /// The ensemble does not exist yet, and its first claim is marked with this UUID.
     Claim(&'a str),
 }
 
 /// Runs helper pods on an ensemble's disks.
-pub(super) struct Fill<'a> {
+pub(super) struct DiskHelper<'a> {
     pub(super) context: &'a Context<'a>,
     pub(super) ensemble: &'a Ensemble,
-    until: Instant,
+    deadline: Instant,
     ownership: Ownership<'a>,
     /// The uid of the last pod that this run created.
     created: RefCell<Option<String>>,
 }
 
-impl<'a> Fill<'a> {
+impl<'a> DiskHelper<'a> {
     pub(super) fn new(
         context: &'a Context<'a>,
         ensemble: &'a Ensemble,
@@ -82,7 +82,7 @@ impl<'a> Fill<'a> {
         Self {
             context,
             ensemble,
-            until: Instant::now() + timeout,
+            deadline: Instant::now() + timeout,
             ownership,
             created: RefCell::default(),
         }
@@ -93,20 +93,22 @@ impl<'a> Fill<'a> {
     pub(super) async fn check_ownership(&self) -> Result<(), Error> {
         let (cluster, name) = (self.context.cluster, &self.ensemble.name);
         let error = match self.ownership {
-            Ownership::Change(taken) => match cluster.hold(taken.held(&taken.id())).await {
-                Err(fault) if fault.is_stale() => {
-                    let is_repair = taken.change().aim.verb == Verb::Quorum;
-                    let what = if is_repair { "repair" } else { "restore" };
-                    overtaken(self.context, name, what).await
+            Ownership::Change(taken) => {
+                match cluster.check_fence(taken.fence_token(&taken.id())).await {
+                    Err(fault) if fault.is_stale() => {
+                        let is_repair = taken.change().aim.verb == Operation::Quorum;
+                        let what = if is_repair { "repair" } else { "restore" };
+                        preempted_error(self.context, name, what).await
+                    }
+                    held => return Ok(held?),
                 }
-                held => return Ok(held?),
-            },
+            }
             Ownership::Claim(uuid) => {
                 let claim = name.claim(ServerId::any(1));
-                if cluster.is_taken(&claim, uuid).await? {
+                if cluster.owns_restore_claim(&claim, uuid).await? {
                     return Ok(());
                 }
-                taken_over(&claim)
+                claim_lost_error(&claim)
             }
         };
         if let Some(uid) = self.created.take() {
@@ -116,74 +118,82 @@ impl<'a> Fill<'a> {
     }
 
     /// Fills the first disk. The pod touches nothing until the data is sent, so it does no harm if it was created late.
-    pub(super) async fn run(&self, filling: &Filling<'_>, mut data: &File) -> Result<(), Error> {
-        let pod = self.begin(restore::pod(self.ensemble, filling)).await?;
-        let say = self.telling(ServerId::any(1));
+    pub(super) async fn upload(
+        &self,
+        filling: &FillParams<'_>,
+        mut data: &File,
+    ) -> Result<(), Error> {
+        let pod = self
+            .create_pod(restore::pod(self.ensemble, filling))
+            .await?;
+        let say = self.progress_reporter(ServerId::any(1));
         let mut stream = self.open(&pod, ServerId::any(1), &say).await?;
         let sent = async {
             data.rewind()?;
             stream.write_all(restore::GO).await?;
             let mut sent = 0;
-            let mut piece = vec![0; PIECE];
+            let mut piece = vec![0; CHUNK_BYTES];
             loop {
                 let count = data.read(&mut piece)?;
                 if count == 0 {
                     return stream.flush().await;
                 }
                 stream.write_all(&piece[..count]).await?;
-                if sent / OFTEN != (sent + count as u64) / OFTEN {
+                if sent / PROGRESS_BYTES != (sent + count as u64) / PROGRESS_BYTES {
                     say(format!("{} of {}", bytes(sent), bytes(filling.size)));
                 }
                 sent += count as u64;
             }
         };
         let sent = tokio::select! {
-            sent = tokio::time::timeout_at(self.until, sent) => sent,
-            ended = poll::signal() => return Err(again(ended.into())),
+            sent = tokio::time::timeout_at(self.deadline, sent) => sent,
+            ended = poll::signal() => return Err(with_rerun_hint(ended.into())),
         };
         // Discard the send error, because the pod reports a more specific cause.
         let broken = !matches!(sent, Ok(Ok(())));
         tokio::select! {
             biased;
-            true = says(&mut stream, filling.uuid.as_bytes()) => {}
-            ended = self.succeeds(&pod, broken, &say) => ended?,
+            true = read_marker(&mut stream, filling.uuid.as_bytes()) => {}
+            ended = self.wait_for_success(&pod, broken, &say) => ended?,
         }
         drop(stream);
-        self.remove(&pod).await
+        self.delete_finished_pod(&pod).await
     }
 
     /// Replaces the old data with the staged data of this UUID.
     pub(super) async fn swap(&self, uuid: &str) -> Result<(), Error> {
-        let pod = self.begin(restore::swapping(self.ensemble, uuid)).await?;
-        self.succeeds(&pod, false, &self.telling(ServerId::any(1)))
+        let pod = self
+            .create_pod(restore::swap_pod(self.ensemble, uuid))
             .await?;
-        self.remove(&pod).await
+        self.wait_for_success(&pod, false, &self.progress_reporter(ServerId::any(1)))
+            .await?;
+        self.delete_finished_pod(&pod).await
     }
 
     /// Downloads a server's data as a gzipped tar archive, provided that it has this UUID.
-    pub(super) async fn read(
+    pub(super) async fn download(
         &self,
         id: ServerId,
         uuid: &str,
         copy: &mut File,
     ) -> Result<(), Error> {
         let pod = self
-            .begin(restore::reading(self.ensemble, id, uuid))
+            .create_pod(restore::reader_pod(self.ensemble, id, uuid))
             .await?;
-        let mut stream = self.open(&pod, id, &self.telling(id)).await?;
-        copied(&mut stream, copy)
+        let mut stream = self.open(&pod, id, &self.progress_reporter(id)).await?;
+        receive_file(&mut stream, copy)
             .await
             .map_err(|why| self.failed(&why.to_string()))?;
-        self.end().await
+        self.delete_pod_and_wait().await
     }
 
     /// Deletes any leftover helper pod, creates a new one and returns its UID.
-    async fn begin(&self, pod: Option<Pod>) -> Result<String, Error> {
+    async fn create_pod(&self, pod: Option<Pod>) -> Result<String, Error> {
         let (cluster, name) = (self.context.cluster, &self.ensemble.name);
         let pod = pod.ok_or_else(|| self.failed("the ensemble has no server"))?;
         let made = loop {
-            self.end().await?;
-            match cluster.begin_filling(&pod).await {
+            self.delete_pod_and_wait().await?;
+            match cluster.create_helper_pod(&pod).await {
                 // Another run created its pod in between. The run that owns the disks continues.
                 Err(fault)
                     if fault.is_already_exists() && cluster.helper_pod(name).await?.is_some() => {}
@@ -202,7 +212,7 @@ impl<'a> Fill<'a> {
         })
     }
 
-    fn telling(&self, id: ServerId) -> impl Fn(String) {
+    fn progress_reporter(&self, id: ServerId) -> impl Fn(String) {
         let progress = RefCell::new(Progress::new(self.context.ui));
         move |state| {
             let label = format!("the disk of server {id}");
@@ -225,35 +235,35 @@ impl<'a> Fill<'a> {
         let (pace, began) = (Pace::default(), Instant::now());
         let listens = || async {
             hurry(&pace, began);
-            match self.filler(uid).await? {
-                Filler::Waits(why) => {
+            match self.pod_state(uid).await? {
+                HelperPodState::Waits(why) => {
                     self.check_ownership().await?;
                     if why.contains(UNBOUND) {
-                        Box::pin(self.has_storage_class(id)).await?;
+                        Box::pin(self.require_storage_class(id)).await?;
                     }
                     say(format!("waiting for its pod: {why}"));
                 }
-                Filler::Runs => return self.stream().await,
-                Filler::Failed(why) => return Err(self.failed(&why)),
-                Filler::Done => return Err(self.failed("it ended too early")),
+                HelperPodState::Runs => return self.try_connect().await,
+                HelperPodState::Failed(why) => return Err(self.failed(&why)),
+                HelperPodState::Done => return Err(self.failed("it ended too early")),
             }
             Ok(None)
         };
-        let stream = poll::until_at(&pace, self.left(), listens)
+        let stream = poll::until_with_pace(&pace, self.time_left(), listens)
             .await
-            .map_err(again)?;
+            .map_err(with_rerun_hint)?;
         self.check_ownership().await?;
         Ok(stream)
     }
 
     /// Fails if the claim's StorageClass does not exist, because no volume would be provisioned.
-    async fn has_storage_class(&self, id: ServerId) -> Result<(), Error> {
+    async fn require_storage_class(&self, id: ServerId) -> Result<(), Error> {
         let claim = self.ensemble.name.claim(id);
         let Some(why) = self.context.cluster.missing_storage_class(&claim).await else {
             return Ok(());
         };
         let text = format!("the disk {claim} is not available: {why}");
-        let pod = self.ensemble.name.restoring_pod();
+        let pod = self.ensemble.name.restore_pod();
         let delete = format!("kubectl delete pod/{pod} pvc/{claim}");
         let delete = self.context.in_namespace(&delete);
         Err(Error::new(Kind::Refused, text)
@@ -263,27 +273,34 @@ impl<'a> Fill<'a> {
             )))
     }
 
-    async fn succeeds(&self, uid: &str, broken: bool, say: &dyn Fn(String)) -> Result<(), Error> {
+    async fn wait_for_success(
+        &self,
+        uid: &str,
+        broken: bool,
+        say: &dyn Fn(String),
+    ) -> Result<(), Error> {
         let (pace, began) = (Pace::default(), Instant::now());
         let end = || async {
             hurry(&pace, began);
-            match self.filler(uid).await? {
-                Filler::Done => return Ok(Some(())),
-                Filler::Failed(why) => return Err(self.failed(&why)),
+            match self.pod_state(uid).await? {
+                HelperPodState::Done => return Ok(Some(())),
+                HelperPodState::Failed(why) => return Err(self.failed(&why)),
                 _ if broken => return Err(self.failed("the connection to it was lost")),
-                Filler::Waits(why) => {
+                HelperPodState::Waits(why) => {
                     self.check_ownership().await?;
                     say(format!("waiting for its pod: {why}"));
                 }
-                Filler::Runs => {}
+                HelperPodState::Runs => {}
             }
             Ok(None)
         };
-        poll::until_at(&pace, self.left(), end).await.map_err(again)
+        poll::until_with_pace(&pace, self.time_left(), end)
+            .await
+            .map_err(with_rerun_hint)
     }
 
     /// Deletes a finished pod without a grace period.
-    async fn remove(&self, uid: &str) -> Result<(), Error> {
+    async fn delete_finished_pod(&self, uid: &str) -> Result<(), Error> {
         let removed = || async {
             self.context
                 .cluster
@@ -291,16 +308,20 @@ impl<'a> Fill<'a> {
                 .await?;
             Ok(Some(()))
         };
-        poll::until(self.left(), removed).await.map_err(again)
+        poll::until(self.time_left(), removed)
+            .await
+            .map_err(with_rerun_hint)
     }
 
     /// Deletes the helper pod and waits until it is gone, so that another pod can mount the disk.
-    pub(super) async fn end(&self) -> Result<(), Error> {
+    pub(super) async fn delete_pod_and_wait(&self) -> Result<(), Error> {
         let gone = || async {
             let gone = self.delete_pod().await?;
             Ok(gone.then_some(()))
         };
-        poll::until(self.left(), gone).await.map_err(again)
+        poll::until(self.time_left(), gone)
+            .await
+            .map_err(with_rerun_hint)
     }
 
     /// Deletes the pod of this run, or one that an earlier run left, without waiting. Returns true if there was none.
@@ -319,28 +340,33 @@ impl<'a> Fill<'a> {
         Ok(false)
     }
 
-    pub(super) fn left(&self) -> Duration {
-        self.until.saturating_duration_since(Instant::now())
+    pub(super) fn time_left(&self) -> Duration {
+        self.deadline.saturating_duration_since(Instant::now())
     }
 
-    async fn filler(&self, uid: &str) -> Result<Filler, Error> {
-        let filler = self.context.cluster.filler(self.ensemble, uid).await?;
+    async fn pod_state(&self, uid: &str) -> Result<HelperPodState, Error> {
+        let filler = self
+            .context
+            .cluster
+            .helper_pod_state(self.ensemble, uid)
+            .await?;
         filler.ok_or_else(|| self.failed("someone deleted it, or restores to this disk, too"))
     }
 
     /// Connects to the helper pod. Returns `None` if it is not listening yet.
-    async fn stream(&self) -> Result<Option<Box<dyn Stream>>, Error> {
+    async fn try_connect(&self) -> Result<Option<Box<dyn Stream>>, Error> {
         let cluster = self.context.cluster;
         let dial = cluster.dial(&cluster.namespace);
-        let deadline = cluster.deadline().max(SLOW);
+        let deadline = cluster.deadline().max(CONNECT_TIMEOUT);
         let pod = restore::pod_name(&self.ensemble.name);
-        let server = Access::pod(&*dial, &pod, deadline).at(restore::PORT);
+        let server = Access::pod(&*dial, &pod, deadline).with_client_port(restore::PORT);
         let mut stream = match server.client().await {
             Ok(stream) => stream,
             Err(why @ Unreachable::Forbidden(_)) => return Err(self.forbidden(&why)),
             Err(_) => return Ok(None),
         };
-        let listens = tokio::time::timeout(deadline, says(&mut stream, restore::READY)).await;
+        let listens =
+            tokio::time::timeout(deadline, read_marker(&mut stream, restore::READY)).await;
         Ok((listens == Ok(true)).then_some(stream))
     }
 
@@ -363,26 +389,26 @@ impl<'a> Fill<'a> {
 }
 
 fn hurry(pace: &Pace, began: Instant) {
-    if began.elapsed() < SOON {
+    if began.elapsed() < FAST_POLL_PERIOD {
         pace.hurry();
     }
 }
 
 /// Returns true if the next bytes on the stream are `word`.
-async fn says(stream: &mut Box<dyn Stream>, word: &[u8]) -> bool {
+async fn read_marker(stream: &mut Box<dyn Stream>, word: &[u8]) -> bool {
     let mut heard = vec![0; word.len()];
     stream.read_exact(&mut heard).await.is_ok() && heard == word
 }
 
 /// Receives a file, framed as a 20-digit length followed by the content.
-async fn copied(stream: &mut Box<dyn Stream>, copy: &mut File) -> io::Result<()> {
-    let (mut size, mut piece) = ([0; 20], vec![0; PIECE]);
+async fn receive_file(stream: &mut Box<dyn Stream>, copy: &mut File) -> io::Result<()> {
+    let (mut size, mut piece) = ([0; 20], vec![0; CHUNK_BYTES]);
     stream.read_exact(&mut size).await?;
     let mut left: usize = String::from_utf8_lossy(&size)
         .parse()
         .map_err(io::Error::other)?;
     while 0 < left {
-        let piece = &mut piece[..left.min(PIECE)];
+        let piece = &mut piece[..left.min(CHUNK_BYTES)];
         left -= stream.read_exact(piece).await?;
         copy.write_all(piece)?;
     }
@@ -390,13 +416,13 @@ async fn copied(stream: &mut Box<dyn Stream>, copy: &mut File) -> io::Result<()>
 }
 
 /// Builds the error for a claim that another run has taken over or that is being deleted.
-pub(super) fn taken_over(claim: &str) -> Error {
+pub(super) fn claim_lost_error(claim: &str) -> Error {
     let text = format!("disk {claim} is not restored: someone restores to it again, or deletes it");
     Error::new(Kind::Refused, text)
 }
 
 /// Suggests a rerun, which resumes the work. An error for a missing permission gets its own hint.
-pub(super) fn again(error: Error) -> Error {
+pub(super) fn with_rerun_hint(error: Error) -> Error {
     match error.lacks {
         Some(_) => error,
         None => error.hint("run the same command again"),

@@ -13,7 +13,7 @@ use crate::ensemble::observed::trouble::max_buffer;
 use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::ensemble::Change;
+use crate::flags::ensemble::UpdateFlags;
 use crate::plan::fit;
 use crate::plan::fit::Mismatch;
 use crate::plan::fit::Setting;
@@ -21,11 +21,11 @@ use crate::plan::fit::Severity;
 use crate::ui::Ui;
 
 /// Raises the settings of a new ensemble. A value that the user gave in `flags` is never changed.
-pub(super) fn adapt(
+pub(super) fn adapt_settings(
     ui: &Ui,
     data: &DataProfile,
     ensemble: &Ensemble,
-    flags: &Explicit,
+    flags: &ExplicitSettings,
 ) -> Result<Ensemble, Error> {
     let (explicit, free): (Vec<Mismatch>, Vec<Mismatch>) = fit::mismatches(data, ensemble)
         .into_iter()
@@ -55,15 +55,16 @@ pub(super) fn adapt(
 }
 
 /// The settings that the user gave on the command line.
-pub(super) struct Explicit(pub(super) Vec<Setting>);
+pub(super) struct ExplicitSettings(pub(super) Vec<Setting>);
 
-impl Explicit {
-    pub(super) fn of(flags: &Change) -> Self {
+impl ExplicitSettings {
+    pub(super) fn of(flags: &UpdateFlags) -> Self {
         let jvm_flags = flags.jvm_flags.as_deref().unwrap_or_default();
-        let has_memory =
-            flags.memory.is_some() || flags.heap.is_some() || heap::given(jvm_flags).is_some();
+        let has_memory = flags.memory.is_some()
+            || flags.heap.is_some()
+            || heap::max_from_flags(jvm_flags).is_some();
         let given = [
-            max_buffer::among(jvm_flags).map(|_| Setting::MaxBuffer),
+            max_buffer::from_jvm_flags(jvm_flags).map(|_| Setting::MaxBuffer),
             has_memory.then_some(Setting::Memory),
             flags.storage.as_ref().map(|_| Setting::Storage),
         ];
@@ -72,7 +73,7 @@ impl Explicit {
 }
 
 /// Refuses an existing ensemble for a mismatch of at least this severity, and warns of the others.
-pub(super) fn require(
+pub(super) fn require_settings(
     context: &Context<'_>,
     data: &DataProfile,
     ensemble: &Ensemble,
@@ -167,7 +168,7 @@ pub(super) async fn require_references(
         };
         context.in_namespace(&format!(
             "create it first: kubectl create {kind} {} --from-file FILE",
-            shell::word(name)
+            shell::quote(name)
         ))
     });
     Err(hints.fold(Error::new(Kind::Refused, text), Error::hint))
@@ -176,7 +177,7 @@ pub(super) async fn require_references(
 /// Warns about the effects of a full restore on the applications found in the data.
 pub(super) fn warn_of_applications(ui: &Ui, data: &DataProfile) {
     for application in &data.applications {
-        ui.warning(&application.after_full_restore());
+        ui.warning(&application.full_restore_warning());
     }
 }
 

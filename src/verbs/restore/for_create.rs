@@ -5,28 +5,28 @@ use std::time::Duration;
 
 use crate::backup::source::BackupSource;
 use crate::engine::Context;
-use crate::engine::refused::create::refused;
-use crate::engine::target::defaults::fitted;
-use crate::engine::target::defaults::keeping;
+use crate::engine::refused::create::create_refusal_error;
+use crate::engine::target::defaults::with_cluster_defaults;
+use crate::engine::target::defaults::with_existing_defaults;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::backup::Reading;
+use crate::flags::backup::BackupReadFlags;
 use crate::flags::ensemble::EnsembleFlags;
 use crate::flags::file::is_standard_input;
-use crate::plan::create::begin::in_the_way;
+use crate::plan::create::begin::object_conflict;
 use crate::verbs::restore::VERB;
 use crate::verbs::restore::fit;
-use crate::verbs::restore::fit::Explicit;
-use crate::verbs::restore::whole::Unpacked;
+use crate::verbs::restore::fit::ExplicitSettings;
+use crate::verbs::restore::whole::PreparedSnapshot;
 
 /// Reads the backup of `create --from` and passes it to `restore_first_disk`.
 pub(crate) async fn from_file(
     context: &Context<'_>,
     name: &EnsembleName,
     file: &Path,
-    reading: &Reading,
+    reading: &BackupReadFlags,
     desired: EnsembleFlags,
     timeout: Duration,
 ) -> Result<(Ensemble, String), Error> {
@@ -39,8 +39,11 @@ pub(crate) async fn from_file(
         ));
     }
     let given = BackupSource::new(ui, file, &reading.endpoint).await?;
-    let unpacked = Unpacked::new(ui, &given, reading.allow_inexact)?;
-    let restored = Box::pin(first_disk(context, name, unpacked, desired, timeout)).await;
+    let unpacked = PreparedSnapshot::new(ui, &given, reading.allow_inexact)?;
+    let restored = Box::pin(restore_first_disk(
+        context, name, unpacked, desired, timeout,
+    ))
+    .await;
     // Suggest the Role of `restore`, because that of `create` would not help.
     restored.map_err(|error| Error {
         lacks: None,
@@ -50,27 +53,31 @@ pub(crate) async fn from_file(
 
 /// Writes the data to the first disk, unless an earlier run did. Returns the desired state and the
 /// UUID on the disk.
-pub(crate) async fn first_disk(
+pub(crate) async fn restore_first_disk(
     context: &Context<'_>,
     name: &EnsembleName,
-    unpacked: Unpacked,
+    unpacked: PreparedSnapshot,
     desired: EnsembleFlags,
     timeout: Duration,
 ) -> Result<(Ensemble, String), Error> {
     let (ui, omitted) = (context.ui, desired.omitted());
-    let explicit = Explicit::of(&desired.change);
-    let ensemble = desired.over(unpacked.former(ui, name)?)?.founded_by_one();
-    let ensemble = fit::adapt(ui, &unpacked.profile, &ensemble, &explicit)?;
-    let ensemble = fitted(context, ensemble, omitted).await?;
+    let explicit = ExplicitSettings::of(&desired.change);
+    let ensemble = desired
+        .over(unpacked.stored_settings(ui, name)?)?
+        .with_single_bootstrap_server();
+    let ensemble = fit::adapt_settings(ui, &unpacked.profile, &ensemble, &explicit)?;
+    let ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
     fit::require_references(context, &ensemble).await?;
-    ensemble.advice().iter().for_each(|it| ui.warning(it));
+    ensemble.warnings().iter().for_each(|it| ui.warning(it));
     let preflight = context
         .cluster
-        .preflight(name, |there| keeping(&ensemble, omitted, there))
+        .preflight(name, |there| {
+            with_existing_defaults(&ensemble, omitted, there)
+        })
         .await?;
     let ensemble = preflight.ensemble;
-    if let Some(refusal) = in_the_way(&ensemble, &preflight.existing) {
-        return Err(refused(context, &ensemble, false, refusal));
+    if let Some(refusal) = object_conflict(&ensemble, &preflight.existing) {
+        return Err(create_refusal_error(context, &ensemble, false, refusal));
     }
     if let Some(uuid) = context
         .cluster

@@ -6,39 +6,39 @@ use std::time::Duration;
 
 use futures::future::LocalBoxFuture;
 
-use crate::cluster::change::announce::Relied;
+use crate::cluster::change::announce::FenceScope;
 use crate::engine::Context;
 use crate::engine::refused::Attempt;
 use crate::engine::refused::RUN_AGAIN;
-use crate::engine::target::ours;
+use crate::engine::target::require_managed;
 use crate::engine::turn;
-use crate::engine::turn::Taken;
+use crate::engine::turn::ChangeLease;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Change;
-use crate::ensemble::change::Verb;
+use crate::ensemble::change::Announcement;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::backup::Replacing;
+use crate::flags::backup::ReplaceDataFlags;
 use crate::plan::fit::Severity;
 use crate::plan::seed;
 use crate::plan::seed::Data;
 use crate::plan::seed::Refusal;
-use crate::plan::seed::only_starts;
+use crate::plan::seed::resumable_uuid;
 use crate::rights::need::Need;
 use crate::verbs::restore::before;
-use crate::verbs::restore::fill::Fill;
+use crate::verbs::restore::fill::DiskHelper;
 use crate::verbs::restore::fill::Ownership;
 use crate::verbs::restore::fit;
 use crate::verbs::restore::seeding::Seeding;
-use crate::verbs::restore::seeding::hand_over;
-use crate::verbs::restore::whole::Unpacked;
+use crate::verbs::restore::seeding::hand_over_to_create;
+use crate::verbs::restore::whole::PreparedSnapshot;
 
 /// The cleanup timeout. It is short because the user who interrupted the command is waiting.
-const FAREWELL: Duration = Duration::from_secs(3);
+const CLEANUP_TIMEOUT: Duration = Duration::from_secs(3);
 
 type Done<'a> = LocalBoxFuture<'a, Result<Exit, Error>>;
 
@@ -55,48 +55,57 @@ pub(crate) struct Others {
 }
 
 /// An in-place restore or quorum repair.
-pub(crate) struct InPlace<'a> {
+pub(crate) struct InPlaceRestore<'a> {
     pub(crate) context: &'a Context<'a>,
     pub(crate) name: &'a EnsembleName,
-    pub(crate) flags: &'a Replacing,
+    pub(crate) flags: &'a ReplaceDataFlags,
     pub(crate) timeout: Duration,
     /// Whether to back up a serving ensemble first.
     pub(crate) backs_up: bool,
     pub(crate) others: &'a Others,
 }
 
-impl InPlace<'_> {
+impl InPlaceRestore<'_> {
     /// Restarts the ensemble from the newest disk that is not listed in `--lost`.
-    pub(crate) async fn repair(&self, aim: Aim) -> Result<Exit, Error> {
+    pub(crate) async fn repair(&self, aim: ChangeGoal) -> Result<Exit, Error> {
         Box::pin(self.run(aim, None, "repair")).await
     }
 
     /// Replaces the ensemble's data with a backup.
-    pub(super) async fn restore(&self, backup: Unpacked) -> Result<Exit, Error> {
-        let aim = Aim {
+    pub(super) async fn restore(&self, backup: PreparedSnapshot) -> Result<Exit, Error> {
+        let aim = ChangeGoal {
             desired: Some(backup.file.sha256.clone()),
-            ..Aim::of(Verb::Restore)
+            ..ChangeGoal::of(Operation::Restore)
         };
         Box::pin(self.run(aim, Some(backup), "restore")).await
     }
 
-    async fn run(&self, aim: Aim, backup: Option<Unpacked>, what: &str) -> Result<Exit, Error> {
+    async fn run(
+        &self,
+        aim: ChangeGoal,
+        backup: Option<PreparedSnapshot>,
+        what: &str,
+    ) -> Result<Exit, Error> {
         let (context, attempt) = (
             self.context,
             Attempt {
-                what,
+                action: what,
                 ..Attempt::deletion()
             },
         );
-        let seen = ours(context, self.name, what).await?;
-        let site = context.cluster.found(self.name).await?.site();
-        if let Some(uuid) = only_starts(&aim, &seen, &site) {
+        let seen = require_managed(context, self.name, what).await?;
+        let site = context
+            .cluster
+            .restore_objects(self.name)
+            .await?
+            .restore_state();
+        if let Some(uuid) = resumable_uuid(&aim, &seen, &site) {
             context.ui.status(
                 "an earlier run has replaced the data: continuing with the start of the servers",
             );
             return self.start_with_new_data(uuid).await;
         }
-        turn::check(context, &seen, &aim, &attempt).await?;
+        turn::check_conflict(context, &seen, &aim, &attempt).await?;
         // Prompt even when resuming, because the servers may have served clients since.
         let seeded = seen
             .change
@@ -107,15 +116,15 @@ impl InPlace<'_> {
         if seeded.is_none() {
             self.prepare(&aim, &seen, backup.as_ref(), what).await?;
         } else {
-            before::may_begin(context, seed::silent(&seen), &seen, what)?;
-            let cost = before::of_going_on(self.backs_up(&seen));
-            self.ask_and_back_up(&aim, &seen, &cost).await?;
+            before::check_refusal(context, seed::unreachable_refusal(&seen), &seen, what)?;
+            let cost = before::resume_warning(self.backs_up(&seen));
+            self.confirm_and_back_up(&aim, &seen, &cost).await?;
         }
-        let taken = turn::take(context, self.name, &aim, Relied::All, &attempt).await?;
+        let taken = turn::acquire(context, self.name, &aim, FenceScope::All, &attempt).await?;
         let work = async {
-            let now = ours(context, self.name, what).await?;
+            let now = require_managed(context, self.name, what).await?;
             if seeded.is_none() {
-                before::may_begin(context, seed::refusal(&aim, &now), &now, what)?;
+                before::check_refusal(context, seed::refusal(&aim, &now), &now, what)?;
             }
             let is_other = seeded.is_some() && taken.change().seeded != seeded;
             if is_other || seen.leader().is_none() && now.leader().is_some() {
@@ -128,27 +137,27 @@ impl InPlace<'_> {
             }
             self.seed(&taken, &now, backup).await
         };
-        let uuid = taken.leaving_on_error(Box::pin(work)).await?;
+        let uuid = taken.abandon_on_error(Box::pin(work)).await?;
         self.start_with_new_data(uuid).await
     }
 
     async fn seed(
         &self,
-        taken: &Taken<'_>,
+        taken: &ChangeLease<'_>,
         seen: &Observed,
-        source: Option<Unpacked>,
+        source: Option<PreparedSnapshot>,
     ) -> Result<String, Error> {
         let epoch = seen
             .serving()
             .map(|(_, it)| it.zxid.epoch())
             .max()
             .unwrap_or(0);
-        let fill = &self.fill(seen, taken)?;
-        taken.begins();
+        let fill = &self.disk_helper(seen, taken)?;
+        taken.mark_begun();
         let seeded = Seeding {
             folder: &self.flags.save_to,
-            fill,
-            taken,
+            helper: fill,
+            lease: taken,
             source,
             epoch,
             data: Data::Unread,
@@ -163,16 +172,19 @@ impl InPlace<'_> {
             // deletes it.
             drop(fill.delete_pod().await);
             let id = taken.id();
-            self.context.cluster.has_ended(Some(taken.held(&id))).await
+            self.context
+                .cluster
+                .has_ended(Some(taken.fence_token(&id)))
+                .await
         };
-        let is_overtaken = tokio::time::timeout(FAREWELL, tidy_up).await == Ok(true);
-        Err(self.with_ways_on(error, &taken.change(), seen, is_overtaken))
+        let is_overtaken = tokio::time::timeout(CLEANUP_TIMEOUT, tidy_up).await == Ok(true);
+        Err(self.with_recovery_hints(error, &taken.change(), seen, is_overtaken))
     }
 
-    fn with_ways_on(
+    fn with_recovery_hints(
         &self,
         mut error: Error,
-        change: &Change,
+        change: &Announcement,
         seen: &Observed,
         is_overtaken: bool,
     ) -> Error {
@@ -185,7 +197,7 @@ impl InPlace<'_> {
             return error;
         }
         let disks = seen.disks.difference(&change.aim.servers).count();
-        if change.aim.verb == Verb::Quorum && error.kind == Kind::Deadline && 1 < disks {
+        if change.aim.verb == Operation::Quorum && error.kind == Kind::Deadline && 1 < disks {
             error = error.hint("if a disk can never be mounted again, and another disk has the data, add its server to --lost: it is then deleted unread");
         }
         let undo = self
@@ -197,16 +209,16 @@ impl InPlace<'_> {
     /// Runs the preflight checks, prompts, and takes the safety backup.
     async fn prepare(
         &self,
-        aim: &Aim,
+        aim: &ChangeGoal,
         seen: &Observed,
-        backup: Option<&Unpacked>,
+        backup: Option<&PreparedSnapshot>,
         what: &str,
     ) -> Result<(), Error> {
         let (context, folder) = (self.context, &self.flags.save_to);
-        before::may_begin(context, seed::refusal(aim, seen), seen, what)?;
+        before::check_refusal(context, seed::refusal(aim, seen), seen, what)?;
         if let Some(backup) = backup {
             let data = &backup.profile;
-            let fits = fit::require(context, data, intent(seen)?, Severity::Unusable);
+            let fits = fit::require_settings(context, data, intent(seen)?, Severity::Unusable);
             fits.map_err(|it| it.hint("or restore under another name: a new ensemble gets the settings that its data needs"))?;
             Box::pin(fit::require_free_space(context, data, seen)).await?;
             fit::warn_of_applications(context.ui, data);
@@ -218,26 +230,33 @@ impl InPlace<'_> {
             return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&update)));
         }
         fit::require_references(context, intent(seen)?).await?;
-        before::can_finish(context, intent(seen)?, self.others.needs, folder).await?;
+        before::check_can_finish(context, intent(seen)?, self.others.needs, folder).await?;
         let cost = match backup {
-            Some(it) => before::of_backup(context, seen, &it.manifest, self.backs_up(seen)).await,
-            None => before::of_quorum(context, seen, aim).await,
+            Some(it) => {
+                before::restore_warning(context, seen, &it.manifest, self.backs_up(seen)).await
+            }
+            None => before::repair_warning(context, seen, aim).await,
         };
-        self.ask_and_back_up(aim, seen, &cost).await
+        self.confirm_and_back_up(aim, seen, &cost).await
     }
 
     fn backs_up(&self, seen: &Observed) -> bool {
         self.backs_up && seen.leader().is_some()
     }
 
-    async fn ask_and_back_up(&self, aim: &Aim, seen: &Observed, cost: &str) -> Result<(), Error> {
+    async fn confirm_and_back_up(
+        &self,
+        aim: &ChangeGoal,
+        seen: &Observed,
+        cost: &str,
+    ) -> Result<(), Error> {
         let (context, folder) = (self.context, &self.flags.save_to);
-        before::ask(context, seen, cost, self.flags.confirm.as_deref())?;
+        before::confirm_by_name(context, seen, cost, self.flags.confirm.as_deref())?;
         if self.backs_up(seen) {
             let taken =
                 (self.others.back_up)(context, self.name, folder.clone(), self.timeout).await;
             let hint = match aim.verb {
-                Verb::Quorum => "nothing was changed",
+                Operation::Quorum => "nothing was changed",
                 _ => "nothing was changed; to go ahead without this backup, add --no-backup",
             };
             taken.map_err(|error| error.hint(hint))?;
@@ -248,7 +267,7 @@ impl InPlace<'_> {
     /// Starts the servers with their old data.
     pub(super) async fn undo(&self) -> Result<Exit, Error> {
         let (context, name) = (self.context, self.name);
-        let seen = ours(context, name, "restore").await?;
+        let seen = require_managed(context, name, "restore").await?;
         let refused = |why: &str, hint: &str| {
             Error::new(
                 Kind::Refused,
@@ -260,14 +279,14 @@ impl InPlace<'_> {
         if seen
             .change
             .as_ref()
-            .is_some_and(|it| it.aim.verb == Verb::Create && it.seeded.is_none())
+            .is_some_and(|it| it.aim.verb == Operation::Create && it.seeded.is_none())
         {
             return Err(refused(
                 "only the start of its servers is left to do",
                 &format!("kubectl zk create {name}"),
             ));
         }
-        let Some(change) = seen.change.clone().filter(|it| it.aim.verb.seeds()) else {
+        let Some(change) = seen.change.clone().filter(|it| it.aim.verb.reseeds_data()) else {
             return Err(refused(
                 "none is under way",
                 &format!("kubectl zk status {name}"),
@@ -281,20 +300,31 @@ impl InPlace<'_> {
             return Err(refused("its data is already being replaced", &finish));
         }
         // Pin the UUID, because another restore may finish before the servers are started.
-        let old = context.cluster.found(name).await?.site().uuid();
-        let taken = Taken::new(context, name, change, true);
+        let old = context
+            .cluster
+            .restore_objects(name)
+            .await?
+            .restore_state()
+            .uuid();
+        let taken = ChangeLease::new(context, name, change, true);
         if context.cluster.helper_pod(name).await?.is_some() {
             // The restore may still be running. Preempt its lease before deleting its pod.
-            taken.becomes(taken.change()).await?;
-            self.fill(&seen, &taken)?.end().await?;
+            taken.reannounce(taken.change()).await?;
+            self.disk_helper(&seen, &taken)?
+                .delete_pod_and_wait()
+                .await?;
         }
-        hand_over(&taken).await?;
+        hand_over_to_create(&taken).await?;
         self.start(old).await
     }
 
-    fn fill<'a>(&'a self, seen: &'a Observed, taken: &'a Taken<'a>) -> Result<Fill<'a>, Error> {
+    fn disk_helper<'a>(
+        &'a self,
+        seen: &'a Observed,
+        taken: &'a ChangeLease<'a>,
+    ) -> Result<DiskHelper<'a>, Error> {
         let ownership = Ownership::Change(taken);
-        Ok(Fill::new(
+        Ok(DiskHelper::new(
             self.context,
             intent(seen)?,
             ownership,

@@ -5,14 +5,14 @@ use std::time::Duration;
 
 use crate::cluster::Fault;
 use crate::cluster::change::making::ApplyOptions;
-use crate::cluster::change::restore::site::Found;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::change::restore::site::RestoreObjects;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::engine::identity::new_uuid;
-use crate::engine::turn::Taken;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Change;
+use crate::engine::turn::ChangeLease;
+use crate::ensemble::change::Announcement;
+use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::change::Operation;
 use crate::ensemble::change::Seeded;
-use crate::ensemble::change::Verb;
 use crate::ensemble::text::servers;
 use crate::error::Error;
 use crate::plan::seed;
@@ -20,24 +20,24 @@ use crate::plan::seed::Data;
 use crate::plan::seed::Next;
 use crate::poll;
 use crate::poll::Ended;
-use crate::verbs::restore::fill::Fill;
-use crate::verbs::restore::survivors::by_hand;
-use crate::verbs::restore::survivors::newest;
-use crate::verbs::restore::whole::Unpacked;
+use crate::verbs::restore::fill::DiskHelper;
+use crate::verbs::restore::survivors::manual_choice_error;
+use crate::verbs::restore::survivors::newest_survivor;
+use crate::verbs::restore::whole::PreparedSnapshot;
 
 /// The delay before repeating an unchanged step.
-const AGAIN: Duration = Duration::from_millis(500);
+const RETRY_DELAY: Duration = Duration::from_millis(500);
 
 /// The interval at which the lease is checked for renewal.
-const ALIVE: Duration = Duration::from_secs(15);
+const RENEW_INTERVAL: Duration = Duration::from_secs(15);
 
 /// The state of one seeding run.
 pub(super) struct Seeding<'a> {
-    pub(super) fill: &'a Fill<'a>,
-    pub(super) taken: &'a Taken<'a>,
+    pub(super) helper: &'a DiskHelper<'a>,
+    pub(super) lease: &'a ChangeLease<'a>,
     pub(super) folder: &'a Path,
     /// The backup, or the survivor's data once it is read.
-    pub(super) source: Option<Unpacked>,
+    pub(super) source: Option<PreparedSnapshot>,
     /// The highest epoch that was seen.
     pub(super) epoch: u32,
     pub(super) data: Data,
@@ -46,35 +46,35 @@ pub(super) struct Seeding<'a> {
 impl Seeding<'_> {
     /// Seeds the first disk and returns the new UUID.
     pub(super) async fn run(mut self) -> Result<String, Error> {
-        let (fill, taken, left) = (self.fill, self.taken, self.fill.left());
+        let (fill, taken, left) = (self.helper, self.lease, self.helper.time_left());
         tokio::select! {
             biased;
             ended = poll::signal() => Err(ended.into()),
             () = tokio::time::sleep(left) => Err(Ended::Deadline(Duration::from_secs(left.as_secs())).into()),
             uuid = Box::pin(self.steps()) => uuid,
-            never = Box::pin(stay_alive(fill, taken)) => never,
+            never = Box::pin(renew_forever(fill, taken)) => never,
         }
     }
 
     async fn steps(&mut self) -> Result<String, Error> {
-        let (context, ensemble) = (self.fill.context, self.fill.ensemble);
+        let (context, ensemble) = (self.helper.context, self.helper.ensemble);
         // Preempt any earlier run of the same command.
-        self.taken.becomes(self.taken.change()).await?;
+        self.lease.reannounce(self.lease.change()).await?;
         // Seal first, so that servers with empty disks join instead of bootstrapping.
         context
             .cluster
             .seal(ensemble, ApplyOptions::default())
             .await?;
-        self.fill.end().await?;
+        self.helper.delete_pod_and_wait().await?;
         let mut last = None;
         loop {
-            let found = context.cluster.found(&ensemble.name).await?;
-            self.fill.check_ownership().await?;
-            let next = seed::next(&self.taken.change(), &found.site(), &self.data);
+            let found = context.cluster.restore_objects(&ensemble.name).await?;
+            self.helper.check_ownership().await?;
+            let next = seed::next(&self.lease.change(), &found.restore_state(), &self.data);
             if last.replace(next.clone()).as_ref() == Some(&next) {
-                tokio::time::sleep(AGAIN).await;
+                tokio::time::sleep(RETRY_DELAY).await;
             } else {
-                context.ui.status(&words(&next));
+                context.ui.status(&describe_step(&next));
             }
             self.step(&next, &found).await?;
             if let Next::Start(uuid) = next {
@@ -83,95 +83,100 @@ impl Seeding<'_> {
         }
     }
 
-    async fn step(&mut self, next: &Next, found: &Found) -> Result<(), Error> {
-        let (cluster, change) = (self.fill.context.cluster, self.taken.change());
+    async fn step(&mut self, next: &Next, found: &RestoreObjects) -> Result<(), Error> {
+        let (cluster, change) = (self.helper.context.cluster, self.lease.change());
         match next {
             Next::Stop => {
                 self.data = Data::Unread;
-                unless_stale(cluster.remove_all(&found.sets).await)?;
+                ignore_stale(cluster.remove_all(&found.sets).await)?;
             }
             // The pod of an earlier run may have been created late, and would keep its disk from being deleted or mounted.
-            Next::Wait(_) => self.fill.end().await?,
-            Next::Read(ids) if change.aim.verb == Verb::Quorum => {
-                let newest = newest(self.fill, ids, self.folder).await?;
+            Next::Wait(_) => self.helper.delete_pod_and_wait().await?,
+            Next::Read(ids) if change.aim.verb == Operation::Quorum => {
+                let newest = newest_survivor(self.helper, ids, self.folder).await?;
                 (self.source, self.epoch, self.data) =
                     (Some(newest.data), newest.epoch, Data::Read);
             }
             Next::Read(_) => self.data = Data::Read,
-            Next::Drop(ids) => unless_stale(cluster.remove_all(&found.disks(ids)).await)?,
+            Next::Drop(ids) => ignore_stale(cluster.remove_all(&found.disks(ids)).await)?,
             Next::Make => {
-                cluster.make_disk(self.fill.ensemble).await?;
+                cluster.create_first_disk(self.helper.ensemble).await?;
                 self.data = Data::Made;
             }
-            Next::GiveUp => return Err(by_hand(self.fill, "the other disks may have older data")),
+            Next::GiveUp => {
+                return Err(manual_choice_error(
+                    self.helper,
+                    "the other disks may have older data",
+                ));
+            }
             Next::Send(disk) => self.data = self.send(disk.clone(), change).await?,
             Next::Commit(seeded) => {
-                self.taken
-                    .becomes(Change {
+                self.lease
+                    .reannounce(Announcement {
                         seeded: Some(seeded.clone()),
                         ..change
                     })
                     .await?;
             }
             Next::Swap(seeded) => {
-                self.fill.swap(&seeded.uuid).await?;
+                self.helper.swap(&seeded.uuid).await?;
                 cluster
-                    .mark_seeded(found, self.fill.ensemble, &seeded.uuid)
+                    .mark_seeded(found, self.helper.ensemble, &seeded.uuid)
                     .await?;
             }
-            Next::Fence(uuid) => unless_stale(cluster.renew_identity(found, uuid).await)?,
+            Next::Fence(uuid) => ignore_stale(cluster.set_identity_uuid(found, uuid).await)?,
             Next::Start(_) => {
-                self.fill.end().await?;
-                hand_over(self.taken).await?;
+                self.helper.delete_pod_and_wait().await?;
+                hand_over_to_create(self.lease).await?;
             }
         }
         Ok(())
     }
 
     /// Sending deletes the data that an earlier run staged, so the announcement is updated first.
-    async fn send(&self, disk: String, mut change: Change) -> Result<Data, Error> {
+    async fn send(&self, disk: String, mut change: Announcement) -> Result<Data, Error> {
         let Some(source) = &self.source else {
             return Ok(Data::Unread);
         };
         let (aim, uuid) = (change.aim.clone(), new_uuid()?);
         change.seeded.iter_mut().for_each(|it| it.disk.clear());
-        self.taken.becomes(change).await?;
-        source.send(self.fill, &uuid, Some(self.epoch)).await?;
+        self.lease.reannounce(change).await?;
+        source.send(self.helper, &uuid, Some(self.epoch)).await?;
         Ok(Data::Sent(Seeded { aim, disk, uuid }))
     }
 }
 
 /// Turns the announcement into that of an unfinished `create`.
-pub(super) async fn hand_over(taken: &Taken<'_>) -> Result<(), Error> {
+pub(super) async fn hand_over_to_create(taken: &ChangeLease<'_>) -> Result<(), Error> {
     taken
-        .becomes(Change {
-            aim: Aim::of(Verb::Create),
+        .reannounce(Announcement {
+            aim: ChangeGoal::of(Operation::Create),
             left: true,
             ..taken.change()
         })
         .await
 }
 
-async fn stay_alive<T>(fill: &Fill<'_>, taken: &Taken<'_>) -> T {
+async fn renew_forever<T>(fill: &DiskHelper<'_>, taken: &ChangeLease<'_>) -> T {
     loop {
-        tokio::time::sleep(ALIVE).await;
+        tokio::time::sleep(RENEW_INTERVAL).await;
         let seen = fill
             .context
             .cluster
-            .observe(&fill.ensemble.name, Asking::nobody())
+            .observe(&fill.ensemble.name, ProbeOptions::nobody())
             .await;
-        if let Some(seen) = seen.ok().flatten().filter(|seen| taken.is_in(seen)) {
-            taken.is_alive(&seen).await;
+        if let Some(seen) = seen.ok().flatten().filter(|seen| taken.is_held_in(seen)) {
+            taken.renew(&seen).await;
         }
     }
 }
 
 /// Ignores a write conflict, because the next observation replans.
-fn unless_stale(done: Result<(), Fault>) -> Result<(), Fault> {
+fn ignore_stale(done: Result<(), Fault>) -> Result<(), Fault> {
     done.or_else(|fault| if fault.is_stale() { Ok(()) } else { Err(fault) })
 }
 
-fn words(next: &Next) -> String {
+fn describe_step(next: &Next) -> String {
     match next {
         Next::GiveUp => "the disk of server 1 is gone".to_owned(),
         Next::Stop => "stop all servers".to_owned(),

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use crate::backup::reader;
 use crate::backup::source::BackupSource;
-use crate::cluster::server::access::Opened;
+use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::engine::session;
-use crate::engine::target::not_found_by;
+use crate::engine::target::not_found_for_verb;
 use crate::ensemble::Chroot;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::observed::Intent;
@@ -21,30 +21,30 @@ use crate::poll;
 use crate::ui::Progress;
 use crate::verbs::restore::RestoreArgs;
 use crate::verbs::restore::VERB;
-use crate::verbs::restore::fill::again;
+use crate::verbs::restore::fill::with_rerun_hint;
 use crate::verbs::restore::fit;
-use crate::verbs::restore::there::Look;
+use crate::verbs::restore::there::ZnodeScanner;
 use crate::zookeeper::copy::node::parent;
 use crate::zookeeper::copy::profiler::Profiler;
-use crate::zookeeper::copy::subtree::Deed;
-use crate::zookeeper::copy::subtree::Picker;
-use crate::zookeeper::copy::subtree::There;
-use crate::zookeeper::copy::subtree::Wanted;
-use crate::zookeeper::copy::subtree::deeds;
+use crate::zookeeper::copy::subtree::DesiredZnode;
+use crate::zookeeper::copy::subtree::Op;
+use crate::zookeeper::copy::subtree::SubtreeSelector;
+use crate::zookeeper::copy::subtree::ZnodeState;
 use crate::zookeeper::copy::subtree::is_below;
+use crate::zookeeper::copy::subtree::plan_ops;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::batch::Batch;
 
 /// The batch size in bytes, unless a single znode is larger. Servers accept at most 1 MiB by
 /// default.
-const LARGEST: usize = 256 << 10;
+const MAX_BATCH_BYTES: usize = 256 << 10;
 
-const PATIENCE: Duration = Duration::from_secs(30);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The largest gap in a sequential znode counter that is filled. A larger one takes minutes and
 /// uses space on the servers' disks.
-const MOST: u32 = 1_000_000;
+const MAX_SEQUENCE_GAP: u32 = 1_000_000;
 
 pub(super) async fn run(
     context: &Context<'_>,
@@ -53,18 +53,18 @@ pub(super) async fn run(
     from: &Chroot,
 ) -> Result<Exit, Error> {
     let to = args.to.as_ref().unwrap_or(from);
-    let wanted = picked(context, args, backup, [from, to])?;
+    let wanted = read_desired_znodes(context, args, backup, [from, to])?;
     let mut session = open(context, args).await?;
-    let mut look = Look {
+    let mut look = ZnodeScanner {
         session: &mut session,
         progress: Progress::new(context.ui),
         with_data: args.overwrite,
         ephemeral: None,
     };
-    let there = look.at(&wanted).await.map_err(unseen)?;
+    let there = look.scan(&wanted).await.map_err(scan_error)?;
     let ephemeral = look.ephemeral.take();
     drop(look);
-    has_parent(context, args, &mut session, &wanted[0], there[0]).await?;
+    require_parent(context, args, &mut session, &wanted[0], there[0]).await?;
     // The session would expire while the user considers the prompt.
     let _ = session.close().await;
     if let Some(path) = ephemeral {
@@ -73,24 +73,24 @@ pub(super) async fn run(
         );
         return Err(Error::new(Kind::Refused, text).hint("stop that client first, or use --to"));
     }
-    let others = count(&there, |it| matches!(it, There::Other(..)));
-    let deeds = feasible(context, deeds(&wanted, &there));
+    let others = count(&there, |it| matches!(it, ZnodeState::Differs(..)));
+    let deeds = skip_large_sequence_gaps(context, plan_ops(&wanted, &there));
     require_max_buffer(context, args, &deeds).await?;
-    ask(context, args, others)?;
+    confirm_overwrite(context, args, others)?;
     let work = async {
         let mut session = open(context, args).await?;
-        make(context, &mut session, &deeds).await?;
+        apply_ops(context, &mut session, &deeds).await?;
         // A failure to close the session does not affect the result.
         let _ = session.close().await;
         Ok::<_, Error>(())
     };
     let done = tokio::select! {
         done = tokio::time::timeout(args.timeout, work) => done,
-        ended = poll::signal() => return Err(again(ended.into())),
+        ended = poll::signal() => return Err(with_rerun_hint(ended.into())),
     };
     let late = |_| Error::new(Kind::Deadline, "could not restore all nodes in time");
-    done.map_err(late).map_err(again)??;
-    let created = count(&there, |it| *it == There::Nothing);
+    done.map_err(late).map_err(with_rerun_hint)??;
+    let created = count(&there, |it| *it == ZnodeState::Missing);
     let is_root = usize::from(wanted[0].path.is_empty());
     let rest = there.len() - created - others - is_root;
     context.ui.status(&format!(
@@ -100,23 +100,23 @@ pub(super) async fn run(
     Ok(Exit::Success)
 }
 
-fn count(there: &[There], is: impl Fn(&There) -> bool) -> usize {
+fn count(there: &[ZnodeState], is: impl Fn(&ZnodeState) -> bool) -> usize {
     there.iter().filter(|it| is(it)).count()
 }
 
 /// Reads the znodes to restore from the backup, mapped to their destination paths.
-fn picked(
+fn read_desired_znodes(
     context: &Context<'_>,
     args: &RestoreArgs,
     backup: &BackupSource,
     paths: [&Chroot; 2],
-) -> Result<Vec<Wanted>, Error> {
+) -> Result<Vec<DesiredZnode>, Error> {
     let [from, to] = paths.map(|it| it.path().unwrap_or_default());
     if from != to && format!("{to}/").starts_with("/zookeeper/") {
         let text = format!("{to} is ZooKeeper's own: nothing is restored there");
         return Err(Error::new(Kind::Refused, text));
     }
-    let mut picker = Picker::new(from, to);
+    let mut picker = SubtreeSelector::new(from, to);
     let mut profiler = Profiler::default();
     let summary = reader::scan(context.ui, backup, |part| {
         profiler.add(&part);
@@ -124,7 +124,7 @@ fn picked(
     })?;
     summary.require_restorable(context.ui, args.reading.allow_inexact)?;
     let name = backup.name();
-    if picker.nodes.iter().all(|node| node.is_above) {
+    if picker.nodes.iter().all(|node| node.is_ancestor) {
         let node = if from.is_empty() { "/" } else { from };
         let has_root = picker.nodes.iter().any(|node| node.path.is_empty());
         let below = if has_root { "below " } else { "" };
@@ -146,7 +146,7 @@ fn picked(
     for application in profiler.finish().applications {
         let root = application.path().trim_end_matches('/');
         if let Some(text) = application
-            .after_partial_restore()
+            .partial_restore_warning()
             .filter(|_| is_below(to, root) || is_below(root, to))
         {
             context.ui.warning(&text);
@@ -159,12 +159,12 @@ fn picked(
 async fn require_max_buffer(
     context: &Context<'_>,
     args: &RestoreArgs,
-    deeds: &[Deed<'_>],
+    deeds: &[Op<'_>],
 ) -> Result<(), Error> {
     let Some(largest) = deeds
         .iter()
         .max_by_key(|it| it.size())
-        .filter(|it| LARGEST < it.size())
+        .filter(|it| MAX_BATCH_BYTES < it.size())
     else {
         return Ok(());
     };
@@ -175,15 +175,15 @@ async fn require_max_buffer(
         largest_znode: (largest.size() as u64, text::abridged(largest.path())),
         ..DataProfile::default()
     };
-    fit::require(context, &data, &ensemble, Severity::Unusable)
+    fit::require_settings(context, &data, &ensemble, Severity::Unusable)
 }
 
 /// Opens a session, as the superuser if the password is readable, because ACLs may exclude everyone
 /// else.
-async fn open(context: &Context<'_>, args: &RestoreArgs) -> Result<Opened, Error> {
+async fn open(context: &Context<'_>, args: &RestoreArgs) -> Result<ServerSession, Error> {
     let seen = context.cluster.observe_pods(&args.name).await?;
     let Some(seen) = seen else {
-        return Err(not_found_by(context, &args.name, &VERB).await);
+        return Err(not_found_for_verb(context, &args.name, &VERB).await);
     };
     let password = match context.cluster.password(&args.name).await {
         Err(fault) if !fault.is_forbidden() && !fault.is_not_found() => return Err(fault.into()),
@@ -194,34 +194,38 @@ async fn open(context: &Context<'_>, args: &RestoreArgs) -> Result<Opened, Error
         let action = format!("restore nodes to ensemble {}", args.name);
         session::refuse_standalone(context, &seen, &action).await?;
     }
-    session::with_any(context, &seen, password.as_ref(), PATIENCE).await
+    session::open_any_session(context, &seen, password.as_ref(), REQUEST_TIMEOUT).await
 }
 
 /// With `--to`, the parent znode must already exist, because the backup does not define it.
-async fn has_parent(
+async fn require_parent(
     context: &Context<'_>,
     args: &RestoreArgs,
-    session: &mut Opened,
-    first: &Wanted,
-    there: There,
+    session: &mut ServerSession,
+    first: &DesiredZnode,
+    there: ZnodeState,
 ) -> Result<(), Error> {
     let above = parent(&first.path).unwrap_or_default();
-    if there != There::Nothing || above.is_empty() {
+    if there != ZnodeState::Missing || above.is_empty() {
         return Ok(());
     }
-    if session.exists(above).await.map_err(unseen)?.is_some() {
+    if session.exists(above).await.map_err(scan_error)?.is_some() {
         return Ok(());
     }
     let create = format!(
         "kubectl zk connection-string {} --chroot {} --create-chroot",
         args.name,
-        shell::word(above)
+        shell::quote(above)
     );
     let error = Error::new(Kind::NotFound, format!("the node {above} does not exist"));
     Err(error.hint(format!("create it: {}", context.in_namespace(&create))))
 }
 
-fn ask(context: &Context<'_>, args: &RestoreArgs, others: usize) -> Result<(), Error> {
+fn confirm_overwrite(
+    context: &Context<'_>,
+    args: &RestoreArgs,
+    others: usize,
+) -> Result<(), Error> {
     if others == 0 {
         return Ok(());
     }
@@ -240,33 +244,33 @@ fn ask(context: &Context<'_>, args: &RestoreArgs, others: usize) -> Result<(), E
 }
 
 /// Drops, with a warning, the sequence counter adjustments that would take too long.
-fn feasible<'a>(context: &Context<'_>, mut deeds: Vec<Deed<'a>>) -> Vec<Deed<'a>> {
+fn skip_large_sequence_gaps<'a>(context: &Context<'_>, mut deeds: Vec<Op<'a>>) -> Vec<Op<'a>> {
     deeds.retain(|deed| {
         let times = deed.times();
-        if MOST < times {
+        if MAX_SEQUENCE_GAP < times {
             let above = parent(deed.path()).filter(|above| !above.is_empty());
             context.ui.warning(&format!(
                 "the numbers of sequential nodes below {} begin again: {times} are missing, which would take too long",
                 above.unwrap_or("/")
             ));
         }
-        times <= MOST
+        times <= MAX_SEQUENCE_GAP
     });
     deeds
 }
 
 /// Sends the operations in batches that fit the server's request limit.
-async fn make(
+async fn apply_ops(
     context: &Context<'_>,
-    session: &mut Opened,
-    deeds: &[Deed<'_>],
+    session: &mut ServerSession,
+    deeds: &[Op<'_>],
 ) -> Result<(), Error> {
     let mut progress = Progress::new(context.ui);
     let all: u64 = deeds.iter().map(|deed| u64::from(deed.times())).sum();
     let (mut batch, mut paths, mut done) = (Batch::default(), Vec::new(), 0_u64);
     for deed in deeds {
         for _ in 0..deed.times() {
-            if LARGEST < batch.size() + deed.size() {
+            if MAX_BATCH_BYTES < batch.size() + deed.size() {
                 send(session, &batch, &paths).await?;
                 (batch, paths) = (Batch::default(), Vec::new());
                 progress.count("written", || format!("{}%", done * 100 / all));
@@ -280,7 +284,7 @@ async fn make(
 }
 
 /// `paths` holds the znode path of each request in the batch.
-async fn send(session: &mut Opened, batch: &Batch, paths: &[&str]) -> Result<(), Error> {
+async fn send(session: &mut ServerSession, batch: &Batch, paths: &[&str]) -> Result<(), Error> {
     if paths.is_empty() {
         return Ok(());
     }
@@ -288,12 +292,13 @@ async fn send(session: &mut Opened, batch: &Batch, paths: &[&str]) -> Result<(),
         Ok(None) => Ok(()),
         Ok(Some((index, code))) => {
             let path = paths.get(index).copied().unwrap_or_default();
-            Err(refused(path, code))
+            Err(rejected_znode_error(path, code))
         }
         Err(why) => {
             let text = "not all nodes were restored; those that were stay";
-            let error = Error::new(Kind::Cluster, text).caused_by(session::why(why));
-            let error = again(error);
+            let error =
+                Error::new(Kind::Cluster, text).caused_by(session::describe_session_error(why));
+            let error = with_rerun_hint(error);
             Err(match batch.count() {
                 2.. => error,
                 _ => error.hint(format!(
@@ -306,7 +311,7 @@ async fn send(session: &mut Opened, batch: &Batch, paths: &[&str]) -> Result<(),
 }
 
 /// Builds the error for a rejected znode, which fails its whole batch.
-fn refused(path: &str, code: Code) -> Error {
+fn rejected_znode_error(path: &str, code: Code) -> Error {
     let text = format!("cannot restore node {path}; what was restored before stays");
     let error = Error::new(Kind::Cluster, text).caused_by(SessionError::from(code));
     match code {
@@ -321,7 +326,7 @@ fn refused(path: &str, code: Code) -> Error {
     }
 }
 
-fn unseen(why: SessionError) -> Error {
+fn scan_error(why: SessionError) -> Error {
     let text = "cannot see which nodes exist; nothing was changed";
-    Error::new(Kind::Cluster, text).caused_by(session::why(why))
+    Error::new(Kind::Cluster, text).caused_by(session::describe_session_error(why))
 }

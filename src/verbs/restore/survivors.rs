@@ -16,21 +16,21 @@ use crate::ensemble::ServerId;
 use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::file::unwritten;
+use crate::flags::file::write_error;
 use crate::manifest::restore;
 use crate::plan::fit::Severity;
 use crate::plan::survivor;
 use crate::plan::survivor::DiskState;
 use crate::plan::survivor::Logs;
-use crate::verbs::restore::fill::Fill;
+use crate::verbs::restore::fill::DiskHelper;
 use crate::verbs::restore::fit;
-use crate::verbs::restore::whole::Unpacked;
+use crate::verbs::restore::whole::PreparedSnapshot;
 
 /// The data read from one server's disk.
 pub(super) struct Survivor {
     id: ServerId,
     pub(super) epoch: u32,
-    pub(super) data: Unpacked,
+    pub(super) data: PreparedSnapshot,
     copy: PathBuf,
 }
 
@@ -44,7 +44,7 @@ impl Survivor {
     fn state(&self) -> DiskState {
         let zxid = self.data.summary.zxid;
         // A restored server has no log before its first client. A restore raises the epoch far beyond that of its data.
-        let is_restored = (zxid >> 32) + restore::JUMP <= i64::from(self.epoch);
+        let is_restored = (zxid >> 32) + restore::EPOCH_MARGIN <= i64::from(self.epoch);
         let logs = match &self.data.summary.diagnosis.flaws[..] {
             [] => Logs::Complete,
             [Flaw::NoLog] if is_restored => Logs::Plausible,
@@ -62,8 +62,8 @@ impl Survivor {
 
 /// Returns the newest data by epoch and then zxid, as an election would (ZooKeeper:
 /// `FastLeaderElection.totalOrderPredicate`).
-pub(super) async fn newest(
-    fill: &Fill<'_>,
+pub(super) async fn newest_survivor(
+    fill: &DiskHelper<'_>,
     ids: &BTreeSet<ServerId>,
     folder: &Path,
 ) -> Result<Survivor, Error> {
@@ -104,14 +104,17 @@ pub(super) async fn newest(
             "server {id} may have had the newest data, but its logs are missing or damaged"
         );
         let partial = "a copy that may lack data needs --allow-inexact";
-        return Err(with_ways_on(by_hand(fill, &text).hint(partial), id));
+        return Err(with_ways_on(
+            manual_choice_error(fill, &text).hint(partial),
+            id,
+        ));
     }
     let (context, profile) = (fill.context, &newest.data.profile);
-    fit::require(context, profile, fill.ensemble, Severity::Fatal).map_err(|error| {
+    fit::require_settings(context, profile, fill.ensemble, Severity::Fatal).map_err(|error| {
         let inexact = if newest.state().logs == Logs::Complete { "" } else { " --allow-inexact" };
         let create = format!(
             "a new ensemble gets the default settings, and those that the data needs: kubectl zk create NAME --from {}{inexact}",
-            shell::word(&newest.copy.to_string_lossy())
+            shell::quote(&newest.copy.to_string_lossy())
         );
         // `update` is refused while the repair is unfinished.
         let undo = context.in_namespace(&format!("kubectl zk restore {} --undo", fill.ensemble.name));
@@ -127,7 +130,7 @@ pub(super) async fn newest(
 }
 
 /// Builds the error for cases in which only the user can decide which data is correct.
-pub(super) fn by_hand(fill: &Fill<'_>, why: &str) -> Error {
+pub(super) fn manual_choice_error(fill: &DiskHelper<'_>, why: &str) -> Error {
     let restore = fill.context.in_namespace(&format!(
         "kubectl zk restore {} --from FILE",
         fill.ensemble.name
@@ -139,7 +142,7 @@ pub(super) fn by_hand(fill: &Fill<'_>, why: &str) -> Error {
 
 /// Copies a disk into `folder`, and reads the copy.
 async fn read_disk(
-    fill: &Fill<'_>,
+    fill: &DiskHelper<'_>,
     id: ServerId,
     uuid: &str,
     folder: &Path,
@@ -149,10 +152,11 @@ async fn read_disk(
         "{}-{time}.tgz",
         fill.ensemble.name.stateful_set(id)
     ));
-    let mut copy = NamedTempFile::new_in(folder).map_err(|why| unwritten(&path, why))?;
-    fill.read(id, uuid, copy.as_file_mut()).await?;
-    let source = BackupSource::of(&path, copy.reopen().map_err(|why| unwritten(&path, why))?);
-    let data = Dataset::open(ui, &source).and_then(|it| Unpacked::read(&it));
+    let mut copy = NamedTempFile::new_in(folder).map_err(|why| write_error(&path, why))?;
+    fill.download(id, uuid, copy.as_file_mut()).await?;
+    let source =
+        BackupSource::from_file(&path, copy.reopen().map_err(|why| write_error(&path, why))?);
+    let data = Dataset::open(ui, &source).and_then(|it| PreparedSnapshot::read(&it));
     let is_empty = match &data {
         Ok(it) => {
             it.summary.zxid == 0
@@ -169,7 +173,7 @@ async fn read_disk(
         return Ok(Disk::Empty);
     }
     copy.persist(&path)
-        .map_err(|why| unwritten(&path, why.error))?;
+        .map_err(|why| write_error(&path, why.error))?;
     let what = format!(
         "cannot read the data of server {id}, of which a copy is in {}",
         path.display()

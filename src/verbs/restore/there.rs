@@ -4,16 +4,16 @@
 use std::collections::HashMap;
 use std::collections::HashSet;
 
-use crate::cluster::server::access::Opened;
+use crate::cluster::server::access::ServerSession;
 use crate::ui::Progress;
-use crate::zookeeper::copy::subtree::There;
-use crate::zookeeper::copy::subtree::Wanted;
+use crate::zookeeper::copy::subtree::DesiredZnode;
+use crate::zookeeper::copy::subtree::ZnodeState;
 use crate::zookeeper::copy::subtree::children;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 
-pub(super) struct Look<'a, 'b> {
-    pub(super) session: &'a mut Opened,
+pub(super) struct ZnodeScanner<'a, 'b> {
+    pub(super) session: &'a mut ServerSession,
     pub(super) progress: Progress<'b>,
     /// Whether to compare the data as well.
     pub(super) with_data: bool,
@@ -21,9 +21,12 @@ pub(super) struct Look<'a, 'b> {
     pub(super) ephemeral: Option<String>,
 }
 
-impl Look<'_, '_> {
+impl ZnodeScanner<'_, '_> {
     /// Returns the current state of each znode. Parents must precede their children in `wanted`.
-    pub(super) async fn at(&mut self, wanted: &[Wanted]) -> Result<Vec<There>, SessionError> {
+    pub(super) async fn scan(
+        &mut self,
+        wanted: &[DesiredZnode],
+    ) -> Result<Vec<ZnodeState>, SessionError> {
         self.session.sync("/").await?;
         let mut lists: HashMap<&str, HashSet<String>> = HashMap::new();
         let mut missing = HashSet::new();
@@ -33,11 +36,11 @@ impl Look<'_, '_> {
             let list = lists.get(above);
             let is_missing = list.is_some_and(|names| !names.contains(name));
             let there = if is_missing || missing.contains(above) {
-                There::Nothing
+                ZnodeState::Missing
             } else {
-                self.node(node, list.is_none(), &mut lists).await?
+                self.znode_state(node, list.is_none(), &mut lists).await?
             };
-            if there == There::Nothing {
+            if there == ZnodeState::Missing {
                 missing.insert(node.path.as_str());
             }
             all.push(there);
@@ -49,12 +52,12 @@ impl Look<'_, '_> {
 
     /// Reads one znode's state. Its child list is needed for its descendants and for its sequence
     /// counter.
-    async fn node<'n>(
+    async fn znode_state<'n>(
         &mut self,
-        node: &'n Wanted,
+        node: &'n DesiredZnode,
         is_first: bool,
         lists: &mut HashMap<&'n str, HashSet<String>>,
-    ) -> Result<There, SessionError> {
+    ) -> Result<ZnodeState, SessionError> {
         let mut had = 0;
         if is_first || 0 < node.children {
             let path = if node.path.is_empty() {
@@ -67,21 +70,21 @@ impl Look<'_, '_> {
                     lists.insert(&node.path, names.into_iter().collect());
                     had = children(&stat);
                 }
-                Err(SessionError::Server(Code::NoNode)) => return Ok(There::Nothing),
+                Err(SessionError::Server(Code::NoNode)) => return Ok(ZnodeState::Missing),
                 Err(error) => return Err(error),
             }
         }
-        if !self.with_data || node.is_above {
-            return Ok(There::Node(had));
+        if !self.with_data || node.is_ancestor {
+            return Ok(ZnodeState::Exists(had));
         }
         let (data, stat) = self.session.get_data_or_null(&node.path).await?;
         if data == node.data {
-            Ok(There::Node(had))
+            Ok(ZnodeState::Exists(had))
         } else {
             if stat.ephemeral_owner != 0 {
                 self.ephemeral.get_or_insert_with(|| node.path.clone());
             }
-            Ok(There::Other(had, stat.version))
+            Ok(ZnodeState::Differs(had, stat.version))
         }
     }
 }

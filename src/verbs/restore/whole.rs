@@ -20,24 +20,24 @@ use crate::ensemble::intent::defaults;
 use crate::ensemble::intent::service::Exposure;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::manifest::restore::Filling;
+use crate::manifest::restore::FillParams;
 use crate::poll;
 use crate::ui::Ui;
-use crate::verbs::restore::disk::disk;
-use crate::verbs::restore::disk::is_free;
-use crate::verbs::restore::fill::Fill;
+use crate::verbs::restore::disk::prepare_claim;
+use crate::verbs::restore::disk::require_name_free;
+use crate::verbs::restore::fill::DiskHelper;
 use crate::verbs::restore::fill::Ownership;
-use crate::verbs::restore::fill::again;
-use crate::verbs::restore::fill::taken_over;
+use crate::verbs::restore::fill::claim_lost_error;
+use crate::verbs::restore::fill::with_rerun_hint;
 use crate::view::backup::BackupView;
 use crate::view::backup::FileView;
 use crate::view::backup::Source;
-use crate::zookeeper::copy::exact::Exact;
+use crate::zookeeper::copy::exact::SnapshotSummary;
 use crate::zookeeper::copy::parted::SessionStripper;
 use crate::zookeeper::copy::profiler::Profiler;
 
 /// The snapshot that is written to the disk: the data without its sessions and ephemerals.
-pub(crate) struct Unpacked {
+pub(crate) struct PreparedSnapshot {
     pub(super) manifest: BackupView,
     pub(super) summary: Summary,
     pub(super) profile: DataProfile,
@@ -48,7 +48,7 @@ pub(crate) struct Unpacked {
     pub(super) mark: String,
 }
 
-impl Unpacked {
+impl PreparedSnapshot {
     /// Reads the data, and refuses it unless it is exact and complete, or `allow_inexact` is set.
     pub(super) fn new(ui: &Ui, from: &BackupSource, allow_inexact: bool) -> Result<Self, Error> {
         let unpacked = Dataset::open(ui, from).and_then(|it| Self::read(&it));
@@ -59,8 +59,8 @@ impl Unpacked {
 
     /// Like `new`, for a fresh capture. The mark is the tree's digest, because each capture of the
     /// same znodes yields a different file.
-    pub(crate) fn of(ui: &Ui, copy: Backup, allow_inexact: bool) -> Result<Self, Error> {
-        let from = BackupSource::at(copy.manifest.name.as_ref());
+    pub(crate) fn from_capture(ui: &Ui, copy: Backup, allow_inexact: bool) -> Result<Self, Error> {
+        let from = BackupSource::from_path(copy.manifest.name.as_ref());
         let unpacked =
             Self::read(&Dataset::of_backup(ui, copy)).map_err(|why| from.unrestorable(why))?;
         unpacked.summary.require_restorable(ui, allow_inexact)?;
@@ -70,7 +70,7 @@ impl Unpacked {
 
     pub(super) fn read(dataset: &Dataset<'_>) -> Result<Self, ReadError> {
         let mut profiler = Profiler::default();
-        let ((summary, digest), output) = checksum::written(TempFile::new()?, |output| {
+        let ((summary, digest), output) = checksum::write_hashed(TempFile::new()?, |output| {
             let mut stripper = SessionStripper::new(output);
             let summary = dataset.try_scan(|part| {
                 profiler.add(&part);
@@ -80,7 +80,7 @@ impl Unpacked {
         })?;
         let (snapshot, file) = output.into_file(format!("snapshot.{:x}", summary.zxid));
         let manifest = summary.manifest.clone().unwrap_or_else(|| {
-            let exact = Exact {
+            let exact = SnapshotSummary {
                 contents: summary.contents.clone(),
                 sessions: 0,
                 zxid: summary.zxid,
@@ -104,7 +104,7 @@ impl Unpacked {
 
     /// Returns the settings stored in the backup. Drops the exposure and annotations, so that the
     /// original's clients do not reach the new ensemble under the same names and addresses.
-    pub(super) fn former(&self, ui: &Ui, name: &EnsembleName) -> Result<Ensemble, Error> {
+    pub(super) fn stored_settings(&self, ui: &Ui, name: &EnsembleName) -> Result<Ensemble, Error> {
         let Some(known) = self.manifest.ensemble.clone() else {
             ui.warning("the settings of the former ensemble are not in the backup: those of `create` are taken");
             return Ok(Ensemble::new(name.clone()));
@@ -127,11 +127,11 @@ impl Unpacked {
     /// Sends the snapshot to the first disk. With `beside`, it is staged next to the existing data.
     pub(super) async fn send(
         &self,
-        fill: &Fill<'_>,
+        fill: &DiskHelper<'_>,
         uuid: &str,
         beside: Option<u32>,
     ) -> Result<(), Error> {
-        let filling = Filling {
+        let filling = FillParams {
             uuid,
             beside,
             zxid: self.summary.zxid,
@@ -139,7 +139,7 @@ impl Unpacked {
             size: self.file.size,
             sha256: &self.file.sha256,
         };
-        Box::pin(fill.run(&filling, &self.snapshot)).await
+        Box::pin(fill.upload(&filling, &self.snapshot)).await
     }
 
     /// Creates, fills and marks the first disk. Returns the new ensemble's UUID.
@@ -150,19 +150,22 @@ impl Unpacked {
         timeout: Duration,
     ) -> Result<String, Error> {
         let uuid = new_uuid()?;
-        let fill = Fill::new(context, ensemble, Ownership::Claim(&uuid), timeout);
-        let claim = disk(&fill, &uuid).await?;
+        let fill = DiskHelper::new(context, ensemble, Ownership::Claim(&uuid), timeout);
+        let claim = prepare_claim(&fill, &uuid).await?;
         self.send(&fill, &uuid, None).await?;
         // A `create` that started before the disk existed has not seen it.
-        is_free(context, &ensemble.name, &claim).await?;
+        require_name_free(context, &ensemble.name, &claim).await?;
         let mark = || async {
             let marked = context
                 .cluster
                 .mark_filled(&claim, ensemble, &uuid, &self.mark);
             Ok::<_, Error>(marked.await?)
         };
-        if !poll::until(fill.left(), mark).await.map_err(again)? {
-            return Err(taken_over(&claim));
+        if !poll::until(fill.time_left(), mark)
+            .await
+            .map_err(with_rerun_hint)?
+        {
+            return Err(claim_lost_error(&claim));
         }
         context.ui.status(&format!(
             "the disk of server 1 has {} nodes of {}, as after transaction {}",

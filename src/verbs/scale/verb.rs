@@ -1,20 +1,20 @@
 //! Examples and required permissions of `scale`.
 
-use crate::rights::need::ASKS;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
-use crate::rights::need::ENDPOINTS;
-use crate::rights::need::FORWARD;
-use crate::rights::need::POLICIES;
-use crate::rights::need::SETS;
-use crate::rights::need::fails;
-use crate::rights::need::less;
+use crate::rights::need::NETWORK_POLICIES;
+use crate::rights::need::PORT_FORWARD;
+use crate::rights::need::REMOVE_FROM_ENDPOINTS;
+use crate::rights::need::STATEFUL_SETS;
+use crate::rights::need::WHY_PROBE;
+use crate::rights::need::optional;
+use crate::rights::need::required;
 use crate::rights::verb::Group;
-use crate::rights::verb::STEPS;
-use crate::rights::verb::Verb;
+use crate::rights::verb::STEP_FORMATS;
+use crate::rights::verb::VerbSpec;
 
 /// Examples and required permissions of `scale`. Permissions are listed in request order.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "scale",
     group: Group::Change,
     place: 1,
@@ -30,67 +30,67 @@ pub const VERB: Verb = Verb {
         ),
     ],
     needs: &[
-        fails("pods", "list", "the servers; whether they are gone"),
-        fails(
+        required("pods", "list", "the servers; whether they are gone"),
+        required(
             "configmaps",
             "get",
             "the intent, as it is before it is changed",
         ),
-        fails(DISKS, "list", "the disks, including those kept from before"),
-        fails(
+        required(DISKS, "list", "the disks, including those kept from before"),
+        required(
             "secrets",
             "get",
             "the superuser's password, needed to reconfigure",
         ),
-        fails(BUDGETS, "get", "whether it belongs to this ensemble"),
-        fails(
-            POLICIES,
+        required(BUDGETS, "get", "whether it belongs to this ensemble"),
+        required(
+            NETWORK_POLICIES,
             "get",
             "whether an existing one belongs to this ensemble",
         ),
-        fails(
+        required(
             "services",
             "list",
             "the servers' addresses; other Services that would select the servers",
         ),
-        fails(SETS, "list", "the existing servers"),
-        fails("configmaps", "list", "intent and seal"),
-        fails(BUDGETS, "list", "how many servers it protects"),
-        fails(FORWARD, "get", ASKS),
-        fails(FORWARD, "create", ASKS),
-        fails("configmaps", "create", "the seal, if it is missing"),
-        fails(
+        required(STATEFUL_SETS, "list", "the existing servers"),
+        required("configmaps", "list", "intent and seal"),
+        required(BUDGETS, "list", "how many servers it protects"),
+        required(PORT_FORWARD, "get", WHY_PROBE),
+        required(PORT_FORWARD, "create", WHY_PROBE),
+        required("configmaps", "create", "the seal, if it is missing"),
+        required(
             "configmaps",
             "patch",
             "the intent, and the announced change",
         ),
-        fails(
+        required(
             BUDGETS,
             "patch",
             "raised before servers join, lowered after they are gone",
         ),
-        fails("services", "patch", "those of new servers, applied"),
-        fails("services", "create", "applied for the first time"),
-        fails(SETS, "patch", "new servers, applied"),
-        fails(SETS, "create", "applied for the first time"),
-        fails(
+        required("services", "patch", "those of new servers, applied"),
+        required("services", "create", "applied for the first time"),
+        required(STATEFUL_SETS, "patch", "new servers, applied"),
+        required(STATEFUL_SETS, "create", "applied for the first time"),
+        required(
             DISKS,
             "patch",
             "writes to the disks that it relies on; marks them with the current voters",
         ),
-        fails(
-            SETS,
+        required(
+            STATEFUL_SETS,
             "delete",
             "servers that are removed; their pods are deleted with them",
         ),
-        fails("services", "delete", "those of servers that were removed"),
-        fails(
+        required("services", "delete", "those of servers that were removed"),
+        required(
             DISKS,
             "delete",
             "disks of servers that were removed, with --delete-data",
         ),
-        less("events", "list", "why a server does not come up"),
-        ENDPOINTS,
+        optional("events", "list", "why a server does not come up"),
+        REMOVE_FROM_ENDPOINTS,
     ],
-    formats: STEPS,
+    formats: STEP_FORMATS,
 };

@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use clap::ValueEnum;
 
-use crate::cluster::observe::again::Again;
 use crate::cluster::observe::again::Decided;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::observe::again::Poller;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::quorum::lines;
-use crate::engine::quorum::stages;
+use crate::engine::quorum::progress_lines;
+use crate::engine::quorum::stage_fingerprint;
 use crate::engine::target::not_found;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -38,7 +38,7 @@ pub enum Goal {
 
 impl Goal {
     /// Returns whether the goal is reached, and the health summary.
-    fn judge(self, seen: &Observed) -> (bool, Summary) {
+    fn evaluate(self, seen: &Observed) -> (bool, Summary) {
         let summary = health::assess(seen).summary;
         let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
         let is_reached = match self {
@@ -68,27 +68,27 @@ pub(super) async fn wait(
     context: &Context<'_>,
     name: &EnsembleName,
     goal: Goal,
-    asking: Asking,
+    asking: ProbeOptions,
     timeout: Duration,
 ) -> Result<(), Error> {
     let progress = RefCell::new(Progress::new(context.ui));
-    let pace = Pace::told_by(context.cluster.news(name));
+    let pace = Pace::with_notifications(context.cluster.watch_pods(name));
     let last = RefCell::new(String::new());
-    let looking = Again::new(context.cluster, name, asking);
+    let looking = Poller::new(context.cluster, name, asking);
     let step = || async {
-        let summed = |seen: &Observed| goal.judge(seen);
+        let summed = |seen: &Observed| goal.evaluate(seen);
         let waits = |(is_reached, _): &(bool, Summary)| !is_reached;
         let decided = looking.decided(pace.is_quiet(), summed, waits, |_| false);
         let (mut seen, mut next) = match decided.await {
             Ok(Some(Decided { seen, next, .. })) => (seen, next),
-            Ok(None) => match context.cluster.observe_other(name, asking).await? {
+            Ok(None) => match context.cluster.observe_third_party(name, asking).await? {
                 Some(seen) => {
                     let next = summed(&seen);
                     (seen, next)
                 }
                 None => return Err(not_found(context, name).await),
             },
-            Err(fault) if fault.may_pass() => {
+            Err(fault) if fault.is_transient() => {
                 *last.borrow_mut() = fault.to_string();
                 return Ok(None);
             }
@@ -96,14 +96,14 @@ pub(super) async fn wait(
         };
         if goal == Goal::Healthy && next.0 {
             let one = std::slice::from_mut(&mut seen);
-            context.cluster.add_guarded(one, None).await;
+            context.cluster.add_restricted_facts(one, None).await;
             context.cluster.add_stalled(one).await;
             // Ignore backup findings, which waiting cannot fix.
             seen.backups = Fact::Unknown;
             next = summed(&seen);
         }
-        pace.saw(stages(&seen));
-        progress.borrow_mut().update(&lines(&seen));
+        pace.record_state(stage_fingerprint(&seen));
+        progress.borrow_mut().update(&progress_lines(&seen));
         let (is_reached, summary) = next;
         *last.borrow_mut() = match summary.verdict {
             Verdict::Healthy if goal == Goal::Healthy => {
@@ -118,13 +118,19 @@ pub(super) async fn wait(
         let reached = Box::pin(step()).await;
         reached.and_then(|it| it.ok_or_else(|| poll::Ended::Deadline(timeout).into()))
     } else {
-        poll::until_at(&pace, timeout, step).await
+        poll::until_with_pace(&pace, timeout, step).await
     };
     drop(progress);
-    waited.map_err(|error| late(context, name, goal, error, &last.borrow()))
+    waited.map_err(|error| explain_timeout(context, name, goal, error, &last.borrow()))
 }
 
-fn late(context: &Context<'_>, name: &EnsembleName, goal: Goal, error: Error, last: &str) -> Error {
+fn explain_timeout(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    goal: Goal,
+    error: Error,
+    last: &str,
+) -> Error {
     if error.kind != Kind::Deadline {
         return error;
     }
@@ -147,7 +153,7 @@ mod tests {
     use crate::ensemble::observed::fixture;
 
     fn reached(seen: &Observed) -> [bool; 3] {
-        [Goal::Healthy, Goal::Quorum, Goal::Synced].map(|goal| goal.judge(seen).0)
+        [Goal::Healthy, Goal::Quorum, Goal::Synced].map(|goal| goal.evaluate(seen).0)
     }
 
     fn sealed(serving: u8) -> Observed {
@@ -176,10 +182,10 @@ mod tests {
         };
         let unready = with(|it| it.pod.as_mut().unwrap().ready = false);
         assert_eq!(unready, [false, true, true]);
-        let all_lead = with(|it| fixture::answer_mut(it).mode = Mode::Leader);
+        let all_lead = with(|it| fixture::response_mut(it).mode = Mode::Leader);
         assert_eq!(all_lead, [false, false, false]);
         let uncounted = with(|it| {
-            let monitor = fixture::answer_mut(it).monitor.get_or_insert_default();
+            let monitor = fixture::response_mut(it).monitor.get_or_insert_default();
             monitor.synced_followers = Some(1);
         });
         assert_eq!(uncounted, [false, true, false]);

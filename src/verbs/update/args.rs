@@ -2,10 +2,10 @@
 
 use clap::Args;
 
-use crate::engine::rolling::Rolling;
+use crate::engine::rolling::RollingFlags;
 use crate::ensemble::EnsembleName;
-use crate::flags::ensemble::Change;
 use crate::flags::ensemble::Unset;
+use crate::flags::ensemble::UpdateFlags;
 use crate::flags::parse;
 
 /// Change an ensemble: image, memory, settings and other flags of `create`; servers that need it are restarted one at a time
@@ -19,7 +19,7 @@ pub struct UpdateArgs {
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
     #[command(flatten)]
-    pub(crate) change: Change,
+    pub(crate) change: UpdateFlags,
     /// Reset a flag to its default (can be repeated)
     #[arg(long, value_enum, value_name = "FLAG")]
     pub(crate) unset: Vec<Unset>,
@@ -30,5 +30,5 @@ pub struct UpdateArgs {
     #[arg(long)]
     pub(crate) force_conflicts: bool,
     #[command(flatten)]
-    pub(crate) how: Rolling,
+    pub(crate) how: RollingFlags,
 }

@@ -2,12 +2,12 @@
 
 use std::cell::RefCell;
 
-use crate::cluster::change::compare::By;
+use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::intent::Written;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::target::gone;
-use crate::engine::turn::passing::Passing;
+use crate::engine::target::deleted_error;
+use crate::engine::turn::passing::LastTransientFault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::error::Error;
@@ -15,11 +15,11 @@ use crate::error::Kind;
 use crate::plan::refusal::Refusal;
 use crate::poll;
 use crate::verbs::update::args::UpdateArgs;
-use crate::verbs::update::go_on;
+use crate::verbs::update::continue_hint;
 
 /// Records that all servers run the desired state. Fails if the intent or the StatefulSets have
 /// changed in the meantime.
-pub(super) async fn end(
+pub(super) async fn record_completion(
     context: &Context<'_>,
     args: &UpdateArgs,
     desired: &Ensemble,
@@ -29,23 +29,29 @@ pub(super) async fn end(
         return Ok(());
     }
     let force = args.force_conflicts;
-    let compared = context.cluster.compare(desired, By::DryRun { force });
+    let compared = context
+        .cluster
+        .compare(desired, CompareMethod::DryRun { force });
     let compared = Box::pin(compared).await?;
     if compared.iter().any(|it| it.template.is_some()) {
-        return Err(changed(context, args));
+        return Err(external_edit_error(context, args));
     }
-    let (looked, passing) = (RefCell::new(seen.clone()), Passing::default());
+    let (looked, passing) = (RefCell::new(seen.clone()), LastTransientFault::default());
     let ended = poll::until(args.how.timeout, || async {
         let last = looked.borrow().clone();
-        let set = passing.tried(context.cluster.end_update(&last, desired).await.map(Some))?;
+        let set = passing.record(context.cluster.end_update(&last, desired).await.map(Some))?;
         if set == Some(Written::Stale) {
-            looked.replace(look(context, args, desired).await?);
+            looked.replace(observe_unchanged(context, args, desired).await?);
         }
         Ok::<_, Error>((set == Some(Written::Done)).then_some(()))
     });
-    let ended = ended.await.map_err(|error| passing.behind(error));
+    let ended = ended
+        .await
+        .map_err(|error| passing.attach_to_timeout(error));
     ended.map_err(|error| match error.kind {
-        Kind::Deadline | Kind::Interrupted | Kind::Terminated => error.hint(go_on(context, args)),
+        Kind::Deadline | Kind::Interrupted | Kind::Terminated => {
+            error.hint(continue_hint(context, args))
+        }
         _ => error,
     })?;
     seen.updating = false;
@@ -53,14 +59,14 @@ pub(super) async fn end(
 }
 
 /// Observes again, and fails if the intent no longer matches `desired`.
-async fn look(
+async fn observe_unchanged(
     context: &Context<'_>,
     args: &UpdateArgs,
     desired: &Ensemble,
 ) -> Result<Observed, Error> {
-    let now = context.cluster.observe(&args.name, Asking::default());
+    let now = context.cluster.observe(&args.name, ProbeOptions::default());
     let now = Box::pin(now).await?;
-    let now = now.ok_or_else(|| gone(context, &args.name))?;
+    let now = now.ok_or_else(|| deleted_error(context, &args.name))?;
     if now.ensemble() == Some(desired) {
         Ok(now)
     } else {
@@ -68,7 +74,7 @@ async fn look(
     }
 }
 
-fn changed(context: &Context<'_>, args: &UpdateArgs) -> Error {
+fn external_edit_error(context: &Context<'_>, args: &UpdateArgs) -> Error {
     let error = refused(
         context,
         args,
@@ -77,7 +83,7 @@ fn changed(context: &Context<'_>, args: &UpdateArgs) -> Error {
     let diff = format!("kubectl zk diff {}", args.name);
     error
         .hint(context.in_namespace(&diff))
-        .hint(go_on(context, args))
+        .hint(continue_hint(context, args))
 }
 
 fn refused(context: &Context<'_>, args: &UpdateArgs, why: &str) -> Error {

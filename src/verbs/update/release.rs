@@ -25,7 +25,7 @@ pub(crate) fn check(
             "{from} -> {to} is a downgrade: between 3.8 and 3.9 it loses no data, but settings that {to} does not know must be removed first"
         ));
     }
-    if to.loses_data() {
+    if to.has_data_loss_bugs() {
         context.ui.warning(&format!(
             "ZooKeeper {to} can lose committed transactions because of known defects (ZOOKEEPER-4785, 4394, 4643, 4646, 4712, 4925), which 3.9.4 and 3.8.5 fix"
         ));

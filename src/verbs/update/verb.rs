@@ -1,20 +1,20 @@
 //! Examples and required permissions of `update`.
 
-use crate::rights::need::ASKS;
 use crate::rights::need::BUDGETS;
 use crate::rights::need::DISKS;
-use crate::rights::need::ENDPOINTS;
-use crate::rights::need::FORWARD;
-use crate::rights::need::POLICIES;
-use crate::rights::need::SETS;
-use crate::rights::need::fails;
-use crate::rights::need::less;
+use crate::rights::need::NETWORK_POLICIES;
+use crate::rights::need::PORT_FORWARD;
+use crate::rights::need::REMOVE_FROM_ENDPOINTS;
+use crate::rights::need::STATEFUL_SETS;
+use crate::rights::need::WHY_PROBE;
+use crate::rights::need::optional;
+use crate::rights::need::required;
 use crate::rights::verb::Group;
-use crate::rights::verb::STEPS;
-use crate::rights::verb::Verb;
+use crate::rights::verb::STEP_FORMATS;
+use crate::rights::verb::VerbSpec;
 
 /// Examples and required permissions of `update`. Permissions are listed in request order.
-pub const VERB: Verb = Verb {
+pub const VERB: VerbSpec = VerbSpec {
     name: "update",
     group: Group::Change,
     place: 2,
@@ -35,99 +35,107 @@ pub const VERB: Verb = Verb {
         ("Back to what it was before", "update zk --undo"),
     ],
     needs: &[
-        fails("pods", "list", "the servers"),
-        fails("configmaps", "list", "intent and seal"),
-        fails(SETS, "list", "the existing servers"),
-        fails(DISKS, "list", "the disks"),
-        fails("services", "list", "the servers' addresses"),
-        fails(BUDGETS, "list", "how many servers it protects"),
-        fails(FORWARD, "get", ASKS),
-        fails(FORWARD, "create", ASKS),
-        fails(
+        required("pods", "list", "the servers"),
+        required("configmaps", "list", "intent and seal"),
+        required(STATEFUL_SETS, "list", "the existing servers"),
+        required(DISKS, "list", "the disks"),
+        required("services", "list", "the servers' addresses"),
+        required(BUDGETS, "list", "how many servers it protects"),
+        required(PORT_FORWARD, "get", WHY_PROBE),
+        required(PORT_FORWARD, "create", WHY_PROBE),
+        required(
             "configmaps",
             "get",
             "the intent, and the one before; configurations",
         ),
-        fails(BUDGETS, "get", "its current state"),
-        fails(POLICIES, "get", "its current state, or that there is none"),
-        fails("services", "get", "their current state"),
-        fails(SETS, "get", "their current state"),
-        fails(
+        required(BUDGETS, "get", "its current state"),
+        required(
+            NETWORK_POLICIES,
+            "get",
+            "its current state, or that there is none",
+        ),
+        required("services", "get", "their current state"),
+        required(STATEFUL_SETS, "get", "their current state"),
+        required(
             "controllerrevisions.apps",
             "get",
             "which servers run the new template already and need no restart",
         ),
-        fails(DISKS, "get", "whether they must grow"),
-        fails(
+        required(DISKS, "get", "whether they must grow"),
+        required(
             "configmaps",
             "create",
             "the seal, if it is missing; a configuration, applied for the first time",
         ),
-        fails(
+        required(
             "configmaps",
             "patch",
             "the intent; a configuration, applied",
         ),
-        fails("secrets", "get", "the identity of the disks"),
-        fails(
+        required("secrets", "get", "the identity of the disks"),
+        required(
             "secrets",
             "patch",
             "its labels and annotations, with --label or --annotation",
         ),
-        fails(BUDGETS, "patch", "compared and applied"),
-        fails("services", "patch", "compared and applied"),
-        fails(SETS, "patch", "compared and applied"),
-        fails(
-            POLICIES,
+        required(BUDGETS, "patch", "compared and applied"),
+        required("services", "patch", "compared and applied"),
+        required(STATEFUL_SETS, "patch", "compared and applied"),
+        required(
+            NETWORK_POLICIES,
             "patch",
             "compared and applied, with --network-policy",
         ),
-        fails(
-            POLICIES,
+        required(
+            NETWORK_POLICIES,
             "create",
             "applied for the first time, with --network-policy",
         ),
-        fails(
-            POLICIES,
+        required(
+            NETWORK_POLICIES,
             "list",
             "to be removed, with --network-policy=false",
         ),
-        fails(POLICIES, "delete", "removed, with --network-policy=false"),
-        fails(
+        required(
+            NETWORK_POLICIES,
+            "delete",
+            "removed, with --network-policy=false",
+        ),
+        required(
             DISKS,
             "patch",
             "written to, as they are relied on; grown, with --storage; a copy of the intent, in case the ensemble is deleted",
         ),
-        fails(
-            SETS,
+        required(
+            STATEFUL_SETS,
             "delete",
             "recreated, with --storage, --label or --annotation",
         ),
-        fails(
-            SETS,
+        required(
+            STATEFUL_SETS,
             "create",
             "recreated with the same flags, or if missing",
         ),
-        fails("services", "create", "if one is missing"),
-        fails(BUDGETS, "create", "if it is missing"),
-        fails(
+        required("services", "create", "if one is missing"),
+        required(BUDGETS, "create", "if it is missing"),
+        required(
             "configmaps",
             "delete",
             "configurations that no server runs any more",
         ),
-        fails(
+        required(
             "pods/eviction",
             "create",
             "to restart a server that is serving",
         ),
-        fails("pods", "delete", "to restart a server that is not serving"),
-        fails(
+        required("pods", "delete", "to restart a server that is not serving"),
+        required(
             "pods",
             "get",
             "the time of the last restart, if a StatefulSet was recreated",
         ),
-        less("events", "list", "why a server does not come up"),
-        ENDPOINTS,
+        optional("events", "list", "why a server does not come up"),
+        REMOVE_FROM_ENDPOINTS,
     ],
-    formats: STEPS,
+    formats: STEP_FORMATS,
 };

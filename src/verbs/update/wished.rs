@@ -6,13 +6,13 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::ensemble::Change;
-use crate::flags::merge::disk;
-use crate::flags::merge::over;
+use crate::flags::ensemble::UpdateFlags;
+use crate::flags::merge::apply_update;
+use crate::flags::merge::disk_size;
 use crate::verbs::update::args::UpdateArgs;
 
 /// Applies the flags to the current intent, or returns the previous intent for `--undo`.
-pub(crate) async fn wished(
+pub(crate) async fn desired_ensemble(
     context: &Context<'_>,
     args: &UpdateArgs,
     seen: &Observed,
@@ -22,24 +22,24 @@ pub(crate) async fn wished(
         .cloned()
         .ok_or_else(|| unreadable(context, &args.name))?;
     if args.undo {
-        return before(context, args, have).await;
+        return previous_intent(context, args, have).await;
     }
-    over(have, args.change.clone(), &args.unset)
+    apply_update(have, args.change.clone(), &args.unset)
 }
 
 /// Returns the previous intent with the current number of servers. Disks cannot shrink, so their
 /// size is reverted only if none has grown yet.
-async fn before(
+async fn previous_intent(
     context: &Context<'_>,
     args: &UpdateArgs,
     have: Ensemble,
 ) -> Result<Ensemble, Error> {
-    if args.change != Change::default() || !args.unset.is_empty() {
+    if args.change != UpdateFlags::default() || !args.unset.is_empty() {
         let text =
             "--undo goes back to the previous settings, and cannot be combined with other changes";
         return Err(Error::new(Kind::Usage, text));
     }
-    let before = context.cluster.intent_before(&args.name).await?;
+    let before = context.cluster.previous_intent(&args.name).await?;
     let Some(before) = before else {
         let text = format!(
             "ensemble {} has not been updated: there is nothing to undo",
@@ -48,7 +48,8 @@ async fn before(
         return Err(Error::new(Kind::Refused, text));
     };
     let largest = context.cluster.largest_disk(&have).await?;
-    let grown = matches!((largest, disk(&before)), (Some(largest), Some(was)) if *was < largest);
+    let grown =
+        matches!((largest, disk_size(&before)), (Some(largest), Some(was)) if *was < largest);
     let storage = if grown {
         have.storage
     } else {

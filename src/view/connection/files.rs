@@ -54,7 +54,7 @@ pub(crate) fn clickhouse(string: &ConnectString) -> String {
     // ClickHouse joins the host and port with a colon, so IPv6 addresses need brackets.
     let addresses = string.addresses();
     let nodes: String = addresses
-        .map(|address| node((address.bracketed(), address.port())))
+        .map(|address| node((address.bracketed_host(), address.port())))
         .collect();
     let root = string.chroot.path().map_or_else(String::new, |path| {
         format!("        <root>{}</root>\n", xml(path))

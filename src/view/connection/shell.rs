@@ -35,6 +35,6 @@ pub(crate) fn variables(string: &ConnectString) -> Vec<(&'static str, String)> {
 /// Renders `KEY=VALUE` lines for `eval`, or for a file sourced after `set -a`.
 pub(crate) fn env(string: &ConnectString) -> String {
     let variables = variables(string).into_iter();
-    let line = |(key, value): (&str, String)| format!("{key}={}\n", shell::word(&value));
+    let line = |(key, value): (&str, String)| format!("{key}={}\n", shell::quote(&value));
     variables.map(line).collect()
 }

@@ -1,7 +1,7 @@
 //! The configuration formats of client software, with their limits and usage notes.
 
 use crate::ensemble::ConnectString;
-use crate::ensemble::shell::word;
+use crate::ensemble::shell::quote;
 use crate::view::connection::files;
 use crate::view::connection::shell;
 use crate::view::connection::yaml;
@@ -45,7 +45,7 @@ pub(crate) struct Rendered {
 
 /// Why a format cannot express the connection string.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum Misfit {
+pub(crate) enum FormatError {
     /// The format takes one port for all hosts, but the addresses have several.
     #[error("HBase takes one port for all hosts, but these addresses have several: {0}")]
     Ports(String),
@@ -57,7 +57,7 @@ pub(crate) enum Misfit {
 }
 
 /// Renders the connection string in the software's configuration format.
-pub(crate) fn render(software: Software, string: &ConnectString) -> Result<Rendered, Misfit> {
+pub(crate) fn render(software: Software, string: &ConnectString) -> Result<Rendered, FormatError> {
     if software == Software::Hbase {
         fits_hbase(string)?;
     }
@@ -79,12 +79,12 @@ pub(crate) fn render(software: Software, string: &ConnectString) -> Result<Rende
     Ok(Rendered { text, notes })
 }
 
-fn fits_hbase(string: &ConnectString) -> Result<(), Misfit> {
+fn fits_hbase(string: &ConnectString) -> Result<(), FormatError> {
     if string.port().is_none() {
-        return Err(Misfit::Ports(string.hosts()));
+        return Err(FormatError::Ports(string.hosts()));
     }
     match string.addresses().find(|address| address.is_ipv6()) {
-        Some(address) => Err(Misfit::Ipv6(address.to_string())),
+        Some(address) => Err(FormatError::Ipv6(address.to_string())),
         None => Ok(()),
     }
 }
@@ -93,7 +93,7 @@ fn notes(software: Software, string: &ConnectString) -> Vec<String> {
     let chroot = string.chroot.path();
     let note = match (software, chroot) {
         (Software::Kafka, _) => Some("for server.properties of Kafka 3 and older: Kafka 4 runs without ZooKeeper".to_owned()),
-        (Software::Solr, Some(path)) => Some(format!("for solr.in.sh; Solr does not create the node {path}: --create-chroot does, or solr zk mkroot {}", word(path))),
+        (Software::Solr, Some(path)) => Some(format!("for solr.in.sh; Solr does not create the node {path}: --create-chroot does, or solr zk mkroot {}", quote(path))),
         (Software::Solr, None) => Some("for solr.in.sh".to_owned()),
         (Software::Hbase, Some(_)) => Some("for hbase-site.xml: the hosts have no ports there, and the chroot is HBase's parent node".to_owned()),
         (Software::Hbase, None) => Some("for hbase-site.xml: the hosts have no ports there".to_owned()),

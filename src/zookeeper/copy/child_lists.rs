@@ -2,7 +2,7 @@
 //! depth-first order, so only the ancestors of the current znode are kept in memory.
 
 use crate::ensemble::observed::trouble::max_buffer::encoded_size;
-use crate::zookeeper::copy::node::Node;
+use crate::zookeeper::copy::node::StoredZnode;
 use crate::zookeeper::copy::node::parent;
 
 /// The number of lists to report.
@@ -31,7 +31,7 @@ pub(crate) struct ChildLists {
 
 impl ChildLists {
     /// Counts a znode in its parent's list.
-    pub(crate) fn count(&mut self, node: &Node) {
+    pub(crate) fn count(&mut self, node: &StoredZnode) {
         while let Some(list) = self.open.pop_if(|it| !node.is_within(&it.path)) {
             self.rank(list);
         }
@@ -74,18 +74,18 @@ impl ChildLists {
 mod tests {
     use super::*;
 
-    use crate::zookeeper::copy::node::Persisted;
+    use crate::zookeeper::copy::node::StatPersisted;
 
     fn measured(nodes: &[(&str, i32)]) -> (Vec<ChildList>, Option<ChildList>) {
         let mut lists = ChildLists::default();
         for (path, cversion) in nodes {
-            lists.count(&Node {
+            lists.count(&StoredZnode {
                 path: (*path).to_owned(),
                 data: None,
                 acl: -1,
-                stat: Persisted {
+                stat: StatPersisted {
                     cversion: *cversion,
-                    ..Persisted::default()
+                    ..StatPersisted::default()
                 },
             });
         }

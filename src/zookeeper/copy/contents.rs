@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::zookeeper::copy::node::Node;
+use crate::zookeeper::copy::node::StoredZnode;
 use crate::zookeeper::message::CONFIG_NODE;
 
 /// The number of largest znodes to report.
@@ -39,7 +39,7 @@ impl Contents {
     }
 
     /// Counts a znode in all fields but `top`, which grows with the number of children.
-    pub(crate) fn count_totals(&mut self, node: &Node) {
+    pub(crate) fn count_totals(&mut self, node: &StoredZnode) {
         let bytes = node.size();
         self.nodes += 1;
         self.bytes += bytes;
@@ -52,7 +52,7 @@ impl Contents {
     }
 
     /// Counts a znode.
-    pub fn count(&mut self, node: &Node) {
+    pub fn count(&mut self, node: &StoredZnode) {
         self.count_totals(node);
         let bytes = node.size();
         let below = node.path.strip_prefix(&self.of).unwrap_or_default();
@@ -76,7 +76,7 @@ impl Contents {
     }
 }
 
-fn members(config: &Node) -> Vec<String> {
+fn members(config: &StoredZnode) -> Vec<String> {
     let text = String::from_utf8_lossy(config.data.as_deref().unwrap_or_default());
     let lines = text.lines().filter(|it| it.starts_with("server."));
     lines.map(str::to_owned).collect()

@@ -10,7 +10,7 @@ use crate::zookeeper::copy::contents::Contents;
 use crate::zookeeper::copy::file::BadSnapshot;
 use crate::zookeeper::copy::file::Reader;
 use crate::zookeeper::copy::file::Writer;
-use crate::zookeeper::copy::node::Node;
+use crate::zookeeper::copy::node::StoredZnode;
 use crate::zookeeper::copy::replay::Replay;
 use crate::zookeeper::copy::replay::Touched;
 use crate::zookeeper::copy::transaction::Transaction;
@@ -19,7 +19,7 @@ use crate::zookeeper::copy::tree::Part;
 
 /// A summary of the snapshot that was written.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Exact {
+pub struct SnapshotSummary {
     /// The statistics of the tree.
     pub contents: Contents,
     /// The number of sessions.
@@ -32,7 +32,7 @@ pub struct Exact {
 
 /// The transactions since a snapshot began.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Since {
+pub struct TransactionTail {
     /// The last zxid before the snapshot began.
     pub zxid: i64,
     /// All later transactions, in order.
@@ -43,7 +43,7 @@ pub struct Since {
     pub incomplete: bool,
 }
 
-impl Since {
+impl TransactionTail {
     /// Returns the last zxid.
     pub fn last(&self) -> i64 {
         self.transactions.last().map_or(self.zxid, |last| last.zxid)
@@ -70,7 +70,7 @@ pub(crate) trait History {
     }
 }
 
-impl History for Since {
+impl History for TransactionTail {
     fn visit(&self, visit: &mut dyn FnMut(&Transaction)) -> io::Result<i64> {
         self.transactions.iter().for_each(visit);
         Ok(self.last())
@@ -84,9 +84,9 @@ impl History for Since {
 /// Replays the transactions on the fuzzy snapshot `tree`, and writes the result.
 pub fn write(
     tree: &mut (impl Read + Seek),
-    since: &Since,
+    since: &TransactionTail,
     output: impl Write,
-) -> Result<Exact, BadSnapshot> {
+) -> Result<SnapshotSummary, BadSnapshot> {
     replay(tree, since, output)
 }
 
@@ -95,7 +95,7 @@ pub(crate) fn replay(
     tree: &mut (impl Read + Seek),
     history: &dyn History,
     output: impl Write,
-) -> Result<Exact, BadSnapshot> {
+) -> Result<SnapshotSummary, BadSnapshot> {
     let mut replay = load_touched(tree, history)?;
     let zxid = history.visit(&mut |it| replay.apply(it))?;
     let mut head = replay.take_head();
@@ -103,14 +103,14 @@ pub(crate) fn replay(
         .retain(|(id, _)| Some(*id) != history.own_session());
     let mut contents = Contents::default();
     let mut writer = Writer::new(output, &head)?;
-    each(tree, |node| {
+    for_each_znode(tree, |node| {
         replay.merge(node, |node| {
             contents.count(node);
             writer.node(node)
         })
     })?;
     let (_, digest) = writer.end_at(zxid)?;
-    Ok(Exact {
+    Ok(SnapshotSummary {
         contents,
         sessions: head.sessions.len() as u64,
         zxid,
@@ -146,7 +146,7 @@ fn load_touched(
     }
     let mut replay = Replay::new(head);
     if !touched.is_empty() {
-        each(tree, |node| {
+        for_each_znode(tree, |node| {
             if touched.contains(&node.path) {
                 replay.load(node);
             }
@@ -156,9 +156,9 @@ fn load_touched(
     Ok(replay)
 }
 
-fn each(
+fn for_each_znode(
     tree: &mut (impl Read + Seek),
-    mut each: impl FnMut(Node) -> io::Result<()>,
+    mut each: impl FnMut(StoredZnode) -> io::Result<()>,
 ) -> Result<(), BadSnapshot> {
     tree.rewind()?;
     let mut reader = Reader::new(tree)?;
@@ -170,6 +170,12 @@ fn each(
         }
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::SnapshotSummary as Exact;
+#[doc(hidden)]
+pub use self::TransactionTail as Since;
 
 #[cfg(test)]
 mod tests;

@@ -9,14 +9,14 @@ use std::io::Write;
 use simd_adler32::Adler32;
 
 use crate::ensemble::text::abridged;
-use crate::zookeeper::copy::incoming::Incoming;
-use crate::zookeeper::copy::node::Node;
-use crate::zookeeper::copy::node::Persisted;
+use crate::zookeeper::copy::incoming::RecordBuffer;
+use crate::zookeeper::copy::node::StatPersisted;
+use crate::zookeeper::copy::node::StoredZnode;
 use crate::zookeeper::copy::node::parent;
 use crate::zookeeper::copy::tree::END;
 use crate::zookeeper::copy::tree::Head;
-use crate::zookeeper::copy::tree::Order;
 use crate::zookeeper::copy::tree::Part;
+use crate::zookeeper::copy::tree::TreeParser;
 use crate::zookeeper::copy::tree::end;
 use crate::zookeeper::message::CONFIG_NODE;
 use crate::zookeeper::message::record::Acl;
@@ -36,9 +36,9 @@ const DATABASE: i64 = -1;
 const DIGEST_VERSION: i32 = 2;
 
 /// The ID of the open ACL, which snapshots do not list (`ReferenceCountedACLCache`).
-const OPEN: i64 = -1;
+const OPEN_ACL_ID: i64 = -1;
 
-const PIECE: usize = 64 << 10;
+const BUFFER_SIZE: usize = 64 << 10;
 
 /// The limit on the depth of a path. A server writes its snapshots recursively, and runs out of stack at about this depth.
 const MAX_DEPTH: usize = 10_000;
@@ -86,16 +86,16 @@ impl<W: Write> Writer<W> {
         };
         writer.next.int(MAGIC).int(VERSION).long(DATABASE);
         head.encode(&mut writer.next);
-        writer.put()?;
+        writer.flush_buffer()?;
         Ok(writer)
     }
 
     /// Appends a znode. Its parent must already be written.
-    pub fn node(&mut self, node: &Node) -> io::Result<()> {
+    pub fn node(&mut self, node: &StoredZnode) -> io::Result<()> {
         self.digest = self.digest.wrapping_add(node.digest());
         node.encode(&mut self.next);
-        if PIECE <= self.next.bytes().len() {
-            self.put()?;
+        if BUFFER_SIZE <= self.next.bytes().len() {
+            self.flush_buffer()?;
         }
         Ok(())
     }
@@ -104,29 +104,29 @@ impl<W: Write> Writer<W> {
     /// one. Returns the output and the tree's digest.
     pub fn end(mut self) -> io::Result<(W, u64)> {
         end(&mut self.next);
-        self.seal()?;
+        self.write_checksum()?;
         Ok((self.output, self.digest))
     }
 
     /// Finishes the file with the digest at `zxid`. Returns the output and that digest.
     pub fn end_at(mut self, zxid: i64) -> io::Result<(W, u64)> {
         end(&mut self.next);
-        self.seal()?;
+        self.write_checksum()?;
         let digest = self.digest.cast_signed();
         self.next.long(zxid).int(DIGEST_VERSION).long(digest);
-        self.seal()?;
+        self.write_checksum()?;
         Ok((self.output, self.digest))
     }
 
     /// Writes the checksum of all preceding bytes.
-    fn seal(&mut self) -> io::Result<()> {
-        self.put()?;
+    fn write_checksum(&mut self) -> io::Result<()> {
+        self.flush_buffer()?;
         end(self.next.long(self.sum.finish().into()));
-        self.put()?;
+        self.flush_buffer()?;
         self.output.flush()
     }
 
-    fn put(&mut self) -> io::Result<()> {
+    fn flush_buffer(&mut self) -> io::Result<()> {
         self.sum.write(self.next.bytes());
         self.output.write_all(self.next.bytes())?;
         self.next.clear();
@@ -143,18 +143,18 @@ pub(crate) fn write_initial_tree<W: Write>(output: W) -> io::Result<W> {
     };
     let mut writer = Writer::new(output, &head)?;
     for (path, acl, aversion) in [
-        ("", OPEN, 0),
-        ("/zookeeper", OPEN, 0),
+        ("", OPEN_ACL_ID, 0),
+        ("/zookeeper", OPEN_ACL_ID, 0),
         (CONFIG_NODE, READ_ONLY, -1),
-        ("/zookeeper/quota", OPEN, 0),
+        ("/zookeeper/quota", OPEN_ACL_ID, 0),
     ] {
-        writer.node(&Node {
+        writer.node(&StoredZnode {
             path: path.to_owned(),
             data: Some(Vec::new()),
             acl,
-            stat: Persisted {
+            stat: StatPersisted {
                 aversion,
-                ..Persisted::default()
+                ..StatPersisted::default()
             },
         })?;
     }
@@ -165,8 +165,8 @@ pub(crate) fn write_initial_tree<W: Write>(output: W) -> io::Result<W> {
 pub struct Reader<R> {
     input: R,
     piece: Vec<u8>,
-    incoming: Incoming,
-    order: Order,
+    incoming: RecordBuffer,
+    order: TreeParser,
     /// The last znode's path. The next znode's parent must be this path or an ancestor of it.
     last: Option<String>,
     /// The known ACL IDs.
@@ -192,11 +192,11 @@ impl<R: Read> Reader<R> {
     pub fn new(input: R) -> Result<Self, BadSnapshot> {
         let mut reader = Self {
             input,
-            piece: vec![0; PIECE],
-            incoming: Incoming::default(),
-            order: Order::default(),
+            piece: vec![0; BUFFER_SIZE],
+            incoming: RecordBuffer::default(),
+            order: TreeParser::default(),
             last: None,
-            acls: BTreeSet::from([OPEN]),
+            acls: BTreeSet::from([OPEN_ACL_ID]),
             unlisted: None,
             digest: 0,
         };
@@ -216,7 +216,7 @@ impl<R: Read> Reader<R> {
         self.order = next;
         match &part {
             Part::Acl(number, _) => drop(self.acls.insert(*number)),
-            Part::Node(node) => self.follow(node)?,
+            Part::Node(node) => self.check_znode(node)?,
             Part::Session(..) | Part::End => {}
         }
         Ok(part)
@@ -230,7 +230,7 @@ impl<R: Read> Reader<R> {
 
     /// Verifies the trailer and returns the digest. Files from before ZooKeeper 3.6 have none.
     pub fn digest(mut self) -> Result<Option<Digest>, BadSnapshot> {
-        self.seal()?;
+        self.verify_checksum()?;
         let read = |decoder: &mut Decoder<'_>| {
             let digest = (decoder.long()?, decoder.int()?, decoder.long()?);
             let mut seal = decoder.clone();
@@ -240,23 +240,23 @@ impl<R: Read> Reader<R> {
         let Some((zxid, _, value)) = self.next(read)? else {
             // With digests disabled, ZooKeeper 3.9 writes only the last zxid.
             if self.next(|decoder| decoder.long().map(drop))?.is_some() {
-                self.seal()?;
+                self.verify_checksum()?;
             }
-            return self.over(None);
+            return self.expect_eof(None);
         };
-        self.seal()?;
+        self.verify_checksum()?;
         // ZooKeeper 3.9 appends the last zxid, which may be later than the digest's.
         if self.next(|decoder| decoder.long().map(drop))?.is_some() {
-            self.seal()?;
+            self.verify_checksum()?;
         }
         let value = value.cast_unsigned();
         let holds = value == self.digest;
         // A server that has processed no transaction yet writes zeros: it does not know the digest.
-        self.over((zxid != 0 || value != 0).then_some(Digest { zxid, value, holds }))
+        self.expect_eof((zxid != 0 || value != 0).then_some(Digest { zxid, value, holds }))
     }
 
     /// Checks a znode and adds it to the digest. Servers write znodes in depth-first order.
-    fn follow(&mut self, node: &Node) -> Result<(), BadSnapshot> {
+    fn check_znode(&mut self, node: &StoredZnode) -> Result<(), BadSnapshot> {
         let path = &node.path;
         if 2 * MAX_DEPTH < path.len() && MAX_DEPTH < path.bytes().filter(|it| *it == b'/').count() {
             let text =
@@ -282,8 +282,8 @@ impl<R: Read> Reader<R> {
         Ok(())
     }
 
-    fn seal(&mut self) -> Result<(), BadSnapshot> {
-        let sum = self.incoming.sum();
+    fn verify_checksum(&mut self) -> Result<(), BadSnapshot> {
+        let sum = self.incoming.checksum();
         let read = self.next(|decoder| Ok((decoder.long()?, text(decoder)?)))?;
         match read.ok_or(BadSnapshot::Cut)? {
             (sealed, end) if sealed == sum && end == END => Ok(()),
@@ -291,7 +291,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    fn over<T>(self, result: T) -> Result<T, BadSnapshot> {
+    fn expect_eof<T>(self, result: T) -> Result<T, BadSnapshot> {
         if self.incoming.is_empty() {
             Ok(result)
         } else {

@@ -7,29 +7,29 @@ use crate::zookeeper::wire::Malformed;
 
 /// The size limit of a record, such as a znode with its data. Servers accept 1 MiB by default
 /// (`jute.maxbuffer`), and some are configured for more.
-pub(crate) const LONGEST: usize = 64 << 20;
+pub(crate) const MAX_RECORD_SIZE: usize = 64 << 20;
 
 /// Received bytes that are not yet decoded.
-pub(crate) struct Incoming {
+pub(crate) struct RecordBuffer {
     bytes: Vec<u8>,
     at: usize,
     /// The checksum of all input before `bytes`.
-    sum: Adler32,
+    checksum: Adler32,
 }
 
-impl Default for Incoming {
+impl Default for RecordBuffer {
     fn default() -> Self {
         Self {
             bytes: Vec::new(),
             at: 0,
-            sum: Adler32::new(),
+            checksum: Adler32::new(),
         }
     }
 }
 
-impl Incoming {
+impl RecordBuffer {
     pub(crate) fn push(&mut self, bytes: &[u8]) {
-        self.sum.write(&self.bytes[..self.at]);
+        self.checksum.write(&self.bytes[..self.at]);
         self.bytes.drain(..self.at);
         self.at = 0;
         self.bytes.extend_from_slice(bytes);
@@ -49,7 +49,9 @@ impl Incoming {
                 self.at += taken;
                 Ok(Some(record))
             }
-            Err(Malformed::Truncated { needed, .. }) if needed.max(rest.len()) <= LONGEST => {
+            Err(Malformed::Truncated { needed, .. })
+                if needed.max(rest.len()) <= MAX_RECORD_SIZE =>
+            {
                 Ok(None)
             }
             Err(malformed) => Err(malformed),
@@ -57,8 +59,8 @@ impl Incoming {
     }
 
     /// Returns the Adler-32 of all consumed bytes.
-    pub(crate) fn sum(&self) -> i64 {
-        let mut sum = self.sum.clone();
+    pub(crate) fn checksum(&self) -> i64 {
+        let mut sum = self.checksum.clone();
         sum.write(&self.bytes[..self.at]);
         sum.finish().into()
     }
@@ -74,22 +76,22 @@ mod tests {
 
     #[test]
     fn a_record_is_taken_when_all_of_it_has_come() {
-        let mut incoming = Incoming::default();
+        let mut incoming = RecordBuffer::default();
         incoming.push(&[0, 0, 0]);
         assert_eq!(incoming.take(|it| it.int().map(i64::from)), Ok(None));
-        assert_eq!(incoming.sum(), 1, "nothing was taken");
+        assert_eq!(incoming.checksum(), 1, "nothing was taken");
         incoming.push(&[7, 0, 0, 0, 1]);
         assert_eq!(incoming.take(|it| it.int().map(i64::from)), Ok(Some(7)));
         assert!(!incoming.is_empty());
         assert_eq!(incoming.take(|it| it.int().map(i64::from)), Ok(Some(1)));
         assert!(incoming.is_empty());
         // Adler-32 of 0 0 0 7 0 0 0 1: a is 1 + 7 + 1, and b is the sum of all values of a.
-        assert_eq!(incoming.sum(), ((3 + 8 * 4 + 9) << 16) | 9);
+        assert_eq!(incoming.checksum(), ((3 + 8 * 4 + 9) << 16) | 9);
     }
 
     #[test]
     fn a_length_beyond_all_nodes_is_no_record() {
-        let mut incoming = Incoming::default();
+        let mut incoming = RecordBuffer::default();
         incoming.push(&i32::MAX.to_be_bytes());
         let read = incoming.take(|decoder| decoder.buffer().map(|_| ()));
         assert!(matches!(read, Err(Malformed::Truncated { .. })), "{read:?}");

@@ -13,10 +13,10 @@ use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWrite;
 use tokio::io::AsyncWriteExt as _;
 
-use crate::zookeeper::copy::incoming::Incoming;
+use crate::zookeeper::copy::incoming::RecordBuffer;
 use crate::zookeeper::copy::transaction::Transaction;
-use crate::zookeeper::copy::tree::Order;
 use crate::zookeeper::copy::tree::Part;
+use crate::zookeeper::copy::tree::TreeParser;
 use crate::zookeeper::message::record::text;
 use crate::zookeeper::wire::Decoder;
 use crate::zookeeper::wire::Encoder;
@@ -45,17 +45,17 @@ const PROTOCOL: i32 = 0x10000;
 /// The marker that a leader sends after its tree.
 const SIGNATURE: &str = "BenWasHere";
 
-const PIECE: usize = 64 << 10;
+const BUFFER_SIZE: usize = 64 << 10;
 
 /// A passive observer.
 pub(crate) struct Learner<S> {
     stream: S,
     piece: Vec<u8>,
-    incoming: Incoming,
-    order: Order,
+    incoming: RecordBuffer,
+    order: TreeParser,
     proposed: VecDeque<Vec<u8>>,
     last: i64,
-    silence: Duration,
+    idle_timeout: Duration,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -63,10 +63,10 @@ pub(crate) enum LearnerError {
     /// The stream ended or failed. The leader may have changed, or may require TLS or
     /// authentication.
     #[error("the leader closed the connection")]
-    Lost(#[source] io::Error),
+    ConnectionLost(#[source] io::Error),
     /// The idle timeout expired.
     #[error("the leader sent nothing for {0:?}")]
-    Silent(Duration),
+    TimedOut(Duration),
     #[error("what the leader sent cannot be read")]
     Malformed(#[from] Malformed),
     /// An unexpected packet.
@@ -88,12 +88,12 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
     pub(crate) async fn join(stream: S, silence: Duration) -> Result<Self, LearnerError> {
         let mut learner = Self {
             stream,
-            piece: vec![0; PIECE],
-            incoming: Incoming::default(),
-            order: Order::default(),
+            piece: vec![0; BUFFER_SIZE],
+            incoming: RecordBuffer::default(),
+            order: TreeParser::default(),
             proposed: VecDeque::new(),
             last: 0,
-            silence,
+            idle_timeout: silence,
         };
         let mut about = Encoder::default();
         about.long(-1).int(PROTOCOL).long(0);
@@ -192,10 +192,19 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
             if let Some(record) = self.incoming.take(&read)? {
                 return Ok(record);
             }
-            let reading = tokio::time::timeout(self.silence, self.stream.read(&mut self.piece));
-            let silent = |_| LearnerError::Silent(self.silence);
-            match reading.await.map_err(silent)?.map_err(LearnerError::Lost)? {
-                0 => return Err(LearnerError::Lost(io::ErrorKind::UnexpectedEof.into())),
+            let reading =
+                tokio::time::timeout(self.idle_timeout, self.stream.read(&mut self.piece));
+            let silent = |_| LearnerError::TimedOut(self.idle_timeout);
+            match reading
+                .await
+                .map_err(silent)?
+                .map_err(LearnerError::ConnectionLost)?
+            {
+                0 => {
+                    return Err(LearnerError::ConnectionLost(
+                        io::ErrorKind::UnexpectedEof.into(),
+                    ));
+                }
                 count => self.incoming.push(&self.piece[..count]),
             }
         }
@@ -214,7 +223,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Learner<S> {
             self.stream.write_all(packet.bytes()).await?;
             self.stream.flush().await
         };
-        sending.await.map_err(LearnerError::Lost)
+        sending.await.map_err(LearnerError::ConnectionLost)
     }
 }
 

@@ -10,7 +10,7 @@ use std::ops::ControlFlow::Continue;
 use simd_adler32::Adler32;
 use simd_adler32::adler32;
 
-use crate::zookeeper::copy::incoming::LONGEST;
+use crate::zookeeper::copy::incoming::MAX_RECORD_SIZE;
 use crate::zookeeper::copy::transaction::Transaction;
 use crate::zookeeper::wire::Decoder;
 use crate::zookeeper::wire::Malformed;
@@ -25,19 +25,19 @@ const VERSION: i32 = 2;
 pub(crate) const HEAD: usize = 16;
 
 /// The size of the checksum and length before each transaction.
-const ABOUT: usize = 12;
+const RECORD_HEADER_SIZE: usize = 12;
 
 /// The bytes of a record apart from its transaction.
-pub(crate) const FRAMING: usize = ABOUT + 1;
+pub(crate) const FRAMING: usize = RECORD_HEADER_SIZE + 1;
 
 /// The end-of-record marker.
 const END: u8 = b'B';
 
 /// The minimum space that a server preallocates after the last record (`FilePadding`). Only a
 /// larger transaction can extend past it.
-const ROOM: usize = 4096;
+const MIN_PADDING: usize = 4096;
 
-const PIECE: usize = 64 << 10;
+const BUFFER_SIZE: usize = 64 << 10;
 
 /// A transaction log cannot be read.
 #[derive(Debug, thiserror::Error)]
@@ -49,21 +49,21 @@ pub enum BadLog {
     #[error("it is no transaction log")]
     Other,
     /// A transaction's checksum does not match.
-    #[error("it is damaged {}: a checksum is wrong", place(*.0))]
+    #[error("it is damaged {}: a checksum is wrong", describe_position(*.0))]
     Sum(i64),
     /// Data follows the apparent end of the log. A server would silently ignore it.
-    #[error("it is damaged {}: it seems to end there, but more follows", place(*.0))]
+    #[error("it is damaged {}: it seems to end there, but more follows", describe_position(*.0))]
     Behind(i64),
     /// The file ends within a transaction. Servers preallocate space, so the file was truncated
     /// when it was copied.
-    #[error("it is cut short {}", place(*.0))]
+    #[error("it is cut short {}", describe_position(*.0))]
     Cut(i64),
     /// A transaction cannot be decoded.
-    #[error("it is damaged {}: {}", place(*.0), .1)]
+    #[error("it is damaged {}: {}", describe_position(*.0), .1)]
     Malformed(i64, Malformed),
 }
 
-fn place(last: i64) -> String {
+fn describe_position(last: i64) -> String {
     match last {
         0 => "in its first transaction".to_owned(),
         _ => format!("after transaction {last:#x}"),
@@ -128,10 +128,10 @@ pub(crate) fn read(
     mut log: impl Read,
     mut visit: impl FnMut(Transaction, &[u8]) -> io::Result<()>,
 ) -> Result<Ending, BadLog> {
-    match &at_most(&mut log, HEAD)?[..] {
+    match &read_at_most(&mut log, HEAD)?[..] {
         [] => return Ok(Ending::Empty),
         head if head.len() < HEAD => return Ok(Ending::CutHeader),
-        head if head == [0; HEAD] && is_unused(&mut log)? => return Ok(Ending::Zeros),
+        head if head == [0; HEAD] && rest_is_zero(&mut log)? => return Ok(Ending::Zeros),
         head if !is_header(head) => return Err(BadLog::Other),
         _ => {}
     }
@@ -148,7 +148,7 @@ pub(crate) fn read(
         visit(transaction, &bytes)?;
     };
     Ok(match ending {
-        _ if !is_unused(&mut log)? => Ending::Hole,
+        _ if !rest_is_zero(&mut log)? => Ending::Hole,
         Ending::Complete | Ending::Unpadded if last.is_none() => Ending::HeaderOnly,
         ending => ending,
     })
@@ -157,7 +157,7 @@ pub(crate) fn read(
 /// Returns the zxid of the first transaction, given the first bytes of a log.
 pub(crate) fn first_zxid(head: &[u8]) -> Option<i64> {
     // The session and the client's request number come before it.
-    let zxid = head.get(HEAD + ABOUT + 12..)?.first_chunk()?;
+    let zxid = head.get(HEAD + RECORD_HEADER_SIZE + 12..)?.first_chunk()?;
     is_header(head).then(|| i64::from_be_bytes(*zxid))
 }
 
@@ -167,7 +167,7 @@ fn is_header(head: &[u8]) -> bool {
 
 /// Returns the bytes of the next transaction, whose checksum is right, or the log's ending.
 fn record(log: &mut impl Read, last: i64) -> Result<ControlFlow<Ending, Vec<u8>>, BadLog> {
-    let about = at_most(log, ABOUT)?;
+    let about = read_at_most(log, RECORD_HEADER_SIZE)?;
     if about.iter().all(|byte| *byte == 0) {
         // A record starts with a 32-bit checksum in 64 bits: four zeros, and sometimes five.
         return Ok(Break(if about.len() <= 5 {
@@ -182,11 +182,11 @@ fn record(log: &mut impl Read, last: i64) -> Result<ControlFlow<Ending, Vec<u8>>
     };
     let length = match usize::try_from(length) {
         _ if matches!(length, -1 | 0) => return Ok(Break(Ending::Torn)),
-        Ok(bytes) if bytes <= LONGEST => bytes,
+        Ok(bytes) if bytes <= MAX_RECORD_SIZE => bytes,
         _ => return Err(BadLog::Malformed(last, Malformed::Length(length))),
     };
     let sum = u32::try_from(sum).map_err(|_| BadLog::Sum(last))?;
-    let mut bytes = at_most(log, length + 1)?;
+    let mut bytes = read_at_most(log, length + 1)?;
     if bytes.get(length) == Some(&END) {
         bytes.pop();
         return (adler32(&&bytes[..]) == sum)
@@ -194,17 +194,17 @@ fn record(log: &mut impl Read, last: i64) -> Result<ControlFlow<Ending, Vec<u8>>
             .ok_or(BadLog::Sum(last));
     }
     Ok(Break(match bytes.get(length) {
-        _ if has_whole(&bytes, sum) => Ending::Hole,
+        _ if contains_transaction(&bytes, sum) => Ending::Hole,
         Some(0) => Ending::Torn,
         Some(_) => Ending::Hole,
-        None if ROOM < ABOUT + length => Ending::Torn,
+        None if MIN_PADDING < RECORD_HEADER_SIZE + length => Ending::Torn,
         None => Ending::Cut,
     }))
 }
 
 /// Whether the bytes contain a complete transaction with this checksum. If so, the record is not
 /// truncated but has a wrong length.
-fn has_whole(bytes: &[u8], sum: u32) -> bool {
+fn contains_transaction(bytes: &[u8], sum: u32) -> bool {
     let mut counted = Adler32::new();
     bytes.iter().any(|byte| {
         let ends = *byte == END && counted.finish() == sum;
@@ -214,8 +214,8 @@ fn has_whole(bytes: &[u8], sum: u32) -> bool {
 }
 
 /// Whether nothing but zeros follows.
-fn is_unused(log: &mut impl Read) -> io::Result<bool> {
-    let mut bytes = vec![0; PIECE];
+fn rest_is_zero(log: &mut impl Read) -> io::Result<bool> {
+    let mut bytes = vec![0; BUFFER_SIZE];
     loop {
         match log.read(&mut bytes)? {
             0 => return Ok(true),
@@ -226,8 +226,8 @@ fn is_unused(log: &mut impl Read) -> io::Result<bool> {
     }
 }
 
-fn at_most(log: &mut impl Read, length: usize) -> io::Result<Vec<u8>> {
-    let mut bytes = Vec::with_capacity(length.min(PIECE));
+fn read_at_most(log: &mut impl Read, length: usize) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::with_capacity(length.min(BUFFER_SIZE));
     log.take(length as u64).read_to_end(&mut bytes)?;
     Ok(bytes)
 }
@@ -291,7 +291,7 @@ mod tests {
     #[test]
     fn damage_is_no_end() {
         let mut log = log();
-        let at = HEAD + entry(1).len() + ABOUT + 8;
+        let at = HEAD + entry(1).len() + RECORD_HEADER_SIZE + 8;
         log[at] ^= 1;
         assert!(matches!(zxids(&log), Err(BadLog::Sum(1))));
         assert!(matches!(zxids(&[7; 99]), Err(BadLog::Other)));

@@ -6,7 +6,7 @@ use crate::zookeeper::wire::Malformed;
 
 /// Each server updates these znodes independently, so the digest excludes them
 /// (`DigestCalculator`).
-const OWN: &str = "/zookeeper/";
+const RESERVED_PREFIX: &str = "/zookeeper/";
 
 /// The owner of a container znode (`EphemeralType.CONTAINER_EPHEMERAL_OWNER`).
 pub(crate) const CONTAINER: i64 = i64::MIN;
@@ -16,7 +16,7 @@ const TTL: i64 = 0xff << 56;
 
 /// A serialized znode (`DataTree.serializeNode`).
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Node {
+pub struct StoredZnode {
     /// The path, which is empty for the root.
     pub path: String,
     /// The data. Null differs from empty.
@@ -24,12 +24,12 @@ pub struct Node {
     /// The ACL ID, or -1 for the open ACL.
     pub acl: i64,
     /// The stored metadata.
-    pub stat: Persisted,
+    pub stat: StatPersisted,
 }
 
 /// The stored metadata of a znode (`org.apache.zookeeper.data.StatPersisted`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Persisted {
+pub struct StatPersisted {
     /// The zxid that created the znode.
     pub czxid: i64,
     /// The zxid of the last data change.
@@ -50,7 +50,7 @@ pub struct Persisted {
     pub pzxid: i64,
 }
 
-impl Persisted {
+impl StatPersisted {
     /// Returns the metadata of a new znode.
     pub fn new(zxid: i64, time: i64, owner: i64) -> Self {
         Self {
@@ -86,7 +86,7 @@ pub fn parent(path: &str) -> Option<&str> {
     path.rfind('/').map(|slash| &path[..slash])
 }
 
-impl Node {
+impl StoredZnode {
     /// Returns the path as clients write it, with `/` for the root.
     pub fn name(&self) -> &str {
         if self.path.is_empty() {
@@ -109,7 +109,7 @@ impl Node {
 
     /// Returns the znode's digest. The tree's digest is the wrapping sum over all znodes.
     pub fn digest(&self) -> u64 {
-        if self.path.starts_with(OWN) {
+        if self.path.starts_with(RESERVED_PREFIX) {
             return 0;
         }
         let stat = &self.stat;
@@ -145,7 +145,7 @@ impl Node {
             path,
             data: decoder.buffer()?.map(<[u8]>::to_vec),
             acl: decoder.long()?,
-            stat: Persisted {
+            stat: StatPersisted {
                 czxid: decoder.long()?,
                 mzxid: decoder.long()?,
                 ctime: decoder.long()?,
@@ -159,3 +159,9 @@ impl Node {
         })
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::StatPersisted as Persisted;
+#[doc(hidden)]
+pub use self::StoredZnode as Node;

@@ -8,7 +8,7 @@ use std::io::Read;
 use std::io::Write;
 
 use crate::zookeeper::copy::contents::Contents;
-use crate::zookeeper::copy::exact::Exact;
+use crate::zookeeper::copy::exact::SnapshotSummary;
 use crate::zookeeper::copy::file::BadSnapshot;
 use crate::zookeeper::copy::file::Digest;
 use crate::zookeeper::copy::file::Reader;
@@ -20,7 +20,7 @@ use crate::zookeeper::copy::tree::Part;
 pub fn write(
     snapshot: impl Read,
     output: impl Write,
-) -> Result<(Exact, Option<Digest>), BadSnapshot> {
+) -> Result<(SnapshotSummary, Option<Digest>), BadSnapshot> {
     let mut reader = Reader::new(snapshot)?;
     let mut stripper = SessionStripper::new(output);
     let mut contents = Contents::default();
@@ -34,7 +34,7 @@ pub fn write(
         stripper.add(part)?;
     }
     let read = reader.digest()?;
-    let exact = Exact {
+    let exact = SnapshotSummary {
         contents,
         sessions: 0,
         zxid: read.map_or(0, |digest| digest.zxid),

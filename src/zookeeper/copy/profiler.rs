@@ -5,9 +5,9 @@ use std::collections::HashMap;
 
 use crate::ensemble::data_profile::Application;
 use crate::ensemble::data_profile::DataProfile;
-use crate::ensemble::data_profile::Restricted;
+use crate::ensemble::data_profile::RestrictedZnodes;
 use crate::ensemble::text::abridged;
-use crate::zookeeper::copy::node::Node;
+use crate::zookeeper::copy::node::StoredZnode;
 use crate::zookeeper::copy::tree::Part;
 use crate::zookeeper::message::record::Acl;
 
@@ -66,7 +66,7 @@ impl Profiler {
         }
     }
 
-    fn add_znode(&mut self, node: &Node) {
+    fn add_znode(&mut self, node: &StoredZnode) {
         let profile = &mut self.profile;
         let (parent, name) = node.path.rsplit_once('/').unwrap_or_default();
         let data = node.size();
@@ -82,7 +82,7 @@ impl Profiler {
             profile.largest_znode = (data.max(path), abridged(node.name()));
         }
         if let Some((schemes, identity)) = self.restricted.get(&node.acl) {
-            let first = || Restricted {
+            let first = || RestrictedZnodes {
                 znodes: 0,
                 path: abridged(node.name()),
                 identity: identity.clone(),

@@ -9,11 +9,11 @@ use std::hash::BuildHasher as _;
 use std::io;
 use std::ops::Bound;
 
-use crate::zookeeper::copy::node::Node;
-use crate::zookeeper::copy::node::Persisted;
+use crate::zookeeper::copy::node::StatPersisted;
+use crate::zookeeper::copy::node::StoredZnode;
 use crate::zookeeper::copy::node::parent;
-use crate::zookeeper::copy::transaction::Change;
 use crate::zookeeper::copy::transaction::Transaction;
+use crate::zookeeper::copy::transaction::TxnOp;
 use crate::zookeeper::copy::tree::Head;
 use crate::zookeeper::message::record::Acl;
 
@@ -29,13 +29,13 @@ impl Touched {
     pub(crate) fn add_transaction(&mut self, transaction: &Transaction) {
         for change in &transaction.changes {
             match change {
-                Change::Create { path, .. }
-                | Change::Delete(path)
-                | Change::Data { path, .. }
-                | Change::Acl { path, .. } => self.add(path),
-                Change::End(Some(paths)) => paths.iter().for_each(|path| self.add(path)),
-                Change::End(None) => drop(self.closed_sessions.insert(transaction.session)),
-                Change::Begin(_) => {}
+                TxnOp::Create { path, .. }
+                | TxnOp::Delete(path)
+                | TxnOp::Data { path, .. }
+                | TxnOp::Acl { path, .. } => self.add(path),
+                TxnOp::End(Some(paths)) => paths.iter().for_each(|path| self.add(path)),
+                TxnOp::End(None) => drop(self.closed_sessions.insert(transaction.session)),
+                TxnOp::Begin(_) => {}
             }
         }
     }
@@ -60,7 +60,7 @@ impl Touched {
 struct State {
     data: Option<Box<[u8]>>,
     acl: i64,
-    stat: Persisted,
+    stat: StatPersisted,
 }
 
 /// Use it in three steps: [`Replay::load`] each touched znode, [`Replay::apply`] each transaction, and [`Replay::merge`] each
@@ -96,7 +96,7 @@ impl Replay {
         }
     }
 
-    pub(crate) fn load(&mut self, node: Node) {
+    pub(crate) fn load(&mut self, node: StoredZnode) {
         self.track_owner(&node.path, &node.stat);
         let state = State {
             data: node.data.map(Into::into),
@@ -109,7 +109,7 @@ impl Replay {
     pub(crate) fn apply(&mut self, by: &Transaction) {
         for change in &by.changes {
             match change {
-                Change::Create {
+                TxnOp::Create {
                     path,
                     data,
                     acl,
@@ -119,12 +119,12 @@ impl Replay {
                     let state = State {
                         data: data.as_deref().map(Into::into),
                         acl: self.acl_id(acl),
-                        stat: Persisted::new(by.zxid, by.time, *owner),
+                        stat: StatPersisted::new(by.zxid, by.time, *owner),
                     };
                     self.create(path, state, *cversion);
                 }
-                Change::Delete(path) => self.delete(path, by.zxid),
-                Change::Data {
+                TxnOp::Delete(path) => self.delete(path, by.zxid),
+                TxnOp::Data {
                     path,
                     data,
                     version,
@@ -136,15 +136,15 @@ impl Replay {
                         node.stat.mtime = by.time;
                     }
                 }
-                Change::Acl { path, acl, version } => {
+                TxnOp::Acl { path, acl, version } => {
                     let acl = self.acl_id(acl);
                     if let Some(node) = self.node(path) {
                         node.stat.aversion = *version;
                         node.acl = acl;
                     }
                 }
-                Change::Begin(timeout) => drop(self.sessions.insert(by.session, *timeout)),
-                Change::End(paths) => {
+                TxnOp::Begin(timeout) => drop(self.sessions.insert(by.session, *timeout)),
+                TxnOp::End(paths) => {
                     self.sessions.remove(&by.session);
                     let owned = self.ephemerals.remove(&by.session).unwrap_or_default();
                     match paths {
@@ -167,8 +167,8 @@ impl Replay {
     /// Emits a znode of the snapshot in its final state, followed by its new descendants.
     pub(crate) fn merge(
         &mut self,
-        node: Node,
-        mut emit: impl FnMut(&Node) -> io::Result<()>,
+        node: StoredZnode,
+        mut emit: impl FnMut(&StoredZnode) -> io::Result<()>,
     ) -> io::Result<()> {
         // Children outlive their parent only if transactions are missing.
         if self.skipping.as_ref().is_some_and(|it| node.is_within(it)) {
@@ -184,7 +184,7 @@ impl Replay {
         };
         let mut ancestors: Vec<String> = Vec::new();
         while let Some((path, state)) = next.take() {
-            let node = Node {
+            let node = StoredZnode {
                 path,
                 data: state.data.map(Into::into),
                 acl: state.acl,
@@ -248,7 +248,7 @@ impl Replay {
         }
     }
 
-    fn track_owner(&mut self, path: &str, stat: &Persisted) {
+    fn track_owner(&mut self, path: &str, stat: &StatPersisted) {
         if let Some(session) = stat.session() {
             self.ephemerals
                 .entry(session)

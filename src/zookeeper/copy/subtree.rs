@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use crate::zookeeper::copy::node::Node;
+use crate::zookeeper::copy::node::StoredZnode;
 use crate::zookeeper::copy::node::parent;
 use crate::zookeeper::copy::tree::Part;
 use crate::zookeeper::message::CreateMode;
@@ -13,17 +13,17 @@ use crate::zookeeper::message::record::Acl;
 use crate::zookeeper::message::record::Stat;
 
 /// ZooKeeper's reserved subtree.
-const OWN: &str = "/zookeeper";
+const RESERVED_PATH: &str = "/zookeeper";
 
 /// The name of a child that is created and deleted to advance its parent's sequence counter.
-const COUNTED: &str = "kubectl-zk";
+const COUNTER_CHILD: &str = "kubectl-zk";
 
 /// A counter that must advance by more than this is deferred until all znodes exist.
-const FEW: u32 = 10_000;
+const MAX_INLINE_ADVANCE: u32 = 10_000;
 
 /// A znode to restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Wanted {
+pub(crate) struct DesiredZnode {
     /// The destination path, which is empty for the root.
     pub path: String,
     /// Null data differs from empty data.
@@ -32,23 +32,23 @@ pub(crate) struct Wanted {
     /// The number of children ever created, which is the next sequence number.
     pub children: i32,
     /// An ancestor of the subtree is created if it is missing, but never overwritten.
-    pub is_above: bool,
+    pub is_ancestor: bool,
 }
 
 /// Selects the znodes of a subtree from the records of a snapshot.
-pub(crate) struct Picker<'a> {
+pub(crate) struct SubtreeSelector<'a> {
     from: &'a str,
     to: &'a str,
     lists: HashMap<i64, Arc<[Acl]>>,
     /// The selected znodes, parents first.
-    pub nodes: Vec<Wanted>,
+    pub nodes: Vec<DesiredZnode>,
     /// The number of ephemeral znodes that were skipped.
     pub ephemerals: u64,
     /// Whether the snapshot defines quotas, which are never selected.
     pub has_quotas: bool,
 }
 
-impl<'a> Picker<'a> {
+impl<'a> SubtreeSelector<'a> {
     /// Selects the subtree at `from` and relocates it to `to`. The root's path is empty.
     pub(crate) fn new(from: &'a str, to: &'a str) -> Self {
         let everybody: Arc<[Acl]> = [Acl::world(Acl::ALL)].into();
@@ -69,13 +69,13 @@ impl<'a> Picker<'a> {
             Part::Node(node) if node.stat.session().is_some() => {
                 self.ephemerals += u64::from(is_below(&node.path, self.from));
             }
-            Part::Node(node) if !is_below(&node.path, OWN) => self.node(node),
+            Part::Node(node) if !is_below(&node.path, RESERVED_PATH) => self.node(node),
             Part::Node(node) => self.has_quotas |= node.path.starts_with("/zookeeper/quota/"),
             _ => {}
         }
     }
 
-    fn node(&mut self, node: Node) {
+    fn node(&mut self, node: StoredZnode) {
         let is_above = self.from == self.to && node.path != self.from;
         let is_above = is_above && is_below(self.from, &node.path);
         let path = match node.path.strip_prefix(self.from) {
@@ -86,17 +86,17 @@ impl<'a> Picker<'a> {
         // The root always exists. Only its sequence counter is restored, and only with all its
         // children.
         let is_root = path.is_empty();
-        if is_root && is_above || is_below(&path, OWN) {
+        if is_root && is_above || is_below(&path, RESERVED_PATH) {
             return;
         }
         // Servers reject an empty ACL. That is safer than creating a world-readable znode.
         let acl = self.lists.get(&node.acl).cloned().unwrap_or_default();
-        self.nodes.push(Wanted {
+        self.nodes.push(DesiredZnode {
             path,
             data: node.data,
             acl,
             children: node.stat.cversion,
-            is_above: is_above || is_root,
+            is_ancestor: is_above || is_root,
         });
     }
 }
@@ -109,12 +109,12 @@ pub(crate) fn is_below(path: &str, node: &str) -> bool {
 
 /// The state of a destination znode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum There {
-    Nothing,
+pub(crate) enum ZnodeState {
+    Missing,
     /// The znode exists, with this sequence counter.
-    Node(i32),
+    Exists(i32),
     /// The znode's data must be restored. Holds its sequence counter and current data version.
-    Other(i32, i32),
+    Differs(i32, i32),
 }
 
 /// Returns the number of children ever created. The `cversion` that clients see counts both
@@ -129,20 +129,20 @@ pub fn children(stat: &Stat) -> i32 {
 
 /// A write operation of a subtree restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Deed<'a> {
-    Create(&'a Wanted),
+pub(crate) enum Op<'a> {
+    Create(&'a DesiredZnode),
     /// Sets the data if the znode still has this version.
-    SetData(&'a Wanted, i32),
+    SetData(&'a DesiredZnode, i32),
     /// Creates and deletes this znode the given number of times, to advance its parent's sequence
     /// counter.
-    Count(String, u32),
+    AdvanceCounter(String, u32),
 }
 
 /// Returns the operations in order. `there` has the current state of each znode in `wanted`.
-pub(crate) fn deeds<'a>(wanted: &'a [Wanted], there: &[There]) -> Vec<Deed<'a>> {
+pub(crate) fn plan_ops<'a>(wanted: &'a [DesiredZnode], there: &[ZnodeState]) -> Vec<Op<'a>> {
     let mut created: HashMap<&str, i32> = HashMap::new();
     for (node, there) in wanted.iter().zip(there) {
-        if *there == There::Nothing {
+        if *there == ZnodeState::Missing {
             let parent = parent(&node.path).unwrap_or_default();
             *created.entry(parent).or_default() += 1;
         }
@@ -150,43 +150,46 @@ pub(crate) fn deeds<'a>(wanted: &'a [Wanted], there: &[There]) -> Vec<Deed<'a>> 
     let (mut deeds, mut later) = (Vec::new(), Vec::new());
     for (node, there) in wanted.iter().zip(there) {
         let had = match *there {
-            There::Nothing => {
-                deeds.push(Deed::Create(node));
+            ZnodeState::Missing => {
+                deeds.push(Op::Create(node));
                 0
             }
-            There::Node(had) => had,
-            There::Other(had, version) => {
-                deeds.push(Deed::SetData(node, version));
+            ZnodeState::Exists(had) => had,
+            ZnodeState::Differs(had, version) => {
+                deeds.push(Op::SetData(node, version));
                 had
             }
         };
         let will_have = had.saturating_add(created.get(&*node.path).copied().unwrap_or_default());
         let missing = node.children.saturating_sub(will_have);
         if let Ok(missing @ 1..) = u32::try_from(missing) {
-            let when = if missing <= FEW {
+            let when = if missing <= MAX_INLINE_ADVANCE {
                 &mut deeds
             } else {
                 &mut later
             };
-            when.push(Deed::Count(format!("{}/{COUNTED}", node.path), missing));
+            when.push(Op::AdvanceCounter(
+                format!("{}/{COUNTER_CHILD}", node.path),
+                missing,
+            ));
         }
     }
     deeds.append(&mut later);
     deeds
 }
 
-impl Deed<'_> {
+impl Op<'_> {
     pub(crate) fn path(&self) -> &str {
         match self {
             Self::Create(node) | Self::SetData(node, _) => &node.path,
-            Self::Count(path, _) => path,
+            Self::AdvanceCounter(path, _) => path,
         }
     }
 
     /// Returns the number of repetitions.
     pub(crate) fn times(&self) -> u32 {
         match self {
-            Self::Count(_, times) => *times,
+            Self::AdvanceCounter(_, times) => *times,
             _ => 1,
         }
     }
@@ -197,7 +200,7 @@ impl Deed<'_> {
             Self::Create(node) | Self::SetData(node, _) => {
                 node.data.as_ref().map_or(0, Vec::len) + node.path.len()
             }
-            Self::Count(path, _) => 2 * path.len(),
+            Self::AdvanceCounter(path, _) => 2 * path.len(),
         }
     }
 
@@ -212,7 +215,7 @@ impl Deed<'_> {
                 data: node.data.as_deref(),
                 version: *version,
             }),
-            Self::Count(path, _) => {
+            Self::AdvanceCounter(path, _) => {
                 batch.add(&create(path, None, &[Acl::world(Acl::ALL)]));
                 batch.add(&Request::Delete { path, version: -1 });
             }

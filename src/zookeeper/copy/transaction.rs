@@ -18,7 +18,7 @@ pub struct Transaction {
     /// The time, in milliseconds since 1970.
     pub time: i64,
     /// The operations, in order.
-    pub changes: Vec<Change>,
+    pub changes: Vec<TxnOp>,
     /// The digest of the leader's tree afterwards. Absent before ZooKeeper 3.6 or if digests are
     /// disabled.
     pub digest: Option<u64>,
@@ -26,7 +26,7 @@ pub struct Transaction {
 
 /// One operation of a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Change {
+pub enum TxnOp {
     /// Creates a znode.
     Create {
         /// The znode's path.
@@ -120,15 +120,15 @@ pub fn follows(last: i64, next: i64) -> bool {
     next == last.wrapping_add(1) || next >> 32 != last >> 32 && next & 0xffff_ffff == 1
 }
 
-fn changes(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<Vec<Change>, Malformed> {
+fn changes(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<Vec<TxnOp>, Malformed> {
     match kind {
-        code::MULTI => several(session, decoder),
+        code::MULTI => decode_multi(session, decoder),
         kind => Ok(change(kind, session, decoder)?.into_iter().collect()),
     }
 }
 
 /// Decodes a multi transaction. If one operation failed, none was applied.
-fn several(session: i64, decoder: &mut Decoder<'_>) -> Result<Vec<Change>, Malformed> {
+fn decode_multi(session: i64, decoder: &mut Decoder<'_>) -> Result<Vec<TxnOp>, Malformed> {
     let parts = decoder.vector(|decoder| {
         let kind = decoder.int()?;
         Ok((kind, decoder.buffer()?.unwrap_or_default().to_vec()))
@@ -142,24 +142,24 @@ fn several(session: i64, decoder: &mut Decoder<'_>) -> Result<Vec<Change>, Malfo
     parts.iter().filter_map(one).collect()
 }
 
-fn change(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<Option<Change>, Malformed> {
+fn change(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<Option<TxnOp>, Malformed> {
     Ok(Some(match kind {
         code::CREATE | code::CREATE_2 | code::CREATE_CONTAINER | code::CREATE_TTL => {
             create(kind, session, decoder)?
         }
-        code::DELETE | code::DELETE_CONTAINER => Change::Delete(text(decoder)?),
-        code::SET_DATA | code::RECONFIG => Change::Data {
+        code::DELETE | code::DELETE_CONTAINER => TxnOp::Delete(text(decoder)?),
+        code::SET_DATA | code::RECONFIG => TxnOp::Data {
             path: text(decoder)?,
             data: decoder.buffer()?.map(<[u8]>::to_vec),
             version: decoder.int()?,
         },
-        code::SET_ACL => Change::Acl {
+        code::SET_ACL => TxnOp::Acl {
             path: text(decoder)?,
             acl: decoder.vector(Acl::decode)?,
             version: decoder.int()?,
         },
-        code::CREATE_SESSION => Change::Begin(decoder.int()?),
-        code::CLOSE_SESSION => Change::End(ended(decoder)?),
+        code::CREATE_SESSION => TxnOp::Begin(decoder.int()?),
+        code::CLOSE_SESSION => TxnOp::End(decode_ephemerals(decoder)?),
         code::ERROR => {
             decoder.int()?;
             return Ok(None);
@@ -173,7 +173,7 @@ fn change(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<Option<C
     }))
 }
 
-fn create(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<Change, Malformed> {
+fn create(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<TxnOp, Malformed> {
     let path = text(decoder)?;
     let data = decoder.buffer()?.map(<[u8]>::to_vec);
     let acl = decoder.vector(Acl::decode)?;
@@ -192,7 +192,7 @@ fn create(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<Change, 
         code::CREATE_TTL => owner = owner_with_ttl(decoder.long()?),
         _ => {}
     }
-    Ok(Change::Create {
+    Ok(TxnOp::Create {
         path,
         data,
         acl,
@@ -203,7 +203,7 @@ fn create(kind: i32, session: i64, decoder: &mut Decoder<'_>) -> Result<Change, 
 
 /// Decodes the ephemeral znodes of a closed session. If the list is absent, at most a digest
 /// follows.
-fn ended(decoder: &mut Decoder<'_>) -> Result<Option<Vec<String>>, Malformed> {
+fn decode_ephemerals(decoder: &mut Decoder<'_>) -> Result<Option<Vec<String>>, Malformed> {
     let digest_alone = decoder.left() == DIGEST && decoder.clone().int() == Ok(DIGEST_VERSION);
     if decoder.left() == 0 || digest_alone {
         Ok(None)
@@ -211,6 +211,10 @@ fn ended(decoder: &mut Decoder<'_>) -> Result<Option<Vec<String>>, Malformed> {
         decoder.vector(text).map(Some)
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::TxnOp as Change;
 
 #[cfg(test)]
 mod tests {
@@ -235,8 +239,8 @@ mod tests {
         encoder.bool(ephemeral).int(4);
     }
 
-    fn created(path: &str, owner: i64) -> Change {
-        Change::Create {
+    fn created(path: &str, owner: i64) -> TxnOp {
+        TxnOp::Create {
             path: path.to_owned(),
             data: Some(b"d".to_vec()),
             acl: vec![Acl::world(Acl::ALL)],
@@ -267,7 +271,7 @@ mod tests {
         let read = Transaction::decode(encoder.bytes().split_last_chunk::<4>().unwrap().0).unwrap();
         assert!(matches!(
             read.changes[..],
-            [Change::Create { cversion: -1, .. }]
+            [TxnOp::Create { cversion: -1, .. }]
         ));
     }
 
@@ -306,9 +310,9 @@ mod tests {
                 encoder.ustring(Some(path));
             });
         });
-        assert_eq!(said.unwrap().changes, [Change::End(Some(paths))]);
+        assert_eq!(said.unwrap().changes, [TxnOp::End(Some(paths))]);
         let unsaid = transaction(code::CLOSE_SESSION, |_| {}).unwrap();
-        assert_eq!(unsaid.changes, [Change::End(None)]);
+        assert_eq!(unsaid.changes, [TxnOp::End(None)]);
         assert!(unsaid.digest.is_some());
     }
 }

@@ -1,7 +1,7 @@
 //! The records of a serialized tree, in the order in which servers write them to files and to
 //! learners (`SerializeUtils.serializeSnapshot`).
 
-use crate::zookeeper::copy::node::Node;
+use crate::zookeeper::copy::node::StoredZnode;
 use crate::zookeeper::message::record::Acl;
 use crate::zookeeper::message::record::text;
 use crate::zookeeper::wire::Decoder;
@@ -22,14 +22,14 @@ pub enum Part {
     /// An ACL and the ID by which znodes refer to it.
     Acl(i64, Vec<Acl>),
     /// A znode, which always follows its parent.
-    Node(Node),
+    Node(StoredZnode),
     /// The end of the tree.
     End,
 }
 
 /// The parser state, which determines the next record's type.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Order(Next);
+pub(crate) struct TreeParser(Next);
 
 #[derive(Clone, Copy, Debug, Default)]
 enum Next {
@@ -41,7 +41,7 @@ enum Next {
     Node,
 }
 
-impl Order {
+impl TreeParser {
     /// Returns the next record and the state after it.
     pub(crate) fn read(self, decoder: &mut Decoder<'_>) -> Result<(Part, Self), Malformed> {
         let mut next = self.0;
@@ -68,7 +68,7 @@ impl Order {
                     let part = if path == END {
                         Part::End
                     } else {
-                        Part::Node(Node::decode(path, decoder)?)
+                        Part::Node(StoredZnode::decode(path, decoder)?)
                     };
                     return Ok((part, Self(Next::Node)));
                 }

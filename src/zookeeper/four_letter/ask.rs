@@ -19,7 +19,7 @@ use crate::zookeeper::four_letter::word::Word;
 
 /// The response size limit. `mntr` grows with the number of top-level znodes (2,043 lines are 69
 /// KB), `dump` and `wchc` with the number of sessions and watches. Larger responses are not useful.
-pub(crate) const LONGEST_ANSWER: usize = 8 << 20;
+pub(crate) const MAX_RESPONSE_SIZE: usize = 8 << 20;
 
 /// The read size in bytes. After each read, the whole response is checked for completeness.
 const READ: usize = 16 << 10;
@@ -31,7 +31,7 @@ const SETTLE: Duration = Duration::from_millis(30);
 /// The reason why a server gave no usable response. Each describes the server, not a failure of the
 /// plugin.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Silence {
+pub enum QueryError {
     /// Nothing listens on the port.
     #[error("the connection was refused")]
     Refused(String),
@@ -55,39 +55,43 @@ pub enum Silence {
 }
 
 /// Sends `word`, and reads until the response is recognizably complete or the stream ends.
-pub async fn ask<S>(stream: S, word: Word, deadline: Duration) -> Result<Vec<u8>, Silence>
+pub async fn query_word<S>(stream: S, word: Word, deadline: Duration) -> Result<Vec<u8>, QueryError>
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
-    ask_until(stream, word, deadline, |_| false).await
+    query_until(stream, word, deadline, |_| false).await
 }
 
 /// Also stops reading when `done` accepts the bytes received so far.
-pub(crate) async fn ask_until<S>(
+pub(crate) async fn query_until<S>(
     mut stream: S,
     word: Word,
     deadline: Duration,
     done: impl Fn(&[u8]) -> bool,
-) -> Result<Vec<u8>, Silence>
+) -> Result<Vec<u8>, QueryError>
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
-    in_time(deadline, exchange(&mut stream, word, done, false)).await
+    with_deadline(deadline, exchange(&mut stream, word, done, false)).await
 }
 
 /// Sends `word` without waiting for the response to settle. Unless it is delayed in transit, the
 /// rest arrives before the response to a later query, and `finish_query` collects it.
-pub async fn begin<S>(stream: &mut S, word: Word, deadline: Duration) -> Result<Vec<u8>, Silence>
+pub async fn begin_query<S>(
+    stream: &mut S,
+    word: Word,
+    deadline: Duration,
+) -> Result<Vec<u8>, QueryError>
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
     let complete = |answer: &[u8]| is_complete(word, answer);
-    in_time(deadline, exchange(stream, word, complete, true)).await
+    with_deadline(deadline, exchange(stream, word, complete, true)).await
 }
 
 /// Appends the bytes that have arrived since `answer` was read. Returns `None` if the response is
 /// still incomplete.
-pub(crate) fn all_of(
+pub(crate) fn finish_query(
     stream: &mut (impl AsyncRead + Unpin),
     word: Word,
     mut answer: Vec<u8>,
@@ -97,14 +101,14 @@ pub(crate) fn all_of(
     is_complete(word, &answer).then_some(answer)
 }
 
-async fn in_time(
+async fn with_deadline(
     deadline: Duration,
     asking: impl Future<Output = io::Result<Vec<u8>>>,
-) -> Result<Vec<u8>, Silence> {
+) -> Result<Vec<u8>, QueryError> {
     let answer = timeout(deadline, asking)
         .await
-        .map_err(|_| Silence::TimedOut)?;
-    judge(answer.map_err(|error| broken(&error))?)
+        .map_err(|_| QueryError::TimedOut)?;
+    classify_response(answer.map_err(|error| classify_io_error(&error))?)
 }
 
 /// Sends exactly four bytes, because an unread byte can turn the server's close into a reset. A
@@ -147,31 +151,39 @@ async fn read_some(
     stream: &mut (impl AsyncRead + Unpin),
     answer: &mut Vec<u8>,
 ) -> io::Result<usize> {
-    if LONGEST_ANSWER <= answer.len() {
-        let why = format!("an answer of more than {LONGEST_ANSWER} bytes");
+    if MAX_RESPONSE_SIZE <= answer.len() {
+        let why = format!("an answer of more than {MAX_RESPONSE_SIZE} bytes");
         return Err(io::Error::other(why));
     }
     answer.reserve(READ);
     stream.read_buf(answer).await
 }
 
-fn judge(answer: Vec<u8>) -> Result<Vec<u8>, Silence> {
+fn classify_response(answer: Vec<u8>) -> Result<Vec<u8>, QueryError> {
     match answer.as_slice() {
-        [] => Err(Silence::Empty),
-        bytes if is_not_serving(bytes) => Err(Silence::NotServing),
-        bytes if is_not_whitelisted(bytes) => Err(Silence::NotWhitelisted),
+        [] => Err(QueryError::Empty),
+        bytes if is_not_serving(bytes) => Err(QueryError::NotServing),
+        bytes if is_not_whitelisted(bytes) => Err(QueryError::NotWhitelisted),
         _ => Ok(answer),
     }
 }
 
-fn broken(error: &io::Error) -> Silence {
+fn classify_io_error(error: &io::Error) -> QueryError {
     match error.kind() {
-        io::ErrorKind::ConnectionRefused => Silence::Refused(error.to_string()),
+        io::ErrorKind::ConnectionRefused => QueryError::Refused(error.to_string()),
         // The original message contains port numbers that differ each time.
-        io::ErrorKind::ConnectionReset => Silence::Broken("the server reset it".to_owned()),
-        _ => Silence::Broken(error.to_string()),
+        io::ErrorKind::ConnectionReset => QueryError::Broken("the server reset it".to_owned()),
+        _ => QueryError::Broken(error.to_string()),
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::QueryError as Silence;
+#[doc(hidden)]
+pub use self::begin_query as begin;
+#[doc(hidden)]
+pub use self::query_word as ask;
 
 #[cfg(test)]
 #[path = "ask_tests.rs"]

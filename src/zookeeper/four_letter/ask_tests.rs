@@ -38,8 +38,8 @@ fn server(pieces: &[&[u8]], linger: Duration) -> DuplexStream {
     client
 }
 
-async fn silence(word: Word, answer: &[u8]) -> Silence {
-    ask(server(&[answer], Duration::ZERO), word, DEADLINE)
+async fn silence(word: Word, answer: &[u8]) -> QueryError {
+    query_word(server(&[answer], Duration::ZERO), word, DEADLINE)
         .await
         .unwrap_err()
 }
@@ -54,7 +54,10 @@ async fn exactly_four_bytes_are_sent() {
         let more = stream.read(&mut bytes[4..]).await.unwrap();
         (bytes, more)
     });
-    assert_eq!(ask(client, Word::Ruok, DEADLINE).await.unwrap(), b"imok");
+    assert_eq!(
+        query_word(client, Word::Ruok, DEADLINE).await.unwrap(),
+        b"imok"
+    );
     assert_eq!(asked.await.unwrap(), (*b"ruok\0", 0));
 }
 
@@ -71,7 +74,7 @@ async fn an_answer_with_an_end_is_not_waited_for() {
             let start = Instant::now();
             let stream = server(&[&answer[..cut], &answer[cut..]], late);
             assert_eq!(
-                ask(stream, word, DEADLINE).await.unwrap(),
+                query_word(stream, word, DEADLINE).await.unwrap(),
                 answer,
                 "{word} {cut}"
             );
@@ -86,7 +89,7 @@ async fn a_version_that_comes_in_two_pieces_is_read_to_its_end() {
     for cut in whole.len() - 7..whole.len() {
         let stream = server(&[&whole[..cut], &whole[cut..]], Duration::from_secs(1));
         assert_eq!(
-            ask(stream, Word::Conf, DEADLINE).await.unwrap(),
+            query_word(stream, Word::Conf, DEADLINE).await.unwrap(),
             whole,
             "{cut}"
         );
@@ -99,7 +102,7 @@ async fn an_answer_without_an_end_ends_with_the_stream() {
     let answer = recorded!("3.9.5/envi-leader");
     let start = Instant::now();
     assert_eq!(
-        ask(server(&[answer], late), Word::Envi, DEADLINE)
+        query_word(server(&[answer], late), Word::Envi, DEADLINE)
             .await
             .unwrap(),
         answer
@@ -113,39 +116,49 @@ async fn mntr_ends_when_there_is_enough() {
     let answer = recorded!("3.9.5/mntr-leader");
     let start = Instant::now();
     let pieces: Vec<&[u8]> = answer.chunks(4096).collect();
-    let some = ask_until(server(&pieces, late), Word::Mntr, DEADLINE, mntr::is_enough)
-        .await
-        .unwrap();
-    assert!(answer.starts_with(&some) && mntr::is_enough(&some));
-    let all = ask_until(server(&pieces, late), Word::Mntr, DEADLINE, mntr::is_all)
-        .await
-        .unwrap();
-    assert!(answer.starts_with(&all) && mntr::is_all(&all));
+    let some = query_until(
+        server(&pieces, late),
+        Word::Mntr,
+        DEADLINE,
+        mntr::has_basic_metrics,
+    )
+    .await
+    .unwrap();
+    assert!(answer.starts_with(&some) && mntr::has_basic_metrics(&some));
+    let all = query_until(
+        server(&pieces, late),
+        Word::Mntr,
+        DEADLINE,
+        mntr::has_status_metrics,
+    )
+    .await
+    .unwrap();
+    assert!(answer.starts_with(&all) && mntr::has_status_metrics(&all));
     assert!(start.elapsed() < late);
     let looking = server(&[recorded!("3.8.6/srvr-looking")], late);
-    let asked = ask_until(looking, Word::Mntr, late / 2, mntr::is_enough).await;
-    assert_eq!(asked, Err(Silence::NotServing));
+    let asked = query_until(looking, Word::Mntr, late / 2, mntr::has_basic_metrics).await;
+    assert_eq!(asked, Err(QueryError::NotServing));
 }
 
 #[tokio::test(start_paused = true)]
 async fn every_silence_is_told_apart() {
-    assert_eq!(silence(Word::Srvr, b"").await, Silence::Empty);
+    assert_eq!(silence(Word::Srvr, b"").await, QueryError::Empty);
     assert_eq!(
         silence(Word::Srvr, recorded!("3.8.6/srvr-looking")).await,
-        Silence::NotServing
+        QueryError::NotServing
     );
     assert_eq!(
         silence(Word::Hash, recorded!("3.8.6/hash-looking")).await,
-        Silence::NotServing
+        QueryError::NotServing
     );
     assert_eq!(
         silence(Word::Stat, recorded!("3.9.5/not-whitelisted")).await,
-        Silence::NotWhitelisted
+        QueryError::NotWhitelisted
     );
     let late = server(&[b"Zookeeper version: 3.9"], DEADLINE * 2);
     assert_eq!(
-        ask(late, Word::Srvr, DEADLINE).await,
-        Err(Silence::TimedOut)
+        query_word(late, Word::Srvr, DEADLINE).await,
+        Err(QueryError::TimedOut)
     );
 }
 
@@ -153,10 +166,10 @@ async fn every_silence_is_told_apart() {
 async fn an_answer_without_end_is_given_up() {
     let piece = vec![b'x'; 1 << 20];
     let pieces = vec![piece.as_slice(); 9];
-    let asked = ask(server(&pieces, Duration::ZERO), Word::Dump, DEADLINE).await;
+    let asked = query_word(server(&pieces, Duration::ZERO), Word::Dump, DEADLINE).await;
     assert_eq!(
         asked,
-        Err(Silence::Broken(
+        Err(QueryError::Broken(
             "an answer of more than 8388608 bytes".to_owned()
         ))
     );
@@ -164,14 +177,14 @@ async fn an_answer_without_end_is_given_up() {
 
 #[tokio::test]
 async fn a_refused_connection_is_told_from_a_broken_one() {
-    let failing = |kind: io::ErrorKind| broken(&kind.into());
+    let failing = |kind: io::ErrorKind| classify_io_error(&kind.into());
     assert!(matches!(
         failing(io::ErrorKind::ConnectionRefused),
-        Silence::Refused(_)
+        QueryError::Refused(_)
     ));
     assert!(matches!(
         failing(io::ErrorKind::ConnectionReset),
-        Silence::Broken(_)
+        QueryError::Broken(_)
     ));
 }
 
@@ -179,8 +192,8 @@ proptest! {
     #[test]
     fn no_answer_panics_or_hangs(answer: Vec<u8>, which in 0..16usize) {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build().unwrap();
-        let asked = runtime.block_on(async { ask(server(&[&answer], Duration::ZERO), Word::ALL[which], DEADLINE).await });
-        prop_assert!(asked == Ok(answer.clone()) || asked == Err(Silence::Empty) && answer.is_empty());
+        let asked = runtime.block_on(async { query_word(server(&[&answer], Duration::ZERO), Word::ALL[which], DEADLINE).await });
+        prop_assert!(asked == Ok(answer.clone()) || asked == Err(QueryError::Empty) && answer.is_empty());
     }
 }
 
@@ -191,9 +204,11 @@ async fn one_that_is_begun_does_not_wait_and_is_whole_after_the_next_answer() {
     for cut in 1..answer.len() {
         let start = Instant::now();
         let mut stream = server(&[&answer[..cut], &answer[cut..]], late);
-        let begun = begin(&mut stream, Word::Conf, DEADLINE).await.unwrap();
+        let begun = begin_query(&mut stream, Word::Conf, DEADLINE)
+            .await
+            .unwrap();
         tokio::time::sleep(Duration::from_millis(10)).await;
-        let whole = all_of(&mut stream, Word::Conf, begun);
+        let whole = finish_query(&mut stream, Word::Conf, begun);
         assert_eq!(whole.as_deref(), Some(answer), "{cut}");
         assert!(start.elapsed() < late / 10, "{cut}");
     }
@@ -203,11 +218,13 @@ async fn one_that_is_begun_does_not_wait_and_is_whole_after_the_next_answer() {
 async fn one_that_is_begun_and_has_no_end_is_none() {
     let late = Duration::from_secs(60);
     let mut stream = server(&[b"clientPort=2181\n"], late);
-    let begun = begin(&mut stream, Word::Conf, DEADLINE).await.unwrap();
-    assert_eq!(all_of(&mut stream, Word::Conf, begun), None);
+    let begun = begin_query(&mut stream, Word::Conf, DEADLINE)
+        .await
+        .unwrap();
+    assert_eq!(finish_query(&mut stream, Word::Conf, begun), None);
     let mut mute = server(&[], late);
-    let begun = begin(&mut mute, Word::Conf, DEADLINE).await;
-    assert_eq!(begun, Err(Silence::TimedOut));
+    let begun = begin_query(&mut mute, Word::Conf, DEADLINE).await;
+    assert_eq!(begun, Err(QueryError::TimedOut));
 }
 
 /// A stream that yields these bytes and then a connection reset.
@@ -250,8 +267,8 @@ impl AsyncWrite for Reset {
 /// With too many connections from one address, the server closes before the word arrives.
 #[tokio::test]
 async fn a_reset_before_the_answer_is_no_answer_and_one_within_breaks_it() {
-    let asked = |bytes| ask(Reset(bytes), Word::Srvr, DEADLINE);
-    assert_eq!(asked(b"").await, Err(Silence::Empty));
-    let broken = Silence::Broken("the server reset it".to_owned());
+    let asked = |bytes| query_word(Reset(bytes), Word::Srvr, DEADLINE);
+    assert_eq!(asked(b"").await, Err(QueryError::Empty));
+    let broken = QueryError::Broken("the server reset it".to_owned());
     assert_eq!(asked(b"Zookeeper version: 3").await, Err(broken));
 }

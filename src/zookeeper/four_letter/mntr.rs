@@ -12,7 +12,7 @@ use crate::zookeeper::four_letter::lines::Plain;
 use crate::zookeeper::four_letter::lines::object;
 
 /// The basic metrics of every server.
-const OF_ALL: &[&str] = &[
+const COMMON_KEYS: &[&str] = &[
     "outstanding_requests",
     "num_alive_connections",
     "znode_count",
@@ -20,9 +20,9 @@ const OF_ALL: &[&str] = &[
     "approximate_data_size",
 ];
 /// The additional basic metrics of a leader.
-const OF_LEADER: &[&str] = &["synced_followers", "pending_syncs"];
+const LEADER_KEYS: &[&str] = &["synced_followers", "pending_syncs"];
 /// The additional basic metrics of a leader since 3.6.
-const OF_LEADER_SINCE_3_6: &[&str] = &[
+const LEADER_KEYS_SINCE_3_6: &[&str] = &[
     "learners",
     "synced_non_voting_followers",
     "synced_observers",
@@ -31,7 +31,7 @@ const OF_LEADER_SINCE_3_6: &[&str] = &[
 ];
 
 /// The additional metrics that `has_status_metrics` requires, available since 3.6.
-const OF_ALL_SINCE_3_6: &[&str] = &["uptime", "digest_mismatches_count", "quorum_size"];
+const COMMON_KEYS_SINCE_3_6: &[&str] = &["uptime", "digest_mismatches_count", "quorum_size"];
 
 /// The response to `mntr`: each metric by its key, including the `zk_` prefix.
 ///
@@ -72,7 +72,7 @@ impl<'a> Mntr<'a> {
         self.text(key)?
             .parse()
             .ok()
-            .or_else(|| whole(self.f64(key)?))
+            .or_else(|| exact_integer(self.f64(key)?))
     }
 
     /// The value of `key` as a number.
@@ -92,12 +92,12 @@ impl<'a> Mntr<'a> {
         object(&self.values())
     }
 
-    fn holds_enough(&self) -> bool {
+    fn has_basic_keys(&self) -> bool {
         match self.server_state() {
             Some(Mode::Leader) => {
-                self.has(OF_ALL) && self.has(OF_LEADER) && self.has(OF_LEADER_SINCE_3_6)
+                self.has(COMMON_KEYS) && self.has(LEADER_KEYS) && self.has(LEADER_KEYS_SINCE_3_6)
             }
-            Some(_) => self.has(OF_ALL),
+            Some(_) => self.has(COMMON_KEYS),
             None => false,
         }
     }
@@ -108,7 +108,7 @@ impl<'a> Mntr<'a> {
 }
 
 /// Converts a whole number to an integer, if it is small enough to be exact.
-fn whole(number: f64) -> Option<i64> {
+fn exact_integer(number: f64) -> Option<i64> {
     let exact = number.fract() == 0.0 && number.abs() < 2f64.powi(53);
     #[expect(
         clippy::cast_possible_truncation,
@@ -122,21 +122,21 @@ fn whole(number: f64) -> Option<i64> {
 ///
 /// This lets `query_until` stop early: the full response has hundreds of lines and no end marker.
 /// An unterminated line is ignored.
-pub(crate) fn is_enough(bytes: &[u8]) -> bool {
-    Mntr::parse(&whole_lines(bytes)).holds_enough()
+pub(crate) fn has_basic_metrics(bytes: &[u8]) -> bool {
+    Mntr::parse(&whole_lines(bytes)).has_basic_keys()
 }
 
 /// Whether a partial response also has all metrics that are displayed for a server. Before 3.6 it
 /// never does, so the response is read to its end.
-pub(crate) fn is_all(bytes: &[u8]) -> bool {
+pub(crate) fn has_status_metrics(bytes: &[u8]) -> bool {
     let text = whole_lines(bytes);
     let mntr = Mntr::parse(&text);
-    mntr.holds_enough() && mntr.has(OF_ALL_SINCE_3_6)
+    mntr.has_basic_keys() && mntr.has(COMMON_KEYS_SINCE_3_6)
 }
 
 /// Whether a partial response also has the metrics that `check` needs. Supports both metrics
 /// providers, which order their lines differently.
-pub fn is_whole(bytes: &[u8]) -> bool {
+pub fn has_check_metrics(bytes: &[u8]) -> bool {
     let text = whole_lines(bytes);
     let mntr = Mntr::parse(&text);
     let counts = [
@@ -146,10 +146,14 @@ pub fn is_whole(bytes: &[u8]) -> bool {
     ];
     let writes =
         mntr.has(&["updatelatency_count", "fsynctime_count"]) || mntr.has(&["p99_updatelatency"]);
-    mntr.holds_enough() && mntr.has(OF_ALL_SINCE_3_6) && mntr.has(&counts) && writes
+    mntr.has_basic_keys() && mntr.has(COMMON_KEYS_SINCE_3_6) && mntr.has(&counts) && writes
 }
 
 fn whole_lines(bytes: &[u8]) -> Cow<'_, str> {
     let end = bytes.iter().rposition(|&byte| byte == b'\n').unwrap_or(0);
     String::from_utf8_lossy(&bytes[..end])
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::has_check_metrics as is_whole;

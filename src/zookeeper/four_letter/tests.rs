@@ -171,7 +171,7 @@ fn mntr_is_enough_only_with_all_it_needs() {
         };
         let first = (0..=bytes.len())
             .filter(near_newline)
-            .find(|&end| mntr::is_enough(&bytes[..end]));
+            .find(|&end| mntr::has_basic_metrics(&bytes[..end]));
         let first = first.unwrap();
         assert_eq!(bytes[first - 1], b'\n');
         let (some, all) = (Mntr::parse(text(&bytes[..first])), Mntr::parse(text(bytes)));
@@ -186,8 +186,8 @@ fn mntr_is_enough_only_with_all_it_needs() {
             assert_eq!(some.text(key), all.text(key), "{key}");
         }
     }
-    assert!(!mntr::is_enough(recorded!("3.8.6/srvr-looking")));
-    assert!(!mntr::is_enough(b""));
+    assert!(!mntr::has_basic_metrics(recorded!("3.8.6/srvr-looking")));
+    assert!(!mntr::has_basic_metrics(b""));
 }
 
 #[test]
@@ -204,10 +204,12 @@ fn mntr_is_all_only_with_all_that_is_shown() {
         let mut so_far = String::new();
         let first = whole.split_inclusive('\n').find(|line| {
             so_far.push_str(line);
-            mntr::is_all(so_far.as_bytes())
+            mntr::has_status_metrics(so_far.as_bytes())
         });
         assert!(first.is_some());
-        assert!(!mntr::is_all(&so_far.as_bytes()[..so_far.len() - 1]));
+        assert!(!mntr::has_status_metrics(
+            &so_far.as_bytes()[..so_far.len() - 1]
+        ));
         let (some, all) = (Mntr::parse(&so_far), Mntr::parse(whole));
         for key in ["uptime", "digest_mismatches_count", "watch_count"] {
             assert!(some.text(key).is_some(), "{key}");
@@ -268,7 +270,7 @@ proptest! {
                 let _ = (parse_json(word, bytes), is_complete(word, bytes), may_grow(word, bytes));
             }
         }
-        let _ = mntr::is_enough(&bytes);
+        let _ = mntr::has_basic_metrics(&bytes);
     }
 
     #[test]

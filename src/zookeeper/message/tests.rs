@@ -132,7 +132,7 @@ fn requests_have_the_fields_that_servers_read() {
 }
 
 #[track_caller]
-fn reconfig(change: Change, expected_version: Option<u64>) -> ([Option<String>; 3], i64) {
+fn reconfig(change: MembershipChange, expected_version: Option<u64>) -> ([Option<String>; 3], i64) {
     let reconfig = Reconfig {
         change,
         expected_version,
@@ -151,7 +151,7 @@ fn reconfig_says_null_where_nothing_is_meant() {
     let line: ServerLine = "h:2888:3888;2181".parse().unwrap();
     let joining = BTreeMap::from([(id(4), line.clone()), (id(5), line.clone())]);
     let joined = "server.4=h:2888:3888:participant;2181,server.5=h:2888:3888:participant;2181";
-    let change = Change::Incremental {
+    let change = MembershipChange::Incremental {
         joining,
         leaving: vec![],
     };
@@ -159,7 +159,7 @@ fn reconfig_says_null_where_nothing_is_meant() {
         reconfig(change, Some(0x1_0000_0010)),
         ([text(joined), None, None], 0x1_0000_0010)
     );
-    let change = Change::Incremental {
+    let change = MembershipChange::Incremental {
         joining: BTreeMap::new(),
         leaving: vec![id(2), id(3)],
     };
@@ -171,7 +171,7 @@ fn reconfig_says_null_where_nothing_is_meant() {
     };
     let members = text("server.4=h:2888:3888:participant;2181");
     assert_eq!(
-        reconfig(Change::Members(membership), None),
+        reconfig(MembershipChange::Members(membership), None),
         ([None, None, members], -1)
     );
 }

@@ -34,7 +34,7 @@ use crate::zookeeper::wire::Malformed;
 
 /// The reply size limit. `jute.maxbuffer` is 1 MiB by default, and a few MiB in ensembles with huge
 /// znodes. A peer that exceeds this limit is not a ZooKeeper server.
-const LONGEST_REPLY: i32 = 64 << 20;
+const MAX_REPLY_SIZE: i32 = 64 << 20;
 
 /// Options for opening a session.
 #[derive(Clone, Debug)]
@@ -124,12 +124,12 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         loop {
             let body = read_frame(&mut self.stream, name).await?;
             let xid = Header::decode(&mut Decoder::new(&body))
-                .map_err(bad(name))?
+                .map_err(malformed_reply(name))?
                 .xid;
             match xid {
                 got if got == expected => return Ok(body),
                 WATCH_XID | PING_XID => {}
-                got => return Err(bad(name)(BadReply::Xid { expected, got })),
+                got => return Err(malformed_reply(name)(BadReply::Xid { expected, got })),
             }
         }
     }
@@ -140,12 +140,12 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
         name: &'static str,
         read: impl FnOnce(&mut Decoder<'_>) -> Result<T, Malformed>,
     ) -> Result<T, SessionError> {
-        let header = Header::decode(decoder).map_err(bad(name))?;
+        let header = Header::decode(decoder).map_err(malformed_reply(name))?;
         // Replies without a transaction carry −1 or 0.
         let zxid = u64::try_from(header.zxid).unwrap_or(0);
         self.last_zxid_seen = self.last_zxid_seen.max(Zxid(zxid));
         match header.error {
-            0 => read(decoder).map_err(bad(name)),
+            0 => read(decoder).map_err(malformed_reply(name)),
             number => Err(Code::from(number).into()),
         }
     }
@@ -208,7 +208,7 @@ where
     };
     send(stream, &[&connect.frame(), then].concat(), "connect").await?;
     let body = read_frame(stream, "connect").await.map_err(not_serving)?;
-    Connected::decode(&body).map_err(bad("connect"))
+    Connected::decode(&body).map_err(malformed_reply("connect"))
 }
 
 /// A server that has no quorum or is behind the client closes the connection without a reply.
@@ -228,8 +228,11 @@ async fn send(
     frame: &[u8],
     during: &'static str,
 ) -> Result<(), SessionError> {
-    stream.write_all(frame).await.map_err(lost(during))?;
-    stream.flush().await.map_err(lost(during))
+    stream
+        .write_all(frame)
+        .await
+        .map_err(connection_lost(during))?;
+    stream.flush().await.map_err(connection_lost(during))
 }
 
 /// Allocates as bytes arrive, rather than trusting the length prefix.
@@ -237,23 +240,23 @@ async fn read_frame(
     stream: &mut (impl AsyncRead + Unpin),
     during: &'static str,
 ) -> Result<Vec<u8>, SessionError> {
-    let promised = stream.read_i32().await.map_err(lost(during))?;
+    let promised = stream.read_i32().await.map_err(connection_lost(during))?;
     let length = u64::try_from(promised)
         .ok()
-        .filter(|_| promised <= LONGEST_REPLY);
+        .filter(|_| promised <= MAX_REPLY_SIZE);
     let length = length
         .ok_or(BadReply::Length(promised))
-        .map_err(bad(during))?;
+        .map_err(malformed_reply(during))?;
     let mut body = Vec::new();
     let read = stream
         .take(length)
         .read_to_end(&mut body)
         .await
-        .map_err(lost(during))?;
+        .map_err(connection_lost(during))?;
     if u64::try_from(read) == Ok(length) {
         return Ok(body);
     }
-    Err(lost(during)(io::ErrorKind::UnexpectedEof.into()))
+    Err(connection_lost(during)(io::ErrorKind::UnexpectedEof.into()))
 }
 
 async fn within<T>(
@@ -265,11 +268,11 @@ async fn within<T>(
     tokio::time::timeout(within, work).await.map_err(passed)?
 }
 
-fn lost(during: &'static str) -> impl Fn(io::Error) -> SessionError {
+fn connection_lost(during: &'static str) -> impl Fn(io::Error) -> SessionError {
     move |source| SessionError::ConnectionLost { during, source }
 }
 
-fn bad<E: Into<BadReply>>(during: &'static str) -> impl Fn(E) -> SessionError {
+fn malformed_reply<E: Into<BadReply>>(during: &'static str) -> impl Fn(E) -> SessionError {
     move |source| SessionError::Malformed {
         during,
         source: source.into(),

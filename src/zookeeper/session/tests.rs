@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::ensemble::ServerId;
-use crate::zookeeper::message::Change;
+use crate::zookeeper::message::MembershipChange;
 use crate::zookeeper::message::Reconfig;
 use crate::zookeeper::message::record::SessionPassword;
 use proptest::prelude::*;
@@ -109,7 +109,7 @@ async fn a_whole_session() {
     session.ping().await.unwrap();
     assert_eq!(session.exists("/nosuch").await.unwrap(), None);
     let leaving = vec![ServerId::try_from(3).unwrap()];
-    let change = Change::Incremental {
+    let change = MembershipChange::Incremental {
         joining: BTreeMap::new(),
         leaving,
     };

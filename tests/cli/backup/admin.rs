@@ -4,11 +4,11 @@
 use tempfile::NamedTempFile;
 
 use crate::fake::World;
-use crate::fake::leader::Sends;
+use crate::fake::leader::SnapshotSupport;
 
-async fn backup(sends: Sends) -> (World, NamedTempFile, String) {
+async fn backup(sends: SnapshotSupport) -> (World, NamedTempFile, String) {
     let (world, file) = (World::with_zk().await, NamedTempFile::new().unwrap());
-    world.zoo.change("zk-server-2-0", |it| it.sends = sends);
+    world.servers.change("zk-server-2-0", |it| it.sends = sends);
     let path = file.path().display().to_string();
     let said = world.zk(&format!("backup zk -o {path}")).await.to_string();
     (world, file, said.replace(&path, "FILE"))
@@ -16,7 +16,7 @@ async fn backup(sends: Sends) -> (World, NamedTempFile, String) {
 
 #[tokio::test(start_paused = true)]
 async fn one_that_is_exact() {
-    let (world, file, said) = backup(Sends::Snapshot).await;
+    let (world, file, said) = backup(SnapshotSupport::Snapshot).await;
     insta::assert_snapshot!(said, @"
     exit 0
     --- stdout
@@ -24,14 +24,14 @@ async fn one_that_is_exact() {
     the server takes no observer: asking its AdminServer for a snapshot
     wrote FILE: 4 nodes with 8 bytes of data, as after transaction 0x100000004
     ");
-    assert_eq!(world.zoo.times_asked("zk-server-2-0 admin"), 1);
+    assert_eq!(world.servers.query_count("zk-server-2-0 admin"), 1);
     let restore = format!("restore new --from {}", file.path().display());
     world.zk(&restore).await.succeeded();
 }
 
 #[tokio::test(start_paused = true)]
 async fn one_that_is_not_needs_a_flag() {
-    let (world, file, said) = backup(Sends::FuzzySnapshot).await;
+    let (world, file, said) = backup(SnapshotSupport::FuzzySnapshot).await;
     insta::assert_snapshot!(said, @"
     exit 0
     --- stdout
@@ -40,11 +40,11 @@ async fn one_that_is_not_needs_a_flag() {
     wrote FILE: 4 nodes with 8 bytes of data, begun after transaction 0x100000004
     Warning: this backup is not exact: clients wrote while it was made, or the server has no digest that would show it; restoring it needs --allow-inexact
     ");
-    assert_eq!(world.zoo.times_asked("zk-server-2-0 admin"), 3);
+    assert_eq!(world.servers.query_count("zk-server-2-0 admin"), 3);
     let file = file.path().display();
     let verified = world.zk(&format!("backup verify {file}")).await;
     assert!(verified.succeeded().stdout.contains("of no single moment"));
-    world.api.forget();
+    world.api.reset();
     for line in [
         "restore new",
         "create new",
@@ -72,7 +72,7 @@ async fn one_that_is_not_needs_a_flag() {
 #[tokio::test(start_paused = true)]
 async fn none_or_half_of_one_leaves_the_file_as_it_was() {
     let mut all = String::new();
-    for sends in [Sends::Nothing, Sends::HalfSnapshot] {
+    for sends in [SnapshotSupport::Nothing, SnapshotSupport::HalfSnapshot] {
         let (_, file, said) = backup(sends).await;
         assert_eq!(file.path().metadata().unwrap().len(), 0);
         all += &said;
@@ -98,11 +98,14 @@ async fn none_or_half_of_one_leaves_the_file_as_it_was() {
 
 #[tokio::test(start_paused = true)]
 async fn one_that_is_not_exact_replaces_only_its_like() {
-    for (first, stays) in [(Sends::Stream, true), (Sends::FuzzySnapshot, false)] {
+    for (first, stays) in [
+        (SnapshotSupport::Stream, true),
+        (SnapshotSupport::FuzzySnapshot, false),
+    ] {
         let (world, file, _) = backup(first).await;
-        world
-            .zoo
-            .change("zk-server-2-0", |it| it.sends = Sends::FuzzySnapshot);
+        world.servers.change("zk-server-2-0", |it| {
+            it.sends = SnapshotSupport::FuzzySnapshot
+        });
         let before = std::fs::read(&file).unwrap();
         let said = world
             .zk(&format!("backup zk -o {}", file.path().display()))

@@ -13,7 +13,7 @@ use crate::backup::samples::Scratch;
 fn the_target_accepts_real_files() {
     let disk = Scratch::new(DISK, "true");
     assert!(input::read("archive", &fs::read(DISK).unwrap()));
-    let snapshot = fs::read(disk.path("d/version-2/snapshot.0")).unwrap();
+    let snapshot = fs::read(disk.path("in/version-2/snapshot.0")).unwrap();
     assert!(input::read("snapshot", &snapshot));
     assert!(!input::read("snapshot", &snapshot[..100]));
 }

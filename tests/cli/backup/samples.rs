@@ -9,8 +9,8 @@ use kubectl_zk::backup::read_tree;
 use kubectl_zk::error::Error;
 use kubectl_zk::ui::Ui;
 use kubectl_zk::zookeeper::copy::file::Writer;
-use kubectl_zk::zookeeper::copy::node::Node;
-use kubectl_zk::zookeeper::copy::node::Persisted;
+use kubectl_zk::zookeeper::copy::node::StatPersisted;
+use kubectl_zk::zookeeper::copy::node::StoredZnode;
 use kubectl_zk::zookeeper::copy::tree::Head;
 use kubectl_zk::zookeeper::copy::tree::Part;
 use kubectl_zk::zookeeper::message::record::Acl;
@@ -140,14 +140,16 @@ impl Scratch {
 }
 
 /// Every znode with its ACL. The member list is left out, as a server sets it without a transaction.
-pub(crate) fn tree(path: impl AsRef<Path>) -> Result<BTreeMap<String, (Node, Vec<Acl>)>, Error> {
+pub(crate) fn tree(
+    path: impl AsRef<Path>,
+) -> Result<BTreeMap<String, (StoredZnode, Vec<Acl>)>, Error> {
     let mut acls = BTreeMap::new();
     let mut nodes = BTreeMap::new();
     read_tree(&Ui::capture().0, path.as_ref(), &mut |part| match part {
         Part::Acl(id, acl) => drop(acls.insert(id, acl)),
         Part::Node(node) if node.path != "/zookeeper/config" => {
             let acl = acls.get(&node.acl).cloned().unwrap_or_default();
-            nodes.insert(node.path.clone(), (Node { acl: 0, ..node }, acl));
+            nodes.insert(node.path.clone(), (StoredZnode { acl: 0, ..node }, acl));
         }
         _ => {}
     })?;
@@ -173,11 +175,11 @@ pub(crate) fn snapshot(
     for (path, size) in [(String::new(), 0)].into_iter().chain(znodes) {
         let acl = if path.ends_with("/locked") { 1 } else { -1 };
         writer
-            .node(&Node {
+            .node(&StoredZnode {
                 path,
                 data: Some(vec![b'x'; size]),
                 acl,
-                stat: Persisted::default(),
+                stat: StatPersisted::default(),
             })
             .unwrap();
     }

@@ -22,7 +22,7 @@ async fn refused(cases: &[(&str, &str)]) {
         let outcome = world.run_words(&split(line), |_| ()).await;
         let said = outcome.to_string();
         let expected = format!("exit 2\n--- stdout\n--- stderr\n{error}\n\n");
-        let asked = (world.api.log(), world.zoo.asked());
+        let asked = (world.api.log(), world.servers.queries());
         if said != expected || asked != (String::new(), Vec::new()) {
             let _ = writeln!(wrong, "{line}\n{said}and asked {asked:?}, not\n{error}");
         }

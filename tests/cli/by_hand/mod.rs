@@ -7,12 +7,12 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 use crate::fake::server::Server;
 
 fn world() -> World {
     let world = World::default();
-    world.by_hand("old");
+    world.add_manual_ensemble("old");
     world
 }
 
@@ -60,7 +60,7 @@ async fn all_that_is_known_and_what_is_not() {
 #[tokio::test(start_paused = true)]
 async fn by_a_name_with_hyphens() {
     let world = World::default();
-    world.by_hand("kafka-zk");
+    world.add_manual_ensemble("kafka-zk");
     let listed = world.zk("status --no-headers").await;
     insta::assert_snapshot!(listed.succeeded().stdout, @r"kafka-zk   healthy   3/3   2     3.9.5   3d1h");
     assert_eq!(status(&world, "kafka-zk").await["verdict"], "healthy");
@@ -71,8 +71,8 @@ async fn by_a_name_with_hyphens() {
 #[tokio::test(start_paused = true)]
 async fn two_in_one_namespace() {
     let world = World::default();
-    world.by_hand_with("a", &json!({"app": "a"}));
-    world.by_hand_with("b", &json!({"app": "b"}));
+    world.add_manual_ensemble_with("a", &json!({"app": "a"}));
+    world.add_manual_ensemble_with("b", &json!({"app": "b"}));
     for name in ["a", "b"] {
         let status = status(&world, name).await;
         let expected = [1, 2, 3].map(|id| format!("{name}-{id}"));
@@ -85,8 +85,8 @@ async fn two_in_one_namespace() {
 #[tokio::test(start_paused = true)]
 async fn two_whose_services_cannot_tell_them_apart() {
     let world = World::default();
-    world.by_hand("a");
-    world.by_hand("b");
+    world.add_manual_ensemble("a");
+    world.add_manual_ensemble("b");
     insta::assert_snapshot!(world.zk("status b").await.succeeded().stdout, @r"
     degraded · leader 2 · 3 of 3 voters in sync · survives 1 more failure
 
@@ -111,7 +111,7 @@ async fn two_whose_services_cannot_tell_them_apart() {
 #[tokio::test(start_paused = true)]
 async fn beside_one_of_ours() {
     let world = World::with_zk().await;
-    world.by_hand_with("old", &json!({"app": "old"}));
+    world.add_manual_ensemble_with("old", &json!({"app": "old"}));
     for (name, managed) in [("zk", true), ("old", false)] {
         let status = status(&world, name).await;
         assert_eq!(status["managed"], managed);
@@ -125,7 +125,7 @@ async fn beside_one_of_ours() {
 #[tokio::test(start_paused = true)]
 async fn with_services_that_find_ours_as_well() {
     let world = World::with_zk().await;
-    world.by_hand("old");
+    world.add_manual_ensemble("old");
     let old = status(&world, "old").await;
     assert_eq!(pods(&old)[0], Some("old-1"));
     assert_eq!(
@@ -194,8 +194,8 @@ async fn a_server_without_a_pod() {
 async fn a_server_that_is_down() {
     let world = world();
     world
-        .zoo
-        .change("old-3", |server| server.mood = Mood::Refuses);
+        .servers
+        .change("old-3", |server| server.behaviour = Behaviour::Refuses);
     let status = status(&world, "old").await;
     assert_eq!(status["verdict"], "degraded");
     assert_eq!(findings(&status), ["server-down [3]", "by-hand []"]);
@@ -218,8 +218,8 @@ async fn a_peer_service_without_the_elections_port() {
     });
     assert_eq!(findings(&status(&world, "old").await), ["by-hand []"]);
     for id in 1..=3 {
-        let looks = |server: &mut Server| server.mood = Mood::Looks(9);
-        world.zoo.change(&format!("old-{id}"), looks);
+        let looks = |server: &mut Server| server.behaviour = Behaviour::Electing(9);
+        world.servers.change(&format!("old-{id}"), looks);
     }
     insta::assert_snapshot!(world.zk("status old").await.succeeded().stdout, @r#"
     no quorum · no leader · 0 of 3 voters in sync · needs 2 to serve

@@ -9,7 +9,7 @@ use crate::fake::World;
 
 fn unlisted(world: &World, words: &'static [&'static str], admin: bool) {
     for id in 1..=3 {
-        world.zoo.change(&format!("old-{id}"), |server| {
+        world.servers.change(&format!("old-{id}"), |server| {
             server.unlisted = words;
             server.admin = admin;
         });

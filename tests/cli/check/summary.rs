@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 
 #[tokio::test(start_paused = true)]
 async fn groups_that_passed_take_one_line_each() {
@@ -31,7 +31,7 @@ async fn groups_that_passed_take_one_line_each() {
     let listed = said.stdout.lines().filter(|it| it.starts_with(' '));
     let rest = wide.lines().skip_while(|it| *it != "Capacity and settings");
     assert!(listed.eq(rest.filter(|it| it.starts_with(' '))), "{said}");
-    world.zoo.mood(3, Mood::Refuses);
+    world.servers.set_behaviour(3, Behaviour::Refuses);
     let said = world.zk("check zk").await;
     assert!(said.stdout.contains("\nServers\n"), "{said}");
 }
@@ -54,7 +54,7 @@ async fn a_child_list_is_measured_in_bytes() {
     let children = (0..900).map(|number| format!("/app/log/{number:01000}"));
     let nodes = ["/app", "/app/log"].map(str::to_owned);
     world
-        .zoo
+        .servers
         .tree(|tree| tree.nodes.extend(children.chain(nodes)));
     let said = world.zk("check zk").await;
     let warning =

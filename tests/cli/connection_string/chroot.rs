@@ -1,14 +1,14 @@
 //! `--create-chroot` creates the znodes through a serving server and reads them back.
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 
 const LINE: &str = "connection-string zk --chroot /a/b --create-chroot";
 
 #[tokio::test(start_paused = true)]
 async fn every_node_is_made_once() {
     let world = World::with_zk().await;
-    let before = world.zoo.asked().len();
+    let before = world.servers.queries().len();
     let outcome = world.zk(LINE).await;
     insta::assert_snapshot!(outcome.succeeded(), @r"
     exit 0
@@ -17,7 +17,7 @@ async fn every_node_is_made_once() {
     --- stderr
     created the node /a/b, which everyone may change
     ");
-    let asked = world.zoo.asked()[before..].join("\n");
+    let asked = world.servers.queries()[before..].join("\n");
     let session = asked.split_once("zk-server-2-0 session\n").unwrap().1;
     insta::assert_snapshot!(session, @r"
     zk-server-2-0 sync /
@@ -37,19 +37,19 @@ async fn every_node_is_made_once() {
     the node /a/b exists already
     ");
     assert_eq!(world.api.changes(), "");
-    assert_eq!(world.zoo.tree(|tree| tree.nodes.len()), 2);
+    assert_eq!(world.servers.tree(|tree| tree.nodes.len()), 2);
 }
 
 /// An existing znode needs no create permission.
 #[tokio::test(start_paused = true)]
 async fn a_node_that_exists_where_none_may_be_made() {
     let world = World::with_zk().await;
-    world.zoo.tree(|tree| {
+    world.servers.tree(|tree| {
         tree.nodes.extend(["/a".to_owned(), "/a/b".to_owned()]);
         tree.closed = true;
     });
     world.zk(LINE).await.succeeded();
-    world.zoo.tree(|tree| tree.nodes.remove("/a/b"));
+    world.servers.tree(|tree| tree.nodes.remove("/a/b"));
     insta::assert_snapshot!(world.zk(LINE).await.failed(), @r"
     exit 1
     --- stdout
@@ -62,7 +62,7 @@ async fn a_node_that_exists_where_none_may_be_made() {
 #[tokio::test(start_paused = true)]
 async fn a_node_that_is_gone_again() {
     let world = World::with_zk().await;
-    world.zoo.tree(|tree| tree.leaks = true);
+    world.servers.tree(|tree| tree.leaks = true);
     let outcome = world
         .zk("connection-string zk --chroot /a --create-chroot")
         .await;
@@ -78,10 +78,10 @@ async fn a_node_that_is_gone_again() {
 #[tokio::test(start_paused = true)]
 async fn by_whoever_serves() {
     let world = World::with_zk().await;
-    world.zoo.mood(1, Mood::Refuses);
+    world.servers.set_behaviour(1, Behaviour::Refuses);
     world.zk(LINE).await.succeeded();
     for id in 1..=3 {
-        world.zoo.mood(id, Mood::Looks(99));
+        world.servers.set_behaviour(id, Behaviour::Electing(99));
     }
     insta::assert_snapshot!(world.zk(LINE).await.failed(), @r"
     exit 1
@@ -97,7 +97,7 @@ async fn among_zookeepers_own_nodes_with_a_warning() {
     let world = World::with_zk().await;
     // The fake treats a new child of /zookeeper as the barrier znode and deletes it at once.
     world
-        .zoo
+        .servers
         .tree(|tree| tree.nodes.insert("/zookeeper/a".to_owned()));
     let said = world.zk(&LINE.replace("/a/", "/zookeeper/a/")).await;
     let warning = "Warning: /zookeeper is reserved";

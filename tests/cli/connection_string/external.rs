@@ -6,8 +6,8 @@ use serde_json::json;
 use crate::connection_string::service;
 use crate::connection_string::unready;
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 const TRACKER: &str = "Warning: Curator follows the servers' own list, whose addresses answer only inside the cluster: outside, build its client with .ensembleTracker(false)\n";
 
@@ -51,7 +51,7 @@ async fn the_load_balancers_address() {
         ),
     ] {
         ingress(&world, &points);
-        world.api.forget();
+        world.api.reset();
         let outcome = world
             .zk("connection-string zk --external --chroot /kafka")
             .await;
@@ -117,9 +117,9 @@ async fn a_load_balancer_that_is_not_there_yet() {
 async fn waiting_until_it_is_there() {
     let world = exposed("LoadBalancer").await;
     // A brief API server outage is tolerated.
-    world.api.fault(When::At(3), How::Drop);
+    world.api.fault(Trigger::At(3), ApiFault::Drop);
     let give = async {
-        world.api.until_asked(5).await;
+        world.api.await_requests(5).await;
         ingress(&world, &json!([{"ip": "192.0.2.7"}]));
     };
     let wait = world.zk("connection-string zk --external --wait");
@@ -157,7 +157,9 @@ async fn the_nodes_of_ready_pods() {
     error: ensemble zk has no address outside the cluster yet: Service zk-client: no pod behind it is ready, so no node is known to answer
     hint: to wait for it: kubectl zk connection-string zk --external --wait -n default
     ");
-    world.api.fault(When::Always("list pods"), How::Forbidden);
+    world
+        .api
+        .fault(Trigger::Always("list pods"), ApiFault::Forbidden);
     let outcome = world.zk("connection-string zk --external").await;
     assert!(
         outcome.failed().stderr.contains("cannot list resource"),

@@ -10,8 +10,8 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 /// Changes a Service of the default namespace.
 fn service(world: &World, name: &str, change: impl FnOnce(&mut Value)) {
@@ -32,7 +32,7 @@ fn unready(world: &World, id: u8) {
 /// A manually created ensemble `old`, whose Services have typical port names.
 pub(crate) fn by_hand() -> World {
     let world = World::default();
-    world.by_hand("old");
+    world.add_manual_ensemble("old");
     service(&world, "old-client", |service| {
         service["spec"]["ports"] =
             json!([{"name": "zookeeper", "port": 12181, "targetPort": 2181}]);
@@ -64,7 +64,7 @@ async fn the_service_of_all_servers() {
             "zk-client.default.svc.cluster.local:2181/a/b\n",
         ),
     ] {
-        world.api.forget();
+        world.api.reset();
         let outcome = world.zk(line).await;
         assert_eq!(
             (outcome.succeeded().stdout.as_str(), outcome.stderr.as_str()),
@@ -78,9 +78,9 @@ async fn the_service_of_all_servers() {
             "{line}"
         );
     }
-    let last = world.zoo.asked().len();
+    let last = world.servers.queries().len();
     world.zk("connection-string zk").await.succeeded();
-    assert_eq!(world.zoo.asked().len(), last);
+    assert_eq!(world.servers.queries().len(), last);
 }
 
 #[tokio::test(start_paused = true)]
@@ -243,7 +243,7 @@ async fn without_the_right() {
     let world = World::with_zk().await;
     world
         .api
-        .fault(When::Always("list services"), How::Forbidden);
+        .fault(Trigger::Always("list services"), ApiFault::Forbidden);
     for line in ["connection-string zk", "connection-string zk --servers"] {
         let outcome = world.zk(line).await;
         insta::allow_duplicates! { insta::assert_snapshot!(outcome.failed(), @r#"

@@ -3,9 +3,9 @@
 use crate::connection_string::by_hand;
 use crate::connection_string::service;
 use crate::fake::World;
-use crate::fake::controllers::Fate;
+use crate::fake::controllers::PodOutcome;
 use crate::fake::controllers::status;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 use serde_json::json;
 
 #[tokio::test(start_paused = true)]
@@ -34,7 +34,7 @@ async fn a_server_that_is_no_member_is_not_listed() {
     let world = World::with_zk().await;
     for id in 1..=3 {
         world
-            .zoo
+            .servers
             .change(&format!("zk-server-{id}-0"), |server| server.voters = 2);
     }
     let outcome = world.zk("connection-string zk --servers").await;
@@ -47,7 +47,7 @@ async fn a_server_that_is_no_member_is_not_listed() {
 #[tokio::test(start_paused = true)]
 async fn a_member_that_is_down_is_listed() {
     let world = World::with_zk().await;
-    world.zoo.mood(3, Mood::Refuses);
+    world.servers.set_behaviour(3, Behaviour::Refuses);
     let outcome = world.zk("connection-string zk --servers").await;
     assert!(
         outcome
@@ -89,12 +89,12 @@ async fn a_member_without_a_service_is_left_out() {
 async fn where_no_server_tells_it_nothing_is_printed() {
     let world = World::with_zk().await;
     for (mood, stage) in [
-        (Mood::Refuses, "unreachable"),
-        (Mood::Hangs, "unreachable"),
-        (Mood::Looks(99), "looking"),
+        (Behaviour::Refuses, "unreachable"),
+        (Behaviour::Hangs, "unreachable"),
+        (Behaviour::Electing(99), "looking"),
     ] {
         for id in 1..=3 {
-            world.zoo.mood(id, mood);
+            world.servers.set_behaviour(id, mood);
         }
         let outcome = world.zk("connection-string zk --servers").await;
         let expected = format!(
@@ -110,7 +110,7 @@ async fn where_no_server_tells_it_nothing_is_printed() {
 async fn who_may_not_ask_the_servers_is_told_so() {
     let world = World::with_zk().await;
     for id in 1..=3 {
-        world.zoo.mood(id, Mood::Forbidden);
+        world.servers.set_behaviour(id, Behaviour::Forbidden);
     }
     insta::assert_snapshot!(world.zk("connection-string zk --servers").await.failed(), @r"
     exit 1
@@ -164,11 +164,11 @@ async fn one_that_another_tool_made() {
         let pod = json!({
             "metadata": {"name": name, "labels": labels},
             "spec": {"containers": [{"name": "box", "image": "zookeeper", "ports": [{"containerPort": 2888}, {"containerPort": 3888}, {"containerPort": 2181}]}]},
-            "status": status(&"box".into(), &Fate::Runs),
+            "status": status(&"box".into(), &PodOutcome::Runs),
         });
         world.api.store(|store| store.put("pods", "default", pod));
         world
-            .zoo
+            .servers
             .change(&name, |server| server.lines = Some(list.clone()));
     }
     let ports = json!([{"name": "zk", "port": 9, "targetPort": 2181}]);

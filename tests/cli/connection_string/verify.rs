@@ -5,9 +5,9 @@ use serde_json::json;
 use crate::connection_string::service;
 use crate::connection_string::unready;
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 #[tokio::test(start_paused = true)]
 async fn through_every_pod_behind_the_service() {
@@ -22,7 +22,7 @@ async fn through_every_pod_behind_the_service() {
     zk-client.default.svc:2181 by port-forward to pod zk-server-3-0: a session was opened
     ");
     // The client Service routes only to ready pods.
-    world.zoo.mood(1, Mood::Refuses);
+    world.servers.set_behaviour(1, Behaviour::Refuses);
     unready(&world, 1);
     let outcome = world.zk("connection-string zk --verify").await;
     assert!(
@@ -44,19 +44,22 @@ async fn through_every_pod_behind_the_service() {
 #[tokio::test(start_paused = true)]
 async fn servers_that_open_no_session() {
     for (mood, why) in [
-        (Mood::Looks(99), "it does not serve: it looks for a quorum"),
-        (Mood::Hangs, "no answer within 3s"),
         (
-            Mood::Closes,
+            Behaviour::Electing(99),
+            "it does not serve: it looks for a quorum",
+        ),
+        (Behaviour::Hangs, "no answer within 3s"),
+        (
+            Behaviour::Closes,
             "the server closed the connection without an answer",
         ),
         (
-            Mood::Forbidden,
+            Behaviour::Forbidden,
             "forbidden; this right is missing: get and create pods/portforward",
         ),
     ] {
         let world = World::with_zk().await;
-        world.zoo.mood(3, mood);
+        world.servers.set_behaviour(3, mood);
         let outcome = world.zk("connection-string zk --verify").await;
         let said = format!(
             "error: not printed, as it could not be verified: 1 of 3 failed: zk-client.default.svc:2181 by port-forward to pod zk-server-3-0: {why}\n"
@@ -105,8 +108,8 @@ async fn the_chroot_must_be_there() {
     outcome.succeeded();
     assert!(
         world
-            .zoo
-            .asked()
+            .servers
+            .queries()
             .contains(&"zk-server-3-0 sync /".to_owned())
     );
 }
@@ -119,7 +122,7 @@ async fn from_this_machine_what_is_outside() {
         service["status"] =
             json!({"loadBalancer": {"ingress": [{"ip": "192.0.2.7"}, {"ip": "192.0.2.8"}]}});
     });
-    world.zoo.answers_at("192.0.2.7:2181");
+    world.servers.answers_at("192.0.2.7:2181");
     insta::assert_snapshot!(world.zk("connection-string zk --external --verify").await.failed(), @r"
     exit 1
     --- stdout
@@ -128,7 +131,7 @@ async fn from_this_machine_what_is_outside() {
     error: not printed, as it could not be verified: 1 of 2 failed: 192.0.2.8:2181 from this machine: no answer in time
     hint: kubectl zk status zk -n default
     ");
-    world.zoo.answers_at("192.0.2.8:2181");
+    world.servers.answers_at("192.0.2.8:2181");
     let outcome = world.zk("connection-string zk --external --verify").await;
     assert_eq!(
         outcome.succeeded().stdout,
@@ -139,7 +142,7 @@ async fn from_this_machine_what_is_outside() {
 #[tokio::test(start_paused = true)]
 async fn at_the_port_that_the_service_leads_to() {
     let world = World::default();
-    world.by_hand("old");
+    world.add_manual_ensemble("old");
     service(&world, "old-client", |service| {
         service["spec"]["ports"] =
             json!([{"name": "zookeeper", "port": 12181, "targetPort": 2181}]);
@@ -171,11 +174,11 @@ async fn waiting_until_it_answers() {
     error: not printed, as it could not be verified: zk-client.default.svc:2181 by port-forward: no pod is ready behind it
     hint: kubectl zk status zk -n default
     ");
-    world.api.forget();
+    world.api.reset();
     // A brief API server outage is tolerated.
-    world.api.fault(When::At(3), How::Drop);
+    world.api.fault(Trigger::At(3), ApiFault::Drop);
     let mend = async {
-        world.api.until_asked(5).await;
+        world.api.await_requests(5).await;
         world.api.store(|store| {
             store.change("pods", "zk-server-2-0", |pod| {
                 pod["status"]["conditions"][0]["status"] = "True".into();

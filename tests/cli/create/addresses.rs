@@ -5,8 +5,8 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 fn written(world: &World) -> String {
     let map = world.api.object("configmaps", "zk-addresses").unwrap();
@@ -40,7 +40,7 @@ async fn are_there_before_a_server_is() {
     assert!(at("patch services/zk-election-3") < at("patch configmaps/zk-addresses"));
     assert!(at("patch configmaps/zk-addresses") < at("patch statefulsets/zk-server-1"));
     assert!(written(&world).contains("ZK_PEER_3_SERVICE_HOST=10.96.0.3\n"));
-    world.api.forget();
+    world.api.reset();
     world.zk("create zk").await.succeeded();
     assert!(
         !world.api.changes().contains("zk-addresses"),
@@ -63,10 +63,11 @@ async fn a_service_that_is_made_again_asks_for_its_own() {
 async fn and_takes_another_where_that_is_refused() {
     for line in ["create zk", "update zk"] {
         let world = without_service().await;
-        let taken = How::Status(422, "Invalid");
-        world
-            .api
-            .fault(When::Once("patch services/zk-peer-2 fieldManager"), taken);
+        let taken = ApiFault::Status(422, "Invalid");
+        world.api.fault(
+            Trigger::Once("patch services/zk-peer-2 fieldManager"),
+            taken,
+        );
         world.zk(line).await.succeeded();
         assert_eq!(address(&world, 2), "10.96.0.2", "{line}");
         assert!(written(&world).contains("ZK_PEER_2_SERVICE_HOST=10.96.0.2\n"));
@@ -135,7 +136,7 @@ async fn are_found_again_without_their_labels() {
 #[tokio::test(start_paused = true)]
 async fn of_two_writers_the_older_news_is_not_written() {
     let world = without_service().await;
-    let other = How::Meanwhile(|store| {
+    let other = ApiFault::Meanwhile(|store| {
         store.change("services", "zk-peer-3", |it| {
             it["spec"]["clusterIP"] = "10.96.88.3".into();
         });
@@ -153,7 +154,7 @@ async fn of_two_writers_the_older_news_is_not_written() {
     });
     world
         .api
-        .fault(When::Once("patch configmaps/zk-addresses"), other);
+        .fault(Trigger::Once("patch configmaps/zk-addresses"), other);
     let first = world.zk("create zk").await;
     assert!(
         written(&world).contains("ZK_PEER_3_SERVICE_HOST=10.96.88.3\n"),

@@ -4,8 +4,8 @@ use kubectl_zk::error::Exit;
 use serde_json::Value;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::without_change;
 
 /// Returns all objects without their varying parts: UIDs, versions, times and the identity's random
@@ -53,7 +53,7 @@ async fn whole() -> (Vec<Value>, usize, usize) {
     (
         objects(&world),
         world.api.count(),
-        world.api.before_the_wait(),
+        world.api.requests_before_wait(),
     )
 }
 
@@ -75,13 +75,13 @@ async fn run_again_it_makes_the_same_objects_and_keeps_the_identity() {
     );
     for k in 0..requests {
         let world = World::default();
-        world.api.fault(When::After(k), How::Drop);
+        world.api.fault(Trigger::After(k), ApiFault::Drop);
         let cut = world.zk("create zk --timeout 10s").await;
         // While it is only observing, it waits for the API server until the deadline.
         let patient = making <= k && cut.exit == Exit::Deadline;
         assert!(patient || cut.exit == Exit::Failure, "after {k}: {cut}");
         let before = secret(&world);
-        world.api.forget();
+        world.api.reset();
         world.zk("create zk").await.succeeded();
         check(&world, &wanted, &format!("cut off after {k} requests"));
         assert!(
@@ -97,13 +97,15 @@ async fn lost_answers_and_a_second_cut_change_nothing() {
     let (wanted, requests, making) = whole().await;
     for k in (1..=requests).step_by(5) {
         let world = World::default();
-        world.api.fault(When::At(k), How::DropAnswer);
+        world.api.fault(Trigger::At(k), ApiFault::DropResponse);
         let lost = world.zk("create zk").await;
         assert!(making < k || lost.exit == Exit::Failure, "at {k}: {lost}");
-        world.api.forget();
-        world.api.fault(When::After(requests - k), How::Drop);
+        world.api.reset();
+        world
+            .api
+            .fault(Trigger::After(requests - k), ApiFault::Drop);
         world.zk("create zk --timeout 10s").await;
-        world.api.forget();
+        world.api.reset();
         world.zk("create zk").await.succeeded();
         check(
             &world,

@@ -4,8 +4,8 @@
 use serde_json::Value;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 
 const SHORT: &str = "zookeeper:3.9.5";
@@ -50,7 +50,7 @@ async fn with_the_short_name() -> World {
     let world = World::default();
     let line = format!("create zk --memory 2Gi --image {SHORT}");
     world.zk(&line).await.succeeded();
-    world.api.forget();
+    world.api.reset();
     world
 }
 
@@ -108,10 +108,10 @@ async fn the_full_name_is_a_change_for_whoever_asks_for_it() {
 #[tokio::test(start_paused = true)]
 async fn a_copy_gets_the_same_release_by_its_full_name() {
     let (original, empty) = (with_the_short_name().await, World::default());
-    original.zoo.size(3);
+    original.servers.size(3);
     let from = format!("create new --from {BACKUP}");
     for (world, line) in [(&original, "clone zk new"), (&empty, &from)] {
-        world.zoo.goes_by(Members::new(1, 0, 1));
+        world.servers.set_members(Members::new(1, 0, 1));
         world.zk(line).await.succeeded();
         assert_eq!(image(world, "new"), format!("docker.io/library/{SHORT}"));
     }
@@ -159,7 +159,7 @@ async fn a_backup_moves_to_openshift_and_back() {
         .zk(&format!("backup zk -n team -o {file}"))
         .await
         .succeeded();
-    back.zoo.goes_by(Members::new(1, 0, 1));
+    back.servers.set_members(Members::new(1, 0, 1));
     back.zk(&format!("create new --from {file}"))
         .await
         .succeeded();
@@ -170,7 +170,7 @@ async fn a_backup_moves_to_openshift_and_back() {
         vec![format!("restore {from}"), "create new -n team".to_owned()],
     ] {
         let world = openshift();
-        world.zoo.goes_by(Members::new(1, 0, 1));
+        world.servers.set_members(Members::new(1, 0, 1));
         for line in lines {
             world.zk(&line).await.succeeded();
         }
@@ -181,7 +181,9 @@ async fn a_backup_moves_to_openshift_and_back() {
 #[tokio::test(start_paused = true)]
 async fn failed_discovery_is_not_taken_for_an_answer() {
     let world = openshift();
-    world.api.fault(When::Always("get discovery"), How::Drop);
+    world
+        .api
+        .fault(Trigger::Always("get discovery"), ApiFault::Drop);
     world.zk("create zk -n team").await.failed();
     assert_eq!(world.api.changes(), "");
     world
@@ -192,7 +194,7 @@ async fn failed_discovery_is_not_taken_for_an_answer() {
     let world = World::default();
     world
         .api
-        .fault(When::Always("get discovery"), How::Forbidden);
+        .fault(Trigger::Always("get discovery"), ApiFault::Forbidden);
     let said = world.zk("create zk -n team").await;
     assert!(
         said.succeeded()

@@ -1,8 +1,8 @@
 //! `create --dry-run`, and the output formats of `create`.
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::without_hash;
 use crate::preflight::world;
 
@@ -72,14 +72,16 @@ async fn a_dry_run_of_the_server_keeps_nothing() {
 #[tokio::test(start_paused = true)]
 async fn a_dry_run_of_the_server_has_it_judge_a_pod() {
     let world = world(3);
-    let quota = How::Says(
+    let quota = ApiFault::Message(
         403,
         "pods \"zk-server-1-0\" is forbidden: exceeded quota: small",
     );
-    world.api.fault(When::Once("create pods"), quota);
+    world.api.fault(Trigger::Once("create pods"), quota);
     let outcome = world.zk("create zk --dry-run=server").await;
     insta::assert_snapshot!(outcome.failed().stderr, @r#"Error from server (Forbidden): pods "zk-server-1-0" is forbidden: exceeded quota: small"#);
-    world.api.fault(When::Once("create pods"), How::Forbidden);
+    world
+        .api
+        .fault(Trigger::Once("create pods"), ApiFault::Forbidden);
     let outcome = world.zk("create zk --dry-run=server").await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @r"
     Warning: whether Kubernetes would accept the servers' pods is unknown; this right is missing: create pods
@@ -176,11 +178,11 @@ async fn what_is_printed_can_be_applied_anywhere() {
 async fn with_only_a_name_an_existing_ensemble_is_printed_as_it_is() {
     let world = World::default();
     world.zk("create zk --memory 3Gi -q").await.succeeded();
-    world.api.forget();
+    world.api.reset();
     let said = world.zk("create zk --dry-run -o yaml").await;
     assert!(said.succeeded().stdout.contains("memory: 3Gi"), "{said}");
     assert_eq!(world.api.changes(), "");
-    world.api.lacks("get configmaps");
+    world.api.deny("get configmaps");
     let said = world.zk("create zk --dry-run -o yaml").await;
     assert!(
         said.succeeded().stderr.contains("these are the defaults"),

@@ -2,11 +2,11 @@
 
 use crate::fake::Outcome;
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use kubectl_zk::error::Exit;
 
-async fn created(when: When, how: How) -> (World, Outcome) {
+async fn created(when: Trigger, how: ApiFault) -> (World, Outcome) {
     let world = World::default();
     world.api.fault(when, how);
     let outcome = world.zk("create zk").await;
@@ -15,7 +15,8 @@ async fn created(when: When, how: How) -> (World, Outcome) {
 
 #[tokio::test(start_paused = true)]
 async fn a_missing_right_is_named() {
-    let (world, outcome) = created(When::Always("patch statefulsets"), How::Forbidden).await;
+    let (world, outcome) =
+        created(Trigger::Always("patch statefulsets"), ApiFault::Forbidden).await;
     insta::assert_snapshot!(outcome.failed(), @r#"
     exit 1
     --- stdout
@@ -25,14 +26,14 @@ async fn a_missing_right_is_named() {
     hint: an administrator can grant all rights that create needs: kubectl zk rbac create --for user dev -n default | kubectl apply -f -
     hint: then run the same command again
     "#);
-    world.api.forget();
+    world.api.reset();
     world.zk("create zk").await.succeeded();
 }
 
 /// If existing objects cannot be read, nothing is created.
 #[tokio::test(start_paused = true)]
 async fn without_having_looked_nothing_is_made() {
-    let (world, outcome) = created(When::Always("get secrets"), How::Forbidden).await;
+    let (world, outcome) = created(Trigger::Always("get secrets"), ApiFault::Forbidden).await;
     insta::assert_snapshot!(outcome.failed().stderr, @r#"
     Error from server (Forbidden): secrets "zk-identity" is forbidden: User "dev" cannot get resource "secrets" in API group "" in the namespace "default"
     hint: this needs the verb get on secrets in the namespace default
@@ -45,7 +46,7 @@ async fn without_having_looked_nothing_is_made() {
 /// The seal is created even if the user cannot list ConfigMaps to see it.
 #[tokio::test(start_paused = true)]
 async fn what_cannot_be_seen_is_sealed_too() {
-    let (world, outcome) = created(When::Always("list configmaps"), How::Forbidden).await;
+    let (world, outcome) = created(Trigger::Always("list configmaps"), ApiFault::Forbidden).await;
     outcome.succeeded();
     assert!(world.api.object("configmaps", "zk-founded").is_some());
     let disk = world
@@ -59,8 +60,8 @@ async fn what_cannot_be_seen_is_sealed_too() {
 async fn a_field_of_another_manager_is_taken_over_by_force_alone() {
     let world = World::with_zk().await;
     world.api.fault(
-        When::Always("patch services/zk-client"),
-        How::Owned("helm", ".spec.type"),
+        Trigger::Always("patch services/zk-client"),
+        ApiFault::FieldConflict("helm", ".spec.type"),
     );
     insta::assert_snapshot!(world.zk("create zk").await.failed().stderr, @r#"
     Error from server (Conflict): service/zk-client: Apply failed with 1 conflict: conflict with "helm" using v1: .spec.type
@@ -79,13 +80,16 @@ async fn a_field_of_another_manager_is_taken_over_by_force_alone() {
 #[tokio::test(start_paused = true)]
 async fn a_busy_server_is_asked_again() {
     for (code, reason) in [(429, "TooManyRequests"), (503, "ServiceUnavailable")] {
-        let (world, outcome) =
-            created(When::Once("list services"), How::Status(code, reason)).await;
+        let (world, outcome) = created(
+            Trigger::Once("list services"),
+            ApiFault::Status(code, reason),
+        )
+        .await;
         outcome.succeeded();
         assert_eq!(world.api.log().matches("list services\n").count(), 2);
     }
-    let busy = How::Status(429, "TooManyRequests");
-    let (world, outcome) = created(When::Always("patch services/zk-peer-2"), busy).await;
+    let busy = ApiFault::Status(429, "TooManyRequests");
+    let (world, outcome) = created(Trigger::Always("patch services/zk-peer-2"), busy).await;
     insta::assert_snapshot!(outcome.failed().stderr, @r"
     Error from server (TooManyRequests): not now
     hint: the API server is overloaded: run the command again later
@@ -95,8 +99,8 @@ async fn a_busy_server_is_asked_again() {
         1
     );
     let (_, outcome) = created(
-        When::Always("list pods"),
-        How::Status(503, "ServiceUnavailable"),
+        Trigger::Always("list pods"),
+        ApiFault::Status(503, "ServiceUnavailable"),
     )
     .await;
     // While it is only observing, it waits until the deadline.
@@ -115,8 +119,8 @@ async fn an_expired_list_is_begun_again() {
     let world = World::with_zk().await;
     world.api.store(|store| store.page = Some(2));
     world.api.fault(
-        When::Once("list services continue=4"),
-        How::Status(410, "Expired"),
+        Trigger::Once("list services continue=4"),
+        ApiFault::Status(410, "Expired"),
     );
     let outcome = world.zk("create zk").await;
     assert!(
@@ -130,13 +134,17 @@ async fn an_expired_list_is_begun_again() {
         .count();
     // Twice because of the restart, and once more after the change was announced.
     assert_eq!(pages, 3, "{}", world.api.log());
-    let (_, outcome) = created(When::Always("list services"), How::Status(410, "Expired")).await;
+    let (_, outcome) = created(
+        Trigger::Always("list services"),
+        ApiFault::Status(410, "Expired"),
+    )
+    .await;
     insta::assert_snapshot!(outcome.failed().stderr, @"Error from server (Expired): not now");
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_broken_connection() {
-    let (_, outcome) = created(When::Always("patch services"), How::Drop).await;
+    let (_, outcome) = created(Trigger::Always("patch services"), ApiFault::Drop).await;
     insta::assert_snapshot!(outcome.failed().stderr, @r"
     Unable to connect to the server: connection reset
     hint: what was created is kept: run the same command again to continue
@@ -147,8 +155,8 @@ async fn a_broken_connection() {
 #[tokio::test(start_paused = true)]
 async fn a_policy_that_is_in_the_way() {
     let (when, how) = (
-        When::Always("patch statefulsets"),
-        How::Status(422, "Invalid"),
+        Trigger::Always("patch statefulsets"),
+        ApiFault::Status(422, "Invalid"),
     );
     let (_, outcome) = created(when.clone(), how.clone()).await;
     insta::assert_snapshot!(outcome.failed().stderr, @"
@@ -170,8 +178,8 @@ async fn a_policy_that_is_in_the_way() {
 #[tokio::test(start_paused = true)]
 async fn a_namespace_that_is_not_there() {
     let (_, outcome) = created(
-        When::Always("create configmaps"),
-        How::Status(404, "NotFound"),
+        Trigger::Always("create configmaps"),
+        ApiFault::Status(404, "NotFound"),
     )
     .await;
     insta::assert_snapshot!(outcome.failed().stderr, @"Error from server (NotFound): not now");
@@ -182,17 +190,17 @@ async fn a_namespace_that_is_not_there() {
 async fn no_fault_anywhere_is_a_false_success() {
     let whole = World::default();
     whole.zk("create zk").await.succeeded();
-    let making = whole.api.before_the_wait();
+    let making = whole.api.requests_before_wait();
     assert!(20 < making, "{making}");
     let faults = [
-        How::Forbidden,
-        How::Status(409, "Conflict"),
-        How::Status(410, "Expired"),
-        How::Status(500, "InternalError"),
+        ApiFault::Forbidden,
+        ApiFault::Status(409, "Conflict"),
+        ApiFault::Status(410, "Expired"),
+        ApiFault::Status(500, "InternalError"),
     ];
     for k in 1..=45 {
         let how = &faults[k % faults.len()];
-        let (world, outcome) = created(When::At(k), how.clone()).await;
+        let (world, outcome) = created(Trigger::At(k), how.clone()).await;
         let made = world.api.names() == whole.api.names();
         let log = world.api.log();
         let asked = log.lines().nth(k - 1).unwrap_or_default();
@@ -200,7 +208,7 @@ async fn no_fault_anywhere_is_a_false_success() {
         let harmless = asked.starts_with("create selfsubjectreviews");
         assert!(made || outcome.exit as u8 == 1, "{how:?} at {k}: {outcome}");
         assert!(making < k || !made || harmless, "{how:?} at {k}: {outcome}");
-        world.api.forget();
+        world.api.reset();
         world.zk("create zk").await.succeeded();
         assert_eq!(world.api.names(), whole.api.names(), "{how:?} at {k}");
     }

@@ -2,8 +2,8 @@
 
 use crate::delete::is_of_what_was_seen;
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 /// The state after `delete zk`, without the disks of the `lost` servers.
 async fn remains(lost: &[u8]) -> World {
@@ -14,7 +14,7 @@ async fn remains(lost: &[u8]) -> World {
             store.remove("persistentvolumeclaims", &format!("data-zk-server-{id}-0"));
         }
     });
-    world.api.forget();
+    world.api.reset();
     world
 }
 
@@ -109,8 +109,8 @@ async fn a_lost_identity_comes_back_from_the_disks() {
 async fn a_discarded_disk_that_does_not_go() {
     let world = remains(&[1, 3]).await;
     world.api.fault(
-        When::Always("delete persistentvolumeclaims"),
-        How::Status(404, "NotFound"),
+        Trigger::Always("delete persistentvolumeclaims"),
+        ApiFault::Status(404, "NotFound"),
     );
     let outcome = world.zk("create zk --discard-data --yes").await;
     insta::assert_snapshot!(outcome.stderr, @r"

@@ -4,28 +4,28 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::controllers::Fate;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::controllers::PodOutcome;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
-const REFUSED: Fate = Fate::Ended(
+const REFUSED: PodOutcome = PodOutcome::Ended(
     78,
     "cannot write /data/myid: is the disk full or read-only?",
 );
 
-fn decide(world: &World, fate: Fate) {
+fn decide(world: &World, fate: PodOutcome) {
     world
         .api
-        .store(|store| store.controllers.decide("zk-server-2", fate));
+        .store(|store| store.controllers.set_outcome("zk-server-2", fate));
 }
 
 /// Lets `create` fail, then removes the cause.
-async fn failed_then_mended(fate: Fate) -> World {
+async fn failed_then_mended(fate: PodOutcome) -> World {
     let world = World::default();
     decide(&world, fate);
     world.zk("create zk").await.failed();
-    decide(&world, Fate::Runs);
-    world.api.forget();
+    decide(&world, PodOutcome::Runs);
+    world.api.reset();
     world
 }
 
@@ -38,7 +38,7 @@ async fn a_crashed_pod_is_made_anew() {
 
 #[tokio::test(start_paused = true)]
 async fn a_stateful_set_without_a_pod_is_touched() {
-    let world = failed_then_mended(Fate::Denied("exceeded quota: small")).await;
+    let world = failed_then_mended(PodOutcome::Denied("exceeded quota: small")).await;
     world.zk("create zk").await.succeeded();
     let set = world.api.object("statefulsets", "zk-server-2").unwrap();
     assert!(set["metadata"]["annotations"]["kubectl-zk/retried"].is_string());
@@ -61,7 +61,9 @@ async fn what_is_not_mended_is_tried_once() {
 async fn without_the_right_to_delete_pods() {
     let world = failed_then_mended(REFUSED).await;
     decide(&world, REFUSED);
-    world.api.fault(When::Always("delete pods"), How::Forbidden);
+    world
+        .api
+        .fault(Trigger::Always("delete pods"), ApiFault::Forbidden);
     insta::assert_snapshot!(world.zk("create zk").await.failed().stderr, @r#"
     ensemble/zk unchanged
     server 1: follower
@@ -88,7 +90,9 @@ async fn a_node_that_is_on_its_way_is_waited_for() {
     let world = World::default();
     decide(
         &world,
-        Fate::Unschedulable("0/3 nodes are available: 3 Insufficient memory. preemption: none"),
+        PodOutcome::Unschedulable(
+            "0/3 nodes are available: 3 Insufficient memory. preemption: none",
+        ),
     );
     let event = |reason, at| {
         world

@@ -14,7 +14,7 @@ mod stuck;
 mod together;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 
 #[tokio::test(start_paused = true)]
 async fn makes_an_ensemble() {
@@ -102,13 +102,13 @@ async fn makes_an_ensemble() {
 #[tokio::test(start_paused = true)]
 async fn says_how_far_every_server_is() {
     let world = World::default();
-    world.zoo.mood(1, Mood::Refuses);
-    world.zoo.mood(2, Mood::Looks(3));
-    world.zoo.mood(3, Mood::Looks(1));
+    world.servers.set_behaviour(1, Behaviour::Refuses);
+    world.servers.set_behaviour(2, Behaviour::Electing(3));
+    world.servers.set_behaviour(3, Behaviour::Electing(1));
     let (outcome, ()) = tokio::join!(world.zk("create zk"), async {
         // Only the leader gets `mntr`, so by now server 1 has refused a probe.
-        world.zoo.until_asked("zk-server-2-0 mntr", 1).await;
-        world.zoo.mood(1, Mood::Serves);
+        world.servers.await_queries("zk-server-2-0 mntr", 1).await;
+        world.servers.set_behaviour(1, Behaviour::Serves);
     });
     insta::assert_snapshot!(outcome.succeeded().stderr, @"
     ensemble/zk: 15 objects created
@@ -152,7 +152,9 @@ async fn the_same_wish_changes_nothing() {
 #[tokio::test(start_paused = true)]
 async fn seals_with_the_first_quorum() {
     let world = World::default();
-    world.zoo.mood(3, Mood::Looks(usize::MAX));
+    world
+        .servers
+        .set_behaviour(3, Behaviour::Electing(usize::MAX));
     let outcome = world.zk("create zk --timeout 10s").await;
     assert_eq!(outcome.exit as u8, 124);
     assert!(world.api.object("configmaps", "zk-founded").is_some());
@@ -183,7 +185,7 @@ async fn a_missing_object_is_made_again() {
 #[tokio::test(start_paused = true)]
 async fn without_waiting_no_server_is_asked() {
     let world = World::default();
-    world.zoo.mood(1, Mood::Hangs);
+    world.servers.set_behaviour(1, Behaviour::Hangs);
     let outcome = world.zk("create zk --no-wait").await;
     insta::assert_snapshot!(outcome, @r"
     exit 0
@@ -192,13 +194,13 @@ async fn without_waiting_no_server_is_asked() {
     ensemble/zk: 15 objects created
     hint: it will be sealed when its quorum is verified: kubectl zk create zk -n default
     ");
-    assert_eq!(world.zoo.asked(), [""; 0]);
+    assert_eq!(world.servers.queries(), [""; 0]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn advice_is_given_and_the_wish_followed() {
     let world = World::default();
-    world.zoo.size(4);
+    world.servers.size(4);
     let outcome = world
         .zk("create zk --replicas 4 --ephemeral --service-type LoadBalancer")
         .await;

@@ -4,8 +4,8 @@ use serde_json::json;
 
 use crate::fake::Outcome;
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 async fn refused(world: &World, arguments: &str) -> Outcome {
     let outcome = world.zk(arguments).await;
@@ -128,8 +128,8 @@ async fn additions_that_no_pod_can_have() {
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("no-pod.yaml");
     std::fs::write(&file, "spec: {serviceAccountName: own}").unwrap();
     world.api.fault(
-        When::Always("patch statefulsets/zk-server-1"),
-        How::Says(422, "no pod can have that"),
+        Trigger::Always("patch statefulsets/zk-server-1"),
+        ApiFault::Message(422, "no pod can have that"),
     );
     let line = format!("create zk --pod-template {}", file.display());
     let outcome = world.zk(&line).await;

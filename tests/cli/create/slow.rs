@@ -9,19 +9,19 @@ use tokio::time::Instant;
 
 use crate::fake::Outcome;
 use crate::fake::World;
-use crate::fake::controllers::Fate;
+use crate::fake::controllers::PodOutcome;
 use crate::fake::controllers::status;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 
-const CREATING: Fate = Fate::Waits("ContainerCreating", "");
+const CREATING: PodOutcome = PodOutcome::Waits("ContainerCreating", "");
 
-fn decide(world: &World, id: u8, fate: Fate) {
+fn decide(world: &World, id: u8, fate: PodOutcome) {
     let set = format!("zk-server-{id}");
     world
         .api
-        .store(|store| store.controllers.decide(&set, fate));
+        .store(|store| store.controllers.set_outcome(&set, fate));
 }
 
 /// Adds an event about an object, at the given second of the day.
@@ -46,10 +46,10 @@ async fn starting_late(world: &World, id: u8, line: &str) -> Outcome {
         world.api.store(|store| {
             store.change("pods", &name, |pod| {
                 pod["spec"]["nodeName"] = "late".into();
-                pod["status"] = status(&pod["spec"]["containers"][0]["name"], &Fate::Runs);
+                pod["status"] = status(&pod["spec"]["containers"][0]["name"], &PodOutcome::Runs);
             });
         });
-        world.zoo.born(&name, true);
+        world.servers.reset_server(&name, true);
     };
     let began = Instant::now();
     let (outcome, took) = tokio::join!(start, async { (world.zk(line).await, began.elapsed()) }).1;
@@ -61,11 +61,11 @@ async fn starting_late(world: &World, id: u8, line: &str) -> Outcome {
 async fn every_change_waits_for_a_node_and_for_a_registry() {
     for (fate, why) in [
         (
-            Fate::Unschedulable("3 Insufficient cpu"),
+            PodOutcome::Unschedulable("3 Insufficient cpu"),
             "its pod cannot be scheduled: 3 Insufficient cpu",
         ),
         (
-            Fate::Waits("ErrImagePull", "pull QPS exceeded"),
+            PodOutcome::Waits("ErrImagePull", "pull QPS exceeded"),
             "cannot be pulled: pull QPS exceeded",
         ),
     ] {
@@ -77,7 +77,7 @@ async fn every_change_waits_for_a_node_and_for_a_registry() {
             (2, "replace zk --id 2 --yes"),
         ] {
             let world = World::default();
-            world.zoo.goes_by(Members::new(3, 0, 1));
+            world.servers.set_members(Members::new(3, 0, 1));
             if line != "create zk" {
                 world.zk("create zk -q").await.succeeded();
             }
@@ -105,7 +105,7 @@ async fn a_claim_by_its_events() {
     decide(
         &world,
         2,
-        Fate::Unschedulable("pod has unbound immediate PersistentVolumeClaims"),
+        PodOutcome::Unschedulable("pod has unbound immediate PersistentVolumeClaims"),
     );
     world.zk("create zk --no-wait -q").await.succeeded();
     let claim = ("PersistentVolumeClaim", "data-zk-server-2-0");
@@ -144,7 +144,7 @@ async fn a_pull_by_its_events() {
     decide(
         &world,
         2,
-        Fate::Waits("ImagePullBackOff", "Back-off pulling image \"z\""),
+        PodOutcome::Waits("ImagePullBackOff", "Back-off pulling image \"z\""),
     );
     event(
         &world,
@@ -190,7 +190,7 @@ fn with_volume(volume: &Value) -> (NamedTempFile, String) {
 #[tokio::test(start_paused = true)]
 async fn a_missing_secret_is_named_also_before_the_pod_has_a_node() {
     let world = World::default();
-    decide(&world, 2, Fate::Unschedulable("3 Insufficient cpu"));
+    decide(&world, 2, PodOutcome::Unschedulable("3 Insufficient cpu"));
     let (_file, line) = with_volume(&json!({"name": "jaas", "secret": {"secretName": "zk-jaas"}}));
     let outcome = world.zk(&line).await;
     let why =
@@ -210,7 +210,7 @@ async fn a_config_map_that_may_not_be_read() {
     decide(&world, 2, CREATING);
     world
         .api
-        .fault(When::Always("get configmaps/rules"), How::Forbidden);
+        .fault(Trigger::Always("get configmaps/rules"), ApiFault::Forbidden);
     let (_file, line) = with_volume(&json!({"name": "rules", "configMap": {"name": "rules"}}));
     assert_eq!(world.zk(&line).await.exit as u8, 124);
     let message = "MountVolume.SetUp failed for volume \"rules\" : configmap \"rules\" not found";

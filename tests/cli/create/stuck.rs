@@ -3,21 +3,21 @@
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::controllers::Fate;
-use crate::fake::ensemble::Mood;
+use crate::fake::controllers::PodOutcome;
+use crate::fake::ensemble::Behaviour;
 
 /// A cluster in which the pod of server 2 gets stuck in the given state.
-fn stuck(fate: Fate) -> World {
+fn stuck(fate: PodOutcome) -> World {
     let world = World::default();
     world
         .api
-        .store(|store| store.controllers.decide("zk-server-2", fate));
+        .store(|store| store.controllers.set_outcome("zk-server-2", fate));
     world
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_image_that_cannot_be_pulled() {
-    let world = stuck(Fate::Waits(
+    let world = stuck(PodOutcome::Waits(
         "ImagePullBackOff",
         "Back-off pulling image \"docker.io/library/zookeeper:3.9.7\": ErrImagePull: not found",
     ));
@@ -38,7 +38,7 @@ async fn an_image_that_cannot_be_pulled() {
 
 #[tokio::test(start_paused = true)]
 async fn a_pod_that_no_node_takes() {
-    let world = stuck(Fate::Unschedulable(
+    let world = stuck(PodOutcome::Unschedulable(
         "0/3 nodes are available: 3 Insufficient memory",
     ));
     insta::assert_snapshot!(world.zk("create zk --timeout 90s").await, @r"
@@ -57,7 +57,7 @@ async fn a_pod_that_no_node_takes() {
 
 #[tokio::test(start_paused = true)]
 async fn a_quota_that_is_used_up() {
-    let world = stuck(Fate::Denied(
+    let world = stuck(PodOutcome::Denied(
         "pods \"zk-server-2-0\" is forbidden: exceeded quota: small",
     ));
     insta::assert_snapshot!(world.zk("create zk").await.failed().stderr, @r#"
@@ -75,7 +75,10 @@ async fn a_quota_that_is_used_up() {
 /// A refusal by the start script fails the command at once.
 #[tokio::test(start_paused = true)]
 async fn a_disk_of_another_ensemble() {
-    let world = stuck(Fate::Ended(78, "this disk belongs to another ensemble"));
+    let world = stuck(PodOutcome::Ended(
+        78,
+        "this disk belongs to another ensemble",
+    ));
     insta::assert_snapshot!(world.zk("create zk").await.failed().stderr, @r"
     ensemble/zk: 15 objects created
     server 1: follower
@@ -90,7 +93,7 @@ async fn a_disk_of_another_ensemble() {
 
 #[tokio::test(start_paused = true)]
 async fn a_server_that_crashes_shows_the_end_of_its_log() {
-    let world = stuck(Fate::Ended(78, "no membership"));
+    let world = stuck(PodOutcome::Ended(78, "no membership"));
     world
         .api
         .store(|store| store.log = "starting\nthere is no server to join\n");
@@ -114,7 +117,7 @@ async fn a_server_that_crashes_shows_the_end_of_its_log() {
 /// No volume is provisioned: the pod stays unscheduled, and the claim's event gives the reason.
 #[tokio::test(start_paused = true)]
 async fn a_disk_that_is_not_to_be_had() {
-    let world = stuck(Fate::Unschedulable(
+    let world = stuck(PodOutcome::Unschedulable(
         "pod has unbound immediate PersistentVolumeClaims",
     ));
     world.zk("create zk --no-wait -q").await.succeeded();
@@ -147,10 +150,10 @@ async fn a_disk_that_is_not_to_be_had() {
 async fn an_ensemble_with_data_is_not_to_be_removed() {
     let world = World::with_zk().await;
     world.zk("delete zk --yes").await.succeeded();
-    let fate = Fate::Waits("ErrImagePull", "not found");
+    let fate = PodOutcome::Waits("ErrImagePull", "not found");
     world
         .api
-        .store(|store| store.controllers.decide("zk-server-2", fate));
+        .store(|store| store.controllers.set_outcome("zk-server-2", fate));
     for _ in 0..2 {
         let outcome = world.zk("create zk").await;
         let hints = "\nhint: kubectl describe pod zk-server-2-0 -n default\nhint: the disks are kept; once the cause is fixed, run the same command again\n";
@@ -161,7 +164,9 @@ async fn an_ensemble_with_data_is_not_to_be_removed() {
 #[tokio::test(start_paused = true)]
 async fn the_deadline() {
     let world = World::default();
-    world.zoo.mood(2, Mood::Looks(usize::MAX));
+    world
+        .servers
+        .set_behaviour(2, Behaviour::Electing(usize::MAX));
     let began = tokio::time::Instant::now();
     insta::assert_snapshot!(world.zk("create zk --timeout 12s").await, @r"
     exit 124
@@ -182,7 +187,7 @@ async fn the_deadline() {
 #[tokio::test(start_paused = true)]
 async fn the_deadline_with_a_server_that_hangs() {
     let world = World::default();
-    world.zoo.mood(2, Mood::Hangs);
+    world.servers.set_behaviour(2, Behaviour::Hangs);
     let outcome = world.zk("create zk --timeout 9s").await;
     assert_eq!(outcome.exit as u8, 124);
     insta::assert_snapshot!(outcome.stderr, @"

@@ -5,8 +5,8 @@ use std::time::Duration;
 use kubectl_zk::error::Exit;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 /// Longer than the other command takes, and shorter than the request timeout.
 const LATE: Duration = Duration::from_secs(20);
@@ -41,7 +41,7 @@ async fn what_the_slower_of_two_alike_has_made_stays() {
     ] {
         let (world, alone) = (without_budget(line).await, without_budget(line).await);
         alone.zk(line).await.succeeded();
-        world.api.fault(When::Once(slow), How::Slow(LATE));
+        world.api.fault(Trigger::Once(slow), ApiFault::Slow(LATE));
         let (one, other) = tokio::join!(world.zk(line), world.zk(line));
         let well = [&one, &other].map(|it| it.exit == Exit::Success);
         assert!(well.contains(&true), "{one}{other}");
@@ -72,8 +72,8 @@ async fn without_budget(line: &str) -> World {
 async fn one_that_an_update_has_followed_does_not_report_success() {
     let (world, line) = (crate::scale::ensemble(3, 0).await, "create zk --memory 1Gi");
     world.api.fault(
-        When::Once("patch statefulsets/zk-server-3"),
-        How::Slow(LATE),
+        Trigger::Once("patch statefulsets/zk-server-3"),
+        ApiFault::Slow(LATE),
     );
     let others = async {
         tokio::time::sleep(LATE / 4).await;
@@ -92,7 +92,11 @@ async fn one_that_an_update_has_followed_does_not_report_success() {
 #[tokio::test(start_paused = true)]
 async fn one_that_begins_again_does_not_bring_back_what_was_deleted() {
     let world = without_budget("create").await;
-    let slow = |request| world.api.fault(When::Once(request), How::Slow(LATE));
+    let slow = |request| {
+        world
+            .api
+            .fault(Trigger::Once(request), ApiFault::Slow(LATE))
+    };
     slow("patch poddisruptionbudgets/zk");
     let others = async {
         tokio::time::sleep(LATE / 4).await;

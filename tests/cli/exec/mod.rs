@@ -21,7 +21,7 @@ async fn one_servers_bytes_as_they_come() {
         assert_eq!(outcome.stderr, "", "{word}");
     }
     assert_eq!(world.api.changes(), "");
-    world.api.forget();
+    world.api.reset();
     world.zk("exec zk ruok --id 2").await.succeeded();
     insta::assert_snapshot!(world.api.log(), @"list pods labelSelector=name=zookeeper-pod,instance=zk");
 }
@@ -141,8 +141,8 @@ async fn words_that_reset_want_to_know_of_which_servers_and_a_yes() {
     insta::assert_snapshot!(outcome.failed().stderr, @"Reset statistics (crst, srst) of servers 1, 2 and 3 of ensemble zk in namespace default, context test? (y/N): error: nothing was reset");
     assert_eq!(
         world
-            .zoo
-            .asked()
+            .servers
+            .queries()
             .iter()
             .filter(|asked| asked.contains("rst"))
             .count(),
@@ -178,7 +178,7 @@ async fn what_cannot_be_meant() {
 #[tokio::test(start_paused = true)]
 async fn an_ensemble_made_by_hand() {
     let world = World::default();
-    world.by_hand("old");
+    world.add_manual_ensemble("old");
     assert_eq!(
         world.zk("exec old ruok --id 1").await.succeeded().stdout,
         "imok"

@@ -1,14 +1,14 @@
 //! `exec` with servers that do not respond.
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 #[tokio::test(start_paused = true)]
 async fn a_word_off_the_whitelist_is_asked_of_the_admin_server() {
     let world = World::with_zk().await;
-    world.zoo.change("zk-server-1-0", |server| {
+    world.servers.change("zk-server-1-0", |server| {
         server.unlisted = &["srvr", "wchp"];
     });
     let outcome = world.zk("exec zk srvr --id 1").await;
@@ -23,7 +23,7 @@ async fn a_word_off_the_whitelist_is_asked_of_the_admin_server() {
     hint: add the word to 4lw.commands.whitelist in zoo.cfg
     ");
     world
-        .zoo
+        .servers
         .change("zk-server-1-0", |server| server.admin = false);
     insta::assert_snapshot!(world.zk("exec zk srvr --id 1").await.failed().stderr, @r"
     error: server 1 does not answer srvr: the word is not in its 4lw.commands.whitelist, and its AdminServer does not provide it either: the connection to the AdminServer broke: connection refused
@@ -35,7 +35,7 @@ async fn a_word_off_the_whitelist_is_asked_of_the_admin_server() {
 #[tokio::test(start_paused = true)]
 async fn a_server_that_closes_is_asked_by_its_admin_server() {
     let world = World::with_zk().await;
-    world.zoo.mood(3, Mood::Closes);
+    world.servers.set_behaviour(3, Behaviour::Closes);
     let outcome = world.zk("exec zk srvr --id 3").await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @"server 3: the server closed the connection without an answer; this is the AdminServer's server_stats instead");
 }
@@ -45,18 +45,18 @@ async fn a_server_that_closes_is_asked_by_its_admin_server() {
 async fn the_kinds_of_silence() {
     let world = World::with_zk().await;
     world
-        .zoo
+        .servers
         .change("zk-server-3-0", |server| server.admin = false);
     let began = tokio::time::Instant::now();
     let mut said = String::new();
     for mood in [
-        Mood::Refuses,
-        Mood::Closes,
-        Mood::Looks(9),
-        Mood::Hangs,
-        Mood::Forbidden,
+        Behaviour::Refuses,
+        Behaviour::Closes,
+        Behaviour::Electing(9),
+        Behaviour::Hangs,
+        Behaviour::Forbidden,
     ] {
-        world.zoo.mood(3, mood);
+        world.servers.set_behaviour(3, mood);
         said += &world.zk("exec zk srvr --id 3").await.failed().stderr;
     }
     insta::assert_snapshot!(said, @r"
@@ -68,7 +68,7 @@ async fn the_kinds_of_silence() {
     hint: an administrator can grant all rights that exec needs: kubectl zk rbac exec --for user dev -n default | kubectl apply -f -
     ");
     assert_eq!(began.elapsed().as_secs(), 5);
-    world.zoo.mood(2, Mood::Refuses);
+    world.servers.set_behaviour(2, Behaviour::Refuses);
     insta::assert_snapshot!(world.zk("exec zk ruok").await.failed(), @r"
     exit 1
     --- stdout
@@ -110,11 +110,14 @@ async fn the_kinds_of_silence() {
 #[tokio::test(start_paused = true)]
 async fn faults_of_the_api_server() {
     let world = World::with_zk().await;
+    world.api.fault(
+        Trigger::Once("list pods"),
+        ApiFault::Status(429, "TooManyRequests"),
+    );
+    world.zk("exec zk ruok").await.succeeded();
     world
         .api
-        .fault(When::Once("list pods"), How::Status(429, "TooManyRequests"));
-    world.zk("exec zk ruok").await.succeeded();
-    world.api.fault(When::Always("list pods"), How::Forbidden);
+        .fault(Trigger::Always("list pods"), ApiFault::Forbidden);
     insta::assert_snapshot!(world.zk("exec zk ruok").await.failed().stderr, @r#"
     Error from server (Forbidden): pods is forbidden: User "dev" cannot list resource "pods" in API group "" in the namespace "default"
     hint: this needs the verb list on pods in the namespace default
@@ -126,7 +129,7 @@ async fn faults_of_the_api_server() {
 async fn of_the_plugins_own_pods_the_hint_names_update() {
     let world = World::with_zk().await;
     world
-        .zoo
+        .servers
         .change("zk-server-1-0", |server| server.unlisted = &["wchp"]);
     let owner = serde_json::json!([{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "zk-server-1", "uid": "u", "controller": true}]);
     world.api.store(|store| {

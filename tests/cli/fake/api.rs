@@ -17,10 +17,10 @@ use serde_json::Value;
 use serde_json::json;
 use tower::BoxError;
 
-use crate::fake::asked::Asked;
-use crate::fake::bell::Bell;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::asked::ApiRequest;
+use crate::fake::bell::Notifier;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::objects::Key;
 use crate::fake::objects::Store;
 use crate::fake::pace::REVISIONS;
@@ -32,9 +32,9 @@ pub(crate) struct Api(Arc<Mutex<State>>);
 #[derive(Default)]
 struct State {
     store: Store,
-    log: Vec<Asked>,
-    faults: Vec<(When, How)>,
-    bell: Bell,
+    log: Vec<ApiRequest>,
+    faults: Vec<(Trigger, ApiFault)>,
+    bell: Notifier,
     /// The permission that the caller lacks.
     lacking: Option<String>,
     /// All permissions that requests have needed.
@@ -60,22 +60,22 @@ impl Api {
     }
 
     /// Injects a fault.
-    pub(crate) fn fault(&self, when: When, how: How) {
+    pub(crate) fn fault(&self, when: Trigger, how: ApiFault) {
         self.state().faults.push((when, how));
     }
 
     /// Denies the caller a permission, such as `patch statefulsets.apps`.
-    pub(crate) fn lacks(&self, right: &str) {
+    pub(crate) fn deny(&self, right: &str) {
         self.state().lacking = Some(right.to_owned());
     }
 
     /// Returns the permissions needed since the last call.
-    pub(crate) fn needed(&self) -> BTreeSet<String> {
+    pub(crate) fn take_needed_permissions(&self) -> BTreeSet<String> {
         std::mem::take(&mut self.state().needed)
     }
 
     /// Clears the faults and the request log.
-    pub(crate) fn forget(&self) {
+    pub(crate) fn reset(&self) {
         let mut state = self.state();
         state.faults.clear();
         state.log.clear();
@@ -88,13 +88,16 @@ impl Api {
 
     /// The mutating requests, one per line.
     pub(crate) fn changes(&self) -> String {
-        lines(self.state().log.iter().filter(|asked| asked.changes()))
+        lines(self.state().log.iter().filter(|asked| asked.is_mutating()))
     }
 
     /// The mutating requests that were not dry runs.
-    pub(crate) fn done(&self) -> String {
+    pub(crate) fn applied_changes(&self) -> String {
         let state = self.state();
-        let done = state.log.iter().filter(|it| it.changes() && !it.is_dry());
+        let done = state
+            .log
+            .iter()
+            .filter(|it| it.is_mutating() && !it.is_dry_run());
         lines(done)
     }
 
@@ -104,7 +107,7 @@ impl Api {
     }
 
     /// Waits until `count` requests have arrived.
-    pub(crate) async fn until_asked(&self, count: usize) {
+    pub(crate) async fn await_requests(&self, count: usize) {
         let bell = self.state().bell.clone();
         bell.until(|| count <= self.count()).await;
     }
@@ -114,8 +117,8 @@ impl Api {
         self.state()
             .log
             .iter()
-            .filter(|asked| asked.changes())
-            .all(Asked::is_dry)
+            .filter(|asked| asked.is_mutating())
+            .all(ApiRequest::is_dry_run)
     }
 
     /// Gives access to the stored objects.
@@ -131,7 +134,7 @@ impl Api {
 
     /// The number of requests that `create` sent before it began to wait, which is when it first
     /// lists pods.
-    pub(crate) fn before_the_wait(&self) -> usize {
+    pub(crate) fn requests_before_wait(&self) -> usize {
         let log = self.log();
         let waits = |line: &str| line.starts_with("list pods");
         log.lines().take_while(|line| !waits(line)).count()
@@ -147,7 +150,7 @@ impl Api {
     }
 
     pub(crate) async fn serve(self, request: Request<Body>) -> Result<Response<Body>, BoxError> {
-        let asked = Asked::read(request).await;
+        let asked = ApiRequest::read(request).await;
         if let Some(denied) = asked.denied_watch() {
             return Ok(denied);
         }
@@ -155,8 +158,8 @@ impl Api {
         tokio::task::yield_now().await;
         let (how, answer) = self.answer(&asked);
         match how {
-            Some(How::Hangs) => std::future::pending().await,
-            Some(How::Slow(time)) => tokio::time::sleep(time).await,
+            Some(ApiFault::Hangs) => std::future::pending().await,
+            Some(ApiFault::Slow(time)) => tokio::time::sleep(time).await,
             _ => {}
         }
         match answer {
@@ -168,10 +171,10 @@ impl Api {
     }
 
     /// Returns the injected fault, if any, and the response.
-    fn answer(&self, asked: &Asked) -> (Option<How>, Option<(u16, Value)>) {
+    fn answer(&self, asked: &ApiRequest) -> (Option<ApiFault>, Option<(u16, Value)>) {
         let mut state = self.state();
         state.log.push(asked.clone());
-        state.bell.ring();
+        state.bell.notify();
         let number = state.log.len();
         if let Some(denied) = state.denied(asked) {
             return (None, Some(denied));
@@ -182,22 +185,22 @@ impl Api {
         let found = state
             .faults
             .iter()
-            .position(|(when, how)| when.is_now(asked, number) && how.fits(asked));
+            .position(|(when, how)| when.matches(asked, number) && how.fits(asked));
         let Some(index) = found else {
             return (None, Some(state.store.answer(asked)));
         };
         let how = match state.faults[index].0 {
-            When::Once(_) => state.faults.remove(index).1,
+            Trigger::Once(_) => state.faults.remove(index).1,
             _ => state.faults[index].1.clone(),
         };
-        if let How::Meanwhile(change) = how {
+        if let ApiFault::Meanwhile(change) = how {
             change(&mut state.store);
             return (None, Some(state.store.answer(asked)));
         }
-        if let How::Slow(_) = how {
+        if let ApiFault::Slow(_) = how {
             return (Some(how), Some(state.store.answer(asked)));
         }
-        if matches!(how, How::DropAnswer | How::Gone) {
+        if matches!(how, ApiFault::DropResponse | ApiFault::Gone) {
             state.store.answer(asked);
         }
         let answer = how.answer(asked);
@@ -223,11 +226,14 @@ impl State {
     }
 
     /// Returns RBAC's error response if the request needs the denied permission.
-    fn denied(&mut self, asked: &Asked) -> Option<(u16, Value)> {
+    fn denied(&mut self, asked: &ApiRequest) -> Option<(u16, Value)> {
         let needed = self.store.needed(asked);
-        let lacking = needed.iter().find(|one| Some(one.right()) == self.lacking);
-        let answer = lacking.and_then(|lacking| How::Forbidden.answer(lacking));
-        self.needed.extend(needed.iter().map(Asked::right));
+        let lacking = needed
+            .iter()
+            .find(|one| Some(one.permission()) == self.lacking);
+        let answer = lacking.and_then(|lacking| ApiFault::Forbidden.answer(lacking));
+        self.needed
+            .extend(needed.iter().map(ApiRequest::permission));
         answer
     }
 }
@@ -240,7 +246,7 @@ fn written(body: &Value) -> Vec<u8> {
     }
 }
 
-fn lines<'a>(asked: impl Iterator<Item = &'a Asked>) -> String {
+fn lines<'a>(asked: impl Iterator<Item = &'a ApiRequest>) -> String {
     asked.fold(String::new(), |text, asked| {
         text + &asked.to_string() + "\n"
     })

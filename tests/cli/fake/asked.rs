@@ -13,7 +13,7 @@ use crate::fake::without_hash;
 
 /// A parsed API request.
 #[derive(Clone, Debug)]
-pub(crate) struct Asked {
+pub(crate) struct ApiRequest {
     pub(crate) verb: &'static str,
     pub(crate) group: String,
     pub(crate) resource: String,
@@ -24,7 +24,7 @@ pub(crate) struct Asked {
     pub(crate) apply: bool,
 }
 
-impl Asked {
+impl ApiRequest {
     pub(crate) async fn read(request: Request<Body>) -> Self {
         let (head, body) = request.into_parts();
         let bytes = body.collect_bytes().await.unwrap();
@@ -55,16 +55,16 @@ impl Asked {
         }
     }
 
-    pub(crate) fn changes(&self) -> bool {
-        !matches!(self.verb, "get" | "list") && !self.is_about_oneself()
+    pub(crate) fn is_mutating(&self) -> bool {
+        !matches!(self.verb, "get" | "list") && !self.is_self_review()
     }
 
     /// Whether this is a `SelfSubject*` review, which changes nothing.
-    pub(crate) fn is_about_oneself(&self) -> bool {
+    pub(crate) fn is_self_review(&self) -> bool {
         self.resource.starts_with("selfsubject")
     }
 
-    pub(crate) fn is_dry(&self) -> bool {
+    pub(crate) fn is_dry_run(&self) -> bool {
         self.query.contains_key("dryRun") || self.body["dryRun"].is_array()
     }
 
@@ -125,7 +125,7 @@ fn decoded(text: &str) -> String {
 
 /// The form that snapshots show and faults match:
 /// `patch statefulsets/zk-server-1 fieldManager=kubectl-zk force=false`.
-impl fmt::Display for Asked {
+impl fmt::Display for ApiRequest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.verb, self.resource)?;
         if let Some(name) = self
@@ -155,7 +155,7 @@ impl fmt::Display for Asked {
         if options["propagationPolicy"] == "Orphan" {
             write!(f, " propagationPolicy=Orphan")?;
         }
-        if self.verb == "delete" && self.is_dry() {
+        if self.verb == "delete" && self.is_dry_run() {
             write!(f, " dryRun=All")?;
         }
         Ok(())

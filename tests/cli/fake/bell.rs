@@ -6,10 +6,10 @@ use tokio::sync::Notify;
 
 /// Notified after each request. Clones share their state.
 #[derive(Clone, Default)]
-pub(crate) struct Bell(Arc<Notify>);
+pub(crate) struct Notifier(Arc<Notify>);
 
-impl Bell {
-    pub(crate) fn ring(&self) {
+impl Notifier {
+    pub(crate) fn notify(&self) {
         self.0.notify_waiters();
     }
 

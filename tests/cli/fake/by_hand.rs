@@ -5,17 +5,17 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::controllers::Fate;
+use crate::fake::controllers::PodOutcome;
 use crate::fake::controllers::status;
 
 impl World {
     /// Adds three servers with Services `NAME-peer-N` and pods `NAME-N`. Server 2 is the leader.
-    pub(crate) fn by_hand(&self, name: &str) {
-        self.by_hand_with(name, &json!({}));
+    pub(crate) fn add_manual_ensemble(&self, name: &str) {
+        self.add_manual_ensemble_with(name, &json!({}));
     }
 
     /// The same, with extra labels on the pods and in the Services' selectors.
-    pub(crate) fn by_hand_with(&self, name: &str, labels: &Value) {
+    pub(crate) fn add_manual_ensemble_with(&self, name: &str, labels: &Value) {
         self.api.store(|store| {
             for id in 1..=3 {
                 let labels = merged(labels, &id.to_string());
@@ -51,6 +51,6 @@ fn pod(name: &str, id: u8, labels: &Value) -> Value {
     json!({
         "metadata": {"name": name, "labels": labels},
         "spec": {"nodeName": format!("node-{id}"), "containers": [{"name": container, "image": "zookeeper:3.8.4"}]},
-        "status": status(&container, &Fate::Runs),
+        "status": status(&container, &PodOutcome::Runs),
     })
 }

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 use serde_json::json;
 
-use crate::fake::ensemble::Zoo;
+use crate::fake::ensemble::FakeServers;
 use crate::fake::objects::Key;
 use crate::fake::objects::Store;
-use crate::fake::pace::Pace;
+use crate::fake::pace::PodDelays;
 
 /// The state that a new pod ends up in.
 #[derive(Clone, Debug, Default)]
-pub(crate) enum Fate {
+pub(crate) enum PodOutcome {
     /// It runs and is ready.
     #[default]
     Runs,
@@ -30,9 +30,9 @@ pub(crate) enum Fate {
 #[derive(Clone, Default)]
 pub(crate) struct Controllers {
     /// By StatefulSet.
-    fates: BTreeMap<String, Fate>,
+    fates: BTreeMap<String, PodOutcome>,
     /// By image.
-    images: BTreeMap<String, Fate>,
+    images: BTreeMap<String, PodOutcome>,
     /// The template history of each StatefulSet, starting with revision r1.
     revisions: BTreeMap<String, Vec<Value>>,
     /// The names of all pods and claims ever created.
@@ -40,8 +40,8 @@ pub(crate) struct Controllers {
     /// Pods of deleted StatefulSets remain, as on an unreachable node.
     pub(crate) pods_stay: bool,
     /// The servers in the pods.
-    pub(crate) zoo: Zoo,
-    pub(crate) pace: Pace,
+    pub(crate) zoo: FakeServers,
+    pub(crate) pace: PodDelays,
     /// The observations left until a pod has terminated, a pod has started, or a StatefulSet's
     /// change is noticed.
     pub(crate) ending: BTreeMap<Key, usize>,
@@ -51,16 +51,16 @@ pub(crate) struct Controllers {
 
 impl Controllers {
     /// Sets the outcome for this StatefulSet's pod.
-    pub(crate) fn decide(&mut self, set: &str, fate: Fate) {
+    pub(crate) fn set_outcome(&mut self, set: &str, fate: PodOutcome) {
         self.fates.insert(set.to_owned(), fate);
     }
 
     /// Sets the outcome for pods with this image.
-    pub(crate) fn decide_image(&mut self, image: &str, fate: Fate) {
+    pub(crate) fn set_image_outcome(&mut self, image: &str, fate: PodOutcome) {
         self.images.insert(image.to_owned(), fate);
     }
 
-    fn fate(&self, set: &str, object: &Value) -> Fate {
+    fn fate(&self, set: &str, object: &Value) -> PodOutcome {
         let image = &object["spec"]["template"]["spec"]["containers"][0]["image"];
         let of_image = image.as_str().and_then(|image| self.images.get(image));
         let fate = of_image.or_else(|| self.fates.get(set));
@@ -81,7 +81,7 @@ impl Controllers {
     /// Reconciles an object that was created, changed or deleted.
     pub(crate) fn run(store: &mut Store, key: &Key) {
         if key.0 == "pods" && !store.objects.contains_key(key) {
-            return again(store, key);
+            return recreate_pod(store, key);
         }
         if key.0 != "statefulsets" {
             return;
@@ -94,7 +94,7 @@ impl Controllers {
             looks if 0 < looks && !object["status"].is_null() => {
                 store.controllers.seeing.entry(key.clone()).or_insert(looks);
             }
-            _ => store.sees(key),
+            _ => store.sync_revision(key),
         }
         let there = |store: &Store, resource: &str, name: &str| {
             let key = (resource.to_owned(), namespace.clone(), name.to_owned());
@@ -110,7 +110,7 @@ impl Controllers {
         }
         let object = store.objects[key].clone();
         match store.controllers.fate(set, &object) {
-            Fate::Denied(why) => store.put("events", namespace, event(set, why)),
+            PodOutcome::Denied(why) => store.put("events", namespace, event(set, why)),
             fate => {
                 store.controllers.made.push(format!("{set}-0"));
                 store.put("pods", namespace, pod(set, &object, &fate));
@@ -120,7 +120,7 @@ impl Controllers {
 }
 
 /// Recreates a deleted pod.
-fn again(store: &mut Store, key: &Key) {
+fn recreate_pod(store: &mut Store, key: &Key) {
     let (_, namespace, pod) = key;
     let set = pod.strip_suffix("-0").unwrap_or(pod).to_owned();
     let owner = ("statefulsets".to_owned(), namespace.clone(), set);
@@ -128,22 +128,22 @@ fn again(store: &mut Store, key: &Key) {
         return;
     }
     Controllers::run(store, &owner);
-    begins(store, key);
+    start_server(store, key);
 }
 
 /// Starts a new server process in a recreated pod.
-fn begins(store: &mut Store, key: &Key) {
+fn start_server(store: &mut Store, key: &Key) {
     let looks = store.controllers.pace.starting;
     let runs = |pod: &Value| pod["status"]["phase"] == "Running";
     let mut running = store.objects.get(key).is_some_and(runs);
     if running && 0 < looks {
         let pod = store.objects.get_mut(key).unwrap();
         let container = pod["spec"]["containers"][0]["name"].clone();
-        pod["status"] = status(&container, &Fate::Waits("ContainerCreating", ""));
+        pod["status"] = status(&container, &PodOutcome::Waits("ContainerCreating", ""));
         store.controllers.starting.insert(key.clone(), looks);
         running = false;
     }
-    store.controllers.zoo.born(&key.2, running);
+    store.controllers.zoo.reset_server(&key.2, running);
 }
 
 fn gone(store: &mut Store, namespace: &str, set: &str) {
@@ -152,7 +152,7 @@ fn gone(store: &mut Store, namespace: &str, set: &str) {
         let pod = store.objects.get_mut(&key).unwrap();
         pod["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z".into();
     } else {
-        store.gone(&key);
+        store.remove_pod(&key);
     }
 }
 
@@ -181,12 +181,12 @@ fn event(set: &str, why: &str) -> Value {
     })
 }
 
-fn pod(set: &str, object: &Value, fate: &Fate) -> Value {
+fn pod(set: &str, object: &Value, fate: &PodOutcome) -> Value {
     let template = &object["spec"]["template"];
     let mut labels = template["metadata"]["labels"].clone();
     labels["controller-revision-hash"] = object["status"]["updateRevision"].clone();
     let mut spec = template["spec"].clone();
-    if !matches!(fate, Fate::Unschedulable(_)) {
+    if !matches!(fate, PodOutcome::Unschedulable(_)) {
         spec["nodeName"] = format!("node-{}", labels["server"].as_str().unwrap_or("1")).into();
     }
     let name = &spec["containers"][0]["name"];
@@ -198,22 +198,22 @@ fn pod(set: &str, object: &Value, fate: &Fate) -> Value {
     })
 }
 
-pub(crate) fn status(container: &Value, fate: &Fate) -> Value {
+pub(crate) fn status(container: &Value, fate: &PodOutcome) -> Value {
     let state = match fate {
-        Fate::Runs => json!({"running": {}}),
-        Fate::Waits(reason, message) => {
+        PodOutcome::Runs => json!({"running": {}}),
+        PodOutcome::Waits(reason, message) => {
             json!({"waiting": {"reason": reason, "message": message}})
         }
-        Fate::Ended(code, message) => {
+        PodOutcome::Ended(code, message) => {
             json!({"terminated": {"exitCode": code, "reason": "Error", "message": message}})
         }
-        Fate::Unschedulable(why) => {
+        PodOutcome::Unschedulable(why) => {
             let condition = json!({"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": why});
             return json!({"phase": "Pending", "conditions": [condition]});
         }
-        Fate::Denied(_) => Value::Null,
+        PodOutcome::Denied(_) => Value::Null,
     };
-    let runs = matches!(fate, Fate::Runs);
+    let runs = matches!(fate, PodOutcome::Runs);
     let ready = if runs { "True" } else { "False" };
     json!({
         "phase": if runs { "Running" } else { "Pending" },

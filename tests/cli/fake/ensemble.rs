@@ -18,12 +18,12 @@ use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;
 use tokio::io::DuplexStream;
 
-use crate::fake::bell::Bell;
+use crate::fake::bell::Notifier;
 use crate::fake::filler;
-use crate::fake::filler::Filler;
+use crate::fake::filler::FakeHelperPod;
 use crate::fake::leader;
 use crate::fake::members::Members;
-use crate::fake::nobody::Nobody;
+use crate::fake::nobody::ClosedPort;
 use crate::fake::server::Server;
 use crate::fake::server::Writes;
 use crate::fake::server::id;
@@ -34,11 +34,11 @@ use crate::fake::tree::Tree;
 
 /// How a server reacts to connections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mood {
+pub(crate) enum Behaviour {
     /// It responds normally.
     Serves,
     /// It is in leader election for this many probes, then serves.
-    Looks(usize),
+    Electing(usize),
     /// Nothing listens.
     Refuses,
     /// It accepts and never responds.
@@ -48,13 +48,13 @@ pub(crate) enum Mood {
     /// The caller lacks permission to reach it.
     Forbidden,
     /// It follows the leader, but cannot be probed because its kubelet is down.
-    Away,
+    KubeletDown,
 }
 
 /// The fake servers, by pod. Clones share their state. By default a pod belongs to a healthy
 /// ensemble of three led by server 2.
 #[derive(Clone, Default)]
-pub(crate) struct Zoo(Arc<Mutex<Inner>>);
+pub(crate) struct FakeServers(Arc<Mutex<Inner>>);
 
 #[derive(Default)]
 struct Inner {
@@ -66,33 +66,38 @@ struct Inner {
     members: Option<Members>,
     /// The running servers, if `members` is set.
     running: BTreeSet<u8>,
-    filler: Filler,
+    filler: FakeHelperPod,
     /// The latency of every response.
     delay: Option<Duration>,
     asked: Vec<String>,
-    bell: Bell,
+    bell: Notifier,
 }
 
 impl Inner {
     fn note(&mut self, asked: String) {
         self.asked.push(asked);
-        self.bell.ring();
+        self.bell.notify();
     }
 
     /// How many voters do not follow.
     fn late(&self, members: &Members) -> usize {
-        let follows = |mood| matches!(mood, Mood::Serves | Mood::Forbidden | Mood::Away);
+        let follows = |mood| {
+            matches!(
+                mood,
+                Behaviour::Serves | Behaviour::Forbidden | Behaviour::KubeletDown
+            )
+        };
         let voters = members.votes.iter().filter(|(_, votes)| **votes);
         let others = voters.filter(|(id, _)| **id != members.leader);
         let servers = others.map(|(id, _)| self.servers.get(&format!("zk-server-{id}-0")));
-        let late = servers.filter(|server| server.is_some_and(|it| !follows(it.mood)));
+        let late = servers.filter(|server| server.is_some_and(|it| !follows(it.behaviour)));
         late.count()
     }
 }
 
-impl Zoo {
+impl FakeServers {
     /// Gives access to the helper pod's state.
-    pub(crate) fn filler<T>(&self, change: impl FnOnce(&mut Filler) -> T) -> T {
+    pub(crate) fn helper_pod<T>(&self, change: impl FnOnce(&mut FakeHelperPod) -> T) -> T {
         change(&mut self.0.lock().unwrap().filler)
     }
 
@@ -110,23 +115,25 @@ impl Zoo {
     }
 
     /// Resets the server of a recreated pod.
-    pub(crate) fn born(&self, pod: &str, runs: bool) {
+    pub(crate) fn reset_server(&self, pod: &str, runs: bool) {
         let mut inner = self.0.lock().unwrap();
         let listed = inner.members.is_some();
         match inner.servers.get_mut(pod) {
             _ if runs && listed => drop(inner.servers.remove(pod)),
-            Some(server) if runs => server.mood = Mood::Serves,
+            Some(server) if runs => server.behaviour = Behaviour::Serves,
             None if runs => {}
             _ => {
                 drop(inner);
-                self.change(pod, |server| server.mood = Mood::Refuses);
+                self.change(pod, |server| server.behaviour = Behaviour::Refuses);
             }
         }
     }
 
     /// Sets the behaviour of server `id` of `zk`.
-    pub(crate) fn mood(&self, id: u8, mood: Mood) {
-        self.change(&format!("zk-server-{id}-0"), |server| server.mood = mood);
+    pub(crate) fn set_behaviour(&self, id: u8, mood: Behaviour) {
+        self.change(&format!("zk-server-{id}-0"), |server| {
+            server.behaviour = mood
+        });
     }
 
     /// Gives `zk` this many voters, all serving, led by server 1.
@@ -139,7 +146,7 @@ impl Zoo {
     }
 
     /// Sets the member list and enables reconfiguration.
-    pub(crate) fn goes_by(&self, members: Members) {
+    pub(crate) fn set_members(&self, members: Members) {
         self.0.lock().unwrap().members = Some(members);
     }
 
@@ -159,19 +166,19 @@ impl Zoo {
     }
 
     /// The queries so far, each as `POD WORD`.
-    pub(crate) fn asked(&self) -> Vec<String> {
+    pub(crate) fn queries(&self) -> Vec<String> {
         self.0.lock().unwrap().asked.clone()
     }
 
     /// Waits until the query `POD WORD` has arrived this many times in total.
-    pub(crate) async fn until_asked(&self, question: &str, times: usize) {
+    pub(crate) async fn await_queries(&self, question: &str, times: usize) {
         let bell = self.0.lock().unwrap().bell.clone();
-        bell.until(|| times <= self.times_asked(question)).await;
+        bell.until(|| times <= self.query_count(question)).await;
     }
 
     /// Counts the queries `POD WORD`.
-    pub(crate) fn times_asked(&self, question: &str) -> usize {
-        let asked = self.asked();
+    pub(crate) fn query_count(&self, question: &str) -> usize {
+        let asked = self.queries();
         asked.iter().filter(|asked| *asked == question).count()
     }
 
@@ -197,18 +204,18 @@ impl Zoo {
     fn question(&self, pod: &str, word: &str) -> Server {
         self.0.lock().unwrap().note(format!("{pod} {word}"));
         let server = self.server(pod);
-        if let (Mood::Looks(left), "srvr") = (server.mood, word) {
+        if let (Behaviour::Electing(left), "srvr") = (server.behaviour, word) {
             let next = match left {
-                0 | 1 => Mood::Serves,
-                left => Mood::Looks(left - 1),
+                0 | 1 => Behaviour::Serves,
+                left => Behaviour::Electing(left - 1),
             };
-            self.change(pod, |server| server.mood = next);
+            self.change(pod, |server| server.behaviour = next);
         }
         server
     }
 
     async fn talk(self, pod: String, port: u16, mut stream: DuplexStream) {
-        if self.server(&pod).mood == Mood::Hangs {
+        if self.server(&pod).behaviour == Behaviour::Hangs {
             return std::future::pending().await;
         }
         let delay = self.0.lock().unwrap().delay;
@@ -235,7 +242,7 @@ impl Zoo {
             return self.session(&pod, first, &mut stream).await;
         }
         let question = String::from_utf8_lossy(&question[..length]).into_owned();
-        let drips = self.server(&pod).drips;
+        let drips = self.server(&pod).byte_delay;
         let answer = match port {
             8080 => texts::admin(&self.question(&pod, "admin"), &question),
             _ => texts::answer(&self.question(&pod, &question), &question),
@@ -249,7 +256,7 @@ impl Zoo {
     }
 }
 
-impl Zoo {
+impl FakeServers {
     async fn session(self, pod: &str, first: [u8; 4], stream: &mut DuplexStream) {
         let server = self.question(pod, "session");
         if let Writes::Stuck(waiting) = server.writes {
@@ -258,7 +265,7 @@ impl Zoo {
         if matches!(server.writes, Writes::Stuck(_) | Writes::Unheard) {
             return std::future::pending().await;
         }
-        if server.mood != Mood::Serves {
+        if server.behaviour != Behaviour::Serves {
             return;
         }
         let heard = |request: &str| {
@@ -273,7 +280,7 @@ impl Zoo {
     }
 }
 
-impl Dial for Zoo {
+impl Dial for FakeServers {
     fn dial_address<'a>(
         &'a self,
         host: &'a str,
@@ -304,24 +311,26 @@ impl Dial for Zoo {
     }
 }
 
-impl Zoo {
+impl FakeServers {
     fn stream(&self, pod: &str, port: u16) -> Ready<Result<Box<dyn Stream>, Unreachable>> {
         let server = self.server(pod);
         let port = match server.ports {
             Some([clients, _]) if port == clients => 2181,
             Some([_, admin]) if port == admin => 8080,
-            Some(_) if port != 2888 => return ready(Ok(Box::new(Nobody))),
+            Some(_) if port != 2888 => return ready(Ok(Box::new(ClosedPort))),
             _ => port,
         };
-        ready(match server.mood {
-            Mood::Forbidden => Err(Unreachable::Forbidden(Denied::parse(&format!(
+        ready(match server.behaviour {
+            Behaviour::Forbidden => Err(Unreachable::Forbidden(Denied::parse(&format!(
                 "pods \"{pod}\" is forbidden: User \"dev\" cannot create resource \"pods/portforward\" in API group \"\" in the namespace \"default\""
             )))),
-            Mood::Refuses => Ok(Box::new(Nobody)),
-            Mood::Away => Err(Unreachable::TimedOut),
-            _ if port == 8080 && !server.admin => Ok(Box::new(Nobody)),
-            _ if port == 2888 && (!server.leads || server.sends != leader::Sends::Stream) => {
-                Ok(Box::new(Nobody))
+            Behaviour::Refuses => Ok(Box::new(ClosedPort)),
+            Behaviour::KubeletDown => Err(Unreachable::TimedOut),
+            _ if port == 8080 && !server.admin => Ok(Box::new(ClosedPort)),
+            _ if port == 2888
+                && (!server.leads || server.sends != leader::SnapshotSupport::Stream) =>
+            {
+                Ok(Box::new(ClosedPort))
             }
             _ => {
                 let (near, far) = tokio::io::duplex(1 << 20);

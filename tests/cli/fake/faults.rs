@@ -5,24 +5,24 @@ use std::time::Duration;
 use serde_json::Value;
 use serde_json::json;
 
-use crate::fake::asked::Asked;
+use crate::fake::asked::ApiRequest;
 use crate::fake::objects::Store;
 
 /// A fault to inject into a request.
 #[derive(Clone, Debug)]
-pub(crate) enum How {
+pub(crate) enum ApiFault {
     /// An error of this code and reason.
     Status(u16, &'static str),
     /// An error with this code and message.
-    Says(u16, &'static str),
+    Message(u16, &'static str),
     /// RBAC denies the request.
     Forbidden,
     /// Server-side apply without `force`: this manager owns this field.
-    Owned(&'static str, &'static str),
+    FieldConflict(&'static str, &'static str),
     /// The connection breaks.
     Drop,
     /// The connection breaks after the request was carried out.
-    DropAnswer,
+    DropResponse,
     /// The request is neither carried out nor answered.
     Hangs,
     /// The request is carried out at once, and its response is delayed by this long.
@@ -35,7 +35,7 @@ pub(crate) enum How {
 
 /// Selects the requests that a fault applies to.
 #[derive(Clone, Debug)]
-pub(crate) enum When {
+pub(crate) enum Trigger {
     /// Every request with this prefix.
     Always(&'static str),
     /// The first request with this prefix.
@@ -46,9 +46,9 @@ pub(crate) enum When {
     After(usize),
 }
 
-impl When {
+impl Trigger {
     /// Whether the trigger matches this request, which is the `number`th.
-    pub(crate) fn is_now(&self, asked: &Asked, number: usize) -> bool {
+    pub(crate) fn matches(&self, asked: &ApiRequest, number: usize) -> bool {
         match self {
             Self::Always(words) | Self::Once(words) => asked.to_string().starts_with(words),
             Self::At(at) => *at == number,
@@ -57,25 +57,25 @@ impl When {
     }
 }
 
-impl How {
+impl ApiFault {
     /// Whether the fault can apply to this kind of request.
-    pub(crate) fn fits(&self, asked: &Asked) -> bool {
+    pub(crate) fn fits(&self, asked: &ApiRequest) -> bool {
         match self {
-            Self::Owned(..) => asked.apply && asked.parameter("force") != Some("true"),
+            Self::FieldConflict(..) => asked.apply && asked.parameter("force") != Some("true"),
             _ => true,
         }
     }
 
     /// Returns the response, or `None` if the connection breaks.
-    pub(crate) fn answer(&self, asked: &Asked) -> Option<(u16, Value)> {
+    pub(crate) fn answer(&self, asked: &ApiRequest) -> Option<(u16, Value)> {
         match self {
             Self::Status(code, reason) => Some(status(*code, reason, "not now")),
-            Self::Says(403, words) => Some(status(403, "Forbidden", words)),
-            Self::Says(code, words) => Some(status(*code, "InternalError", words)),
+            Self::Message(403, words) => Some(status(403, "Forbidden", words)),
+            Self::Message(code, words) => Some(status(*code, "InternalError", words)),
             Self::Gone => Some(status(404, "NotFound", "it is gone")),
             Self::Forbidden => Some(status(403, "Forbidden", &forbidden(asked))),
-            Self::Owned(manager, field) => Some(owned(manager, field)),
-            Self::Drop | Self::DropAnswer | Self::Hangs | Self::Slow(_) | Self::Meanwhile(_) => {
+            Self::FieldConflict(manager, field) => Some(owned(manager, field)),
+            Self::Drop | Self::DropResponse | Self::Hangs | Self::Slow(_) | Self::Meanwhile(_) => {
                 None
             }
         }
@@ -97,8 +97,8 @@ fn owned(manager: &str, field: &str) -> (u16, Value) {
     (code, status)
 }
 
-fn forbidden(asked: &Asked) -> String {
-    let Asked {
+fn forbidden(asked: &ApiRequest) -> String {
+    let ApiRequest {
         verb,
         resource,
         group,

@@ -8,8 +8,8 @@ use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;
 use tokio::io::DuplexStream;
 
-use crate::fake::ensemble::Mood;
-use crate::fake::ensemble::Zoo;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::ensemble::FakeServers;
 
 /// How the plugin learns that the helper pod has finished.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -25,7 +25,7 @@ pub(crate) enum Ending {
 
 /// The state of the most recent helper pod.
 #[derive(Clone, Default)]
-pub(crate) struct Filler {
+pub(crate) struct FakeHelperPod {
     pub(crate) ending: Ending,
     /// The content of each server's disk, as a gzipped tar archive.
     pub(crate) disks: BTreeMap<u8, Vec<u8>>,
@@ -37,9 +37,9 @@ pub(crate) struct Filler {
 }
 
 /// Serves one connection. The upload is read in one go, as the tests' backups are small.
-pub(crate) async fn serve(stream: &mut DuplexStream, zoo: &Zoo) {
+pub(crate) async fn serve(stream: &mut DuplexStream, zoo: &FakeServers) {
     let _ = stream.write_all(b"ready").await;
-    if let Some(disk) = zoo.filler(|it| it.disks.get(&it.reads?).cloned()) {
+    if let Some(disk) = zoo.helper_pod(|it| it.disks.get(&it.reads?).cloned()) {
         let size = format!("{:020}", disk.len());
         let _ = stream.write_all(&[size.as_bytes(), &disk].concat()).await;
         return;
@@ -51,16 +51,16 @@ pub(crate) async fn serve(stream: &mut DuplexStream, zoo: &Zoo) {
     assert_eq!(&word, b"go\n", "before that, nothing is touched");
     let mut data = vec![0; 1 << 16];
     let count = stream.read(&mut data).await.unwrap_or(0);
-    zoo.filler(|it| it.sent = data[..count].to_vec());
-    let Filler {
+    zoo.helper_pod(|it| it.sent = data[..count].to_vec());
+    let FakeHelperPod {
         ending,
         uuid,
         disks,
         ..
-    } = zoo.filler(|it| it.clone());
+    } = zoo.helper_pod(|it| it.clone());
     // The restored data gives the servers a quorum again.
     for id in disks.into_keys() {
-        zoo.mood(id, Mood::Serves);
+        zoo.set_behaviour(id, Behaviour::Serves);
     }
     let last = match ending {
         Ending::Reported => return,
@@ -71,10 +71,10 @@ pub(crate) async fn serve(stream: &mut DuplexStream, zoo: &Zoo) {
 }
 
 /// A pod as the API server shows it. A pod that a test has given a phase keeps its status.
-pub(crate) fn seen(pod: &mut Value, zoo: &Zoo) -> Value {
+pub(crate) fn seen(pod: &mut Value, zoo: &FakeServers) -> Value {
     if pod["spec"]["containers"][0]["name"] == "restore" && pod["status"]["phase"].is_null() {
         let name = pod["metadata"]["name"].as_str().unwrap_or_default();
-        let filled = zoo.times_asked(&format!("{name} filled"));
+        let filled = zoo.query_count(&format!("{name} filled"));
         let before = pod
             .as_object_mut()
             .unwrap()
@@ -89,7 +89,7 @@ pub(crate) fn seen(pod: &mut Value, zoo: &Zoo) -> Value {
         let spec = pod["spec"].to_string();
         let reads =
             (1..=9).find(|id| spec.contains("pack()") && spec.contains(&format!("-server-{id}-0")));
-        let ending = zoo.filler(|it| {
+        let ending = zoo.helper_pod(|it| {
             it.reads = reads;
             uuid.as_str().unwrap().clone_into(&mut it.uuid);
             it.ending

@@ -7,7 +7,7 @@ use k8s_openapi::jiff::Timestamp;
 use serde_json::Value;
 use serde_json::json;
 
-use crate::fake::asked::Asked;
+use crate::fake::asked::ApiRequest;
 use crate::fake::controllers::Controllers;
 use crate::fake::faults::status;
 use crate::fake::objects::Key;
@@ -15,7 +15,7 @@ use crate::fake::objects::Store;
 
 impl Store {
     /// Deletes an object if the preconditions hold.
-    pub(crate) fn delete(&mut self, asked: &Asked, key: &Key) -> (u16, Value) {
+    pub(crate) fn delete(&mut self, asked: &ApiRequest, key: &Key) -> (u16, Value) {
         let Some(object) = self.objects.get(key) else {
             return missing(asked, &key.2);
         };
@@ -23,7 +23,7 @@ impl Store {
             return conflict(field);
         }
         let gone = object.clone();
-        if !asked.is_dry() {
+        if !asked.is_dry_run() {
             let forced = asked.body["gracePeriodSeconds"] == 0;
             match key.0.as_str() {
                 "pods" => self.end(key, forced),
@@ -41,7 +41,7 @@ impl Store {
     }
 
     /// Evicts a pod if the preconditions hold and the disruption budgets allow it.
-    pub(crate) fn evict(&mut self, asked: &Asked, key: &Key) -> (u16, Value) {
+    pub(crate) fn evict(&mut self, asked: &ApiRequest, key: &Key) -> (u16, Value) {
         let Some(pod) = self.objects.get(key) else {
             return missing(asked, &key.2);
         };
@@ -58,7 +58,7 @@ impl Store {
     }
 
     /// Removes a pod, and its claim if that is terminating. The controller then recreates the pod.
-    pub(crate) fn gone(&mut self, key: &Key) {
+    pub(crate) fn remove_pod(&mut self, key: &Key) {
         let pod = self.objects.remove(key).unwrap_or_default();
         let claim = claim_of(key, &pod);
         let ends = |object: &Value| !object["metadata"]["deletionTimestamp"].is_null();
@@ -69,7 +69,7 @@ impl Store {
     }
 
     /// Makes a node unreachable.
-    pub(crate) fn lose(&mut self, node: &str) {
+    pub(crate) fn lose_node(&mut self, node: &str) {
         let ready = json!({"type": "Ready", "status": "Unknown", "message": "Kubelet stopped posting node status."});
         let object = json!({"metadata": {"name": node}, "status": {"conditions": [ready]}});
         self.put("nodes", "", object);
@@ -84,7 +84,7 @@ impl Store {
             .contains_key(&("nodes".to_owned(), String::new(), node));
         let looks = self.controllers.pace.ending;
         match (forced, lost, looks) {
-            (true, _, _) | (false, false, 0) => self.gone(key),
+            (true, _, _) | (false, false, 0) => self.remove_pod(key),
             (false, true, _) => self.mark(key),
             (false, false, looks) => {
                 self.mark(key);
@@ -178,7 +178,7 @@ fn held_back(told: &str) -> (u16, Value) {
     (code, status)
 }
 
-fn missing(asked: &Asked, name: &str) -> (u16, Value) {
+fn missing(asked: &ApiRequest, name: &str) -> (u16, Value) {
     let message = format!("{} \"{name}\" not found", asked.resource);
     status(404, "NotFound", &message)
 }

@@ -2,8 +2,8 @@
 //! transaction.
 
 use kubectl_zk::zookeeper::copy::file::Writer;
-use kubectl_zk::zookeeper::copy::node::Node;
-use kubectl_zk::zookeeper::copy::node::Persisted;
+use kubectl_zk::zookeeper::copy::node::StatPersisted;
+use kubectl_zk::zookeeper::copy::node::StoredZnode;
 use kubectl_zk::zookeeper::copy::tree::Head;
 use kubectl_zk::zookeeper::wire::Encoder;
 use tokio::io::AsyncReadExt as _;
@@ -19,7 +19,7 @@ const BEHIND: usize = 13;
 
 /// How a leader provides its data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Sends {
+pub(crate) enum SnapshotSupport {
     /// To an observer.
     Stream,
     /// Only through its AdminServer.
@@ -33,17 +33,17 @@ pub(crate) enum Sends {
 }
 
 /// The AdminServer's response to `snapshot`, if it supports the command.
-pub(crate) fn snapshot(sends: Sends) -> Option<Vec<u8>> {
+pub(crate) fn snapshot(sends: SnapshotSupport) -> Option<Vec<u8>> {
     let (mut file, _) = written().end_at(ZXID).unwrap();
     let head = format!(
         "HTTP/1.1 200 OK\r\nlast_zxid: {ZXID:#x}\r\nsnapshot_size: {}\r\n\r\n",
         file.len()
     );
     match sends {
-        Sends::Stream | Sends::Nothing => return None,
-        Sends::Snapshot => {}
-        Sends::HalfSnapshot => file.truncate(file.len() / 2),
-        Sends::FuzzySnapshot => {
+        SnapshotSupport::Stream | SnapshotSupport::Nothing => return None,
+        SnapshotSupport::Snapshot => {}
+        SnapshotSupport::HalfSnapshot => file.truncate(file.len() / 2),
+        SnapshotSupport::FuzzySnapshot => {
             let seal = file.len() - BEHIND;
             file[seal - 1] ^= 1;
             let sum = i64::from(simd_adler32::adler32(&&file[..seal]));
@@ -104,11 +104,11 @@ fn written() -> Writer<Vec<u8>> {
     };
     let mut tree = Writer::new(Vec::new(), &head).unwrap();
     for (path, data) in [("", ""), ("/app", "hello"), ("/app/a", "you"), ("/b", "")] {
-        let node = Node {
+        let node = StoredZnode {
             path: path.to_owned(),
             data: (path != "/b").then(|| data.as_bytes().to_vec()),
             acl: -1,
-            stat: Persisted::new(3, 1000, 0),
+            stat: StatPersisted::new(3, 1000, 0),
         };
         tree.node(&node).unwrap();
     }

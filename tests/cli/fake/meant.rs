@@ -7,7 +7,7 @@ use crate::fake::faults::status;
 use crate::fake::objects::Key;
 
 /// The answer to `SelfSubjectReview`.
-pub(crate) fn whoever_asks() -> Value {
+pub(crate) fn self_subject_review() -> Value {
     json!({"apiVersion": "authentication.k8s.io/v1", "kind": "SelfSubjectReview", "status": {"userInfo": {"username": "dev"}}})
 }
 
@@ -20,7 +20,7 @@ pub(crate) fn uid((resource, namespace, name): &Key, made: u64) -> String {
 }
 
 /// Returns an apply's body without its preconditions.
-pub(crate) fn wished(body: &Value) -> Value {
+pub(crate) fn without_preconditions(body: &Value) -> Value {
     let mut wished = body.clone();
     if let Some(metadata) = wished["metadata"].as_object_mut() {
         metadata.retain(|key, _| !["uid", "resourceVersion"].contains(&key.as_str()));
@@ -29,7 +29,7 @@ pub(crate) fn wished(body: &Value) -> Value {
 }
 
 /// Returns the error response if an apply's preconditions do not match the stored object.
-pub(crate) fn stale(meant: &Value, object: Option<&Value>) -> Option<(u16, Value)> {
+pub(crate) fn precondition_error(meant: &Value, object: Option<&Value>) -> Option<(u16, Value)> {
     let there = object.map(|object| &object["metadata"]);
     let other = |field: &str| {
         let (meant, there) = (&meant[field], there.map(|there| &there[field]));

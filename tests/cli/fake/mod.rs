@@ -41,20 +41,20 @@ use kubectl_zk::ui::Ui;
 use serde_json::Value;
 
 use crate::fake::api::Api;
-use crate::fake::ensemble::Zoo;
+use crate::fake::ensemble::FakeServers;
 
 /// The API server and the servers behind it. Clones share both.
 #[derive(Clone)]
 pub(crate) struct World {
     pub(crate) api: Api,
-    pub(crate) zoo: Zoo,
+    pub(crate) servers: FakeServers,
 }
 
 impl Default for World {
     fn default() -> Self {
-        let (api, zoo) = (Api::default(), Zoo::default());
+        let (api, zoo) = (Api::default(), FakeServers::default());
         api.store(|store| store.controllers.zoo = zoo.clone());
-        Self { api, zoo }
+        Self { api, servers: zoo }
     }
 }
 
@@ -71,7 +71,7 @@ impl World {
     pub(crate) async fn with_zk() -> Self {
         let world = Self::default();
         world.zk("create zk -q").await.succeeded();
-        world.api.forget();
+        world.api.reset();
         world
     }
 
@@ -137,7 +137,7 @@ impl World {
             server: "https://api:6443".to_owned(),
             warnings,
         };
-        let zoo = self.zoo.clone();
+        let zoo = self.servers.clone();
         Cluster::with_dialer(
             connected,
             Arc::new(move |_| -> Arc<dyn Dial> { Arc::new(zoo.clone()) }),
@@ -148,7 +148,7 @@ impl World {
 impl Outcome {
     fn new(exit: Exit, capture: &Capture) -> Self {
         let stdout = capture.stdout();
-        schema::hold(&stdout);
+        schema::assert_matches_schema(&stdout);
         if exit != Exit::Success {
             fits_80_columns(&capture.stderr());
         }

@@ -10,9 +10,9 @@ use tokio::io::AsyncWrite;
 use tokio::io::ReadBuf;
 
 /// A stream to a port where nothing listens.
-pub(crate) struct Nobody;
+pub(crate) struct ClosedPort;
 
-impl AsyncRead for Nobody {
+impl AsyncRead for ClosedPort {
     fn poll_read(
         self: Pin<&mut Self>,
         _: &mut Context<'_>,
@@ -22,7 +22,7 @@ impl AsyncRead for Nobody {
     }
 }
 
-impl AsyncWrite for Nobody {
+impl AsyncWrite for ClosedPort {
     fn poll_write(self: Pin<&mut Self>, _: &mut Context<'_>, _: &[u8]) -> Poll<io::Result<usize>> {
         Poll::Ready(Err(io::ErrorKind::ConnectionRefused.into()))
     }

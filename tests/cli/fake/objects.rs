@@ -8,14 +8,14 @@ use k8s_openapi::jiff::Timestamp;
 use serde_json::Value;
 use serde_json::json;
 
-use crate::fake::asked::Asked;
+use crate::fake::asked::ApiRequest;
 use crate::fake::controllers::Controllers;
 use crate::fake::faults::status;
 use crate::fake::filler::seen;
-use crate::fake::meant::stale;
+use crate::fake::meant::precondition_error;
+use crate::fake::meant::self_subject_review;
 use crate::fake::meant::uid;
-use crate::fake::meant::whoever_asks;
-use crate::fake::meant::wished;
+use crate::fake::meant::without_preconditions;
 use crate::fake::patched::merge;
 use crate::fake::patched::take_away;
 
@@ -49,7 +49,7 @@ pub(crate) struct Store {
 
 impl Store {
     /// Carries out a request.
-    pub(crate) fn answer(&mut self, asked: &Asked) -> (u16, Value) {
+    pub(crate) fn answer(&mut self, asked: &ApiRequest) -> (u16, Value) {
         match asked.verb {
             "list" => self.list(asked),
             "get" if key(asked).2.ends_with("/log") => (200, self.log(&key(asked).2).into()),
@@ -63,7 +63,7 @@ impl Store {
                 Some(object) => (200, seen(object, &self.controllers.zoo)),
                 None => missing(asked),
             },
-            "create" if asked.resource == "selfsubjectreviews" => (201, whoever_asks()),
+            "create" if asked.resource == "selfsubjectreviews" => (201, self_subject_review()),
             "create" => match key(asked) {
                 (pods, namespace, name) if name.ends_with("/eviction") => {
                     let name = name.trim_end_matches("/eviction").to_owned();
@@ -98,9 +98,9 @@ impl Store {
         self.objects.remove(&key).unwrap();
     }
 
-    fn list(&mut self, asked: &Asked) -> (u16, Value) {
+    fn list(&mut self, asked: &ApiRequest) -> (u16, Value) {
         if asked.resource == "pods" {
-            self.pass();
+            self.tick();
         }
         let of_it = |key: &Key| {
             key.0 == asked.resource && asked.namespace.as_ref().is_none_or(|name| *name == key.1)
@@ -124,7 +124,7 @@ impl Store {
         (200, list)
     }
 
-    fn create(&mut self, asked: &Asked) -> (u16, Value) {
+    fn create(&mut self, asked: &ApiRequest) -> (u16, Value) {
         let key = key(asked);
         if self.objects.contains_key(&key) {
             let message = format!("{} \"{}\" already exists", asked.resource, key.2);
@@ -134,15 +134,16 @@ impl Store {
     }
 
     /// Server-side apply for a single field manager.
-    fn apply(&mut self, asked: &Asked) -> (u16, Value) {
+    fn apply(&mut self, asked: &ApiRequest) -> (u16, Value) {
         let key = key(asked);
-        if let Some(stale) = stale(&asked.body["metadata"], self.objects.get(&key)) {
+        if let Some(stale) = precondition_error(&asked.body["metadata"], self.objects.get(&key)) {
             return stale;
         }
-        let last = if asked.is_dry() {
+        let last = if asked.is_dry_run() {
             self.applied.get(&key).cloned()
         } else {
-            self.applied.insert(key.clone(), wished(&asked.body))
+            self.applied
+                .insert(key.clone(), without_preconditions(&asked.body))
         };
         let Some(before) = self.objects.get(&key).cloned() else {
             return (201, self.keep(asked, &key, &asked.body));
@@ -156,7 +157,7 @@ impl Store {
         (200, self.keep(asked, &key, &after))
     }
 
-    fn merge(&mut self, asked: &Asked) -> (u16, Value) {
+    fn merge(&mut self, asked: &ApiRequest) -> (u16, Value) {
         let key = key(asked);
         let Some(before) = self.objects.get(&key).cloned() else {
             return missing(asked);
@@ -189,10 +190,10 @@ impl Store {
         own.unwrap_or(&self.log)
     }
 
-    fn keep(&mut self, asked: &Asked, key: &Key, object: &Value) -> Value {
+    fn keep(&mut self, asked: &ApiRequest, key: &Key, object: &Value) -> Value {
         let (last, made) = (self.last, self.made.get(key).copied());
         let object = self.stamped(key, object.clone());
-        if asked.is_dry() {
+        if asked.is_dry_run() {
             self.last = last;
             self.made.insert(key.clone(), made.unwrap_or_default());
             return object;
@@ -237,21 +238,21 @@ fn address(name: &str, number: u64) -> String {
 }
 
 /// The key of the object that a request targets.
-pub(crate) fn key(asked: &Asked) -> Key {
+pub(crate) fn key(asked: &ApiRequest) -> Key {
     let name = asked.name.clone();
     let name = name.unwrap_or_else(|| asked.body["metadata"]["name"].as_str().unwrap().to_owned());
     let namespace = asked.namespace.clone().unwrap_or_default();
     (asked.resource.clone(), namespace, name)
 }
 
-fn missing(asked: &Asked) -> (u16, Value) {
+fn missing(asked: &ApiRequest) -> (u16, Value) {
     let name = asked.name.as_deref().unwrap_or_default();
     let message = format!("{} \"{name}\" not found", asked.resource);
     status(404, "NotFound", &message)
 }
 
 /// Whether an object matches a list request's selectors.
-pub(crate) fn is_selected(asked: &Asked, object: &Value) -> bool {
+pub(crate) fn is_selected(asked: &ApiRequest, object: &Value) -> bool {
     let all = |selector: Option<&str>, value: &dyn Fn(&str) -> Value| {
         let mut terms = selector.into_iter().flat_map(|text| text.split(','));
         terms.all(|term| match (term.split_once("!="), term.split_once('=')) {
@@ -269,7 +270,7 @@ pub(crate) fn is_selected(asked: &Asked, object: &Value) -> bool {
 }
 
 /// The API server's error when the StorageClass has no `allowVolumeExpansion`.
-fn not_resized(asked: &Asked, name: &str) -> (u16, Value) {
+fn not_resized(asked: &ApiRequest, name: &str) -> (u16, Value) {
     let message = format!(
         "{} \"{name}\" is forbidden: only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize",
         asked.resource

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::fake::controllers::Fate;
+use crate::fake::controllers::PodOutcome;
 use crate::fake::controllers::status;
 use crate::fake::objects::Key;
 use crate::fake::objects::Store;
@@ -12,7 +12,7 @@ pub(crate) const REVISIONS: &str = "controllerrevisions";
 
 /// Delays, counted in pod list requests.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Pace {
+pub(crate) struct PodDelays {
     /// Until a deleted pod is gone.
     pub(crate) ending: usize,
     /// Until its replacement runs.
@@ -23,30 +23,30 @@ pub(crate) struct Pace {
 
 impl Store {
     /// Advances time by one pod list request.
-    pub(crate) fn pass(&mut self) {
+    pub(crate) fn tick(&mut self) {
         for key in due(&mut self.controllers.ending) {
-            self.gone(&key);
+            self.remove_pod(&key);
         }
         for key in due(&mut self.controllers.starting) {
-            self.starts(&key);
+            self.start_pod(&key);
         }
         for key in due(&mut self.controllers.seeing) {
-            self.sees(&key);
+            self.sync_revision(&key);
         }
     }
 
     /// Starts a pod's container.
-    pub(crate) fn starts(&mut self, key: &Key) {
+    pub(crate) fn start_pod(&mut self, key: &Key) {
         let Some(pod) = self.objects.get_mut(key) else {
             return;
         };
         let container = pod["spec"]["containers"][0]["name"].clone();
-        pod["status"] = status(&container, &Fate::Runs);
-        self.controllers.zoo.born(&key.2, true);
+        pod["status"] = status(&container, &PodOutcome::Runs);
+        self.controllers.zoo.reset_server(&key.2, true);
     }
 
     /// Lets the controller notice a StatefulSet's newest template.
-    pub(crate) fn sees(&mut self, key: &Key) {
+    pub(crate) fn sync_revision(&mut self, key: &Key) {
         let Some(set) = self.objects.get(key) else {
             return;
         };

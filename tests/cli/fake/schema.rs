@@ -28,7 +28,7 @@ fn committed() -> BTreeMap<String, Validator> {
 }
 
 /// Returns a view's violations of the schema for this kind.
-pub(crate) fn faults(kind: &str, view: &Value) -> Vec<String> {
+pub(crate) fn schema_errors(kind: &str, view: &Value) -> Vec<String> {
     let fault = |fault: ValidationError<'_>| format!("{}: {fault}", fault.instance_path());
     match COMMITTED.get(kind) {
         Some(validator) => validator.iter_errors(view).map(fault).collect(),
@@ -38,12 +38,12 @@ pub(crate) fn faults(kind: &str, view: &Value) -> Vec<String> {
 
 /// Asserts that a command's output matches its schema, if it is a JSON view.
 #[track_caller]
-pub(crate) fn hold(stdout: &str) {
+pub(crate) fn assert_matches_schema(stdout: &str) {
     let Ok(view) = serde_json::from_str::<Value>(stdout) else {
         return;
     };
     if view["apiVersion"] == API_VERSION || view["clientVersion"].is_object() {
-        let faults = faults(view["kind"].as_str().unwrap_or_default(), &view);
+        let faults = schema_errors(view["kind"].as_str().unwrap_or_default(), &view);
         assert!(faults.is_empty(), "{faults:#?}\n{stdout}");
     }
 }

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use crate::fake::ensemble::Mood;
-use crate::fake::leader::Sends;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::leader::SnapshotSupport;
 
 /// How a server handles writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,7 +30,7 @@ impl Writes {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Server {
-    pub(crate) mood: Mood,
+    pub(crate) behaviour: Behaviour,
     pub(crate) leads: bool,
     pub(crate) writes: Writes,
     /// The number of voters in its member list.
@@ -47,7 +47,7 @@ pub(crate) struct Server {
     /// Whether it has no member list, if it leads.
     pub(crate) is_standalone: bool,
     /// How it provides its data, if it leads.
-    pub(crate) sends: Sends,
+    pub(crate) sends: SnapshotSupport,
     /// A suffix for every line of its responses.
     pub(crate) tail: &'static str,
     /// An explicit member list, overriding `voters`.
@@ -57,16 +57,16 @@ pub(crate) struct Server {
     /// How many servers follow it without being on the list.
     pub(crate) outside: usize,
     /// Garbage that it returns for every four-letter word.
-    pub(crate) raves: Option<&'static [u8]>,
+    pub(crate) garbage: Option<&'static [u8]>,
     /// How long it pauses after each byte.
-    pub(crate) drips: Option<Duration>,
+    pub(crate) byte_delay: Option<Duration>,
 }
 
 impl Server {
     /// A serving member of an ensemble with this many voters.
     pub(crate) fn new(leads: bool, voters: u8) -> Self {
         Self {
-            mood: Mood::Serves,
+            behaviour: Behaviour::Serves,
             leads,
             voters,
             late: 0,
@@ -75,13 +75,13 @@ impl Server {
             admin: true,
             ports: None,
             is_standalone: false,
-            sends: Sends::Stream,
+            sends: SnapshotSupport::Stream,
             tail: "",
             lines: None,
             observes: false,
             outside: 0,
-            raves: None,
-            drips: None,
+            garbage: None,
+            byte_delay: None,
             writes: Writes::Done,
         }
     }

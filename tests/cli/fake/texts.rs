@@ -8,7 +8,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 use std::sync::Mutex;
 
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 use crate::fake::leader;
 use crate::fake::server::Server;
 
@@ -22,16 +22,16 @@ const VERSION: &str = "100000000";
 
 /// The answer to a four-letter word.
 pub(crate) fn answer(server: &Server, word: &str) -> Vec<u8> {
-    if server.mood == Mood::Closes {
+    if server.behaviour == Behaviour::Closes {
         return Vec::new();
     }
-    if let Some(bytes) = server.raves {
+    if let Some(bytes) = server.garbage {
         return bytes.to_vec();
     }
     if server.unlisted.contains(&word) {
         return format!("{word} is not executed because it is not in the whitelist.\n").into();
     }
-    let looks = matches!(server.mood, Mood::Looks(_));
+    let looks = matches!(server.behaviour, Behaviour::Electing(_));
     if looks && !["ruok", "envi", "isro"].contains(&word) {
         return NOT_SERVING.into();
     }

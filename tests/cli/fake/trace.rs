@@ -40,6 +40,6 @@ pub(crate) fn on() {
 }
 
 /// Returns this test's trace so far.
-pub(crate) fn told() -> String {
+pub(crate) fn captured() -> String {
     TOLD.with_borrow(|told| String::from_utf8_lossy(told).into_owned())
 }

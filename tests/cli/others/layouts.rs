@@ -6,10 +6,10 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::controllers::Fate;
+use crate::fake::controllers::PodOutcome;
 use crate::fake::controllers::status;
-use crate::fake::ensemble::Mood;
-use crate::fake::leader::Sends;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::leader::SnapshotSupport;
 use crate::fake::server::Server;
 use crate::others::judged;
 use crate::others::list;
@@ -25,7 +25,7 @@ fn with_container(fields: &Value, server: impl Fn(&mut Server)) -> World {
     let world = World::default();
     make(&world, "a");
     for pod in ["a-0", "a-1", "a-2"] {
-        world.zoo.change(pod, &server);
+        world.servers.change(pod, &server);
         change(&world, "pods", pod, |pod| {
             pod["spec"]["containers"][0] = fields.clone();
             pod["spec"]["containers"][0]["name"] = "zookeeper".into();
@@ -127,7 +127,7 @@ async fn a_headless_service_does_not_hide_a_broken_one() {
 /// The leader accepts no observer, and its AdminServer is on port 9990.
 fn with_admin_port(fields: &Value) -> World {
     with_container(fields, |it| {
-        (it.ports, it.sends) = (Some([2181, 9990]), Sends::Snapshot);
+        (it.ports, it.sends) = (Some([2181, 9990]), SnapshotSupport::Snapshot);
     })
 }
 
@@ -146,9 +146,9 @@ async fn another_admin_port_is_found() {
         .store(|store| store.put("configmaps", "default", map));
     for world in [with_admin_port(&variable), logged, configured] {
         world.zk("backup a -o -").await.succeeded();
-        assert_eq!(world.zoo.times_asked("a-0 admin"), 0);
+        assert_eq!(world.servers.query_count("a-0 admin"), 0);
         world.zk("check a").await;
-        assert!(0 < world.zoo.times_asked("a-0 admin"));
+        assert!(0 < world.servers.query_count("a-0 admin"));
     }
 }
 
@@ -202,7 +202,13 @@ async fn standalone_servers_behind_one_service() {
             .find(|it| it.starts_with("error: "));
         assert!(error.unwrap().ends_with(why), "{said}");
     }
-    assert!(!world.zoo.asked().iter().any(|it| it.ends_with(" session")));
+    assert!(
+        !world
+            .servers
+            .queries()
+            .iter()
+            .any(|it| it.ends_with(" session"))
+    );
     for line in ["connection-string a", "connection-string a --servers"] {
         let said = world.zk(line).await;
         assert_eq!(said.succeeded().stdout, "a.default.svc:2181\n");
@@ -218,11 +224,11 @@ async fn standalone_replicas_of_a_deployment_are_one_ensemble() {
     let world = World::default();
     for pod in ["zk-5f6-abcde", "zk-5f6-fghij"] {
         world
-            .zoo
+            .servers
             .change(pod, |it| (it.leads, it.is_standalone) = (true, true));
         let owner = json!({"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "zk-5f6", "uid": "u", "controller": true});
         let pod = json!({"metadata": {"name": pod, "labels": {"pod-template-hash": "5f6"}, "ownerReferences": [owner]},
-            "spec": {"containers": [{"name": "c", "image": "zookeeper"}]}, "status": status(&"c".into(), &Fate::Runs)});
+            "spec": {"containers": [{"name": "c", "image": "zookeeper"}]}, "status": status(&"c".into(), &PodOutcome::Runs)});
         world.api.store(|store| store.put("pods", "default", pod));
     }
     assert_eq!(printed(&world, "status").await.lines().count(), 2);
@@ -230,7 +236,9 @@ async fn standalone_replicas_of_a_deployment_are_one_ensemble() {
         judged(&world, "zk").await,
         "degraded two-leaders no-service"
     );
-    world.zoo.change("zk-5f6-fghij", |it| it.mood = Mood::Hangs);
+    world
+        .servers
+        .change("zk-5f6-fghij", |it| it.behaviour = Behaviour::Hangs);
     let from = backup("replicas.tgz").await;
     let restore = format!("restore zk --from {from} --path /app");
     let said = world.zk(&restore).await;
@@ -281,7 +289,7 @@ async fn members_in_another_namespace() {
         "server.9=other.example.com:2888:3888:observer\n{}",
         list("a", 3)
     );
-    world.zoo.change("a-0", |it| it.lines = Some(another));
+    world.servers.change("a-0", |it| it.lines = Some(another));
     let verdict = judged(&world, "a").await;
     assert!(!verdict.starts_with("healthy"), "{verdict}");
     let world = stretched(&old[..1], false, 0);

@@ -8,8 +8,8 @@ use serde_json::json;
 use crate::clone::ready;
 use crate::fake::Outcome;
 use crate::fake::World;
-use crate::fake::controllers::Fate;
-use crate::fake::ensemble::Mood;
+use crate::fake::controllers::PodOutcome;
+use crate::fake::ensemble::Behaviour;
 use crate::fake::members::Members;
 use crate::fake::objects::Store;
 use crate::fake::server::Server;
@@ -153,21 +153,24 @@ pub(super) fn cases(verb: &str) -> &'static [Case] {
 
 /// Makes pod creation fail.
 fn denied(world: &World) {
-    decide(world, &Fate::Denied("pods is forbidden: exceeded quota"));
+    decide(
+        world,
+        &PodOutcome::Denied("pods is forbidden: exceeded quota"),
+    );
 }
 
 fn crashing(world: &World) {
-    decide(world, &Fate::Ended(78, "no membership"));
+    decide(world, &PodOutcome::Ended(78, "no membership"));
     world
         .api
         .store(|store| store.log = "there is no server to join\n");
 }
 
-fn decide(world: &World, fate: &Fate) {
+fn decide(world: &World, fate: &PodOutcome) {
     world.api.store(|store| {
         for id in 1..=5 {
             let set = format!("zk-server-{id}");
-            store.controllers.decide(&set, fate.clone());
+            store.controllers.set_outcome(&set, fate.clone());
         }
     });
 }
@@ -176,7 +179,7 @@ fn decide(world: &World, fate: &Fate) {
 fn stuck(world: &World) {
     denied(world);
     let pod = ["pods", "default", "zk-server-2-0"].map(str::to_owned);
-    world.api.store(|store| store.gone(&pod.into()));
+    world.api.store(|store| store.remove_pod(&pod.into()));
 }
 
 fn unsealed(world: &World) {
@@ -193,11 +196,11 @@ fn unsealed(world: &World) {
 }
 
 fn looking(world: &World) {
-    world.zoo.mood(3, Mood::Looks(9));
+    world.servers.set_behaviour(3, Behaviour::Electing(9));
 }
 
 fn silent(world: &World) {
-    world.zoo.mood(3, Mood::Refuses);
+    world.servers.set_behaviour(3, Behaviour::Refuses);
 }
 
 fn without_service(world: &World) {
@@ -241,23 +244,23 @@ impl Case {
         let world = World::default();
         let flags = self.made.unwrap_or_default();
         let voters = if flags.contains("--replicas 5") { 5 } else { 3 };
-        world.zoo.goes_by(Members::new(voters, 0, 1));
+        world.servers.set_members(Members::new(voters, 0, 1));
         if self.made.is_some() {
             world.zk(&format!("create zk -q {flags}")).await.succeeded();
         }
         (self.then)(&world);
-        world.api.forget();
-        world.api.needed();
+        world.api.reset();
+        world.api.take_needed_permissions();
         world
     }
 
     /// Runs the case with all permissions. Returns the outcome and the permissions used.
     pub(super) async fn needed(&self) -> (Outcome, BTreeSet<String>) {
         let world = self.world().await;
-        let asked = world.zoo.asked().len();
+        let asked = world.servers.queries().len();
         let outcome = world.zk(self.line).await;
-        let mut needed = world.api.needed();
-        if asked < world.zoo.asked().len() {
+        let mut needed = world.api.take_needed_permissions();
+        if asked < world.servers.queries().len() {
             needed.extend(["get", "create"].map(|right| format!("{right} {FORWARD}")));
         }
         (outcome, needed)
@@ -266,11 +269,11 @@ impl Case {
     pub(super) async fn without(&self, right: &str) -> Outcome {
         let world = self.world().await;
         if right.ends_with(FORWARD) {
-            (1..=5).for_each(|id| world.zoo.mood(id, Mood::Forbidden));
-            let forbidden = |server: &mut Server| server.mood = Mood::Forbidden;
-            world.zoo.change("new-restore", forbidden);
+            (1..=5).for_each(|id| world.servers.set_behaviour(id, Behaviour::Forbidden));
+            let forbidden = |server: &mut Server| server.behaviour = Behaviour::Forbidden;
+            world.servers.change("new-restore", forbidden);
         }
-        world.api.lacks(right);
+        world.api.deny(right);
         world.zk(self.line).await
     }
 }

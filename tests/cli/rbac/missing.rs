@@ -3,16 +3,16 @@
 use serde_json::Value;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 /// Without permission to probe, waiting for a quorum is pointless. The created objects remain.
 #[tokio::test(start_paused = true)]
 async fn create_ends_at_once_where_no_server_may_be_asked() {
     let world = World::default();
     for id in 1..=3 {
-        world.zoo.mood(id, Mood::Forbidden);
+        world.servers.set_behaviour(id, Behaviour::Forbidden);
     }
     let outcome = world.zk("create zk -q").await;
     insta::assert_snapshot!(outcome.failed().stderr, @r"
@@ -21,7 +21,7 @@ async fn create_ends_at_once_where_no_server_may_be_asked() {
     hint: then run the same command again
     ");
     for id in 1..=3 {
-        world.zoo.mood(id, Mood::Serves);
+        world.servers.set_behaviour(id, Behaviour::Serves);
     }
     world.zk("create zk").await.succeeded();
 }
@@ -29,7 +29,7 @@ async fn create_ends_at_once_where_no_server_may_be_asked() {
 #[tokio::test(start_paused = true)]
 async fn delete_says_that_it_does_not_know_the_clients() {
     let world = World::with_zk().await;
-    world.zoo.mood(2, Mood::Forbidden);
+    world.servers.set_behaviour(2, Behaviour::Forbidden);
     let outcome = world.zk("delete zk --dry-run=client").await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @r#"
     Warning: not everything could be seen; these rights are missing: get and create pods/portforward
@@ -42,7 +42,7 @@ async fn what_may_not_be_seen_is_not_said_to_be_absent() {
     let world = World::default();
     world
         .api
-        .fault(When::Always("list services"), How::Forbidden);
+        .fault(Trigger::Always("list services"), ApiFault::Forbidden);
     let mut said = String::new();
     for words in ["exec zk ruok", "status zk", "status"] {
         said += &world.zk(words).await.stderr;
@@ -64,7 +64,7 @@ async fn a_list_says_what_is_missing() {
     let world = World::with_zk().await;
     world
         .api
-        .fault(When::Always("list services"), How::Forbidden);
+        .fault(Trigger::Always("list services"), ApiFault::Forbidden);
     let outcome = world.zk("status").await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @r#"
     Warning: not everything could be seen; these rights are missing: list services
@@ -87,10 +87,12 @@ async fn diff_says_the_same_to_those_who_may_only_look() {
             });
         }
         for line in ["diff zk", "diff zk --memory 2Gi --service-type NodePort"] {
-            world.api.forget();
+            world.api.reset();
             let with = world.zk(line).await.to_string();
-            world.api.fault(When::Always("patch"), How::Forbidden);
-            world.api.fault(When::Always("get"), How::Forbidden);
+            world
+                .api
+                .fault(Trigger::Always("patch"), ApiFault::Forbidden);
+            world.api.fault(Trigger::Always("get"), ApiFault::Forbidden);
             assert_eq!(world.zk(line).await.to_string(), with);
             told.push(with);
         }

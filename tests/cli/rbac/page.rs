@@ -2,11 +2,11 @@
 
 use std::fmt::Write as _;
 
+use kubectl_zk::rights::need::IfDenied;
 use kubectl_zk::rights::need::Need;
-use kubectl_zk::rights::need::Without;
 use kubectl_zk::verbs::ALL;
 
-use crate::pages::hold;
+use crate::pages::assert_generated;
 
 const HEAD: &str = "\
 # Rights
@@ -33,7 +33,7 @@ const NOTES: &str = "
 - `pods/portforward` is more than a right to look: whoever has it is a client of ZooKeeper, and may read and write what the nodes' access control lists allow, as anyone in the cluster's network may. It also reaches any port of every other pod in the namespace, unless `rbac --ensemble NAME` restricts it to the servers of one ensemble that `create` made. For verbs that only look, this separates ensembles. Whoever may create pods or StatefulSets, as `create`, `scale` and `update` must, can mount any disk and Secret of the namespace: ensembles that must be kept apart from each other's owners belong in namespaces of their own.
 - `patch` on `pods` is optional for `restart`, `update`, `replace` and `scale`: they [remove one label from a terminating pod](design.md#connections-to-a-stopping-server). RBAC cannot restrict a patch to labels, so this right also allows changing the image of any pod in the namespace. `rbac --ensemble NAME` restricts it to the pods of one ensemble.
 - No verb lists Secrets, because a user who may list them can read all of them. The one Secret of an ensemble, `NAME-identity`, is read by name. `rbac --ensemble NAME` restricts the Role to it.
-- The same Roles read [ensembles that other tools made](other-layouts.md): `kubectl zk rbac status check logs exec report connection-string`.
+- The same Roles read [ensembles that other tools made](existing-ensembles.md): `kubectl zk rbac status check logs exec report connection-string`.
 - `restore` in place and `repair --quorum` need the rights of `create`, `restore`, `update` and `delete` together.
 - `create --discard-data` deletes, so it also needs the rights of `delete`.
 - Without `delete` on `pods`, `create` warns about a failed pod, and Kubernetes retries it within minutes. `get` on `nodes` is a cluster-wide right.
@@ -44,7 +44,7 @@ const NOTES: &str = "
 
 #[test]
 fn the_page_is_as_the_table() {
-    hold("docs/rbac.md", &page());
+    assert_generated("docs/rbac.md", &page());
 }
 
 fn page() -> String {
@@ -73,8 +73,8 @@ fn line(need: &Need) -> String {
         why,
     } = need;
     let needed = match without {
-        Without::Fails => "yes",
-        Without::Less => "no",
+        IfDenied::Fails => "yes",
+        IfDenied::Less => "no",
     };
     format!("| {right} | {resource} | {needed} | {why} |\n")
 }

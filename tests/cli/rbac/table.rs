@@ -6,9 +6,9 @@
 use std::collections::BTreeSet;
 
 use kubectl_zk::error::Exit;
+use kubectl_zk::rights::need::IfDenied;
 use kubectl_zk::rights::need::Need;
-use kubectl_zk::rights::need::Without;
-use kubectl_zk::rights::verb::Verb;
+use kubectl_zk::rights::verb::VerbSpec;
 use kubectl_zk::verbs::ALL;
 
 use crate::fake::Outcome;
@@ -104,17 +104,17 @@ hold! {
     of_connection_string: "connection-string",
 }
 
-fn is_told(verb: &Verb, need: &Need, with: &Outcome, outcome: &Outcome) -> bool {
+fn is_told(verb: &VerbSpec, need: &Need, with: &Outcome, outcome: &Outcome) -> bool {
     let said = format!("{}{}", outcome.stdout, outcome.stderr);
     match need.without {
-        Without::Less => {
+        IfDenied::Less => {
             let rule = in_few_words(need);
             let mut lines = said.lines().filter(|line| line.contains("missing: "));
             // A verb that cannot see the cause of a failure waits until the deadline.
             let goes_on = [with.exit, Exit::Deadline].contains(&outcome.exit);
             goes_on && lines.any(|line| line.contains(&rule))
         }
-        Without::Fails => {
+        IfDenied::Fails => {
             let name = verb.name;
             let role =
                 format!("kubectl zk rbac {name} --for user dev -n default | kubectl apply -f -");

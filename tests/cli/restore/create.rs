@@ -3,8 +3,8 @@
 use kubectl_zk::error::Exit;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::filler::Ending;
 use crate::fake::members::Members;
 
@@ -13,7 +13,7 @@ const LINE: &str = "create new --from tests/cli/restore/zk.tgz --replicas 3 --me
 /// The first server has the data and votes; the others join it.
 fn empty() -> World {
     let world = World::default();
-    world.zoo.goes_by(Members::new(1, 0, 1));
+    world.servers.set_members(Members::new(1, 0, 1));
     world
 }
 
@@ -45,12 +45,16 @@ async fn cut_off_anywhere_it_continues_and_fills_the_disk_once() {
         "patch statefulsets",
     ] {
         let world = empty();
-        world.api.fault(When::Always(request), How::Drop);
+        world.api.fault(Trigger::Always(request), ApiFault::Drop);
         world.zk(LINE).await.failed();
-        world.api.forget();
+        world.api.reset();
         let said = world.zk(LINE).await;
         assert!(said.succeeded().stdout.contains("3 of 3 voters"), "{said}");
-        assert_eq!(world.zoo.times_asked("new-restore filled"), 1, "{request}");
+        assert_eq!(
+            world.servers.query_count("new-restore filled"),
+            1,
+            "{request}"
+        );
     }
 }
 
@@ -60,7 +64,7 @@ async fn an_ensemble_that_was_finished_is_refused_and_so_are_its_kept_disks() {
     let world = empty();
     for before in [LINE, "delete new --yes"] {
         world.zk(before).await.succeeded();
-        world.api.forget();
+        world.api.reset();
         let said = world.zk(LINE).await;
         assert!(
             said.failed()
@@ -75,7 +79,7 @@ async fn an_ensemble_that_was_finished_is_refused_and_so_are_its_kept_disks() {
 #[tokio::test(start_paused = true)]
 async fn the_role_that_helps_is_named() {
     let world = empty();
-    world.api.lacks("create persistentvolumeclaims");
+    world.api.deny("create persistentvolumeclaims");
     let said = world.zk(LINE).await;
     let names = |role| said.failed().stderr.contains(role);
     assert!(names("rbac restore") && !names("rbac create"), "{said}");
@@ -88,9 +92,9 @@ async fn a_later_create_that_was_cut_off_does_not_pass_for_the_first() {
     world.zk("delete new --yes").await.succeeded();
     world
         .api
-        .fault(When::Always("patch statefulsets"), How::Drop);
+        .fault(Trigger::Always("patch statefulsets"), ApiFault::Drop);
     world.zk("create new").await.failed();
-    world.api.forget();
+    world.api.reset();
     let said = world.zk(LINE).await;
     assert!(
         said.failed()
@@ -105,15 +109,15 @@ async fn a_filled_disk_of_another_size_or_that_goes_starts_no_server() {
     let world = empty();
     world
         .api
-        .fault(When::Always("create configmaps"), How::Drop);
+        .fault(Trigger::Always("create configmaps"), ApiFault::Drop);
     world.zk(LINE).await.failed();
-    world.api.forget();
+    world.api.reset();
     let said = world.zk(&format!("{LINE} --storage 99Gi")).await;
     assert!(said.failed().stderr.contains("has data already"), "{said}");
     // The last request of the restore phase.
     let gone =
-        How::Meanwhile(|store| store.remove("persistentvolumeclaims", "data-new-server-1-0"));
-    world.api.fault(When::Once("list configmaps"), gone);
+        ApiFault::Meanwhile(|store| store.remove("persistentvolumeclaims", "data-new-server-1-0"));
+    world.api.fault(Trigger::Once("list configmaps"), gone);
     let said = world.zk(LINE).await;
     assert!(said.failed().stderr.contains("someone deleted"), "{said}");
     assert!(world.api.names().is_empty());
@@ -127,7 +131,7 @@ async fn the_word_of_its_own_pod_is_enough() {
         (Ending::OfAnother, Exit::Deadline),
     ] {
         let world = empty();
-        world.zoo.filler(|it| it.ending = ending);
+        world.servers.helper_pod(|it| it.ending = ending);
         let said = world.zk(&format!("{LINE} --timeout 30s")).await;
         assert_eq!(said.exit, exit, "{said}");
     }
@@ -147,7 +151,7 @@ async fn after_restore_a_flag_does_not_drop_the_settings_in_the_backup() {
     );
     let again = format!("create new {from} --memory 3Gi");
     world.zk(&again).await.succeeded();
-    assert_eq!(world.zoo.times_asked("new-restore filled"), 1);
+    assert_eq!(world.servers.query_count("new-restore filled"), 1);
 }
 
 /// The backup's JVM flags include `extendedTypesEnabled`.

@@ -31,7 +31,7 @@ async fn in_place_it_refuses_with_the_update_that_helps() {
     ] {
         let world = World::default();
         world.zk(&format!("create zk {flags}")).await.succeeded();
-        world.api.forget();
+        world.api.reset();
         let refused = from(&world, "restore zk --confirm zk --no-backup", file).await;
         assert!(refused.failed().stderr.contains(problem), "{refused}");
         assert_eq!(world.api.changes(), "");
@@ -61,7 +61,13 @@ async fn a_path_with_a_large_znode_is_refused_before_the_first_write() {
         refused.failed().stderr.contains("-Djute.maxbuffer=8388608"),
         "{refused}"
     );
-    assert!(!world.zoo.asked().iter().any(|it| it.contains("multi")));
+    assert!(
+        !world
+            .servers
+            .queries()
+            .iter()
+            .any(|it| it.contains("multi"))
+    );
 }
 
 #[tokio::test(start_paused = true)]
@@ -93,7 +99,7 @@ async fn a_missing_secret_is_found_first() {
     let flag = format!("--pod-template {}", template.path().display());
     let world = World::default();
     world.zk(&format!("create zk {flag}")).await.succeeded();
-    world.api.forget();
+    world.api.reset();
     let file = "--from tests/cli/restore/zk.tgz";
     for line in [
         &format!("create new {file} {flag}"),
@@ -121,7 +127,7 @@ async fn acls_that_nobody_could_satisfy_are_named() {
         ("--jvm-flags=-Djava.security.auth.login.config=/jaas", false),
     ] {
         let world = World::default();
-        world.zoo.goes_by(Members::new(1, 0, 1));
+        world.servers.set_members(Members::new(1, 0, 1));
         let created = from(&world, &format!("create new {flags}"), &file).await;
         assert_eq!(
             created.succeeded().stderr.contains(warning),

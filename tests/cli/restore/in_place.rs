@@ -6,9 +6,9 @@ use serde_json::Value;
 use tempfile::TempDir;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::restore::backup;
 
 fn line(flags: &str) -> (String, TempDir) {
@@ -42,7 +42,7 @@ fn data(world: &World) -> [Value; 4] {
 #[tokio::test(start_paused = true)]
 async fn nothing_is_touched_without_the_name_and_every_right() {
     let world = World::with_zk().await;
-    world.zoo.tree(|tree| {
+    world.servers.tree(|tree| {
         tree.nodes
             .extend(["/app", "/app/a", "/app/a/b", "/secret"].map(str::to_owned));
         tree.hidden = Some("/secret");
@@ -70,23 +70,27 @@ async fn nothing_is_touched_without_the_name_and_every_right() {
     let serves = world.zk("repair zk --quorum --confirm zk").await;
     assert!(serves.failed().stderr.contains("has a quorum"), "{serves}");
     let other = World::with_zk().await;
-    other.api.needed();
+    other.api.take_needed_permissions();
     other.zk_answering("zk", &line("").0).await.succeeded();
-    for right in other.api.needed() {
+    for right in other.api.take_needed_permissions() {
         let world = World::with_zk().await;
-        world.api.lacks(&right);
+        world.api.deny(&right);
         let said = world.zk(&line("--confirm zk").0).await;
         assert!(
-            said.exit as u8 == 0 || !world.api.done().contains("zk"),
+            said.exit as u8 == 0 || !world.api.applied_changes().contains("zk"),
             "{right}: {said}"
         );
     }
-    assert!(!world.api.done().contains("zk"), "{}", world.api.done());
+    assert!(
+        !world.api.applied_changes().contains("zk"),
+        "{}",
+        world.api.applied_changes()
+    );
 }
 
 /// The positions of the mutating requests in the log.
 pub(super) fn changes(world: &World) -> Vec<usize> {
-    let (log, changes) = (world.api.log(), world.api.done());
+    let (log, changes) = (world.api.log(), world.api.applied_changes());
     let is_change = |it: &str| !it.contains("review") && changes.lines().any(|change| change == it);
     let changes = log.lines().enumerate().filter(|(_, it)| is_change(it));
     changes.map(|(at, _)| at).collect()
@@ -101,9 +105,9 @@ async fn cut_off_at_each_change_it_continues_or_is_undone() {
     for (at, undoes) in cuts.iter().flat_map(|at| [(*at, false), (*at, true)]) {
         let world = World::with_zk().await;
         let old = data(&world);
-        world.api.fault(When::After(at), How::Drop);
+        world.api.fault(Trigger::After(at), ApiFault::Drop);
         assert_ne!(world.zk(&line).await.exit as u8, 0);
-        world.api.forget();
+        world.api.reset();
         if undoes {
             let status = world.zk("status zk").await.stdout;
             assert!(
@@ -115,7 +119,7 @@ async fn cut_off_at_each_change_it_continues_or_is_undone() {
                 if works {
                     data(&world) == old
                 } else {
-                    world.api.done().is_empty()
+                    world.api.applied_changes().is_empty()
                 },
                 "{at}"
             );
@@ -139,10 +143,10 @@ async fn just_after_it_was_killed_only_the_same_backup_goes_on() {
     let other = line.replace("tests/cli/restore/zk.tgz", &backup("another.tgz").await);
     whole.zk(&line).await.succeeded();
     let (announced, world) = (changes(&whole)[0] + 1, World::with_zk().await);
-    world.api.fault(When::After(announced), How::Drop);
+    world.api.fault(Trigger::After(announced), ApiFault::Drop);
     let cut = world.zk(&line).await;
     assert!(cut.failed().stderr.contains("connection"), "{cut}");
-    world.api.forget();
+    world.api.reset();
     let refused = world.zk(&other).await;
     let (error, hints) = refused.failed().stderr.split_once('\n').unwrap();
     assert!(error.contains("uses a different backup"), "{error}");
@@ -157,17 +161,18 @@ async fn just_after_it_was_killed_only_the_same_backup_goes_on() {
 #[tokio::test(start_paused = true)]
 async fn once_servers_may_have_started_it_does_not_restore_again() {
     let ((line, _folder), world) = (line("--confirm zk"), World::with_zk().await);
-    world
-        .api
-        .fault(When::Always("patch statefulsets/zk-server-3"), How::Drop);
+    world.api.fault(
+        Trigger::Always("patch statefulsets/zk-server-3"),
+        ApiFault::Drop,
+    );
     let failed = world.zk(&line).await;
     assert!(
         failed.failed().stderr.contains("the data was replaced"),
         "{failed}"
     );
-    world.api.forget();
+    world.api.reset();
     world.zk(&line).await.succeeded();
-    assert_eq!(world.zoo.times_asked("zk-restore filled"), 1);
+    assert_eq!(world.servers.query_count("zk-restore filled"), 1);
 }
 
 /// After an interruption past the point of no return, another tool recreates the StatefulSets. The
@@ -179,9 +184,9 @@ async fn after_servers_ran_with_their_old_data_it_asks_and_backs_up_again() {
     let (sets, old) = ([1, 2, 3].map(|id| set(id).unwrap()), data(&world));
     world
         .api
-        .fault(When::Always("patch secrets/zk-identity"), How::Drop);
+        .fault(Trigger::Always("patch secrets/zk-identity"), ApiFault::Drop);
     world.zk(&first).await.failed();
-    world.api.forget();
+    world.api.reset();
     let unasked = world.zk(&line("").0).await;
     assert!(
         unasked.failed().stderr.contains("WRITTEN TO THEM IS LOST"),
@@ -192,7 +197,7 @@ async fn after_servers_ran_with_their_old_data_it_asks_and_backs_up_again() {
             .api
             .store(|store| store.put("statefulsets", "default", set));
     }
-    world.zoo.mood(2, Mood::Hangs);
+    world.servers.set_behaviour(2, Behaviour::Hangs);
     let unknown = world.zk(&first).await;
     assert!(
         unknown
@@ -201,7 +206,7 @@ async fn after_servers_ran_with_their_old_data_it_asks_and_backs_up_again() {
             .contains("server 2 could not be asked"),
         "{unknown}"
     );
-    world.zoo.mood(2, Mood::Serves);
+    world.servers.set_behaviour(2, Behaviour::Serves);
     assert_eq!(data(&world), old);
     let (again, saved) = line("--confirm zk");
     world.zk(&again).await.succeeded();
@@ -215,14 +220,14 @@ async fn an_undo_that_a_restore_has_followed_does_not_report_success() {
     let ((line, _folder), undo) = (line("--confirm zk"), "restore zk --undo");
     let [world, alone] = [World::with_zk().await, World::with_zk().await];
     for world in [&world, &alone] {
-        let stop = When::Once("delete statefulsets/zk-server-3");
-        world.api.fault(stop, How::Forbidden);
+        let stop = Trigger::Once("delete statefulsets/zk-server-3");
+        world.api.fault(stop, ApiFault::Forbidden);
         world.zk(&line).await.failed();
-        world.api.forget();
+        world.api.reset();
     }
     alone.zk(undo).await.succeeded();
     let (next, stall) = (changes(&alone)[0] + 2, Duration::from_secs(28));
-    world.api.fault(When::At(next), How::Slow(stall));
+    world.api.fault(Trigger::At(next), ApiFault::Slow(stall));
     let others = async {
         tokio::time::sleep(Duration::from_secs(1)).await;
         world.zk("create zk").await.succeeded();

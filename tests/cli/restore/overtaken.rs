@@ -9,9 +9,9 @@ use crate::backup::disks::files;
 use crate::backup::disks::packed;
 use crate::fake::Outcome;
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::objects::Store;
 
 const RESTORE: &str = "restore zk --from tests/cli/restore/zk.tgz --timeout 20s";
@@ -76,7 +76,9 @@ async fn leaves_the_other_pod_alone(
             continue;
         }
         let world = prepare().await;
-        world.api.fault(When::At(number), How::Meanwhile(take_over));
+        world
+            .api
+            .fault(Trigger::At(number), ApiFault::Meanwhile(take_over));
         let outcome = world.zk(command).await;
         assert_eq!(helper_pod(&world), "other", "{number} {request}: {outcome}");
         outcome.failed();
@@ -88,11 +90,11 @@ async fn a_stalled_undo_leaves_the_pod_of_another_restore_alone() {
     let folder = TempDir::new().unwrap();
     let interrupted = async || {
         let world = World::with_zk().await;
-        let stop = When::Once("delete statefulsets/zk-server-3");
-        world.api.fault(stop, How::Forbidden);
+        let stop = Trigger::Once("delete statefulsets/zk-server-3");
+        world.api.fault(stop, ApiFault::Forbidden);
         world.zk(&confirmed(RESTORE, &folder)).await.failed();
         world.api.store(|store| put_helper_pod(store, "left"));
-        world.api.forget();
+        world.api.reset();
         world
     };
     leaves_the_other_pod_alone(interrupted, "restore zk --undo", another_restore_takes_over).await;
@@ -111,8 +113,12 @@ async fn a_stalled_repair_leaves_the_pod_of_a_restore_alone() {
     let without_quorum = async || {
         let world = World::with_zk().await;
         for id in 1..=3 {
-            world.zoo.filler(|it| it.disks.insert(id, disk.clone()));
-            world.zoo.mood(id, Mood::Looks(usize::MAX));
+            world
+                .servers
+                .helper_pod(|it| it.disks.insert(id, disk.clone()));
+            world
+                .servers
+                .set_behaviour(id, Behaviour::Electing(usize::MAX));
         }
         world
     };
@@ -134,7 +140,9 @@ async fn a_stalled_restore_under_a_new_name_leaves_the_pod_of_another_restore_al
 #[tokio::test(start_paused = true)]
 async fn a_pod_that_keeps_a_deleted_claim_from_going_is_removed() {
     let world = World::default();
-    world.api.fault(When::Once("create pods"), How::DropAnswer);
+    world
+        .api
+        .fault(Trigger::Once("create pods"), ApiFault::DropResponse);
     world.zk(RESTORE).await.failed();
     world.api.store(|store| {
         put_helper_pod(store, "left");
@@ -155,7 +163,9 @@ async fn restore_disturbed(
     alone.zk(&command).await.succeeded();
     let log = alone.api.log();
     let number = log[..=position(&log).unwrap()].lines().count();
-    world.api.fault(When::At(number), How::Meanwhile(change));
+    world
+        .api
+        .fault(Trigger::At(number), ApiFault::Meanwhile(change));
     let outcome = world.zk(&command).await;
     (world, outcome)
 }
@@ -185,20 +195,20 @@ async fn a_late_pod_of_an_earlier_run_is_removed() {
 async fn a_new_first_disk_keeps_the_settings_if_a_delete_takes_over() {
     let world = World::default();
     world.zk("create zk --memory 3Gi").await.succeeded();
-    let lose_disk = How::Meanwhile(|store| store.remove(CLAIMS, FIRST_CLAIM));
+    let lose_disk = ApiFault::Meanwhile(|store| store.remove(CLAIMS, FIRST_CLAIM));
     world
         .api
-        .fault(When::Once("delete statefulsets/zk-server-3"), lose_disk);
+        .fault(Trigger::Once("delete statefulsets/zk-server-3"), lose_disk);
     world
         .api
-        .fault(When::Always("patch statefulsets"), How::Forbidden);
+        .fault(Trigger::Always("patch statefulsets"), ApiFault::Forbidden);
     let command = format!("{RESTORE} --confirm zk --no-backup");
     let stopped = world.zk(&command).await;
     assert!(
         stopped.failed().stderr.contains("start server 1"),
         "{stopped}"
     );
-    world.api.forget();
+    world.api.reset();
     world.zk("delete zk --yes").await.succeeded();
     world.zk("create zk --no-wait").await.succeeded();
     let intent = world.api.object("configmaps", "zk").unwrap()["data"].to_string();

@@ -3,9 +3,9 @@
 use crate::backup::disks::files;
 use crate::backup::disks::packed;
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::restore::in_place::changes;
 
 /// An ensemble in which no server serves. Each disk has an epoch and a number of transactions after
@@ -14,8 +14,10 @@ async fn without_quorum(disks: [(u32, i64); 3]) -> World {
     let world = World::with_zk().await;
     for (id, (epoch, later)) in (1..).zip(disks) {
         let disk = packed(&files("version-2", epoch, later).await);
-        world.zoo.filler(|it| it.disks.insert(id, disk));
-        world.zoo.mood(id, Mood::Looks(usize::MAX));
+        world.servers.helper_pod(|it| it.disks.insert(id, disk));
+        world
+            .servers
+            .set_behaviour(id, Behaviour::Electing(usize::MAX));
     }
     world
 }
@@ -27,7 +29,7 @@ fn line(folder: &tempfile::TempDir) -> String {
 
 /// Counts these transactions in the last upload to the first disk.
 fn restored(world: &World) -> usize {
-    let sent = world.zoo.filler(|it| it.sent.clone());
+    let sent = world.servers.helper_pod(|it| it.sent.clone());
     sent.windows(5).filter(|it| it == b"/late").count()
 }
 
@@ -61,9 +63,9 @@ async fn cut_off_at_each_change_it_continues_with_the_newest() {
     assert!(20 < cuts.len());
     for at in cuts {
         let world = without_quorum(disks).await;
-        world.api.fault(When::After(at), How::Drop);
+        world.api.fault(Trigger::After(at), ApiFault::Drop);
         world.zk(&line).await;
-        world.api.forget();
+        world.api.reset();
         let said = world.zk(&line).await;
         assert!(
             said.exit as u8 == 0 && restored(&world) == 3,
@@ -82,7 +84,9 @@ async fn a_damaged_disk_is_passed_over_only_if_its_epoch_is_older() {
         );
         let mut damaged = files("version-2", epoch, 1).await;
         damaged[1].1.push(1);
-        world.zoo.filler(|it| it.disks.insert(1, packed(&damaged)));
+        world
+            .servers
+            .helper_pod(|it| it.disks.insert(1, packed(&damaged)));
         let said = world.zk(&line(&folder)).await;
         let is_refused = said
             .stderr

@@ -8,7 +8,7 @@ use crate::restore::backup;
 
 /// The `multi` requests that the servers received.
 fn written(world: &World) -> Vec<String> {
-    let asked = world.zoo.asked().into_iter();
+    let asked = world.servers.queries().into_iter();
     asked
         .filter_map(|it| Some(it.split_once(" multi ")?.1.to_owned()))
         .collect()
@@ -23,7 +23,7 @@ async fn what_is_missing_is_created_and_what_is_there_stays() {
     insta::assert_snapshot!(outcome.succeeded().stderr, @"ensemble/zk: nodes created: 2, overwritten: 0, left as they are: 0");
     assert_eq!(written(&world), ["create /app=hello\ncreate /app/a=you"]);
     let change = |tree: &mut Tree| drop(tree.data.insert("/app/a".to_owned(), "new".to_owned()));
-    world.zoo.tree(change);
+    world.servers.tree(change);
     let again = world.zk(&line).await;
     insta::assert_snapshot!(again.succeeded().stderr, @"ensemble/zk: nodes created: 0, overwritten: 0, left as they are: 2");
     let all = world
@@ -38,7 +38,7 @@ async fn what_is_missing_is_created_and_what_is_there_stays() {
 async fn newer_data_is_overwritten_only_if_told_and_after_asking() {
     let from = backup("subtree-other.tgz").await;
     let world = World::with_zk().await;
-    world.zoo.tree(|tree| {
+    world.servers.tree(|tree| {
         for node in ["/app", "/app/a"] {
             tree.nodes.insert(node.to_owned());
             tree.data.insert(node.to_owned(), "changed".to_owned());
@@ -51,10 +51,10 @@ async fn newer_data_is_overwritten_only_if_told_and_after_asking() {
     Overwrite the data of 2 nodes of ensemble zk in namespace default, context test, with older data? Access lists stay.
       (y/N): error: nothing was restored
     ");
-    world.zoo.tree(|tree| tree.ephemeral = Some("/app/a"));
+    world.servers.tree(|tree| tree.ephemeral = Some("/app/a"));
     let refused = world.zk(&format!("{overwrite} --yes")).await;
     assert!(refused.failed().stderr.contains("/app/a is ephemeral now"));
-    world.zoo.tree(|tree| tree.ephemeral = None);
+    world.servers.tree(|tree| tree.ephemeral = None);
     world.zk(&format!("{line} --to /old")).await.succeeded();
     let done = world.zk(&format!("{overwrite} --yes")).await;
     insta::assert_snapshot!(done.succeeded().stderr, @"ensemble/zk: nodes created: 0, overwritten: 2, left as they are: 0");
@@ -68,7 +68,9 @@ async fn newer_data_is_overwritten_only_if_told_and_after_asking() {
 async fn empty_data_is_overwritten_with_null() {
     let from = backup("subtree-null.tgz").await;
     let world = World::with_zk().await;
-    world.zoo.tree(|tree| tree.nodes.extend(["/b".to_owned()]));
+    world
+        .servers
+        .tree(|tree| tree.nodes.extend(["/b".to_owned()]));
     let line = format!("restore zk --from {from} --path /b --overwrite --yes");
     world.zk(&line).await.succeeded();
     assert_eq!(written(&world), ["set /b="]);
@@ -88,7 +90,7 @@ async fn what_stops_it() {
         let line = format!("restore {name} --from {from} {flags}");
         said += &world.zk(&line).await.failed().stderr;
     }
-    world.zoo.tree(|tree| tree.closed = true);
+    world.servers.tree(|tree| tree.closed = true);
     let line = format!("restore zk --from {from} --path /app");
     said += &world.zk(&line).await.failed().stderr;
     insta::assert_snapshot!(said.replace(&from, "FILE"), @r#"

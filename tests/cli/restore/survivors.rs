@@ -5,14 +5,16 @@ use crate::backup::disks::packed;
 use crate::backup::samples::snapshot;
 use crate::fake::Outcome;
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 
 /// Server 3 has an empty disk.
 async fn repair(first: Vec<u8>, second: Vec<u8>) -> Outcome {
     let world = World::with_zk().await;
     for (id, disk) in (1..).zip([first, second, packed(&[])]) {
-        world.zoo.filler(|it| it.disks.insert(id, disk));
-        world.zoo.mood(id, Mood::Looks(usize::MAX));
+        world.servers.helper_pod(|it| it.disks.insert(id, disk));
+        world
+            .servers
+            .set_behaviour(id, Behaviour::Electing(usize::MAX));
     }
     let folder = tempfile::tempdir().unwrap();
     world

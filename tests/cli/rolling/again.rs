@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::pace::REVISIONS;
 use crate::fake::without_change;
 use crate::rolling::ensemble;
@@ -38,7 +38,7 @@ const STILL: Case = Case {
 
 const REPLACE: Case = Case {
     line: "replace zk --id 2 --yes -q",
-    prepare: |world| world.zoo.mood(2, Mood::Hangs),
+    prepare: |world| world.servers.set_behaviour(2, Behaviour::Hangs),
 };
 
 async fn begun(case: &Case) -> World {
@@ -135,10 +135,10 @@ async fn cut_off_at_each_change(case: Case) {
     whole.zk(case.line).await.succeeded();
     for number in turning_points(&whole).concat() {
         let world = begun(&case).await;
-        world.api.fault(When::After(number), How::Drop);
+        world.api.fault(Trigger::After(number), ApiFault::Drop);
         let cut = world.zk(&format!("{} --timeout 12s", case.line)).await;
         assert_ne!(cut.exit as u8, 0, "{cut}");
-        world.api.forget();
+        world.api.reset();
         world.zk(case.line).await.succeeded();
         is_same(&world, &whole, &format!("cut off after {number}"));
     }
@@ -151,7 +151,9 @@ async fn answers_are_lost(case: Case) {
     let [way, _] = turning_points(&whole);
     for number in way {
         let world = begun(&case).await;
-        world.api.fault(When::At(number + 1), How::DropAnswer);
+        world
+            .api
+            .fault(Trigger::At(number + 1), ApiFault::DropResponse);
         let outcome = world.zk(case.line).await;
         let when = format!("no answer to {}: {outcome}", number + 1);
         assert_eq!(outcome.exit as u8, 0, "{when}");
@@ -169,7 +171,9 @@ async fn answers_at_the_end_of_an_update_are_lost() {
     assert!(!end.is_empty());
     for number in end {
         let world = begun(&UPDATE).await;
-        world.api.fault(When::At(number + 1), How::DropAnswer);
+        world
+            .api
+            .fault(Trigger::At(number + 1), ApiFault::DropResponse);
         world.zk(UPDATE.line).await;
         world.zk(UPDATE.line).await.succeeded();
         is_same(&world, &whole, &format!("no answer to {}", number + 1));
@@ -184,7 +188,9 @@ async fn the_last_answer_to_a_replacement_is_lost() {
     whole.zk(REPLACE.line).await.succeeded();
     let [_, end] = turning_points(&whole);
     let world = begun(&REPLACE).await;
-    world.api.fault(When::At(end[0] + 1), How::DropAnswer);
+    world
+        .api
+        .fault(Trigger::At(end[0] + 1), ApiFault::DropResponse);
     world.zk(REPLACE.line).await.succeeded();
     is_same(&world, &whole, "no answer to the mark");
 }

@@ -7,9 +7,9 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::controllers::Fate;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::controllers::PodOutcome;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::rolling::ensemble;
 use crate::rolling::pods;
 use crate::rolling::refused::refused;
@@ -66,9 +66,11 @@ async fn a_replacement_that_has_begun_is_not_held_up_by_an_image() {
         ensemble(3, 0).await,
         "replace zk --id 2 --yes --timeout 20s",
     );
-    world.api.fault(When::Always("delete pods"), How::Drop);
+    world
+        .api
+        .fault(Trigger::Always("delete pods"), ApiFault::Drop);
     assert_ne!(world.zk(line).await.exit as u8, 0);
-    world.api.forget();
+    world.api.reset();
     world.api.store(|store| {
         store.change("statefulsets", "zk-server-2", |set| {
             set["spec"]["template"]["spec"]["containers"][0]["image"] = "zookeeper:3.9.4".into();
@@ -110,18 +112,20 @@ async fn a_sidecar_that_cannot_be_pulled() {
 #[tokio::test(start_paused = true)]
 async fn a_quota_that_an_update_satisfies() {
     let world = World::default();
-    let decide = |fate: Fate| {
+    let decide = |fate: PodOutcome| {
         let all = ["zk-server-1", "zk-server-2", "zk-server-3"];
         let each = |set| {
             world
                 .api
-                .store(|it| it.controllers.decide(set, fate.clone()));
+                .store(|it| it.controllers.set_outcome(set, fate.clone()));
         };
         all.into_iter().for_each(each);
     };
-    decide(Fate::Denied("failed quota: cpu: must specify limits.cpu"));
+    decide(PodOutcome::Denied(
+        "failed quota: cpu: must specify limits.cpu",
+    ));
     world.zk("create zk").await.failed();
-    decide(Fate::Runs);
+    decide(PodOutcome::Runs);
     world.zk("update zk --cpu 1").await.succeeded();
     world.zk("create zk").await.succeeded();
     world.zk("status zk --exit-code").await.succeeded();
@@ -131,13 +135,13 @@ async fn a_quota_that_an_update_satisfies() {
 #[tokio::test(start_paused = true)]
 async fn a_slow_way_to_the_cluster() {
     let world = ensemble(3, 0).await;
-    world.zoo.delay(Duration::from_millis(1500));
+    world.servers.delay(Duration::from_millis(1500));
     let said = refused(&world, "restart zk --dry-run").await;
     assert!(said.contains("no answer within"), "{said}");
     let told = "restart zk --dry-run --probe-timeout 10s";
     world.zk(told).await.succeeded();
-    let slow = How::Slow(Duration::from_millis(700));
-    world.api.fault(When::Always("list pods"), slow);
+    let slow = ApiFault::Slow(Duration::from_millis(700));
+    world.api.fault(Trigger::Always("list pods"), slow);
     world.zk("restart zk --dry-run").await.succeeded();
     world.zk("status zk --exit-code").await.succeeded();
 }

@@ -3,8 +3,8 @@
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::without_hash;
 use crate::rolling::ensemble;
 
@@ -198,10 +198,10 @@ async fn what_an_update_would_change() {
 #[tokio::test(start_paused = true)]
 async fn fields_of_others() {
     let world = ensemble(3, 0).await;
-    let owned = How::Owned("kubectl-edit", ".spec.type");
+    let owned = ApiFault::FieldConflict("kubectl-edit", ".spec.type");
     world
         .api
-        .fault(When::Always("patch services/zk-client"), owned);
+        .fault(Trigger::Always("patch services/zk-client"), owned);
     let outcome = world.zk("diff zk --service-type NodePort").await;
     insta::assert_snapshot!(outcome.failed().stdout, @"
     intent
@@ -214,7 +214,9 @@ async fn fields_of_others() {
 #[tokio::test(start_paused = true)]
 async fn faults() {
     let world = ensemble(3, 0).await;
-    world.api.fault(When::Always("get services"), How::Drop);
+    world
+        .api
+        .fault(Trigger::Always("get services"), ApiFault::Drop);
     insta::assert_snapshot!(world.zk("diff zk").await.failed(), @"
     exit 1
     --- stdout

@@ -4,8 +4,8 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 use crate::rolling::done;
 use crate::rolling::ensemble;
@@ -34,7 +34,7 @@ fn services_of(world: &World, id: u8) -> Vec<String> {
 /// An ensemble as release 2efd1db made it: without a shutdown delay.
 async fn earlier_ensemble() -> World {
     let world = World::default();
-    world.zoo.goes_by(Members::new(3, 0, 1));
+    world.servers.set_members(Members::new(3, 0, 1));
     world.zk("create zk --memory 2Gi -q").await.succeeded();
     world.api.store(|store| {
         store.change("configmaps", "zk", |map| {
@@ -48,7 +48,7 @@ async fn earlier_ensemble() -> World {
     world.zk("update zk --yes").await.succeeded();
     let service = world.api.object("services", "zk-client").unwrap();
     assert!(service["spec"]["selector"][LABEL].is_null());
-    world.api.forget();
+    world.api.reset();
     world
 }
 
@@ -100,7 +100,7 @@ async fn a_pod_whose_eviction_is_refused_stays_in_its_services() {
 #[tokio::test(start_paused = true)]
 async fn without_the_right_it_restarts_all_and_warns_once() {
     let world = ensemble(3, 0).await;
-    world.api.lacks("patch pods");
+    world.api.deny("patch pods");
     let before = pods(&world);
     let outcome = world.zk("restart zk").await;
     let said = &outcome.succeeded().stderr;
@@ -111,7 +111,9 @@ async fn without_the_right_it_restarts_all_and_warns_once() {
 #[tokio::test(start_paused = true)]
 async fn a_failed_patch_does_not_stop_the_restart() {
     let world = ensemble(3, 0).await;
-    world.api.fault(When::Always("patch pods"), How::Drop);
+    world
+        .api
+        .fault(Trigger::Always("patch pods"), ApiFault::Drop);
     let before = pods(&world);
     world.zk("restart zk").await.succeeded();
     assert_eq!(restarted(&world, &before), [1, 2, 3]);

@@ -1,7 +1,7 @@
 //! A missing or unreadable intent causes no changes.
 
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::rolling::ensemble;
 use crate::rolling::refused::refused;
 
@@ -42,9 +42,9 @@ async fn the_rest_goes_while_delete_looks() {
     for request in 1..16 {
         let world = ensemble(3, 0).await;
         world.api.store(|store| store.remove("configmaps", "zk"));
-        world.api.forget();
-        let empty = How::Meanwhile(|store| store.objects.clear());
-        world.api.fault(When::At(request), empty);
+        world.api.reset();
+        let empty = ApiFault::Meanwhile(|store| store.objects.clear());
+        world.api.fault(Trigger::At(request), empty);
         let said = world.zk("delete zk --yes").await;
         let is_true = said.exit as u8 == 0 || said.stderr.contains("not found");
         assert!(is_true, "{request}: {said}");
@@ -58,9 +58,9 @@ async fn the_rest_goes_while_another_verb_looks() {
     for (line, request) in lines.iter().flat_map(|it| (1..7).map(move |at| (it, at))) {
         let world = ensemble(3, 0).await;
         world.api.store(|store| store.remove("configmaps", "zk"));
-        world.api.forget();
-        let empty = How::Meanwhile(|store| store.objects.clear());
-        world.api.fault(When::At(request), empty);
+        world.api.reset();
+        let empty = ApiFault::Meanwhile(|store| store.objects.clear());
+        world.api.fault(Trigger::At(request), empty);
         let said = world.zk(line).await;
         assert!(
             said.stderr.contains("not found"),

@@ -2,7 +2,7 @@
 //! replacing the disk.
 
 use crate::fake::World;
-use crate::fake::controllers::Fate;
+use crate::fake::controllers::PodOutcome;
 use crate::rolling::ensemble;
 
 /// The exit message of ZooKeeper 3.9.5 for a log with a 3 MB transaction.
@@ -17,14 +17,16 @@ async fn raise(world: &World) {
     world.zk(line).await.succeeded();
 }
 
-fn decide(world: &World, set: &str, fate: Fate) {
-    world.api.store(|store| store.controllers.decide(set, fate));
+fn decide(world: &World, set: &str, fate: PodOutcome) {
+    world
+        .api
+        .store(|store| store.controllers.set_outcome(set, fate));
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_limit_is_raised_and_no_disk_is_given_up() {
     let world = ensemble(3, 0).await;
-    decide(&world, "zk-server-2", Fate::Ended(1, SAID));
+    decide(&world, "zk-server-2", PodOutcome::Ended(1, SAID));
     insta::assert_snapshot!(world.zk("update zk --memory 2Gi").await.failed().stderr, @r"
     (1 of 5) write the intent: memory: 1Gi -> 2Gi
     (2 of 5) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3
@@ -51,7 +53,7 @@ async fn the_limit_is_raised_and_no_disk_is_given_up() {
         assert!(!said.contains("kubectl zk replace"), "{line}: {said}");
         assert!(!said.contains("kubectl zk delete"), "{line}: {said}");
     }
-    decide(&world, "zk-server-2", Fate::Runs);
+    decide(&world, "zk-server-2", PodOutcome::Runs);
     raise(&world).await;
 }
 
@@ -59,10 +61,10 @@ async fn the_limit_is_raised_and_no_disk_is_given_up() {
 #[tokio::test(start_paused = true)]
 async fn without_a_quorum() {
     let world = ensemble(1, 0).await;
-    decide(&world, "zk-server-1", Fate::Ended(1, SAID));
+    decide(&world, "zk-server-1", PodOutcome::Ended(1, SAID));
     let outcome = world.zk("update zk --memory 2Gi").await;
     assert!(outcome.failed().stderr.contains(RAISE), "{outcome}");
-    decide(&world, "zk-server-1", Fate::Runs);
+    decide(&world, "zk-server-1", PodOutcome::Runs);
     raise(&world).await;
 }
 
@@ -70,7 +72,7 @@ async fn without_a_quorum() {
 #[tokio::test(start_paused = true)]
 async fn other_flags_stay() {
     let world = ensemble(3, 0).await;
-    decide(&world, "zk-server-2", Fate::Ended(1, SAID));
+    decide(&world, "zk-server-2", PodOutcome::Ended(1, SAID));
     let outcome = world.zk("update zk --jvm-flags=-XX:+UseZGC").await;
     let hint = "hint: kubectl zk update zk --jvm-flags='-XX:+UseZGC -Djute.maxbuffer=8388608' -n default\n";
     assert!(outcome.failed().stderr.contains(hint), "{outcome}");
@@ -79,9 +81,9 @@ async fn other_flags_stay() {
 #[tokio::test(start_paused = true)]
 async fn a_repair_stops_no_server_that_only_needs_a_higher_limit() {
     let world = ensemble(1, 0).await;
-    decide(&world, "zk-server-1", Fate::Ended(1, SAID));
+    decide(&world, "zk-server-1", PodOutcome::Ended(1, SAID));
     world.zk("update zk --memory 2Gi --yes").await.failed();
-    world.api.forget();
+    world.api.reset();
     let refused = world.zk("repair zk --quorum --confirm zk").await;
     assert!(refused.failed().stderr.ends_with(RAISE), "{refused}");
     assert_eq!(world.api.changes(), "");

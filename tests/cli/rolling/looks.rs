@@ -5,17 +5,19 @@ use std::cell::Cell;
 use std::time::Duration;
 
 use kubectl_zk::cluster::Connection;
-use kubectl_zk::cluster::observe::again::Again;
-use kubectl_zk::cluster::server::asking::Asking;
+use kubectl_zk::cluster::observe::again::Poller;
+use kubectl_zk::cluster::server::asking::ProbeOptions;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 use crate::rolling::ensemble;
 
 #[tokio::test(start_paused = true)]
 async fn who_waits_asks_for_little() {
     let world = World::default();
-    world.zoo.mood(1, Mood::Looks(usize::MAX));
+    world
+        .servers
+        .set_behaviour(1, Behaviour::Electing(usize::MAX));
     let waited = world.zk("create zk -q --timeout 40s").await;
     assert_eq!(waited.exit as u8, 124, "{waited}");
     let log = world.api.log();
@@ -34,7 +36,7 @@ async fn who_waits_asks_for_little() {
             "{of}: {count}, about every eight seconds"
         );
     }
-    let asked = world.zoo.asked();
+    let asked = world.servers.queries();
     let times = |of: &str| asked.iter().filter(|it| *it == of).count();
     let (silent, serving) = (times("zk-server-1-0 srvr"), times("zk-server-3-0 srvr"));
     assert!(
@@ -47,7 +49,7 @@ async fn who_waits_asks_for_little() {
 /// Counts a step's pod lists, StatefulSet lists and probes of server 3.
 struct Costs<'a> {
     world: &'a World,
-    again: Again<'a>,
+    again: Poller<'a>,
     is_quiet: Cell<bool>,
 }
 
@@ -68,7 +70,7 @@ impl Costs<'_> {
 
     fn so_far(&self) -> [usize; 3] {
         let log = self.world.api.log();
-        let asked = self.world.zoo.asked();
+        let asked = self.world.servers.queries();
         let third = asked.iter().filter(|it| *it == "zk-server-3-0 srvr");
         let lists = ["list pods ", "list statefulsets "].map(|it| log.matches(it).count());
         [lists[0], lists[1], third.count()]
@@ -80,7 +82,7 @@ async fn what_is_done_is_decided_from_a_whole_look() {
     let world = ensemble(3, 0).await;
     let cluster = world.cluster(&Connection::default());
     let name = "zk".parse().unwrap();
-    let again = Again::new(&cluster, &name, Asking::default());
+    let again = Poller::new(&cluster, &name, ProbeOptions::default());
     let costs = Costs {
         world: &world,
         again,
@@ -102,7 +104,9 @@ async fn what_is_done_is_decided_from_a_whole_look() {
     };
     touch("90001");
     assert_eq!(costs.of(true).await, [1, 0, 0], "server 1 says the same");
-    world.zoo.mood(1, Mood::Looks(usize::MAX));
+    world
+        .servers
+        .set_behaviour(1, Behaviour::Electing(usize::MAX));
     touch("90002");
     assert_eq!(costs.of(true).await, [1, 0, 1], "it plays another part");
     costs.is_quiet.set(true);

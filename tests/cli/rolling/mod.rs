@@ -42,11 +42,11 @@ fn restarted(world: &World, before: &BTreeMap<u8, String>) -> Vec<u8> {
 
 /// The mutating requests, one per line.
 fn done(world: &World) -> String {
-    world.api.done()
+    world.api.applied_changes()
 }
 
 /// Asserts that a real run performs the steps that its dry run printed.
-async fn does_as_told(world: &World, line: &str) {
+async fn assert_matches_dry_run(world: &World, line: &str) {
     let told = world.zk(&format!("{line} -o json --dry-run")).await;
     let told = &told.succeeded().stdout;
     let done = world.zk(&format!("{line} -o json")).await;

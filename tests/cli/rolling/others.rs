@@ -3,8 +3,8 @@
 
 use serde_json::json;
 
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::objects::Store;
 use crate::rolling::done;
 use crate::rolling::ensemble;
@@ -41,7 +41,7 @@ async fn a_budget_that_lets_nobody_go() {
     ");
     assert_eq!(pods(&world), before);
     world.api.store(|store| tight(store, 2));
-    world.api.forget();
+    world.api.reset();
     insta::assert_snapshot!(world.zk("restart zk").await.succeeded().stderr, @r"
     (1 of 3) restart server 2
     (2 of 3) restart server 3
@@ -59,12 +59,12 @@ async fn another_pod_has_taken_the_name() {
     let before = pods(&world);
     let replaced = |store: &mut Store| {
         let pod = ["pods", "default", "zk-server-2-0"].map(str::to_owned);
-        store.gone(&pod.into());
+        store.remove_pod(&pod.into());
     };
     let eviction = "create pods/zk-server-2-0/eviction";
     world
         .api
-        .fault(When::Once(eviction), How::Meanwhile(replaced));
+        .fault(Trigger::Once(eviction), ApiFault::Meanwhile(replaced));
     world.zk("restart zk").await.succeeded();
     assert_eq!(restarted(&world, &before), [1, 2, 3]);
     insta::assert_snapshot!(done(&world), @"
@@ -99,7 +99,9 @@ async fn others_have_taken_the_names() {
         }
     };
     let delete = "delete persistentvolumeclaims/data-zk-server-2-0";
-    world.api.fault(When::Once(delete), How::Meanwhile(another));
+    world
+        .api
+        .fault(Trigger::Once(delete), ApiFault::Meanwhile(another));
     let outcome = world.zk("replace zk --id 2 --yes --timeout 20s").await;
     insta::assert_snapshot!(outcome.stderr, @"
     server 2 (node node-2): it does not answer: connection refused; in sync, with all data: 1 and 3
@@ -122,10 +124,10 @@ async fn others_have_taken_the_names() {
 #[tokio::test(start_paused = true)]
 async fn fields_of_others() {
     let world = ensemble(3, 0).await;
-    let owned = How::Owned("kubectl-edit", ".metadata.annotations");
+    let owned = ApiFault::FieldConflict("kubectl-edit", ".metadata.annotations");
     world
         .api
-        .fault(When::Always("patch services/zk-client"), owned);
+        .fault(Trigger::Always("patch services/zk-client"), owned);
     let before = pods(&world);
     let refused = updated(&world, "--service-annotation a/b=c --memory 2Gi").await;
     insta::assert_snapshot!(refused.failed().stderr, @r#"
@@ -181,8 +183,8 @@ async fn the_intent_was_changed_before_it_is_written() {
     let writes = when_it_writes(flags).await;
     for number in [20, writes - 10, writes - 1, writes] {
         let world = ensemble(3, 0).await;
-        let meanwhile = How::Meanwhile(more_cpu);
-        world.api.fault(When::At(number), meanwhile);
+        let meanwhile = ApiFault::Meanwhile(more_cpu);
+        world.api.fault(Trigger::At(number), meanwhile);
         let before = pods(&world);
         let outcome = updated(&world, flags).await;
         let why = "someone else changed the ensemble's intent while this command was running";
@@ -202,8 +204,8 @@ async fn the_intent_was_changed_before_it_is_written() {
 #[tokio::test(start_paused = true)]
 async fn the_intent_was_changed_while_it_rolls() {
     let world = ensemble(3, 0).await;
-    let eviction = When::Once("create pods/zk-server-2-0/eviction");
-    world.api.fault(eviction, How::Meanwhile(more_cpu));
+    let eviction = Trigger::Once("create pods/zk-server-2-0/eviction");
+    world.api.fault(eviction, ApiFault::Meanwhile(more_cpu));
     let before = pods(&world);
     let outcome = updated(&world, "--memory 2Gi").await;
     insta::assert_snapshot!(outcome.failed().stderr, @r"
@@ -251,9 +253,9 @@ async fn one_that_is_not_ready_is_deleted_and_not_evicted() {
             pod["status"]["conditions"] = json!([ready]);
         });
     });
-    let held_back = How::Status(429, "TooManyRequests");
+    let held_back = ApiFault::Status(429, "TooManyRequests");
     world.api.fault(
-        When::Always("create pods/zk-server-2-0/eviction"),
+        Trigger::Always("create pods/zk-server-2-0/eviction"),
         held_back,
     );
     world.zk("restart zk --id 2").await.succeeded();

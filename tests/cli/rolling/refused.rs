@@ -1,9 +1,9 @@
 //! Cases in which the rolling verbs refuse and change nothing.
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 use crate::rolling::done;
 use crate::rolling::ensemble;
@@ -31,7 +31,7 @@ async fn a_server_that_there_is_not() {
 #[tokio::test(start_paused = true)]
 async fn an_ensemble_that_there_is_not_or_not_ours() {
     let world = ensemble(3, 0).await;
-    world.by_hand("old");
+    world.add_manual_ensemble("old");
     let mut said = String::new();
     for line in ["restart", "update", "replace --id 1", "diff"] {
         let (verb, flags) = line.split_once(' ').unwrap_or((line, ""));
@@ -63,7 +63,7 @@ async fn an_ensemble_that_there_is_not_or_not_ours() {
 #[tokio::test(start_paused = true)]
 async fn another_server_is_down() {
     let world = ensemble(3, 0).await;
-    world.zoo.mood(3, Mood::Refuses);
+    world.servers.set_behaviour(3, Behaviour::Refuses);
     insta::assert_snapshot!(refused(&world, "restart zk --id 2").await, @"
     server 1: leader
     server 2: follower
@@ -88,10 +88,10 @@ async fn another_server_is_down() {
 async fn a_scale_is_not_finished() {
     let world = ensemble(3, 0).await;
     world
-        .zoo
+        .servers
         .members(|members| members.refusals = vec![-14; 9999]);
     world.zk("scale zk --replicas 5 --timeout 20s -q").await;
-    world.api.forget();
+    world.api.reset();
     for line in [
         "restart zk",
         "update zk --memory 2Gi",
@@ -113,7 +113,7 @@ async fn a_scale_is_not_finished() {
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_does_not_answer_is_no_word_against_the_quorum() {
     let world = ensemble(3, 0).await;
-    world.zoo.mood(1, Mood::Hangs);
+    world.servers.set_behaviour(1, Behaviour::Hangs);
     for verb in ["restart zk", "replace zk --id 1", "scale zk --replicas 5"] {
         let told = refused(&world, &format!("{verb} --yes")).await;
         let why = "it is not known whether the ensemble has a quorum: server 1 could not be asked";
@@ -124,9 +124,11 @@ async fn a_leader_that_does_not_answer_is_no_word_against_the_quorum() {
 #[tokio::test(start_paused = true)]
 async fn no_quorum() {
     let world = ensemble(3, 0).await;
-    world.zoo.mood(1, Mood::Refuses);
-    world.zoo.mood(3, Mood::Refuses);
-    world.zoo.mood(2, Mood::Looks(usize::MAX));
+    world.servers.set_behaviour(1, Behaviour::Refuses);
+    world.servers.set_behaviour(3, Behaviour::Refuses);
+    world
+        .servers
+        .set_behaviour(2, Behaviour::Electing(usize::MAX));
     insta::assert_snapshot!(refused(&world, "replace zk --id 1 --yes").await, @"
     server 1: unreachable: it does not answer: connection refused
     server 2: looking
@@ -145,7 +147,7 @@ async fn no_quorum() {
 #[tokio::test(start_paused = true)]
 async fn a_silent_server_that_follows() {
     let world = ensemble(3, 0).await;
-    world.zoo.mood(3, Mood::Away);
+    world.servers.set_behaviour(3, Behaviour::KubeletDown);
     insta::assert_snapshot!(refused(&world, "replace zk --id 3 --yes").await, @"
     server 1: leader
     server 2: follower
@@ -159,12 +161,12 @@ async fn a_silent_server_that_follows() {
 #[tokio::test(start_paused = true)]
 async fn data_that_is_only_in_the_pods() {
     let world = World::default();
-    world.zoo.goes_by(Members::new(1, 0, 1));
+    world.servers.set_members(Members::new(1, 0, 1));
     world
         .zk("create zk --replicas 1 --ephemeral -q")
         .await
         .succeeded();
-    world.api.forget();
+    world.api.reset();
     insta::assert_snapshot!(refused(&world, "restart zk").await, @"
     server 1: leader
     waiting: without server 1 there is no majority in sync: 0 of 1 voters are in sync, a majority is 1, there is no quorum
@@ -254,7 +256,7 @@ async fn missing_rights() {
         ("replace zk --id 2 --yes", "delete persistentvolumeclaims"),
     ] {
         let world = ensemble(3, 0).await;
-        world.api.fault(When::Always(words), How::Forbidden);
+        world.api.fault(Trigger::Always(words), ApiFault::Forbidden);
         let outcome = world.zk(verb).await;
         let name = verb.split(' ').next().unwrap();
         let role = format!("kubectl zk rbac {name} --for user dev -n default");
@@ -263,7 +265,9 @@ async fn missing_rights() {
         assert_eq!(again, name != "diff", "{outcome}");
     }
     let world = ensemble(3, 0).await;
-    world.api.fault(When::Always("create pods"), How::Forbidden);
+    world
+        .api
+        .fault(Trigger::Always("create pods"), ApiFault::Forbidden);
     insta::assert_snapshot!(world.zk("restart zk").await.failed().stderr, @r#"
     (1 of 4) mark servers 1, 2 and 3 for a restart
     (2 of 4) restart server 2
@@ -279,7 +283,7 @@ async fn missing_rights() {
 async fn no_time_at_all() {
     let world = ensemble(3, 0).await;
     for id in 1..=3 {
-        world.zoo.mood(id, Mood::Hangs);
+        world.servers.set_behaviour(id, Behaviour::Hangs);
     }
     let outcome = world.zk("restart zk --timeout 1s").await;
     insta::assert_snapshot!(outcome.stderr, @r"

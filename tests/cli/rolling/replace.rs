@@ -1,11 +1,11 @@
 //! `replace`: output, prompts and deleted objects.
 
 use crate::fake::World;
-use crate::fake::controllers::Fate;
-use crate::fake::ensemble::Mood;
+use crate::fake::controllers::PodOutcome;
+use crate::fake::ensemble::Behaviour;
 use crate::fake::objects::Store;
-use crate::fake::pace::Pace;
-use crate::rolling::does_as_told;
+use crate::fake::pace::PodDelays;
+use crate::rolling::assert_matches_dry_run;
 use crate::rolling::done;
 use crate::rolling::ensemble;
 use crate::rolling::pods;
@@ -14,7 +14,7 @@ use crate::rolling::restarted;
 /// Three servers, of which the second does not answer.
 pub(super) async fn broken() -> World {
     let world = ensemble(3, 0).await;
-    world.zoo.mood(2, Mood::Refuses);
+    world.servers.set_behaviour(2, Behaviour::Refuses);
     world
 }
 
@@ -29,7 +29,7 @@ pub(super) fn damaged(store: &mut Store) {
     let said = "java.lang.RuntimeException: Unable to run quorum server \n\tat org.apache.zookeeper.server.quorum.QuorumPeer.loadDataBase(QuorumPeer.java:1204)\nCaused by: java.io.IOException: The current epoch, 1, is older than the last zxid, 17179869184\n";
     store.change("pods", "zk-server-2-0", |pod| {
         let container = pod["spec"]["containers"][0]["name"].clone();
-        pod["status"] = crate::fake::controllers::status(&container, &Fate::Ended(1, said));
+        pod["status"] = crate::fake::controllers::status(&container, &PodOutcome::Ended(1, said));
     });
 }
 
@@ -120,7 +120,7 @@ async fn dry_run() {
     ensemble/zk server 2 replaced (dry run)
     ");
     assert_eq!(world.api.changes(), "");
-    does_as_told(&world, "replace zk --id 2 --yes").await;
+    assert_matches_dry_run(&world, "replace zk --id 2 --yes").await;
     let json = world.zk("replace zk --id 3 --yes -q -o json").await;
     insta::assert_snapshot!(json.succeeded().stdout, @r#"
     {
@@ -145,8 +145,8 @@ async fn dry_run() {
 #[tokio::test(start_paused = true)]
 async fn a_node_that_is_gone() {
     let world = ensemble(3, 0).await;
-    world.zoo.mood(3, Mood::Hangs);
-    world.api.store(|store| store.lose("node-3"));
+    world.servers.set_behaviour(3, Behaviour::Hangs);
+    world.api.store(|store| store.lose_node("node-3"));
     insta::assert_snapshot!(world.zk("replace zk --id 3 --yes").await.succeeded().stderr, @"
     server 3 (node node-3): it does not answer: no answer within 3s; node node-3 is not ready: Kubelet stopped posting node status; in sync, with all data: 1 and 2
       delete the disk and the pod of server 3, without waiting for its node
@@ -179,7 +179,7 @@ async fn a_pod_that_does_not_end() {
     assert!(done(&world).contains(forced), "{}", done(&world));
     let world = broken().await;
     world.api.store(|store| {
-        store.controllers.pace = Pace {
+        store.controllers.pace = PodDelays {
             ending: 3,
             starting: 2,
             seeing: 0,
@@ -226,11 +226,11 @@ async fn run_again_it_goes_on() {
     let new = disk(&world, 2);
     world.api.store(|store| {
         store.controllers.starting.clear();
-        store.controllers.pace = Pace::default();
+        store.controllers.pace = PodDelays::default();
         let key = ["pods", "default", "zk-server-2-0"].map(str::to_owned);
-        store.starts(&key.into());
+        store.start_pod(&key.into());
     });
-    world.api.forget();
+    world.api.reset();
     insta::assert_snapshot!(world.zk("replace zk --id 2").await.succeeded().stderr, @"ensemble/zk unchanged");
     insta::assert_snapshot!(done(&world), @"
     patch configmaps/zk fieldManager=kubectl-zk
@@ -245,10 +245,10 @@ async fn run_again_it_goes_on() {
 #[tokio::test(start_paused = true)]
 async fn it_does_not_come_back() {
     let world = broken().await;
-    let fate = Fate::Waits("ErrImagePull", "not found");
+    let fate = PodOutcome::Waits("ErrImagePull", "not found");
     world
         .api
-        .store(|store| store.controllers.decide("zk-server-2", fate));
+        .store(|store| store.controllers.set_outcome("zk-server-2", fate));
     insta::assert_snapshot!(world.zk("replace zk --id 2 --yes").await.failed(), @"
     exit 1
     --- stdout
@@ -272,10 +272,10 @@ async fn it_does_not_come_back() {
 async fn without_disks() {
     let world = World::default();
     world
-        .zoo
-        .goes_by(crate::fake::members::Members::new(3, 0, 1));
+        .servers
+        .set_members(crate::fake::members::Members::new(3, 0, 1));
     world.zk("create zk --ephemeral -q").await.succeeded();
-    world.api.forget();
+    world.api.reset();
     insta::assert_snapshot!(world.zk("replace zk --id 2 --yes").await.succeeded().stderr, @"
     server 2 (node node-2): it is serving as follower, with no known problem; in sync, with all data: 1 and 3
       delete the disk and the pod of server 2

@@ -2,10 +2,10 @@
 
 use serde_json::json;
 
-use crate::fake::controllers::Fate;
-use crate::fake::ensemble::Mood;
-use crate::fake::pace::Pace;
-use crate::rolling::does_as_told;
+use crate::fake::controllers::PodOutcome;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::pace::PodDelays;
+use crate::rolling::assert_matches_dry_run;
 use crate::rolling::done;
 use crate::rolling::ensemble;
 use crate::rolling::pods;
@@ -85,7 +85,7 @@ async fn dry_run() {
     ");
     assert_eq!(world.api.changes(), "");
     for flags in ["", "--id 2", "--id 1 --id 3"] {
-        does_as_told(&world, &format!("restart zk {flags}")).await;
+        assert_matches_dry_run(&world, &format!("restart zk {flags}")).await;
     }
 }
 
@@ -133,7 +133,7 @@ async fn as_json() {
 #[tokio::test(start_paused = true)]
 async fn one_that_does_not_serve() {
     let world = ensemble(3, 0).await;
-    world.zoo.mood(3, Mood::Hangs);
+    world.servers.set_behaviour(3, Behaviour::Hangs);
     world.api.store(|store| {
         let ready = json!([{"type": "Ready", "status": "False"}]);
         store.change("pods", "zk-server-3-0", |pod| {
@@ -170,7 +170,7 @@ async fn one_that_does_not_serve() {
 async fn everything_takes_its_time() {
     let world = ensemble(3, 0).await;
     world.api.store(|store| {
-        store.controllers.pace = Pace {
+        store.controllers.pace = PodDelays {
             ending: 2,
             starting: 3,
             seeing: 2,
@@ -202,10 +202,10 @@ async fn everything_takes_its_time() {
 async fn the_first_does_not_come_back() {
     let world = ensemble(3, 0).await;
     let before = pods(&world);
-    let fate = Fate::Ended(78, "this disk belongs to another ensemble");
+    let fate = PodOutcome::Ended(78, "this disk belongs to another ensemble");
     world
         .api
-        .store(|store| store.controllers.decide("zk-server-2", fate));
+        .store(|store| store.controllers.set_outcome("zk-server-2", fate));
     insta::assert_snapshot!(world.zk("restart zk").await.failed(), @r"
     exit 1
     --- stdout
@@ -266,7 +266,7 @@ async fn a_program_learns_how_far_a_failed_run_came() {
     world.api.store(|store| {
         store
             .controllers
-            .decide("zk-server-2", Fate::Ended(78, "no"));
+            .set_outcome("zk-server-2", PodOutcome::Ended(78, "no"));
     });
     let said = world.zk("restart zk -o json").await;
     let view: serde_json::Value = serde_json::from_str(&said.failed().stdout).unwrap();

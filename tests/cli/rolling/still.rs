@@ -64,7 +64,7 @@ async fn larger_disks() {
     let world = ensemble(3, 0).await;
     let before = pods(&world);
     world.zk("restart zk --id 2 -q").await.succeeded();
-    world.api.forget();
+    world.api.reset();
     let outcome = updated(&world, "--storage 16Gi").await;
     insta::assert_snapshot!(said(&outcome), @r"
     (1 of 3) write the intent: storage.claim.size: 8Gi -> 16Gi

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use tokio::time::sleep;
 
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::rolling::ensemble;
 
 /// Longer than the other command takes, and shorter than the request timeout.
@@ -14,16 +14,16 @@ const LATE: Duration = Duration::from_secs(20);
 #[tokio::test(start_paused = true)]
 async fn one_that_ends_before_its_first_step_leaves_the_change_to_the_other() {
     let world = ensemble(3, 0).await;
-    let once = |request, how| world.api.fault(When::Once(request), how);
-    once("patch persistentvolumeclaims", How::Slow(LATE / 2));
-    once("patch statefulsets", How::Slow(LATE));
+    let once = |request, how| world.api.fault(Trigger::Once(request), how);
+    once("patch persistentvolumeclaims", ApiFault::Slow(LATE / 2));
+    once("patch statefulsets", ApiFault::Slow(LATE));
     let second = async {
         sleep(LATE / 8).await;
         world.zk("restart zk").await
     };
     let fault = async {
         sleep(LATE / 4).await;
-        once("patch persistentvolumeclaims", How::Forbidden);
+        once("patch persistentvolumeclaims", ApiFault::Forbidden);
     };
     let (first, second, ()) = tokio::join!(world.zk("restart zk"), second, fault);
     first.failed();
@@ -36,7 +36,7 @@ async fn the_slower_update_succeeds_or_names_the_other() {
     alone.zk(line).await.succeeded();
     for (at, request) in (1..).zip(alone.api.log().lines()).step_by(3) {
         let world = ensemble(1, 0).await;
-        world.api.fault(When::At(at), How::Slow(LATE));
+        world.api.fault(Trigger::At(at), ApiFault::Slow(LATE));
         let second = async {
             sleep(LATE / 4).await;
             world.zk(line).await
@@ -67,10 +67,12 @@ async fn one_that_a_delete_has_overtaken_does_not_report_success() {
             .iter()
             .rposition(|it| it.starts_with("list pods"))
             .unwrap();
-        world.api.fault(When::At(look + 1), How::Slow(LATE / 2));
         world
             .api
-            .fault(When::Once("delete statefulsets"), How::Hangs);
+            .fault(Trigger::At(look + 1), ApiFault::Slow(LATE / 2));
+        world
+            .api
+            .fault(Trigger::Once("delete statefulsets"), ApiFault::Hangs);
         let sets = async {
             sleep(LATE / 4).await;
             world

@@ -1,7 +1,7 @@
 //! `update`: failed rollouts, `--undo`, and warnings about releases.
 
 use crate::fake::World;
-use crate::fake::controllers::Fate;
+use crate::fake::controllers::PodOutcome;
 use crate::fake::without_hash;
 use crate::rolling::ensemble;
 use crate::rolling::pods;
@@ -11,10 +11,10 @@ use crate::rolling::update::said;
 use crate::rolling::update::updated;
 
 pub(super) fn cannot_be_pulled(world: &World, image: &str) {
-    let fate = Fate::Waits("ImagePullBackOff", "it is not found");
+    let fate = PodOutcome::Waits("ImagePullBackOff", "it is not found");
     world
         .api
-        .store(|store| store.controllers.decide_image(image, fate));
+        .store(|store| store.controllers.set_image_outcome(image, fate));
 }
 
 /// The update stops at the first server that cannot start, and the suggested undo works.

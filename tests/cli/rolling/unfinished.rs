@@ -1,10 +1,10 @@
 //! Unfinished updates: `status` reports them, and `--undo` skips them.
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::objects::Store;
-use crate::rolling::does_as_told;
+use crate::rolling::assert_matches_dry_run;
 use crate::rolling::ensemble;
 use crate::rolling::others::when_it_writes;
 use crate::rolling::pods;
@@ -23,7 +23,9 @@ async fn found(world: &World) -> String {
 async fn cut_off(flags: &str) -> World {
     let writes = when_it_writes(flags).await;
     let world = ensemble(3, 0).await;
-    world.api.fault(When::At(writes + 1), How::Forbidden);
+    world
+        .api
+        .fault(Trigger::At(writes + 1), ApiFault::Forbidden);
     updated(&world, flags).await.failed();
     assert_eq!(found(&world).await, "unfinished-update");
     world
@@ -78,9 +80,11 @@ async fn one_that_ends_meanwhile() {
         });
     };
     let world = cut_off("--memory 2Gi -q").await;
-    world.api.forget();
+    world.api.reset();
     let reads = when_it_writes("--cpu 1 -q").await - 1;
-    world.api.fault(When::At(reads), How::Meanwhile(ended));
+    world
+        .api
+        .fault(Trigger::At(reads), ApiFault::Meanwhile(ended));
     updated(&world, "--cpu 1 -q").await.succeeded();
     assert!(kept(&world, "before.json").contains("\"memory\": \"2Gi\""));
 }
@@ -94,7 +98,7 @@ async fn the_way_back_is_told() {
         .await
         .failed();
     let before = pods(&world);
-    does_as_told(&world, "update zk --undo").await;
+    assert_matches_dry_run(&world, "update zk --undo").await;
     assert_eq!(restarted(&world, &before), [2]);
 }
 
@@ -121,8 +125,8 @@ async fn someone_changed_what_was_rolled() {
         });
     };
     let world = ensemble(3, 0).await;
-    let eviction = When::Once("create pods/zk-server-1-0/eviction");
-    world.api.fault(eviction, How::Meanwhile(other));
+    let eviction = Trigger::Once("create pods/zk-server-1-0/eviction");
+    world.api.fault(eviction, ApiFault::Meanwhile(other));
     let outcome = updated(&world, "--memory 2Gi").await;
     let why = "cannot update ensemble zk: someone else changed its StatefulSets while this command was running";
     assert!(outcome.failed().stderr.contains(why), "{outcome}");

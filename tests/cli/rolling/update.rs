@@ -2,9 +2,9 @@
 
 use crate::fake::Outcome;
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 use crate::fake::without_hash;
-use crate::rolling::does_as_told;
+use crate::rolling::assert_matches_dry_run;
 use crate::rolling::done;
 use crate::rolling::ensemble;
 use crate::rolling::pods;
@@ -109,7 +109,7 @@ async fn dry_run() {
         "--network-policy=false --pod-label team- --config tickTime-",
         "--undo",
     ] {
-        does_as_told(&world, &format!("update zk {flags}")).await;
+        assert_matches_dry_run(&world, &format!("update zk {flags}")).await;
     }
 }
 
@@ -213,7 +213,7 @@ async fn the_same_again() {
     let world = ensemble(3, 0).await;
     let flags = "--image zookeeper:3.9.4 --memory 2Gi --config tickTime=3000";
     updated(&world, flags).await.succeeded();
-    world.api.forget();
+    world.api.reset();
     for flags in [flags, "", "--config tickTime=3000 --config syncLimit-"] {
         let outcome = updated(&world, flags).await;
         assert_eq!(outcome.succeeded().stderr, "ensemble/zk unchanged\n");
@@ -225,7 +225,7 @@ async fn the_same_again() {
 #[tokio::test(start_paused = true)]
 async fn while_a_server_is_down() {
     let world = ensemble(3, 0).await;
-    world.zoo.mood(3, Mood::Hangs);
+    world.servers.set_behaviour(3, Behaviour::Hangs);
     let before = pods(&world);
     let rolled = updated(&world, "--memory 2Gi").await;
     insta::assert_snapshot!(said(&rolled), @r"

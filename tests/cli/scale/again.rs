@@ -1,15 +1,15 @@
 //! After an interruption or a lost response, `scale` resumes and never repeats a reconfiguration.
 
 use crate::fake::World;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::fake::members::Members;
 use crate::fake::objects::Store;
 use crate::scale::ensemble;
 use crate::scale::scaled;
 
 fn reconfigurations(world: &World) -> usize {
-    let asked = world.zoo.asked();
+    let asked = world.servers.queries();
     asked
         .iter()
         .filter(|line| line.contains("reconfig"))
@@ -36,9 +36,9 @@ async fn cut_off_at_each_change() {
         assert!(8 < points.len());
         for number in points {
             let world = ensemble(from, 0).await;
-            world.api.fault(When::After(number), How::Drop);
+            world.api.fault(Trigger::After(number), ApiFault::Drop);
             scaled(&world, &format!("{flags} --timeout 12s")).await;
-            world.api.forget();
+            world.api.reset();
             scaled(&world, &flags).await.succeeded();
             assert_eq!(
                 world.api.names(),
@@ -53,7 +53,7 @@ async fn cut_off_at_each_change() {
 #[tokio::test(start_paused = true)]
 async fn the_answer_to_a_reconfiguration_is_lost() {
     let world = ensemble(3, 0).await;
-    world.zoo.members(|members| members.drops_answer = true);
+    world.servers.members(|members| members.drops_answer = true);
     let outcome = scaled(&world, "--replicas 5").await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @r"
     (1 of 5) set the goal: 5 voters
@@ -73,7 +73,7 @@ async fn the_answer_to_a_reconfiguration_is_lost() {
 async fn what_the_servers_refuse() {
     let world = ensemble(3, 0).await;
     world
-        .zoo
+        .servers
         .members(|members| members.refusals = vec![-14, -13, -103]);
     let outcome = scaled(&world, "--replicas 5").await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @r"
@@ -88,10 +88,12 @@ async fn what_the_servers_refuse() {
     ensemble/zk scaled: 5 voters
     ");
     // One server does not know a new password, and the next one does.
-    world.zoo.members(|members| members.refusals = vec![-102]);
+    world
+        .servers
+        .members(|members| members.refusals = vec![-102]);
     scaled(&world, "--replicas 3").await.succeeded();
     world
-        .zoo
+        .servers
         .members(|members| members.refusals = vec![-102; 3]);
     insta::assert_snapshot!(scaled(&world, "--replicas 5").await.failed().stderr, @r"
     (1 of 5) set the goal: 5 voters
@@ -133,8 +135,8 @@ async fn another_goal_at_the_last_moment() {
     scaled(&whole, flags).await.succeeded();
     for words in ["get configmaps/zk", "patch configmaps/zk"] {
         let world = ensemble(5, 0).await;
-        let moment = When::At(before_the_stop(&whole, words));
-        world.api.fault(moment, How::Meanwhile(five_again));
+        let moment = Trigger::At(before_the_stop(&whole, words));
+        world.api.fault(moment, ApiFault::Meanwhile(five_again));
         let told = scaled(&world, flags).await;
         let why = "someone else set the goal to 5 voters while this command was running";
         assert!(told.failed().stderr.contains(why), "{words}: {told}");
@@ -151,7 +153,7 @@ async fn two_at_once() {
         scaled(&world, "--replicas 1 -q")
     );
     let told = [&up, &down].map(|it| it.stderr.contains("someone else set the goal to"));
-    let voters = world.zoo.members(|members| members.votes.len());
+    let voters = world.servers.members(|members| members.votes.len());
     match told {
         [true, true] => panic!("{up}{down}"),
         [true, false] => assert_eq!(voters, 1),
@@ -172,10 +174,10 @@ async fn two_at_once() {
 #[tokio::test(start_paused = true)]
 async fn half_done() {
     let world = World::default();
-    world.zoo.goes_by(Members::new(3, 0, 1));
+    world.servers.set_members(Members::new(3, 0, 1));
     world.zk("create zk -q").await.succeeded();
     world
-        .zoo
+        .servers
         .members(|members| members.refusals = vec![-14; 9999]);
     let late = scaled(&world, "--replicas 5 --timeout 20s").await;
     insta::assert_snapshot!(late.stderr.lines().rev().take(5).collect::<Vec<_>>().join("\n"), @r"
@@ -198,7 +200,7 @@ async fn half_done() {
     warning: scaling to 5 voters is not finished: servers 4 and 5 are not members yet
       kubectl zk scale zk --replicas 5 -n default
     ");
-    world.zoo.members(|members| members.refusals.clear());
+    world.servers.members(|members| members.refusals.clear());
     scaled(&world, "--replicas 3 -q").await.succeeded();
     let status = world.zk("status zk").await;
     assert!(

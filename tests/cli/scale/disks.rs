@@ -43,7 +43,7 @@ async fn disks_that_stayed_are_deleted_as_the_hint_says() {
     let outcome = scaled(&world, "--replicas 3").await;
     let hint = "with their data: kubectl zk scale zk --replicas 3 --observers 1 --delete-data -n default\n";
     assert!(outcome.succeeded().stderr.ends_with(hint), "{outcome}");
-    world.api.forget();
+    world.api.reset();
     let typed = "scale zk --replicas 3 --observers 1 --delete-data";
     assert!(
         world

@@ -11,10 +11,12 @@ use crate::fake::members::Members;
 /// A sealed ensemble of this size whose servers support reconfiguration.
 pub(crate) async fn ensemble(voters: u8, observers: u8) -> World {
     let world = World::default();
-    world.zoo.goes_by(Members::new(voters, observers, 1));
+    world
+        .servers
+        .set_members(Members::new(voters, observers, 1));
     let create = format!("create zk --replicas {voters} --observers {observers} -q");
     world.zk(&create).await.succeeded();
-    world.api.forget();
+    world.api.reset();
     world
 }
 
@@ -68,7 +70,7 @@ async fn up() {
     patch persistentvolumeclaims/data-zk-server-5-0
     patch configmaps/zk fieldManager=kubectl-zk
     ");
-    let asked = world.zoo.asked();
+    let asked = world.servers.queries();
     let change = asked.iter().filter(|line| {
         line.contains("reconfig") || line.contains("auth") || line.contains(" create ")
     });
@@ -145,7 +147,7 @@ async fn down() {
     patch persistentvolumeclaims/data-zk-server-5-0
     patch configmaps/zk fieldManager=kubectl-zk
     ");
-    assert_eq!(world.zoo.members(|members| members.votes.len()), 3);
+    assert_eq!(world.servers.members(|members| members.votes.len()), 3);
 }
 
 /// Voters become observers, and observers become voters.
@@ -161,7 +163,7 @@ async fn roles() {
         let outcome = scaled(&world, &format!("{flags} {steps}")).await;
         outcome.succeeded();
     }
-    insta::assert_snapshot!(world.zoo.asked().iter().filter(|line| line.contains("reconfig")).cloned().collect::<Vec<_>>().join("\n"), @"
+    insta::assert_snapshot!(world.servers.queries().iter().filter(|line| line.contains("reconfig")).cloned().collect::<Vec<_>>().join("\n"), @"
     zk-server-1-0 reconfig server.4=10.96.0.4:2888:3888:participant;2181,server.5=10.96.0.5:2888:3888:participant;2181||4294967296
     zk-server-1-0 reconfig server.2=10.96.0.2:2888:3888:observer;2181,server.3=10.96.0.3:2888:3888:observer;2181|4,5|4294967297
     zk-server-1-0 reconfig |2,3|4294967298
@@ -203,7 +205,7 @@ async fn dry_run() {
         let done = scaled(&world, &format!("{flags} -o json")).await;
         assert_eq!(planned, done.succeeded().stdout, "{flags}");
     }
-    world.api.forget();
+    world.api.reset();
     world
         .zk("scale zk --replicas 5 --dry-run=server")
         .await
@@ -228,7 +230,7 @@ async fn as_it_is() {
 #[tokio::test(start_paused = true)]
 async fn created_with_observers() {
     let world = World::default();
-    world.zoo.goes_by(Members::new(3, 0, 1));
+    world.servers.set_members(Members::new(3, 0, 1));
     insta::assert_snapshot!(world.zk("create zk --observers 1").await, @r"
     exit 0
     --- stdout

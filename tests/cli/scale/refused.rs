@@ -3,9 +3,9 @@
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 use crate::scale::ensemble;
 use crate::scale::scaled;
 
@@ -19,9 +19,9 @@ async fn refused(world: &World, flags: &str) -> String {
 #[tokio::test(start_paused = true)]
 async fn a_server_that_stays_is_away() {
     let world = ensemble(5, 0).await;
-    world
-        .zoo
-        .change("zk-server-2-0", |server| server.mood = Mood::Refuses);
+    world.servers.change("zk-server-2-0", |server| {
+        server.behaviour = Behaviour::Refuses
+    });
     insta::assert_snapshot!(refused(&world, "--replicas 3").await, @"
     server 1: leader
     server 2: unreachable: it does not answer: connection refused
@@ -38,7 +38,7 @@ async fn a_server_that_stays_is_away() {
 async fn no_quorum() {
     let world = ensemble(3, 0).await;
     for id in [1, 2] {
-        world.zoo.mood(id, Mood::Refuses);
+        world.servers.set_behaviour(id, Behaviour::Refuses);
     }
     insta::assert_snapshot!(refused(&world, "--replicas 5").await, @"
     server 1: unreachable: it does not answer: connection refused
@@ -55,7 +55,7 @@ async fn no_quorum() {
 async fn nobody_serves_and_the_goal_is_set() {
     let world = ensemble(3, 0).await;
     for id in [1, 2, 3] {
-        world.zoo.mood(id, Mood::Refuses);
+        world.servers.set_behaviour(id, Behaviour::Refuses);
     }
     insta::assert_snapshot!(refused(&world, "--replicas 3 --dry-run").await, @"
     error: cannot tell what would be done to ensemble zk: no server leads
@@ -126,9 +126,10 @@ async fn nobody_says_yes() {
 #[tokio::test(start_paused = true)]
 async fn a_missing_right() {
     let world = ensemble(3, 0).await;
-    world
-        .api
-        .fault(When::Always("list poddisruptionbudgets"), How::Forbidden);
+    world.api.fault(
+        Trigger::Always("list poddisruptionbudgets"),
+        ApiFault::Forbidden,
+    );
     insta::assert_snapshot!(refused(&world, "--replicas 5").await, @r#"
     Error from server (Forbidden): poddisruptionbudgets is forbidden: User "dev" cannot list resource "poddisruptionbudgets" in API group "policy" in the namespace "default"
     hint: this needs the verb list on poddisruptionbudgets.policy in the namespace default
@@ -141,8 +142,10 @@ async fn a_missing_right() {
 #[tokio::test(start_paused = true)]
 async fn what_passes() {
     let world = ensemble(3, 0).await;
-    let once = When::Once("patch poddisruptionbudgets/zk");
-    world.api.fault(once, How::Status(500, "InternalError"));
+    let once = Trigger::Once("patch poddisruptionbudgets/zk");
+    world
+        .api
+        .fault(once, ApiFault::Status(500, "InternalError"));
     scaled(&world, "--replicas 5").await.succeeded();
 }
 
@@ -150,10 +153,10 @@ async fn what_passes() {
 #[tokio::test(start_paused = true)]
 async fn what_others_manage() {
     let world = ensemble(3, 0).await;
-    let owned = || How::Owned("kubectl-edit", ".spec.minAvailable");
+    let owned = || ApiFault::FieldConflict("kubectl-edit", ".spec.minAvailable");
     world
         .api
-        .fault(When::Always("patch poddisruptionbudgets/zk"), owned());
+        .fault(Trigger::Always("patch poddisruptionbudgets/zk"), owned());
     insta::assert_snapshot!(scaled(&world, "--replicas 5").await.failed().stderr, @r#"
     Error from server (Conflict): poddisruptionbudget.policy/zk: Apply failed with 1 conflict: conflict with "kubectl-edit" using v1: .spec.minAvailable
     hint: take the fields over with --force-conflicts, or leave them to their manager

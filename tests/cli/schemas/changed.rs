@@ -5,8 +5,8 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
-use crate::fake::schema::faults;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::schema::schema_errors;
 use crate::scale;
 use crate::schemas::view;
 
@@ -16,7 +16,7 @@ type Fields = Map<String, Value>;
 #[tokio::test(start_paused = true)]
 async fn no_field_may_be_missing_renamed_new_or_of_another_type() {
     let world = World::with_zk().await;
-    world.zoo.mood(3, Mood::Refuses);
+    world.servers.set_behaviour(3, Behaviour::Refuses);
     let scaled = scale::ensemble(3, 0).await;
     for (world, kind, line) in [
         (&world, "EnsembleStatus", "status zk"),
@@ -39,7 +39,7 @@ async fn no_field_may_be_missing_renamed_new_or_of_another_type() {
         // Validate against the original kind, even if `kind` itself was mutated.
         let passed = changes
             .iter()
-            .filter(|(_, view)| faults(kind, view).is_empty());
+            .filter(|(_, view)| schema_errors(kind, view).is_empty());
         let passed: Vec<&str> = passed.map(|(what, _)| what.as_str()).collect();
         assert!(10 < changes.len(), "{line}");
         assert!(passed.is_empty(), "{line}: {passed:#?}");

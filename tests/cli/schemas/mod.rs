@@ -13,12 +13,12 @@ use serde_json::json;
 
 use crate::connection_string::by_hand;
 use crate::fake::World;
-use crate::fake::controllers::Fate;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
-use crate::fake::schema::faults;
-use crate::pages::hold_all;
+use crate::fake::controllers::PodOutcome;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
+use crate::fake::schema::schema_errors;
+use crate::pages::assert_generated_dir;
 use crate::scale;
 
 const FOLDER: &str = "docs/schemas";
@@ -42,7 +42,7 @@ fn a_page_for_each_view() {
         files.insert(file, value::json(&schema).unwrap());
     }
     files.insert("README.md".to_owned(), readme);
-    hold_all(FOLDER, &files);
+    assert_generated_dir(FOLDER, &files);
 }
 
 /// Returns a command's output, which must be a valid view of this kind.
@@ -51,7 +51,7 @@ async fn view(world: &World, kind: &str, line: &str) -> Value {
     let view: Value = serde_json::from_str(&outcome.stdout).unwrap_or_else(|_| panic!("{outcome}"));
     let told = view["kind"].as_str().unwrap_or_default();
     assert_eq!(told, kind, "{line}");
-    assert_eq!(faults(kind, &view), [""; 0], "{line}");
+    assert_eq!(schema_errors(kind, &view), [""; 0], "{line}");
     view
 }
 
@@ -64,24 +64,26 @@ async fn status_of_all_sorts() {
         status["verdict"].as_str().unwrap().to_owned()
     };
     assert_eq!(status(&world, "zk").await, "healthy");
-    world.by_hand_with("old", &json!({"app": "old"}));
+    world.add_manual_ensemble_with("old", &json!({"app": "old"}));
     assert_eq!(status(&world, "old").await, "healthy");
     view(&world, "EnsembleStatusList", "status -A").await;
-    world.zoo.mood(3, Mood::Refuses);
+    world.servers.set_behaviour(3, Behaviour::Refuses);
     assert_eq!(status(&world, "zk").await, "degraded");
     world
         .api
         .store(|store| store.remove("pods", "zk-server-3-0"));
     assert_eq!(status(&world, "zk").await, "degraded");
-    world.zoo.mood(1, Mood::Looks(usize::MAX));
-    world.zoo.mood(2, Mood::Hangs);
+    world
+        .servers
+        .set_behaviour(1, Behaviour::Electing(usize::MAX));
+    world.servers.set_behaviour(2, Behaviour::Hangs);
     assert_eq!(status(&world, "zk").await, "no quorum");
     for id in 1..=3 {
-        world.zoo.mood(id, Mood::Forbidden);
+        world.servers.set_behaviour(id, Behaviour::Forbidden);
     }
     world
         .api
-        .fault(When::Always("list services"), How::Forbidden);
+        .fault(Trigger::Always("list services"), ApiFault::Forbidden);
     assert_eq!(status(&world, "zk").await, "unknown");
     view(&world, "EnsembleStatusList", "status").await;
     view(&World::default(), "EnsembleStatusList", "status").await;
@@ -91,17 +93,17 @@ async fn status_of_all_sorts() {
 #[tokio::test(start_paused = true)]
 async fn status_of_what_begins() {
     for fate in [
-        Fate::Unschedulable("0/3 nodes are available"),
-        Fate::Waits("ContainerCreating", ""),
-        Fate::Waits("ImagePullBackOff", "no such image"),
-        Fate::Denied("exceeded quota"),
-        Fate::Ended(78, "this disk belongs to another ensemble"),
+        PodOutcome::Unschedulable("0/3 nodes are available"),
+        PodOutcome::Waits("ContainerCreating", ""),
+        PodOutcome::Waits("ImagePullBackOff", "no such image"),
+        PodOutcome::Denied("exceeded quota"),
+        PodOutcome::Ended(78, "this disk belongs to another ensemble"),
     ] {
         let world = World::default();
         world.api.store(|store| {
             for id in 1..=3 {
                 let set = format!("zk-server-{id}");
-                store.controllers.decide(&set, fate.clone());
+                store.controllers.set_outcome(&set, fate.clone());
             }
         });
         world.zk("create zk -q --no-wait").await.succeeded();
@@ -175,7 +177,7 @@ async fn versions() {
     view(&world, "", "version --client").await;
     world
         .api
-        .fault(When::Always("get version"), How::Says(500, "no"));
+        .fault(Trigger::Always("get version"), ApiFault::Message(500, "no"));
     view(&world, "", "version").await;
 }
 
@@ -187,9 +189,11 @@ async fn answers_to_every_word() {
     assert_eq!(all["items"].as_array().unwrap().len(), 13 * 3);
     let resets = "exec zk srst --all --yes";
     view(&world, "AnswerList", resets).await;
-    world.zoo.mood(1, Mood::Looks(usize::MAX));
-    world.zoo.mood(2, Mood::Refuses);
-    world.zoo.change("zk-server-3-0", |server| {
+    world
+        .servers
+        .set_behaviour(1, Behaviour::Electing(usize::MAX));
+    world.servers.set_behaviour(2, Behaviour::Refuses);
+    world.servers.change("zk-server-3-0", |server| {
         server.unlisted = &["srvr", "mntr", "ruok"];
     });
     let line = "exec zk srvr mntr ruok isro";

@@ -26,11 +26,11 @@ use tokio::runtime::Builder;
 use tokio::runtime::Runtime;
 use tower::BoxError;
 
-use crate::fake::asked::Asked;
+use crate::fake::asked::ApiRequest;
 use crate::search::data;
 use crate::search::gate::Pass;
 use crate::search::gate::Waiting;
-use crate::search::wire::Ways;
+use crate::search::wire::ModelDialer;
 use crate::search::world::Shared;
 
 /// A command that sends this many requests counts as non-terminating.
@@ -151,7 +151,7 @@ fn cluster(world: &Shared, actor: usize) -> Cluster {
         server: "https://api:6443".to_owned(),
         warnings: Warnings::default(),
     };
-    let ways = Arc::new(Ways {
+    let ways = Arc::new(ModelDialer {
         world: world.clone(),
         actor,
     });
@@ -166,7 +166,7 @@ async fn serve(
     actor: usize,
     request: Request<Body>,
 ) -> Result<Response<Body>, BoxError> {
-    let asked = Asked::read(request).await;
+    let asked = ApiRequest::read(request).await;
     if let Some(denied) = asked.denied_watch() {
         return Ok(denied);
     }

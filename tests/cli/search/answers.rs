@@ -12,7 +12,7 @@ use bytes::Bytes;
 use serde_json::Value;
 use serde_json::json;
 
-use crate::fake::asked::Asked;
+use crate::fake::asked::ApiRequest;
 use crate::fake::objects::Key;
 use crate::fake::objects::Store;
 use crate::fake::objects::is_selected;
@@ -22,27 +22,27 @@ use crate::search::knobs::CHANGE;
 
 /// Cached responses by request, each with its resource's change count at the time.
 #[derive(Clone, Default)]
-pub(crate) struct Answers {
+pub(crate) struct ResponseCache {
     changes: BTreeMap<String, u64>,
     known: HashMap<String, (u64, u16, Bytes)>,
     /// Serialized list items, each with the object's fingerprint.
     items: HashMap<Key, (u64, Bytes)>,
 }
 
-impl Answers {
+impl ResponseCache {
     /// Invalidates the responses for a resource.
     pub(crate) fn changed(&mut self, resource: &str) {
         *self.changes.entry(resource.to_owned()).or_default() += 1;
     }
 
     /// Returns the cached response, if it is still valid.
-    pub(crate) fn known(&self, asked: &Asked, text: &str) -> Option<(u16, Bytes)> {
+    pub(crate) fn known(&self, asked: &ApiRequest, text: &str) -> Option<(u16, Bytes)> {
         let (changes, code, bytes) = self.known.get(text).filter(|_| is_kept(asked))?;
         (*changes == self.count(asked)).then(|| (*code, bytes.clone()))
     }
 
     /// Returns the response to a list request.
-    pub(crate) fn list(&mut self, store: &Store, asked: &Asked) -> Bytes {
+    pub(crate) fn list(&mut self, store: &Store, asked: &ApiRequest) -> Bytes {
         let all = store.objects.iter();
         let wanted = all.filter(|(key, object)| {
             let namespace = asked.namespace.as_ref();
@@ -72,7 +72,13 @@ impl Answers {
     }
 
     /// Serializes and caches a response.
-    pub(crate) fn keep(&mut self, asked: &Asked, text: &str, code: u16, mut body: Value) -> Bytes {
+    pub(crate) fn keep(
+        &mut self,
+        asked: &ApiRequest,
+        text: &str,
+        code: u16,
+        mut body: Value,
+    ) -> Bytes {
         if let Some(items) = body.get_mut("items").and_then(Value::as_array_mut) {
             let all = std::mem::take(items).into_iter();
             items.extend(all.map(|item| slim(&asked.resource, item)));
@@ -87,12 +93,12 @@ impl Answers {
         bytes
     }
 
-    pub(crate) fn remember(&mut self, asked: &Asked, text: &str, code: u16, bytes: &Bytes) {
+    pub(crate) fn remember(&mut self, asked: &ApiRequest, text: &str, code: u16, bytes: &Bytes) {
         let known = (self.count(asked), code, bytes.clone());
         self.known.insert(text.to_owned(), known);
     }
 
-    fn count(&self, asked: &Asked) -> u64 {
+    fn count(&self, asked: &ApiRequest) -> u64 {
         self.changes
             .get(&asked.resource)
             .copied()
@@ -101,8 +107,8 @@ impl Answers {
 }
 
 /// Whether the response can be cached.
-fn is_kept(asked: &Asked) -> bool {
-    !asked.changes() || asked.apply && asked.is_dry()
+fn is_kept(asked: &ApiRequest) -> bool {
+    !asked.is_mutating() || asked.apply && asked.is_dry_run()
 }
 
 /// A hash that changes when the object does.

@@ -5,8 +5,8 @@
 
 use kubectl_zk::zookeeper::copy::file::Reader;
 use kubectl_zk::zookeeper::copy::file::Writer;
-use kubectl_zk::zookeeper::copy::node::Node;
-use kubectl_zk::zookeeper::copy::node::Persisted;
+use kubectl_zk::zookeeper::copy::node::StatPersisted;
+use kubectl_zk::zookeeper::copy::node::StoredZnode;
 use kubectl_zk::zookeeper::copy::tree::Head;
 use kubectl_zk::zookeeper::copy::tree::Part;
 use kubectl_zk::zookeeper::wire::Encoder;
@@ -54,11 +54,11 @@ pub(crate) fn last_write(snapshot: &[u8]) -> u64 {
 fn snapshot(zxid: i64, last: u64) -> Vec<u8> {
     let mut writer = Writer::new(Vec::new(), &Head::default()).unwrap();
     for (path, data) in [("", Vec::new()), (ZNODE, last.to_be_bytes().to_vec())] {
-        let node = Node {
+        let node = StoredZnode {
             path: path.to_owned(),
             data: Some(data),
             acl: -1,
-            stat: Persisted::new(3, 1000, 0),
+            stat: StatPersisted::new(3, 1000, 0),
         };
         writer.node(&node).unwrap();
     }

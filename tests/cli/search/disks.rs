@@ -4,11 +4,11 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 use crate::fake::server::Server;
 use crate::search::data::origin;
 use crate::search::lists::FIRST;
-use crate::search::lists::List;
+use crate::search::lists::MemberList;
 
 /// The number of pod lists for which a server must have run before it participates.
 const LOOKS: usize = 2;
@@ -26,7 +26,7 @@ pub(crate) struct Disk {
     /// Whether nothing was ever written to it.
     pub(crate) empty: bool,
     /// The newest member list that was active on it.
-    pub(crate) list: Option<List>,
+    pub(crate) list: Option<MemberList>,
     /// The ensemble that it belongs to.
     pub(crate) owner: Option<String>,
     /// The swap that its data descends from, or 0. Servers do not know this: they go by `owner`.
@@ -42,7 +42,7 @@ pub(crate) struct Process {
     pub(crate) pod: String,
     pub(crate) claim: String,
     /// The member list that it bootstraps with.
-    pub(crate) founds: Option<List>,
+    pub(crate) founds: Option<MemberList>,
     /// It has read its disk, which requires the identity Secret.
     pub(crate) began: bool,
     /// It exited because its disk belongs to another ensemble.
@@ -53,12 +53,12 @@ pub(crate) struct Process {
 
 /// All disks and servers, by the uids of claims and pods.
 #[derive(Clone, Default)]
-pub(crate) struct Disks {
+pub(crate) struct EnsembleModel {
     pub(crate) claims: BTreeMap<String, Disk>,
     pub(crate) servers: BTreeMap<String, Process>,
     leader: Option<String>,
     /// The list that was committed last.
-    pub(crate) list: List,
+    pub(crate) list: MemberList,
     /// The last write acknowledged to a client.
     pub(crate) acknowledged: u64,
     /// How often the data on a disk was swapped.
@@ -70,12 +70,12 @@ pub(crate) struct Disks {
     /// The generation and the origin of all data that has been served.
     pub(crate) served: BTreeSet<(u32, u64)>,
     /// Invariant violations.
-    pub(crate) troubles: BTreeSet<String>,
+    pub(crate) violations: BTreeSet<String>,
 }
 
-impl Disks {
+impl EnsembleModel {
     /// Advances time by one pod list request.
-    pub(crate) fn pass(&mut self) {
+    pub(crate) fn tick(&mut self) {
         for server in self.servers.values_mut().filter(|server| server.began) {
             server.looks += 1;
         }
@@ -105,7 +105,7 @@ impl Disks {
     pub(crate) fn settle(&mut self) {
         let serves = |id: u8| self.running(|it| it.synced && it.id == id);
         let leads = |uid: &String| self.servers.get(uid).is_some_and(|it| it.synced);
-        let holds = self.leader.as_ref().is_some_and(leads) && self.list.most(serves);
+        let holds = self.leader.as_ref().is_some_and(leads) && self.list.has_majority(serves);
         if !holds {
             self.leader = None;
             self.servers.values_mut().for_each(|it| it.synced = false);
@@ -119,7 +119,7 @@ impl Disks {
     }
 
     /// Returns a server's last write and member list, if it may vote.
-    fn vote(&self, server: &Process) -> Option<(u64, List)> {
+    fn vote(&self, server: &Process) -> Option<(u64, MemberList)> {
         let disk = self.claims.get(&server.claim)?;
         let list = match &disk.list {
             Some(list) => list,
@@ -137,7 +137,9 @@ impl Disks {
         let mut votes: Vec<_> = votes.collect();
         votes.sort_by_key(|(rank, _, _)| std::cmp::Reverse(*rank));
         let votes_too = |id: u8| votes.iter().any(|((_, _, other), _, _)| *other == id);
-        let elected = votes.iter().find(|(_, _, list)| list.most(votes_too));
+        let elected = votes
+            .iter()
+            .find(|(_, _, list)| list.has_majority(votes_too));
         if let Some(((newest, _, id), uid, list)) = elected.cloned() {
             self.leads(id, newest, &uid, list);
         }
@@ -148,13 +150,13 @@ impl Disks {
         let disk = &self.claims[&self.servers[uid].claim];
         let has_new_uuid = self.owners.insert(disk.owner.clone().unwrap_or_default());
         if disk.generation < self.generation {
-            self.troubles.insert(format!(
+            self.violations.insert(format!(
                 "second ensemble: server {id} leads with data that was replaced"
             ));
         } else if self.generation < disk.generation {
             self.generation = disk.generation;
             if !has_new_uuid {
-                self.troubles.insert(
+                self.violations.insert(
                     "second ensemble: the new data has an old UUID, so servers accept old disks"
                         .to_owned(),
                 );
@@ -166,11 +168,11 @@ impl Disks {
         }
     }
 
-    fn leads(&mut self, id: u8, newest: u64, uid: &str, mut list: List) {
+    fn leads(&mut self, id: u8, newest: u64, uid: &str, mut list: MemberList) {
         self.check_generation(id, uid);
         if newest < self.acknowledged || origin(newest) != origin(self.acknowledged) {
             let told = self.acknowledged;
-            self.troubles.insert(format!(
+            self.violations.insert(format!(
                 "lost: server {id} leads with the writes up to {newest}: those up to {told} were acknowledged"
             ));
         }
@@ -178,7 +180,7 @@ impl Disks {
             list.version = FIRST;
         }
         if list.version < self.list.version {
-            self.troubles.insert(format!(
+            self.violations.insert(format!(
                 "lost: server {id} leads by list {:x}, and {:x} was committed",
                 list.version, self.list.version
             ));
@@ -204,7 +206,7 @@ impl Disks {
             };
             if !disk.empty && disk.generation != generation {
                 let id = server.id;
-                self.troubles.insert(format!(
+                self.violations.insert(format!(
                     "second ensemble: server {id} runs with other data than the leader"
                 ));
             }
@@ -227,10 +229,10 @@ impl Disks {
         let others = self.servers.values().filter(|it| it.synced);
         let outside = others.filter(|it| !self.list.lines.contains_key(&it.id));
         Some(Server {
-            mood: if server.synced {
-                Mood::Serves
+            behaviour: if server.synced {
+                Behaviour::Serves
             } else {
-                Mood::Looks(9)
+                Behaviour::Electing(9)
             },
             late: voters.iter().filter(|id| !synced(id)).count(),
             lines: Some(self.list.text()),
@@ -253,7 +255,7 @@ impl Disks {
             Err(error) => return Some(Err(error)),
         };
         let synced = |id: u8| self.running(|it| it.synced && it.id == id);
-        if !list.most(synced) {
+        if !list.has_majority(synced) {
             return Some(Err(NO_QUORUM));
         }
         self.list = list;

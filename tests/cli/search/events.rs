@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::fake::asked::Asked;
+use crate::fake::asked::ApiRequest;
 
 /// An object, or, with an empty name, all of its kind. The servers are `servers`.
-pub(crate) type Thing = (String, String);
+pub(crate) type ObjectKey = (String, String);
 
 /// A request that was carried out.
 #[derive(Clone, Debug)]
@@ -16,18 +16,18 @@ pub(crate) struct Event {
     pub(crate) changes: bool,
     /// Whether it continues an observation, or a series of similar changes.
     pub(crate) goes_on: bool,
-    pub(crate) reads: BTreeSet<Thing>,
-    pub(crate) writes: BTreeSet<Thing>,
+    pub(crate) reads: BTreeSet<ObjectKey>,
+    pub(crate) writes: BTreeSet<ObjectKey>,
 }
 
 /// All objects of a kind.
-pub(crate) fn thing(kind: &str) -> Thing {
+pub(crate) fn all_of_kind(kind: &str) -> ObjectKey {
     (kind.to_owned(), String::new())
 }
 
 /// The cache key of a request.
-pub(crate) fn question(asked: &Asked, text: &str) -> String {
-    if asked.is_dry() {
+pub(crate) fn question(asked: &ApiRequest, text: &str) -> String {
+    if asked.is_dry_run() {
         format!("{text} {}", asked.body)
     } else {
         text.to_owned()
@@ -35,7 +35,7 @@ pub(crate) fn question(asked: &Asked, text: &str) -> String {
 }
 
 /// A request's read set. Listing pods implies probing their servers.
-pub(crate) fn reads(asked: &Asked) -> BTreeSet<Thing> {
+pub(crate) fn reads(asked: &ApiRequest) -> BTreeSet<ObjectKey> {
     let name = asked
         .name
         .as_deref()
@@ -43,16 +43,16 @@ pub(crate) fn reads(asked: &Asked) -> BTreeSet<Thing> {
     let name = name.map(|name| name.split('/').next().unwrap_or_default().to_owned());
     let mut reads = BTreeSet::from([(asked.resource.clone(), name.unwrap_or_default())]);
     if asked.resource == "pods" {
-        reads.insert(thing("servers"));
+        reads.insert(all_of_kind("servers"));
     }
     if asked.body["kind"] == "Eviction" {
-        reads.extend([thing("pods"), thing("poddisruptionbudgets")]);
+        reads.extend([all_of_kind("pods"), all_of_kind("poddisruptionbudgets")]);
     }
     reads
 }
 
 /// The objects that a starting container and its controller read.
-pub(crate) fn read_by_containers() -> [Thing; 4] {
+pub(crate) fn read_by_containers() -> [ObjectKey; 4] {
     let things = [
         ("configmaps", "zk-founded"),
         ("secrets", "zk-identity"),

@@ -51,7 +51,7 @@ pub(crate) struct Counts {
 }
 
 /// A schedule that violates an invariant.
-pub(crate) struct Found {
+pub(crate) struct Counterexample {
     pub(crate) schedule: Schedule,
     pub(crate) faults: Vec<String>,
 }
@@ -74,7 +74,7 @@ pub(crate) struct Explorer<'a> {
     strides: Strides,
     seed: u64,
     pub(crate) counts: Counts,
-    pub(crate) found: Vec<Found>,
+    pub(crate) found: Vec<Counterexample>,
 }
 
 impl<'a> Explorer<'a> {
@@ -248,7 +248,7 @@ impl<'a> Explorer<'a> {
         let ended = run.ended.iter().flatten();
         self.counts.refusals += ended.filter(|ended| ended.code != Some(0)).count();
         if !run.faults.is_empty() {
-            self.found.push(Found {
+            self.found.push(Counterexample {
                 schedule: schedule.clone(),
                 faults: run.faults.clone(),
             });
@@ -273,7 +273,7 @@ impl Counts {
         self.refusals += other.refusals;
     }
 
-    pub(crate) fn told(&self) -> String {
+    pub(crate) fn summary(&self) -> String {
         let of = |(all, run): &(usize, usize)| format!("{run} of {all}");
         let list = |counts: &[(usize, usize)]| counts.iter().map(of).collect::<Vec<_>>().join(", ");
         format!(

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use crate::search::events::Event;
-use crate::search::events::Thing;
+use crate::search::events::ObjectKey;
 
 /// The read and write sets of some requests.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Footprint {
-    reads: BTreeSet<Thing>,
-    writes: BTreeSet<Thing>,
+    reads: BTreeSet<ObjectKey>,
+    writes: BTreeSet<ObjectKey>,
 }
 
 impl Footprint {
@@ -26,11 +26,11 @@ impl Footprint {
 
     /// Whether the order of these requests and the event matters.
     pub(crate) fn conflicts(&self, event: &Event) -> bool {
-        let same = |one: &BTreeSet<Thing>, other: &BTreeSet<Thing>| {
+        let same = |one: &BTreeSet<ObjectKey>, other: &BTreeSet<ObjectKey>| {
             one.intersection(other).next().is_some()
         };
-        let objects = |things: &BTreeSet<Thing>| -> BTreeSet<Thing> {
-            let named = |(kind, name): &Thing| !name.is_empty() || kind == "servers";
+        let objects = |things: &BTreeSet<ObjectKey>| -> BTreeSet<ObjectKey> {
+            let named = |(kind, name): &ObjectKey| !name.is_empty() || kind == "servers";
             things.iter().filter(|it| named(it)).cloned().collect()
         };
         same(&event.reads, &self.writes)

@@ -4,13 +4,13 @@ use std::task::Context;
 use std::task::Poll;
 use std::task::Waker;
 
-use crate::fake::asked::Asked;
+use crate::fake::asked::ApiRequest;
 
 /// A request that waits at the gate.
 #[derive(Clone, Debug)]
 pub(crate) enum Waiting {
     /// To the API server.
-    Api(Box<Asked>),
+    Api(Box<ApiRequest>),
     /// To a server, in a session: the pod and the request.
     Session(String, String),
     /// To the helper pod: its uid, and the bytes.

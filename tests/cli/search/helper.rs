@@ -9,9 +9,9 @@ use crate::backup::disks::packed;
 use crate::fake::objects::Store;
 use crate::search::data;
 use crate::search::disks::Disk;
-use crate::search::disks::Disks;
+use crate::search::disks::EnsembleModel;
 use crate::search::lists::FIRST;
-use crate::search::lists::List;
+use crate::search::lists::MemberList;
 use crate::search::ties::HELPER;
 use crate::search::ties::one;
 use crate::search::ties::uid;
@@ -60,7 +60,7 @@ impl Helper {
     }
 
     /// Starts a new helper pod. It stays pending while its claim is missing or being deleted.
-    pub(crate) fn start(store: &mut Store, disks: &mut Disks) {
+    pub(crate) fn start(store: &mut Store, disks: &mut EnsembleModel) {
         if one(store, "pods", HELPER).is_some_and(|pod| pod["status"].is_null()) {
             set_status(store, "Pending", &json!({"waiting": {}}));
         }
@@ -80,7 +80,7 @@ impl Helper {
     }
 
     /// What the pod sends on a new connection.
-    pub(crate) fn greeting(&self, disks: &Disks) -> Vec<u8> {
+    pub(crate) fn greeting(&self, disks: &EnsembleModel) -> Vec<u8> {
         let disk = &disks.claims[&self.claim];
         let archive = match self.script {
             Script::Read if disk.empty => packed(&[]),
@@ -91,14 +91,19 @@ impl Helper {
     }
 
     /// Writes an uploaded snapshot to the disk. Returns whether that succeeded.
-    pub(crate) fn receive(&self, store: &mut Store, disks: &mut Disks, sent: &[u8]) -> bool {
+    pub(crate) fn receive(
+        &self,
+        store: &mut Store,
+        disks: &mut EnsembleModel,
+        sent: &[u8],
+    ) -> bool {
         let last = data::last_write(sent.strip_prefix(b"go\n").unwrap());
         let result = self.fill(disks, last);
         exit(store, result);
         result.is_ok()
     }
 
-    fn fill(&self, disks: &mut Disks, last: u64) -> Result<(), &'static str> {
+    fn fill(&self, disks: &mut EnsembleModel, last: u64) -> Result<(), &'static str> {
         if self.is_locked_out(disks) {
             return Err(LOCKED);
         }
@@ -109,13 +114,13 @@ impl Helper {
         }
     }
 
-    fn swap(&self, disks: &mut Disks) -> Result<(), &'static str> {
+    fn swap(&self, disks: &mut EnsembleModel) -> Result<(), &'static str> {
         let disk = disks.claims.get_mut(&self.claim).unwrap();
         if let Some((_, last)) = disk.seed.take_if(|(uuid, _)| *uuid == self.uuid) {
             disks.swaps += 1;
-            let list = List {
+            let list = MemberList {
                 version: FIRST * u64::from(1 + 1000 * disks.swaps),
-                ..List::of(1..=1)
+                ..MemberList::of(1..=1)
             };
             *disk = Disk {
                 going: disk.going,
@@ -132,7 +137,7 @@ impl Helper {
             .ok_or("the new data is not on this disk")
     }
 
-    fn is_locked_out(&self, disks: &Disks) -> bool {
+    fn is_locked_out(&self, disks: &EnsembleModel) -> bool {
         let mut servers = disks.servers.values();
         servers.any(|it| it.claim == self.claim && it.began && !it.refused)
     }

@@ -6,21 +6,21 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 use serde_json::json;
 
-use crate::fake::asked::Asked;
+use crate::fake::asked::ApiRequest;
 
 /// The annotation for the announcement on the intent, and for the fences on other objects.
 pub(crate) const CHANGE: &str = "kubectl-zk/change";
 
 /// The enabled safeguards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Knobs {
+pub(crate) struct Safeguards {
     /// An actor sees the change that the other one announced.
     pub(crate) slot: bool,
     /// Fence annotations are written, and deletions honour their version preconditions.
     pub(crate) fence: bool,
 }
 
-impl Default for Knobs {
+impl Default for Safeguards {
     fn default() -> Self {
         Self {
             slot: true,
@@ -31,12 +31,12 @@ impl Default for Knobs {
 
 /// Tracks the intent versions that differ only in the announcement, and the last writer.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Slot {
+pub(crate) struct LeaseFilter {
     writer: Option<usize>,
     before: BTreeMap<String, (usize, String)>,
 }
 
-impl Slot {
+impl LeaseFilter {
     /// Removes the other actor's announcement from a response.
     pub(crate) fn hide(&self, actor: usize, body: &mut Value) {
         if self.writer.is_none_or(|writer| writer == actor) {
@@ -50,7 +50,7 @@ impl Slot {
 
     /// Accepts a stale version that differs from the current one only by the other actor's
     /// announcements.
-    pub(crate) fn forgive(&self, actor: usize, now: &str, asked: &mut Asked) {
+    pub(crate) fn forgive(&self, actor: usize, now: &str, asked: &mut ApiRequest) {
         let meant = asked.body["metadata"]["resourceVersion"].as_str();
         let Some(meant) = meant.map(str::to_owned) else {
             return;
@@ -87,7 +87,7 @@ impl Slot {
 }
 
 /// Whether a request only annotates an object other than the intent.
-pub(crate) fn only_marks(asked: &Asked) -> bool {
+pub(crate) fn only_marks(asked: &ApiRequest) -> bool {
     let is_intent = asked.resource == "configmaps" && asked.name.as_deref() == Some("zk");
     let meant = |key: &String| ["uid", "resourceVersion", "annotations"].contains(&key.as_str());
     let metadata = asked.body["metadata"].as_object();
@@ -101,7 +101,7 @@ pub(crate) fn only_marks(asked: &Asked) -> bool {
 }
 
 /// Removes a deletion's version precondition.
-pub(crate) fn without_version(asked: &mut Asked) {
+pub(crate) fn without_version(asked: &mut ApiRequest) {
     for options in ["", "/deleteOptions"] {
         let preconditions = format!("{options}/preconditions");
         if let Some(conditions) = asked.body.pointer_mut(&preconditions) {

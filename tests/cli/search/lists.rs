@@ -18,12 +18,12 @@ pub(crate) struct Line {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct List {
+pub(crate) struct MemberList {
     pub(crate) version: u64,
     pub(crate) lines: BTreeMap<u8, Line>,
 }
 
-impl List {
+impl MemberList {
     /// The bootstrap member list of these servers.
     pub(crate) fn of(ids: impl Iterator<Item = u8>) -> Self {
         let line = |id: u8| {
@@ -46,7 +46,7 @@ impl List {
     }
 
     /// Whether a majority of the voters satisfies the predicate.
-    pub(crate) fn most(&self, is_so: impl Fn(u8) -> bool) -> bool {
+    pub(crate) fn has_majority(&self, is_so: impl Fn(u8) -> bool) -> bool {
         let voters = self.voters();
         let so = voters.iter().filter(|id| is_so(**id)).count();
         voters.len() < 2 * so

@@ -26,11 +26,11 @@ use std::env;
 
 use crate::search::explore::Explorer;
 use crate::search::explore::Strides;
+use crate::search::report::format_run;
 use crate::search::report::pairs;
+use crate::search::report::print_report;
 use crate::search::report::recovery_pairs;
 use crate::search::report::search;
-use crate::search::report::tell;
-use crate::search::report::whole;
 use crate::search::schedule::Run;
 use crate::search::schedule::Schedule;
 use crate::search::space::Starts;
@@ -135,7 +135,7 @@ fn stall_and_wake(pairs: &[&str], before: &str, after: &str) {
     let starts = Starts::new();
     let run = |schedule: &Schedule| {
         let run = schedule.run(&starts);
-        assert!(run.faults.is_empty(), "{}", whole(schedule, &run));
+        assert!(run.faults.is_empty(), "{}", format_run(schedule, &run));
         run
     };
     let requests = |run: Run, actor, words| -> Vec<usize> {
@@ -184,7 +184,7 @@ fn replayed() {
     };
     let schedule: Schedule = text.parse().unwrap();
     let run = schedule.run(&Starts::new());
-    tell(&whole(&schedule, &run));
+    print_report(&format_run(&schedule, &run));
     assert!(run.faults.is_empty(), "{:?}", run.faults);
 }
 
@@ -210,9 +210,9 @@ fn bad_ends(text: &str, strides: Strides) -> usize {
     explorer.pair(&text.parse().unwrap(), strides);
     let first = explorer.found.first();
     if let Some(first) = first {
-        tell(&whole(&first.schedule, &first.schedule.run(&starts)));
+        print_report(&format_run(&first.schedule, &first.schedule.run(&starts)));
     }
-    tell(&format!("{text}: {}", explorer.counts.told()));
+    print_report(&format!("{text}: {}", explorer.counts.summary()));
     explorer.found.len()
 }
 
@@ -227,9 +227,9 @@ fn without_the_slot_two_replacements_destroy_it() {
         let schedule: Schedule = text.parse().unwrap();
         let run = schedule.run(&starts);
         let lost = run.faults.iter().any(|fault| fault.starts_with("lost"));
-        lost.then(|| whole(&schedule, &run))
+        lost.then(|| format_run(&schedule, &run))
     });
-    tell(&found.expect("it is destroyed"));
+    print_report(&found.expect("it is destroyed"));
 }
 
 #[test]

@@ -11,9 +11,9 @@ use std::time::Instant;
 use tracing::subscriber::NoSubscriber;
 
 use crate::fake::trace;
+use crate::search::explore::Counterexample;
 use crate::search::explore::Counts;
 use crate::search::explore::Explorer;
-use crate::search::explore::Found;
 use crate::search::explore::Strides;
 use crate::search::schedule::Run;
 use crate::search::schedule::Schedule;
@@ -98,9 +98,9 @@ pub(crate) fn search(
     let (counts, mut found) = all.into_inner().unwrap();
     found.sort_by_key(|found| found.schedule.to_string());
     let took = began.elapsed();
-    tell(&format!(
+    print_report(&format!(
         "{name}: {} in {took:.1?} on {threads} threads, {:?} a run, seed {}",
-        counts.told(),
+        counts.summary(),
         took * u32::try_from(threads).unwrap() / u32::try_from(counts.runs().max(1)).unwrap(),
         seed,
     ));
@@ -109,13 +109,13 @@ pub(crate) fn search(
 
 /// Prints a message that `--nocapture` shows even if the test passes.
 #[expect(clippy::print_stderr, reason = "what a search went through is wanted")]
-pub(crate) fn tell(text: &str) {
+pub(crate) fn print_report(text: &str) {
     eprintln!("{text}");
 }
 
 /// Lists each kind of failure once, and the first few in full.
-fn told(starts: &Starts, found: &[Found]) -> String {
-    let mut kinds = BTreeMap::<(String, String), (usize, &Found)>::new();
+fn told(starts: &Starts, found: &[Counterexample]) -> String {
+    let mut kinds = BTreeMap::<(String, String), (usize, &Counterexample)>::new();
     for it in found {
         let [first, second] = it.schedule.names();
         let pair = format!("{first} | {second}");
@@ -133,13 +133,13 @@ fn told(starts: &Starts, found: &[Found]) -> String {
         );
     }
     for it in found.iter().take(TOLD) {
-        text += &whole(&it.schedule, &it.schedule.run(starts));
+        text += &format_run(&it.schedule, &it.schedule.run(starts));
     }
     text
 }
 
 /// Formats a run with one line per request, except observations.
-pub(crate) fn whole(schedule: &Schedule, run: &Run) -> String {
+pub(crate) fn format_run(schedule: &Schedule, run: &Run) -> String {
     let mut text =
         format!("\nSCHEDULE='{schedule}' cargo test --test cli search::replayed -- --nocapture\n");
     let mut counts = [0, 0];

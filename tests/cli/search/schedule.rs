@@ -8,7 +8,7 @@ use crate::search::actor::Actor;
 use crate::search::actor::Ended;
 use crate::search::events::Event;
 use crate::search::gate::Gate;
-use crate::search::knobs::Knobs;
+use crate::search::knobs::Safeguards;
 use crate::search::space::RECOVERIES;
 use crate::search::space::Starts;
 use crate::search::space::line;
@@ -40,7 +40,7 @@ pub(crate) struct Schedule {
     pub(crate) late: Option<Late>,
     /// At the first switch an hour passes.
     pub(crate) hour: bool,
-    pub(crate) knobs: Knobs,
+    pub(crate) knobs: Safeguards,
 }
 
 /// The result of running a schedule.
@@ -62,7 +62,7 @@ impl Schedule {
             switches: Vec::new(),
             late: None,
             hour: false,
-            knobs: Knobs::default(),
+            knobs: Safeguards::default(),
         }
     }
 
@@ -145,7 +145,7 @@ impl Schedule {
                 run(repair);
             }
         }
-        // A known limit (docs/safety.md): servers joined after `delete` had recorded the voters, so `create` starts too few.
+        // A known limit (docs/limits.md): servers joined after `delete` had recorded the voters, so `create` starts too few.
         let started = all(&world.lock().store, "statefulsets").count();
         let voters = world.lock().disks.list.voters().len();
         if names.contains(&"delete") && started == 1 && 1 < voters && !is_well() {
@@ -189,7 +189,7 @@ impl Schedule {
     fn left_alone(&self, world: &Shared, ended: &[Option<Ended>; 2]) -> Vec<String> {
         let mut world = world.lock();
         for _ in 0..4 {
-            world.disks.pass();
+            world.disks.tick();
         }
         witness::faults(&world, self.names(), ended)
     }
@@ -277,7 +277,7 @@ impl fmt::Display for Schedule {
         for until in &self.switches {
             write!(f, " {until}")?;
         }
-        let Knobs { slot, fence } = self.knobs;
+        let Safeguards { slot, fence } = self.knobs;
         let words = [
             (self.hour, "hour"),
             (!slot, "no-slot"),

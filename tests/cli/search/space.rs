@@ -7,7 +7,7 @@ use crate::fake::objects::Key;
 use crate::search::actor::Actor;
 use crate::search::data::BACKUPS;
 use crate::search::helper::Helper;
-use crate::search::knobs::Knobs;
+use crate::search::knobs::Safeguards;
 use crate::search::ties::all;
 use crate::search::ties::one;
 use crate::search::ties::uid;
@@ -142,7 +142,7 @@ impl Starts {
             worlds.insert((size, Start::Emptied), emptied(&updated, size));
             worlds.insert((size, Start::Stopped), stopped(&updated, size));
             worlds.insert((size, Start::Updated), updated);
-            let mut drifted = serves.copy(Knobs::default());
+            let mut drifted = serves.copy(Safeguards::default());
             drift(&mut drifted, size);
             worlds.insert((size, Start::Drifted), drifted);
             worlds.insert((size, Start::Serves), serves);
@@ -158,17 +158,17 @@ impl Starts {
 
 /// The world after a command.
 fn after(world: &World, line: &str) -> World {
-    let shared = Shared::new(world.copy(Knobs::default()));
+    let shared = Shared::new(world.copy(Safeguards::default()));
     let mut actor = Actor::new(&shared, 0, line);
     actor.go(usize::MAX);
     let ended = actor.ended.take().unwrap_or_default();
     assert_eq!(ended.code, Some(0), "{line}: {}", ended.said);
     let world = shared.lock();
-    world.copy(Knobs::default())
+    world.copy(Safeguards::default())
 }
 
 fn restoring(world: &World, size: u8) -> World {
-    let shared = Shared::new(world.copy(Knobs::default()));
+    let shared = Shared::new(world.copy(Safeguards::default()));
     let mut actor = Actor::new(&shared, 0, &line("restore", size).unwrap());
     let mut requests = 0;
     while Helper::running(&shared.lock().store).is_none() {
@@ -177,18 +177,18 @@ fn restoring(world: &World, size: u8) -> World {
         assert!(actor.ended.is_none(), "{:?}", actor.ended);
     }
     actor.kill();
-    let mut world = shared.lock().copy(Knobs::default());
+    let mut world = shared.lock().copy(Safeguards::default());
     world.age();
     world
 }
 
 /// A single server keeps its disk, and so its quorum.
 fn emptied(world: &World, size: u8) -> World {
-    let mut world = world.copy(Knobs::default());
+    let mut world = world.copy(Safeguards::default());
     world.prepare(|store| {
         for id in (size / 2).max(1) + 1..=size {
             store.remove("persistentvolumeclaims", &format!("data-zk-server-{id}-0"));
-            store.gone(&pod(id));
+            store.remove_pod(&pod(id));
         }
     });
     if size == 5 {
@@ -198,11 +198,11 @@ fn emptied(world: &World, size: u8) -> World {
 }
 
 fn stopped(world: &World, size: u8) -> World {
-    let mut world = world.copy(Knobs::default());
+    let mut world = world.copy(Safeguards::default());
     world.prepare(|store| {
         for id in 1..=size.div_ceil(2) {
             store.remove("statefulsets", &format!("zk-server-{id}"));
-            store.gone(&pod(id));
+            store.remove_pod(&pod(id));
         }
     });
     if size == 5 {

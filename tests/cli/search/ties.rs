@@ -7,9 +7,9 @@ use serde_json::Value;
 
 use crate::fake::objects::Store;
 use crate::search::disks::Disk;
-use crate::search::disks::Disks;
+use crate::search::disks::EnsembleModel;
 use crate::search::disks::Process;
-use crate::search::lists::List;
+use crate::search::lists::MemberList;
 
 /// The name of the pod that fills, reads or swaps a disk.
 pub(crate) const HELPER: &str = "zk-restore";
@@ -37,9 +37,9 @@ pub(crate) fn uid(object: &Value) -> String {
     uid.unwrap_or_default().to_owned()
 }
 
-impl Disks {
+impl EnsembleModel {
     /// Brings disks and servers in line with the objects.
-    pub(crate) fn look(&mut self, store: &Store) {
+    pub(crate) fn sync_with_store(&mut self, store: &Store) {
         self.look_at_claims(store);
         self.look_at_pods(store);
         self.settle();
@@ -100,7 +100,7 @@ impl Disks {
         let sealed = one(store, "configmaps", "zk-founded").is_some();
         let may_found = disk.list.is_none() && disk.empty && !sealed;
         if may_found && founders.contains(&server.id) {
-            server.founds = Some(List::of(founders.into_iter()));
+            server.founds = Some(MemberList::of(founders.into_iter()));
         }
     }
 }

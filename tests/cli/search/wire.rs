@@ -24,7 +24,7 @@ use crate::search::transfer::Transfer;
 use crate::search::world::Shared;
 
 /// Opens one actor's connections to the servers.
-pub(crate) struct Ways {
+pub(crate) struct ModelDialer {
     pub(crate) world: Shared,
     pub(crate) actor: usize,
 }
@@ -40,7 +40,7 @@ struct Wire {
     closed: bool,
 }
 
-impl Dial for Ways {
+impl Dial for ModelDialer {
     fn dial<'a>(
         &'a self,
         pod: &'a str,
@@ -64,7 +64,7 @@ impl Dial for Ways {
     }
 }
 
-impl Ways {
+impl ModelDialer {
     fn wire(&self, pod: &str) -> Wire {
         Wire {
             world: self.world.clone(),

@@ -24,11 +24,11 @@ pub(crate) fn faults(world: &World, verbs: [&str; 2], ended: &[Option<Ended>; 2]
     }
     let lasts = !verbs.contains(&"delete-data");
     if lasts {
-        faults.extend(world.disks.troubles.iter().cloned());
+        faults.extend(world.disks.violations.iter().cloned());
         faults.extend(lost(world));
         faults.extend(without_quorum(world));
     }
-    faults.extend(torso(world));
+    faults.extend(servers_without_intent(world));
     faults.extend(stranded(world));
     faults
 }
@@ -76,7 +76,7 @@ fn disk(world: &World, id: u8) -> Option<(u64, bool)> {
 fn lost(world: &World) -> Option<String> {
     let all = world.disks.acknowledged;
     let has_all = |id: u8| disk(world, id).is_some_and(|(last, _)| all <= last);
-    let kept = all == 0 || world.disks.list.most(has_all);
+    let kept = all == 0 || world.disks.list.has_majority(has_all);
     (!kept).then(|| format!("lost: of the writes up to {all}, {}", told(world)))
 }
 
@@ -87,12 +87,12 @@ fn without_quorum(world: &World) -> Option<String> {
         set.is_some() && disk(world, id).is_some_and(|(_, empty)| !empty)
     };
     let had_one = 0 < world.disks.acknowledged;
-    let has_none = had_one && is_there(world) && !world.disks.list.most(may_vote);
+    let has_none = had_one && is_there(world) && !world.disks.list.has_majority(may_vote);
     has_none.then(|| format!("no quorum: {}", told(world)))
 }
 
 /// Checks that no servers exist without an intent.
-fn torso(world: &World) -> Option<String> {
+fn servers_without_intent(world: &World) -> Option<String> {
     let has_intent = one(&world.store, "configmaps", "zk").is_some();
     let is_torso = is_there(world) && !has_intent;
     is_torso.then(|| "torso: servers are there, and no intent".to_owned())

@@ -14,35 +14,35 @@ use std::time::Duration;
 use bytes::Bytes;
 use serde_json::Value;
 
-use crate::fake::asked::Asked;
+use crate::fake::asked::ApiRequest;
 use crate::fake::objects::Key;
 use crate::fake::objects::Store;
 use crate::fake::session;
 use crate::fake::tree;
 use crate::fake::tree::Tree;
-use crate::search::answers::Answers;
+use crate::search::answers::ResponseCache;
 use crate::search::answers::shape;
-use crate::search::disks::Disks;
+use crate::search::disks::EnsembleModel;
 use crate::search::events::Event;
-use crate::search::events::Thing;
+use crate::search::events::ObjectKey;
+use crate::search::events::all_of_kind;
 use crate::search::events::question;
 use crate::search::events::read_by_containers;
 use crate::search::events::reads;
-use crate::search::events::thing;
 use crate::search::gate::Gate;
 use crate::search::gate::Waiting;
 use crate::search::helper::Helper;
 use crate::search::knobs;
-use crate::search::knobs::Knobs;
-use crate::search::knobs::Slot;
+use crate::search::knobs::LeaseFilter;
+use crate::search::knobs::Safeguards;
 use crate::search::ties::HELPER;
 use crate::search::ties::one;
 
 #[derive(Default)]
 pub(crate) struct World {
     pub(crate) store: Store,
-    pub(crate) disks: Disks,
-    pub(crate) knobs: Knobs,
+    pub(crate) disks: EnsembleModel,
+    pub(crate) knobs: Safeguards,
     pub(crate) gates: [Gate; 2],
     pub(crate) log: Vec<Event>,
     /// A change was announced at some point.
@@ -53,8 +53,8 @@ pub(crate) struct World {
     announcer: Option<usize>,
     /// The actor that created the last helper pod.
     helper_creator: Option<usize>,
-    answers: Answers,
-    slot: Slot,
+    answers: ResponseCache,
+    slot: LeaseFilter,
     tree: Tree,
     idle: [Idle; 2],
 }
@@ -87,7 +87,7 @@ fn change_in(intent: &Value) -> Value {
 
 impl World {
     /// Returns an independent copy with an empty request log.
-    pub(crate) fn copy(&self, knobs: Knobs) -> Self {
+    pub(crate) fn copy(&self, knobs: Safeguards) -> Self {
         Self {
             store: self.store.clone(),
             disks: self.disks.clone(),
@@ -100,7 +100,7 @@ impl World {
 
     /// The API latency, which grows while nothing changes, so that a waiting command polls less
     /// often.
-    pub(crate) fn latency(&mut self, actor: usize, asked: &Asked) -> Duration {
+    pub(crate) fn latency(&mut self, actor: usize, asked: &ApiRequest) -> Duration {
         let looks = asked.verb == "list" && asked.resource == "pods";
         let Idle { reads, looked } = &mut self.idle[actor];
         *reads += 1;
@@ -124,7 +124,7 @@ impl World {
     }
 
     /// Executes an API request and returns the response.
-    pub(crate) fn api(&mut self, actor: usize, mut asked: Asked) -> (u16, Bytes) {
+    pub(crate) fn api(&mut self, actor: usize, mut asked: ApiRequest) -> (u16, Bytes) {
         let text = asked.to_string();
         let question = question(&asked, &text);
         let known = self
@@ -141,7 +141,8 @@ impl World {
             self.looked(actor, &asked, &text, 200);
             return (200, bytes);
         }
-        let changes = asked.changes() && !asked.is_dry() && asked.resource != "selfsubjectreviews";
+        let changes =
+            asked.is_mutating() && !asked.is_dry_run() && asked.resource != "selfsubjectreviews";
         let before = changes.then(|| (self.shapes(), self.intent()));
         self.disks.write();
         let (code, mut body) = self.answer(actor, &mut asked);
@@ -179,7 +180,10 @@ impl World {
         let before = self.shapes();
         let helper = Helper::running(&self.store).filter(|it| it.uid == pod);
         let done = helper.is_some_and(|it| it.receive(&mut self.store, &mut self.disks, bytes));
-        let reads = [("pods".to_owned(), HELPER.to_owned()), thing("servers")];
+        let reads = [
+            ("pods".to_owned(), HELPER.to_owned()),
+            all_of_kind("servers"),
+        ];
         let code = if done { 200 } else { 500 };
         self.note(actor, &format!("upload {pod}"), code, true, reads.into());
         self.changed(&before);
@@ -189,8 +193,8 @@ impl World {
     /// Changes objects before a run begins.
     pub(crate) fn prepare(&mut self, change: impl FnOnce(&mut Store)) {
         change(&mut self.store);
-        self.answers = Answers::default();
-        self.disks.look(&self.store);
+        self.answers = ResponseCache::default();
+        self.disks.sync_with_store(&self.store);
     }
 
     /// The announced change, or null.
@@ -199,14 +203,14 @@ impl World {
     }
 
     /// Records a read. Listing pods advances time.
-    fn looked(&mut self, actor: usize, asked: &Asked, text: &str, code: u16) {
+    fn looked(&mut self, actor: usize, asked: &ApiRequest, text: &str, code: u16) {
         self.disks.write();
         self.note(actor, text, code, false, reads(asked));
         if asked.verb == "list" && asked.resource == "pods" {
             let shape = self.disks.shape();
-            self.disks.pass();
+            self.disks.tick();
             if self.disks.shape() != shape {
-                self.wrote(thing("servers"));
+                self.wrote(all_of_kind("servers"));
             }
         }
         self.disks.write();
@@ -214,14 +218,14 @@ impl World {
 
     /// Records which objects changed, and updates the model to match.
     fn changed(&mut self, before: &BTreeMap<Key, u64>) {
-        self.disks.look(&self.store);
+        self.disks.sync_with_store(&self.store);
         Helper::start(&mut self.store, &mut self.disks);
         let now = self.shapes();
         let differs = |key: &&Key| before.get(*key) != now.get(*key);
         let keys: BTreeSet<&Key> = before.keys().chain(now.keys()).filter(differs).collect();
         for key in keys {
             self.answers.changed(&key.0);
-            self.wrote(thing(&key.0));
+            self.wrote(all_of_kind(&key.0));
             self.wrote((key.0.clone(), key.2.clone()));
             if key.0 == "pods" {
                 self.log
@@ -234,7 +238,7 @@ impl World {
         self.disks.write();
     }
 
-    fn answer(&mut self, actor: usize, asked: &mut Asked) -> (u16, Value) {
+    fn answer(&mut self, actor: usize, asked: &mut ApiRequest) -> (u16, Value) {
         if !self.knobs.fence {
             if knobs::only_marks(asked) {
                 let name = asked.name.clone().unwrap_or_default();
@@ -272,7 +276,7 @@ impl World {
         let code = answer.as_ref().map_or(-4, |(code, _)| *code);
         let text = format!("session {pod} {request}");
         let changes = change.is_some() || request.starts_with("create");
-        let all = [thing("servers")].into();
+        let all = [all_of_kind("servers")].into();
         self.note(
             actor,
             &text,
@@ -281,7 +285,7 @@ impl World {
             all,
         );
         if change.is_some() && code == 0 {
-            self.wrote(thing("servers"));
+            self.wrote(all_of_kind("servers"));
         }
         self.disks.write();
         answer.map(|(_, bytes)| bytes)
@@ -309,7 +313,14 @@ impl World {
             .unwrap_or_default()
     }
 
-    fn note(&mut self, actor: usize, text: &str, code: u16, changes: bool, reads: BTreeSet<Thing>) {
+    fn note(
+        &mut self,
+        actor: usize,
+        text: &str,
+        code: u16,
+        changes: bool,
+        reads: BTreeSet<ObjectKey>,
+    ) {
         if changes {
             self.idle = <[Idle; 2]>::default();
         }
@@ -333,7 +344,7 @@ impl World {
         });
     }
 
-    fn wrote(&mut self, thing: Thing) {
+    fn wrote(&mut self, thing: ObjectKey) {
         if let Some(event) = self.log.last_mut() {
             event.writes.insert(thing);
         }

@@ -24,7 +24,7 @@ async fn a_server_that_is_evicted_again_and_again() {
             "{said}"
         );
     }
-    world.api.lacks("list events");
+    world.api.deny("list events");
     let said = world.zk("check zk").await;
     assert!(said.stdout.contains("(list events)"), "{said}");
 }

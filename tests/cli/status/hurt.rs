@@ -1,18 +1,18 @@
 //! `status` of unhealthy ensembles, and for users with limited permissions.
 
 use crate::fake::World;
-use crate::fake::controllers::Fate;
+use crate::fake::controllers::PodOutcome;
 use crate::fake::controllers::status;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 pub(super) async fn shown(world: &World) -> String {
     world.zk("status zk").await.succeeded().stdout.clone()
 }
 
 /// Sets the status of a server's pod.
-fn pod(world: &World, id: u8, fate: &Fate) {
+fn pod(world: &World, id: u8, fate: &PodOutcome) {
     world.api.store(|store| {
         store.change("pods", &format!("zk-server-{id}-0"), |pod| {
             let container = pod["spec"]["containers"][0]["name"].clone();
@@ -25,7 +25,7 @@ fn pod(world: &World, id: u8, fate: &Fate) {
 #[tokio::test(start_paused = true)]
 async fn what_a_server_warned_of_last() {
     let world = World::with_zk().await;
-    world.zoo.mood(3, Mood::Looks(99));
+    world.servers.set_behaviour(3, Behaviour::Electing(99));
     world.api.store(|store| {
         store.log = "\
             2026-12-18 21:13:04,123 [myid:3] - WARN  [Worker-1:o.a.z.Q@401] - Cannot open channel to 2 at election address /10.96.0.9:3888\n\
@@ -47,7 +47,7 @@ async fn what_a_server_warned_of_last() {
 #[tokio::test(start_paused = true)]
 async fn a_server_is_down() {
     let world = World::with_zk().await;
-    world.zoo.mood(3, Mood::Refuses);
+    world.servers.set_behaviour(3, Behaviour::Refuses);
     insta::assert_snapshot!(shown(&world).await, @r"
     degraded · leader 2 · 2 of 3 voters in sync · survives no further failure
 
@@ -62,7 +62,7 @@ async fn a_server_is_down() {
     pod(
         &world,
         3,
-        &Fate::Ended(78, "this disk belongs to another ensemble"),
+        &PodOutcome::Ended(78, "this disk belongs to another ensemble"),
     );
     insta::assert_snapshot!(shown(&world).await, @r"
     degraded · leader 2 · 2 of 3 voters in sync · survives no further failure
@@ -93,9 +93,11 @@ async fn a_server_is_down() {
 #[tokio::test(start_paused = true)]
 async fn no_quorum() {
     let world = World::with_zk().await;
-    world.zoo.mood(1, Mood::Looks(usize::MAX));
-    world.zoo.mood(2, Mood::Refuses);
-    world.zoo.mood(3, Mood::Closes);
+    world
+        .servers
+        .set_behaviour(1, Behaviour::Electing(usize::MAX));
+    world.servers.set_behaviour(2, Behaviour::Refuses);
+    world.servers.set_behaviour(3, Behaviour::Closes);
     insta::assert_snapshot!(shown(&world).await, @r"
     no quorum · no leader · 0 of 3 voters in sync · needs 2 to serve
 
@@ -117,7 +119,7 @@ async fn no_quorum() {
 #[tokio::test(start_paused = true)]
 async fn a_server_hangs() {
     let world = World::with_zk().await;
-    world.zoo.mood(1, Mood::Hangs);
+    world.servers.set_behaviour(1, Behaviour::Hangs);
     let began = tokio::time::Instant::now();
     insta::assert_snapshot!(shown(&world).await, @r"
     degraded · leader 2 · 3 of 3 voters in sync · not all could be asked
@@ -140,7 +142,7 @@ async fn a_server_hangs() {
 async fn a_user_who_may_only_view() {
     let world = World::with_zk().await;
     for id in 1..=3 {
-        world.zoo.mood(id, Mood::Forbidden);
+        world.servers.set_behaviour(id, Behaviour::Forbidden);
     }
     insta::assert_snapshot!(shown(&world).await, @r"
     unknown · the servers could not be asked
@@ -160,7 +162,7 @@ async fn a_user_who_may_only_view() {
         "list services",
         "list poddisruptionbudgets",
     ] {
-        world.api.fault(When::Always(list), How::Forbidden);
+        world.api.fault(Trigger::Always(list), ApiFault::Forbidden);
     }
     insta::assert_snapshot!(shown(&world).await, @r"
     unknown · the servers could not be asked
@@ -173,7 +175,9 @@ async fn a_user_who_may_only_view() {
     info: not everything could be seen; these rights are missing: get and create pods/portforward, list configmaps, list persistentvolumeclaims, list poddisruptionbudgets.policy, list services, list statefulsets.apps
       kubectl zk rbac status -n default
     ");
-    world.api.fault(When::Always("list pods"), How::Forbidden);
+    world
+        .api
+        .fault(Trigger::Always("list pods"), ApiFault::Forbidden);
     insta::assert_snapshot!(world.zk("status zk").await.failed(), @r#"
     exit 1
     --- stdout
@@ -189,10 +193,10 @@ async fn a_user_who_may_only_view() {
 async fn two_leaders() {
     let world = World::with_zk().await;
     world
-        .zoo
+        .servers
         .change("zk-server-1-0", |server| server.leads = true);
     let (follows, leads) = ("zk-server-3-0 srvr", "zk-server-1-0 mntr");
-    let before = world.zoo.times_asked(follows);
+    let before = world.servers.query_count(follows);
     insta::assert_snapshot!(shown(&world).await, @r"
     degraded · 2 leaders · 3 of 3 voters in sync · only one of them can have a quorum
 
@@ -204,13 +208,13 @@ async fn two_leaders() {
     critical: servers 1 and 2 both claim to be the leader: clients may be writing to two diverging copies
       kubectl zk exec zk conf srvr -n default
     ");
-    assert_eq!(world.zoo.times_asked(follows), before + 2);
-    let before = world.zoo.times_asked(leads);
+    assert_eq!(world.servers.query_count(follows), before + 2);
+    let before = world.servers.query_count(leads);
     let (text, ()) = tokio::join!(shown(&world), async {
         // It claims to lead in the first observation.
-        world.zoo.until_asked(leads, before + 1).await;
+        world.servers.await_queries(leads, before + 1).await;
         world
-            .zoo
+            .servers
             .change("zk-server-1-0", |server| server.leads = false);
     });
     assert!(text.starts_with("healthy · leader 2"), "{text}");
@@ -220,10 +224,10 @@ async fn two_leaders() {
 async fn a_follower_far_behind() {
     let world = World::with_zk().await;
     world
-        .zoo
+        .servers
         .change("zk-server-3-0", |server| server.zxid = "0x100000001");
     world
-        .zoo
+        .servers
         .change("zk-server-2-0", |server| server.zxid = "0x100001000");
     insta::assert_snapshot!(shown(&world).await, @r"
     healthy · leader 2 · 3 of 3 voters in sync · survives 1 more failure
@@ -255,7 +259,7 @@ async fn what_is_missing_or_other_than_it_should_be() {
         });
     });
     world
-        .zoo
+        .servers
         .change("zk-server-3-0", |server| server.voters = 2);
     insta::assert_snapshot!(shown(&world).await, @"
     degraded · leader 2 · 3 of 3 voters in sync · survives 1 more failure
@@ -282,17 +286,19 @@ async fn what_is_missing_or_other_than_it_should_be() {
 #[tokio::test(start_paused = true)]
 async fn faults_of_the_api_server() {
     let world = World::with_zk().await;
-    let busy = || How::Status(503, "ServiceUnavailable");
-    world.api.fault(When::Once("list services"), busy());
+    let busy = || ApiFault::Status(503, "ServiceUnavailable");
+    world.api.fault(Trigger::Once("list services"), busy());
     world.zk("status zk").await.succeeded();
-    world.api.fault(When::Always("list services"), busy());
+    world.api.fault(Trigger::Always("list services"), busy());
     insta::assert_snapshot!(world.zk("status zk").await.failed(), @r"
     exit 1
     --- stdout
     --- stderr
     Error from server (ServiceUnavailable): not now
     ");
-    world.api.forget();
-    world.api.fault(When::Always("list pods"), How::Drop);
+    world.api.reset();
+    world
+        .api
+        .fault(Trigger::Always("list pods"), ApiFault::Drop);
     insta::assert_snapshot!(world.zk("status").await.failed().stderr, @"Unable to connect to the server: connection reset");
 }

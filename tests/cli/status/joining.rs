@@ -1,7 +1,7 @@
 //! `status` and `check` of a server that keeps running and cannot join.
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 
 const LOG: &str = "\
     2026-12-18 21:13:04,123 [myid:3] - WARN  [QuorumPeer:o.a.z.s.q.Follower@131] - Exception when following the leader\n\
@@ -12,7 +12,9 @@ const LOG: &str = "\
 #[tokio::test(start_paused = true)]
 async fn the_cause_is_in_every_format_and_needs_the_log() {
     let world = World::with_zk().await;
-    world.zoo.mood(3, Mood::Looks(usize::MAX));
+    world
+        .servers
+        .set_behaviour(3, Behaviour::Electing(usize::MAX));
     world.api.store(|store| store.log = LOG);
     for line in [
         "status zk",
@@ -29,7 +31,7 @@ async fn the_cause_is_in_every_format_and_needs_the_log() {
             assert!(said.stdout.contains(text), "{line}: {said}");
         }
     }
-    world.api.lacks("get pods/log");
+    world.api.deny("get pods/log");
     let said = world.zk("status zk").await;
     for text in [
         "warning: server 3: it is running and looking",

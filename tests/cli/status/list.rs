@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 
 /// Two ensembles in one namespace, one in another, and a manually created one.
 async fn several() -> World {
@@ -11,11 +11,11 @@ async fn several() -> World {
     world.zk("create zk -q").await.succeeded();
     world.zk("create alpha -q -n other").await.succeeded();
     world.zk("create beta -q --replicas 3").await.succeeded();
-    world.by_hand_with("old", &json!({"app": "old"}));
-    world
-        .zoo
-        .change("beta-server-3-0", |server| server.mood = Mood::Refuses);
-    world.api.forget();
+    world.add_manual_ensemble_with("old", &json!({"app": "old"}));
+    world.servers.change("beta-server-3-0", |server| {
+        server.behaviour = Behaviour::Refuses
+    });
+    world.api.reset();
     world
 }
 
@@ -149,12 +149,12 @@ async fn in_pages() {
 async fn in_pages_of_another_size() {
     let world = several().await;
     let whole = world.zk("status").await.stdout;
-    world.api.forget();
+    world.api.reset();
     assert_eq!(world.zk("status --chunk-size 7").await.stdout, whole);
     let every = world.api.log();
     let mut lists = every.lines().filter(|line| line.starts_with("list "));
     assert!(lists.all(|line| line.contains(" limit=7")), "{every}");
-    world.api.forget();
+    world.api.reset();
     world.zk("status --chunk-size 0").await.succeeded();
     let every = world.api.log();
     let mut lists = every.lines().filter(|line| line.starts_with("list "));
@@ -174,7 +174,7 @@ async fn a_name_and_a_selector_exclude_each_other() {
 #[tokio::test(start_paused = true)]
 async fn silence_is_unknown_and_every_finding_is_counted() {
     let world = World::with_zk().await;
-    (1..=3).for_each(|id| world.zoo.mood(id, Mood::Hangs));
+    (1..=3).for_each(|id| world.servers.set_behaviour(id, Behaviour::Hangs));
     let row = world.zk("status -o wide --no-headers").await.stdout;
     let row: Vec<&str> = row.split_whitespace().collect();
     let ids = world

@@ -35,7 +35,7 @@ async fn healthy() {
     list services labelSelector=managed-by=kubectl-zk,instance=zk
     list poddisruptionbudgets labelSelector=managed-by=kubectl-zk,instance=zk
     ");
-    let asked = world.zoo.asked();
+    let asked = world.servers.queries();
     let since: Vec<&String> = asked.iter().rev().take(7).collect();
     assert_eq!(
         since.iter().filter(|asked| asked.ends_with("mntr")).count(),
@@ -191,7 +191,9 @@ async fn single_fields() {
 async fn the_exit_code_tells_health_when_it_is_asked_to() {
     let world = World::with_zk().await;
     world.zk("status zk --exit-code").await.succeeded();
-    world.zoo.mood(3, crate::fake::ensemble::Mood::Refuses);
+    world
+        .servers
+        .set_behaviour(3, crate::fake::ensemble::Behaviour::Refuses);
     world.zk("status zk").await.succeeded();
     assert_eq!(world.zk("status zk --exit-code").await.exit as u8, 3);
     assert_eq!(world.zk("status --exit-code").await.exit as u8, 3);
@@ -224,7 +226,7 @@ async fn what_is_not_there() {
 #[tokio::test(start_paused = true)]
 async fn an_ensemble_made_by_hand() {
     let world = World::default();
-    world.by_hand("old");
+    world.add_manual_ensemble("old");
     insta::assert_snapshot!(world.zk("status old").await.succeeded(), @r"
     exit 0
     --- stdout

@@ -1,11 +1,11 @@
 //! `status` on an 80-column terminal, with names as long as cloud providers generate.
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 
 async fn in_a_cloud() -> World {
     let world = World::with_zk().await;
-    world.zoo.mood(3, Mood::Refuses);
+    world.servers.set_behaviour(3, Behaviour::Refuses);
     world.api.store(|store| {
         for id in 1..=3 {
             store.change("pods", &format!("zk-server-{id}-0"), |pod| {

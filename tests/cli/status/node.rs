@@ -3,14 +3,14 @@
 use serde_json::json;
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
-use crate::fake::faults::How;
-use crate::fake::faults::When;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::faults::ApiFault;
+use crate::fake::faults::Trigger;
 
 #[tokio::test(start_paused = true)]
 async fn a_node_that_is_not_ready_is_told() {
     let world = World::with_zk().await;
-    world.zoo.mood(3, Mood::Hangs);
+    world.servers.set_behaviour(3, Behaviour::Hangs);
     let ready = json!({"type": "Ready", "status": "Unknown", "message": "Kubelet stopped posting node status."});
     let node = json!({"metadata": {"name": "node-3"}, "status": {"conditions": [ready]}});
     world.api.store(|store| store.put("nodes", "", node));
@@ -20,7 +20,9 @@ async fn a_node_that_is_not_ready_is_told() {
       kubectl describe node node-3 -n default
     ");
     // Most users may not read nodes, so that is not reported.
-    world.api.fault(When::Always("get nodes"), How::Forbidden);
+    world
+        .api
+        .fault(Trigger::Always("get nodes"), ApiFault::Forbidden);
     let told = world.zk("status zk").await.succeeded().stdout.clone();
     insta::assert_snapshot!(told.split_once("\n\nwarning").unwrap().1, @"
     : server 3: it does not answer: no answer within 3s

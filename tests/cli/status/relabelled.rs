@@ -57,13 +57,13 @@ async fn nothing_changes_them() {
         "repair zk --addresses",
         "diff zk",
     ] {
-        world.api.forget();
+        world.api.reset();
         let said = world.zk(line).await.failed().stderr.clone();
         let why = "15 of its objects are labelled as another ensemble's\nhint: to restore the labels: kubectl label --overwrite ";
         assert!(said.contains(why), "{line}: {said}");
         assert_eq!(world.api.changes(), "", "{line}");
     }
-    world.api.forget();
+    world.api.reset();
     let said = world.zk("delete zk --dry-run").await;
     let why = "someone relabelled its objects";
     assert!(said.failed().stderr.contains(why), "{said}");

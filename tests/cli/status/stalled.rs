@@ -1,12 +1,14 @@
 //! `status` of a leader with outstanding requests.
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 use crate::fake::server::Writes;
 
 async fn with(writes: Writes) -> World {
     let world = World::with_zk().await;
-    world.zoo.change("zk-server-2-0", |it| it.writes = writes);
+    world
+        .servers
+        .change("zk-server-2-0", |it| it.writes = writes);
     world
 }
 
@@ -14,14 +16,16 @@ async fn with(writes: Writes) -> World {
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_commits_nothing() {
     let world = with(Writes::Stuck(4)).await;
-    world.zoo.mood(3, Mood::Looks(usize::MAX));
+    world
+        .servers
+        .set_behaviour(3, Behaviour::Electing(usize::MAX));
     let said = world.zk("status zk --no-logs").await;
     let (found, fix) = ("server 2 leads, but", "kubectl exec zk-server-2-0");
     let stdout = &said.stdout;
     assert!(stdout.contains(found) && stdout.contains(fix), "{said}");
     let all = world.zk("status -o json").await;
     assert!(all.stdout.contains("leader-stalled"), "{all}");
-    world.zoo.mood(1, Mood::Hangs);
+    world.servers.set_behaviour(1, Behaviour::Hangs);
     let alone = world.zk("status zk --no-logs").await;
     assert!(!alone.stdout.contains(found), "it has no majority: {alone}");
 }
@@ -30,10 +34,10 @@ async fn a_leader_that_commits_nothing() {
 async fn one_that_is_busy_or_takes_no_more_connections_is_not_blamed() {
     for (writes, sessions) in [(Writes::Done, 0), (Writes::Busy, 1), (Writes::Unheard, 1)] {
         let world = with(writes).await;
-        let before = world.zoo.times_asked("zk-server-2-0 session");
+        let before = world.servers.query_count("zk-server-2-0 session");
         let said = world.zk("status zk").await;
         assert!(said.stdout.starts_with("healthy"), "{said}");
-        let opened = world.zoo.times_asked("zk-server-2-0 session") - before;
+        let opened = world.servers.query_count("zk-server-2-0 session") - before;
         assert_eq!(opened, sessions, "{writes:?}");
     }
 }

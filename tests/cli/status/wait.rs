@@ -1,7 +1,7 @@
 //! `status --wait` and `--fail-on`.
 
 use crate::fake::World;
-use crate::fake::ensemble::Mood;
+use crate::fake::ensemble::Behaviour;
 
 #[tokio::test(start_paused = true)]
 async fn it_prints_when_it_is_reached() {
@@ -10,7 +10,7 @@ async fn it_prints_when_it_is_reached() {
     let at_once = world.zk("status zk --wait").await;
     assert!(at_once.succeeded().stdout.starts_with("healthy"));
     assert_eq!(began.elapsed().as_secs(), 0);
-    world.zoo.mood(1, Mood::Looks(7));
+    world.servers.set_behaviour(1, Behaviour::Electing(7));
     let at_last = world.zk("status zk --wait=synced --timeout 60s").await;
     let head = "healthy · leader 2 · 3 of 3 voters in sync";
     assert!(at_last.succeeded().stdout.starts_with(head), "{at_last}");
@@ -23,7 +23,7 @@ async fn it_prints_when_it_is_reached() {
 #[tokio::test(start_paused = true)]
 async fn it_says_what_was_missing_and_changes_nothing() {
     let world = World::with_zk().await;
-    world.zoo.mood(3, Mood::Refuses);
+    world.servers.set_behaviour(3, Behaviour::Refuses);
     let quorum = world.zk("status zk --wait=quorum").await;
     assert!(quorum.succeeded().stdout.starts_with("degraded"));
     let before = world.api.log();

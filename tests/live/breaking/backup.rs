@@ -4,7 +4,7 @@
 use std::path::Path;
 
 use crate::backup::acknowledged;
-use crate::backup::is_exact;
+use crate::backup::assert_exact;
 use crate::bed;
 use crate::breaking::control::is_back;
 use crate::ensemble::Written;
@@ -18,7 +18,7 @@ const NODE: u64 = 500_000;
 
 #[test]
 fn the_leader_and_the_api_server_killed_in_the_middle() {
-    let namespace = Namespace::alone("large");
+    let namespace = Namespace::exclusive("large");
     // A server keeps its last 500 transactions in memory, too.
     let large = ["--memory=2Gi", "--storage=2Gi"];
     namespace.zk(&[&["create", "zk"], &large[..]].concat()).ok();
@@ -48,7 +48,7 @@ fn the_leader_and_the_api_server_killed_in_the_middle() {
         "--replicas=1",
     ];
     namespace.zk(&older).ok();
-    namespace.ensemble("old").runs("3.8.6");
+    namespace.ensemble("old").assert_version("3.8.6");
     let _data = DataCheck;
     assert_eq!(namespace.zk(&["backup", "diff", from, "old"]).ok(), "");
 }
@@ -75,9 +75,12 @@ fn survives(namespace: &Namespace, file: &Path, written: &Written, fault: impl F
         "no half file"
     );
     backup.signal("-CONT");
-    backup.end().ends_with(0).says("beginning again");
+    backup
+        .end()
+        .exits_with(0)
+        .stderr_contains("beginning again");
     let _data = DataCheck;
-    let nodes = is_exact(file, &acknowledged(written));
+    let nodes = assert_exact(file, &acknowledged(written));
     assert_eq!(
         nodes.keys().filter(|it| it.starts_with("/large/")).count(),
         400

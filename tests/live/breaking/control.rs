@@ -105,7 +105,7 @@ fn is_forgotten(namespace: &Namespace) {
 
 #[test]
 fn the_api_server_away_in_the_middle_of_each_verb() {
-    let namespace = Namespace::alone("away");
+    let namespace = Namespace::exclusive("away");
     for (away, begun, half_gone) in [
         (Away::Frozen, "service/zk-peer-1", "statefulset/zk-server-1"),
         (Away::Killed, "statefulset/zk-server-2", "service/zk-peer-1"),

@@ -9,7 +9,7 @@ use crate::slow::is_sealed;
 
 #[test]
 fn a_node_that_appears_after_60_seconds() {
-    let namespace = Namespace::alone("late-node");
+    let namespace = Namespace::exclusive("late-node");
     let flags = [
         "--replicas=1",
         "--node-selector=testbed/late=true",
@@ -19,9 +19,9 @@ fn a_node_that_appears_after_60_seconds() {
     let mut creating = Running::start(command);
     stays("create waits", 60, || !creating.is_over());
     let _node = bed::late_node();
-    let created = creating.end().ends_with(0);
+    let created = creating.end().exits_with(0);
     println!("{}", created.stderr);
-    created.says("its pod cannot be scheduled: 0/3 nodes are available");
+    created.stderr_contains("its pod cannot be scheduled: 0/3 nodes are available");
     is_sealed(&namespace);
     assert_eq!(
         namespace.field("pod", "zk-server-1-0", ".spec.nodeName"),

@@ -19,7 +19,7 @@ const SILENT: &str = "Kubelet stopped posting node status";
 
 #[test]
 fn one_ensemble_outlives_every_fault_of_a_node() {
-    let namespace = Namespace::alone("nodes");
+    let namespace = Namespace::exclusive("nodes");
     let zk = namespace.create("zk", &[APART]);
     let written = the_leaders_node_cut_off(&zk);
     a_kubelet_and_a_container_runtime_frozen(&zk, &written);
@@ -91,7 +91,7 @@ fn a_kubelet_and_a_container_runtime_frozen(zk: &Ensemble<'_>, written: &Written
             "{daemon}: a good server answered in {:.2} s",
             began.elapsed().as_secs_f64()
         );
-        let all = namespace.zk(&["exec", "zk", "ruok"]).ends_with(1);
+        let all = namespace.zk(&["exec", "zk", "ruok"]).exits_with(1);
         let silent = format!("error: server {follower} does not answer ruok");
         assert!(all.error().starts_with(&silent), "{}", all.stderr);
         waits(namespace, &node, daemon);
@@ -147,7 +147,7 @@ fn waits(namespace: &Namespace, node: &str, daemon: &str) {
 #[track_caller]
 fn told(namespace: &Namespace, zk: &Ensemble<'_>, id: u8, fault: &str) {
     let began = Instant::now();
-    let text = namespace.zk(&["status", "zk", "--exit-code"]).ends_with(3);
+    let text = namespace.zk(&["status", "zk", "--exit-code"]).exits_with(3);
     println!(
         "{fault}: status answered in {:.2} s",
         began.elapsed().as_secs_f64()

@@ -28,14 +28,14 @@ pub(super) fn a_node_crashes_in_the_middle_of_a_restart(zk: &Ensemble<'_>) {
     if ended.code != Some(0) {
         zk.roll("restart").ok();
     }
-    zk.is_in_order();
+    zk.await_no_findings();
     writers.lap("a node crashed in a restart");
     writers.stop("a node crashed in a restart");
 }
 
 #[test]
 fn a_node_lost_with_the_disk_that_is_bound_to_it() {
-    let namespace = Namespace::alone("replace-node");
+    let namespace = Namespace::exclusive("replace-node");
     let zk = namespace.create("zk", &["--storage-class", "local"]);
     // On a busy machine two servers may share a node, and losing it would lose the quorum.
     let is_alone = |id: &u8| (1..=3).all(|other| other == *id || zk.node(other) != zk.node(*id));

@@ -25,7 +25,7 @@ impl Drop for Cordoned<'_> {
 
 #[test]
 fn the_joiners_node_cut_off() {
-    let namespace = Namespace::alone("joiner-node");
+    let namespace = Namespace::exclusive("joiner-node");
     let cordoned = Cordoned::new(&namespace, &["n3"]);
     let zk = namespace.create("zk", &[]);
     drop(cordoned);
@@ -34,17 +34,17 @@ fn the_joiners_node_cut_off() {
     let scale = zk.start_scale("--replicas 5 --timeout 30s");
     await_until("a new server is on its node", || zk.node_of(4) == "n3");
     let broken = bed::fault("n3", "partition", "heal");
-    let ended = scale.end().ends_with(124);
+    let ended = scale.end().exits_with(124);
     println!("{}", ended.error());
     let waited = "is not in sync with the leader yet";
     ended
-        .says("could not change the members of ensemble")
-        .says(waited);
+        .stderr_contains("could not change the members of ensemble")
+        .stderr_contains(waited);
     writers.lap("3→5, the joiners' node cut off");
     goes_back(&zk);
     drop((broken, cordoned));
     zk.scale_to("--replicas 3").ok();
-    zk.is_whole(3, 0);
+    zk.assert_members(3, 0);
     writers.lap("back to 3");
     writers.stop("the joiners' node cut off");
 }
@@ -63,7 +63,7 @@ fn goes_back(zk: &Ensemble<'_>) {
 
 #[test]
 fn the_leaders_node_cut_off() {
-    let namespace = Namespace::alone("scale-leader");
+    let namespace = Namespace::exclusive("scale-leader");
     let zk = namespace.create("zk", &[]);
     let writers = zk.start_writers(1..=3);
     let leader = zk.leader();
@@ -83,7 +83,7 @@ fn the_leaders_node_cut_off() {
             .contains("could not change the members of ensemble");
     assert!(ended.code == Some(0) || told, "{ended:?}");
     zk.scale_to("--replicas 5").ok();
-    zk.is_whole(5, 0);
+    zk.assert_members(5, 0);
     writers.lap("3→5, the leader's node cut off and back");
     writers.stop("the leader's node cut off in 3→5");
 }

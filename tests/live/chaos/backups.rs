@@ -6,10 +6,10 @@ use std::path::PathBuf;
 use tempfile::TempDir;
 
 use crate::backup::acknowledged;
-use crate::backup::comes_back;
+use crate::backup::assert_exact;
+use crate::backup::assert_restores;
 use crate::backup::has_no_torn_multi;
-use crate::backup::is_exact;
-use crate::chance::Chance;
+use crate::chance::Rng;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Written;
 
@@ -27,9 +27,9 @@ pub(crate) struct Backup {
 pub(crate) fn at_some_moment(
     zk: &Ensemble<'_>,
     written: &[Written],
-    mut chance: Chance,
+    mut chance: Rng,
 ) -> Option<Backup> {
-    chance.pass(0, 12);
+    chance.sleep_between(0, 12);
     let backup = Backup {
         folder: tempfile::tempdir().unwrap(),
         before: written.iter().flat_map(acknowledged).collect(),
@@ -59,13 +59,13 @@ impl Backup {
     /// Verifies the backup, and returns its number of multis.
     #[track_caller]
     fn is_whole(&self) -> i32 {
-        has_no_torn_multi(&is_exact(&self.file(), &self.before), &self.multis)
+        has_no_torn_multi(&assert_exact(&self.file(), &self.before), &self.multis)
     }
 
     /// Restores the backup to a second ensemble, and applies the same checks to that.
     #[track_caller]
     pub(crate) fn is_restored(&self, zk: &Ensemble<'_>) {
-        comes_back(
+        assert_restores(
             zk.namespace,
             &self.file(),
             &["--replicas=3", "--observers=0"],

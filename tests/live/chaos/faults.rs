@@ -1,7 +1,7 @@
 //! Injects and reverts faults on servers, nodes and Services.
 
 use crate::bed;
-use crate::chance::Chance;
+use crate::chance::Rng;
 use crate::chaos::plan::Fault;
 use crate::ensemble::Ensemble;
 use crate::run::await_until;
@@ -12,7 +12,7 @@ const DELETIONS: usize = 3;
 impl Fault {
     /// Injects the fault on a random server or node, and reverts it after a while.
     #[track_caller]
-    pub(crate) fn strikes(self, zk: &Ensemble<'_>, chance: &mut Chance) {
+    pub(crate) fn inject(self, zk: &Ensemble<'_>, chance: &mut Rng) {
         match self {
             Self::Pods => pods(zk, chance),
             Self::Leader => leader(zk),
@@ -24,12 +24,12 @@ impl Fault {
     }
 }
 
-fn pods(zk: &Ensemble<'_>, chance: &mut Chance) {
+fn pods(zk: &Ensemble<'_>, chance: &mut Rng) {
     for _ in 0..DELETIONS {
         if let Some(pod) = some_pod(zk, chance) {
             delete(zk, &pod);
         }
-        chance.pass(1, 4);
+        chance.sleep_between(1, 4);
     }
 }
 
@@ -46,7 +46,7 @@ fn delete(zk: &Ensemble<'_>, pod: &str) {
 }
 
 /// A random pod, such as `pod/zk-server-1-0`.
-fn some_pod(zk: &Ensemble<'_>, chance: &mut Chance) -> Option<String> {
+fn some_pod(zk: &Ensemble<'_>, chance: &mut Rng) -> Option<String> {
     let pods = zk.namespace.kubectl(&["get", "pods", "-o", "name"]);
     let pods: Vec<&str> = pods.stdout.lines().collect();
     chance.pick(&pods).map(|pod| (*pod).to_owned())
@@ -71,19 +71,19 @@ impl Drop for Frozen<'_> {
     }
 }
 
-fn frozen(zk: &Ensemble<'_>, chance: &mut Chance) {
+fn frozen(zk: &Ensemble<'_>, chance: &mut Rng) {
     if let Some(pod) = some_pod(zk, chance) {
         let frozen = Frozen { zk, pod };
         frozen.signal("-STOP");
-        chance.pass(5, 12);
+        chance.sleep_between(5, 12);
     }
 }
 
 #[track_caller]
-fn node(fault: &str, mend: &str, chance: &mut Chance) {
+fn node(fault: &str, mend: &str, chance: &mut Rng) {
     let node = format!("n{}", chance.between(1, 3));
     let broken = bed::fault(&node, fault, mend);
-    chance.pass(5, 20);
+    chance.sleep_between(5, 20);
     drop(broken);
 }
 

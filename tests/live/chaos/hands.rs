@@ -5,10 +5,10 @@ use std::thread;
 use std::thread::JoinHandle;
 
 use crate::bed;
-use crate::chance::Chance;
+use crate::chance::Rng;
 use crate::chaos::slow::slow;
 use crate::ensemble::Ensemble;
-use crate::passage::Passage;
+use crate::passage::ApiProxy;
 use crate::run::Run;
 use crate::run::Running;
 use crate::run::killed_after;
@@ -18,43 +18,43 @@ use crate::run::run;
 const DEADLINE: &str = "400";
 
 /// Runs commands against an ensemble, directly or through the delaying proxy.
-pub(crate) struct Hands<'a> {
+pub(crate) struct CommandRunner<'a> {
     pub(crate) zk: &'a Ensemble<'a>,
-    slow: Passage,
+    slow: ApiProxy,
 }
 
-impl<'a> Hands<'a> {
+impl<'a> CommandRunner<'a> {
     /// `chance` decides which requests are delayed.
-    pub(crate) fn new(zk: &'a Ensemble<'a>, chance: Chance) -> Self {
+    pub(crate) fn new(zk: &'a Ensemble<'a>, chance: Rng) -> Self {
         let slow = slow(chance);
         Self { zk, slow }
     }
 
     /// Starts a command, one time in three through the delaying proxy.
-    pub(crate) fn starts(&self, line: &str, chance: &mut Chance) -> Running {
+    pub(crate) fn start(&self, line: &str, chance: &mut Rng) -> Running {
         Running::start(self.some_way(line, chance))
     }
 
     /// Runs a command on another thread after a random delay.
-    pub(crate) fn starts_later(&self, line: &str, chance: &mut Chance) -> JoinHandle<Run> {
+    pub(crate) fn start_later(&self, line: &str, chance: &mut Rng) -> JoinHandle<Run> {
         let (command, mut chance) = (self.some_way(line, chance), chance.fork());
         thread::spawn(move || {
-            chance.pass(0, 9);
+            chance.sleep_between(0, 9);
             run(command, None)
         })
     }
 
     /// Runs a command without the proxy.
-    pub(crate) fn runs(&self, line: &str) -> Run {
+    pub(crate) fn run(&self, line: &str) -> Run {
         run(self.typed(bed::kubeconfig(), &in_full(line)), None)
     }
 
     /// Runs a command without the proxy, and without adding flags.
-    pub(crate) fn runs_as_told(&self, line: &str) -> Run {
+    pub(crate) fn run_verbatim(&self, line: &str) -> Run {
         run(self.typed(bed::kubeconfig(), line), None)
     }
 
-    fn some_way(&self, line: &str, chance: &mut Chance) -> Command {
+    fn some_way(&self, line: &str, chance: &mut Rng) -> Command {
         let kubeconfig = match chance.below(3) {
             0 => self.slow.kubeconfig(),
             _ => bed::kubeconfig(),

@@ -25,9 +25,9 @@ use std::time::Duration;
 use std::time::Instant;
 
 use crate::backup::acknowledged;
-use crate::chance::Chance;
+use crate::chance::Rng;
 use crate::chaos::faults::drift;
-use crate::chaos::hands::Hands;
+use crate::chaos::hands::CommandRunner;
 use crate::chaos::plan::Fault;
 use crate::chaos::plan::Kind;
 use crate::chaos::plan::Plan;
@@ -35,7 +35,7 @@ use crate::chaos::plan::RECOVERIES;
 use crate::chaos::plan::Verb;
 use crate::chaos::plan::kinds;
 use crate::chaos::plan::voters;
-use crate::chaos::tally::Tally;
+use crate::chaos::tally::Statistics;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Writing;
 use crate::ensemble::start_writing;
@@ -73,12 +73,12 @@ fn rounds() {
     let (seed, minutes) = (Seed::from_environment(), given("MINUTES"));
     let minutes = minutes.unwrap_or(MINUTES);
     println!("chaos: seed {}, {minutes} minutes", seed.0);
-    let mut chance = Chance::seeded(seed.0);
-    let namespace = Namespace::alone("chaos");
+    let mut chance = Rng::seeded(seed.0);
+    let namespace = Namespace::exclusive("chaos");
     let zk = namespace.create("zk", &[]);
-    let hands = Hands::new(&zk, chance.fork());
+    let hands = CommandRunner::new(&zk, chance.fork());
     let end = Instant::now() + Duration::from_secs(60 * minutes);
-    let mut tally = Tally::default();
+    let mut tally = Statistics::default();
     // Even on a slow machine, a run of 15 minutes has each recovery twice.
     let least = if minutes < 15 { 0 } else { 8 };
     let goes_on = |(round, _): &(u32, Kind)| *round <= least || Instant::now() < end;
@@ -92,12 +92,18 @@ fn rounds() {
     }
     tally.verify(&zk);
     tally.last_backup().is_restored(&zk);
-    tally.tell(seed.0);
+    tally.print(seed.0);
 }
 
 /// Runs one round, from the writers' first acknowledgement until their writes are read back.
 #[track_caller]
-fn one(round: u32, kind: Kind, hands: &Hands<'_>, chance: &mut Chance, tally: &mut Tally) {
+fn one(
+    round: u32,
+    kind: Kind,
+    hands: &CommandRunner<'_>,
+    chance: &mut Rng,
+    tally: &mut Statistics,
+) {
     let (began, zk) = (Instant::now(), hands.zk);
     let plan = Plan::new(kind, zk.intent().0, chance);
     println!("chaos: {round}: {plan}");
@@ -122,12 +128,18 @@ fn one(round: u32, kind: Kind, hands: &Hands<'_>, chance: &mut Chance, tally: &m
 }
 
 /// A round that takes a backup under writers and restores it. Exactly the writes in the backup are there afterwards.
-fn restore(round: u32, kind: Kind, hands: &Hands<'_>, chance: &mut Chance, tally: &mut Tally) {
+fn restore(
+    round: u32,
+    kind: Kind,
+    hands: &CommandRunner<'_>,
+    chance: &mut Rng,
+    tally: &mut Statistics,
+) {
     let (zk, folder) = (hands.zk, tempfile::tempdir().unwrap());
     let mut plan = Plan::new(kind, zk.intent().0, chance);
     println!("chaos: {round}: {plan}");
     let (both, file) = (writers(zk, round), folder.path().join("backup.tgz"));
-    chance.pass(1, 4);
+    chance.sleep_between(1, 4);
     let written = both.each_ref().map(|(_, it)| it.written.clone());
     let backup = recovery::back_up(zk, &file, &written);
     // A writer takes a counter that goes back for lost data, so both stop before the restore.
@@ -146,11 +158,17 @@ fn restore(round: u32, kind: Kind, hands: &Hands<'_>, chance: &mut Chance, tally
 }
 
 /// A round that loses a majority of the voters and repairs the quorum. The writers run throughout.
-fn repair(round: u32, kind: Kind, hands: &Hands<'_>, chance: &mut Chance, tally: &mut Tally) {
+fn repair(
+    round: u32,
+    kind: Kind,
+    hands: &CommandRunner<'_>,
+    chance: &mut Rng,
+    tally: &mut Statistics,
+) {
     let (zk, folder) = (hands.zk, tempfile::tempdir().unwrap());
     if zk.intent().0 == 1 {
         let scale = "scale zk --replicas 3";
-        hands.ends_well(hands.runs(scale), scale);
+        hands.retry_until_healthy(hands.run(scale), scale);
     }
     let mut plan = Plan::new(kind, zk.intent().0, chance);
     println!("chaos: {round}: {plan}");
@@ -196,38 +214,38 @@ fn writers(zk: &Ensemble<'_>, round: u32) -> [(&'static str, Writing); 2] {
 
 /// Runs the planned command with its fault, and waits until the ensemble has converged.
 #[track_caller]
-fn act(hands: &Hands<'_>, plan: &Plan, chance: &mut Chance) {
+fn act(hands: &CommandRunner<'_>, plan: &Plan, chance: &mut Rng) {
     if let Some(id) = plan.drift {
         drift(hands.zk, id);
     }
     let old_uuid = hands.zk.identity();
-    let first = hands.starts(&plan.line, chance);
+    let first = hands.start(&plan.line, chance);
     let second = plan.beside.as_deref();
-    let second = second.map(|line| hands.starts_later(line, chance));
+    let second = second.map(|line| hands.start_later(line, chance));
     let ended = meanwhile(hands, first, plan, chance).end();
     match second.map(|it| it.join().unwrap()) {
         second if RECOVERIES.contains(&plan.verb) => {
             let runs = second.into_iter().chain([ended]).collect();
             recovery::finish(hands, &plan.line, runs, &old_uuid);
         }
-        Some(second) => hands.end_in_order(&[ended, second]),
-        None => hands.ends_well(ended, &plan.line),
+        Some(second) => hands.follow_hints(&[ended, second]),
+        None => hands.retry_until_healthy(ended, &plan.line),
     }
 }
 
 /// Injects the fault while the first command runs. Returns the command that is running afterwards.
 #[track_caller]
-fn meanwhile(hands: &Hands<'_>, first: Running, plan: &Plan, chance: &mut Chance) -> Running {
+fn meanwhile(hands: &CommandRunner<'_>, first: Running, plan: &Plan, chance: &mut Rng) -> Running {
     match plan.fault {
         Fault::Nothing | Fault::Drift => {}
         Fault::Killed => return killed(hands, first, plan, chance),
         Fault::Together => {
             let other = format!("scale zk --replicas {}", voters(chance));
-            hands.starts(&other, chance).end();
+            hands.start(&other, chance).end();
         }
         breaks => {
-            chance.pass(0, 7);
-            breaks.strikes(hands.zk, chance);
+            chance.sleep_between(0, 7);
+            breaks.inject(hands.zk, chance);
         }
     }
     first
@@ -235,18 +253,18 @@ fn meanwhile(hands: &Hands<'_>, first: Running, plan: &Plan, chance: &mut Chance
 
 /// Kills the command at random moments and reruns it.
 #[track_caller]
-fn killed(hands: &Hands<'_>, first: Running, plan: &Plan, chance: &mut Chance) -> Running {
+fn killed(hands: &CommandRunner<'_>, first: Running, plan: &Plan, chance: &mut Rng) -> Running {
     let mut running = first;
     let (times, longest) = plan.kills();
     for _ in 0..times {
-        chance.pass(0, longest);
+        chance.sleep_between(0, longest);
         if running.is_over() {
             break;
         }
         let said = running.kill().stderr;
         let last = said.lines().last().unwrap_or("its start");
         println!("chaos: killed after: {last}");
-        running = hands.starts(&plan.line, chance);
+        running = hands.start(&plan.line, chance);
     }
     running
 }

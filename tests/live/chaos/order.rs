@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use crate::chaos::hands::Hands;
+use crate::chaos::hands::CommandRunner;
 use crate::ensemble::Ensemble;
 use crate::run::Run;
-use crate::run::is_within;
+use crate::run::poll_until;
 
 /// How long it may take to settle.
 const SETTLING: Duration = Duration::from_secs(180);
@@ -22,19 +22,19 @@ const TYPED: u32 = 8;
 /// The findings for an unfinished change.
 const LEFT: [&str; 3] = ["change-left", "unfinished-scale", "unfinished-update"];
 
-impl Hands<'_> {
+impl CommandRunner<'_> {
     /// Asserts that the command or a rerun succeeds, and that the ensemble is then healthy.
     #[track_caller]
-    pub(crate) fn ends_well(&self, mut ended: Run, line: &str) {
+    pub(crate) fn retry_until_healthy(&self, mut ended: Run, line: &str) {
         for _ in 0..AGAIN {
             if ended.code == Some(0) {
                 break;
             }
             // Terminating pods may block the other verbs. `scale` is rerun at once.
             if !line.starts_with("scale ") {
-                is_within(SETTLING, || self.zk.is_settled());
+                poll_until(SETTLING, || self.zk.is_settled());
             }
-            ended = self.runs(line);
+            ended = self.run(line);
         }
         ended.ok();
         self.zk.await_healthy();
@@ -43,16 +43,16 @@ impl Hands<'_> {
     /// Asserts that following the hints of `status` makes the ensemble healthy, however the
     /// commands ended.
     #[track_caller]
-    pub(crate) fn end_in_order(&self, runs: &[Run]) {
+    pub(crate) fn follow_hints(&self, runs: &[Run]) {
         let so = (0..TYPED).any(|_| self.comes_in_order());
         assert!(so, "not in order after these commands: {runs:#?}");
     }
 
     fn comes_in_order(&self) -> bool {
-        is_within(SETTLING, || self.zk.is_settled());
+        poll_until(SETTLING, || self.zk.is_settled());
         if let Some(line) = told(&self.zk.status()) {
             println!("chaos: typed: kubectl zk {line}");
-            self.runs_as_told(&line);
+            self.run_verbatim(&line);
         }
         self.zk.is_settled() && !is_left(&self.zk.status())
     }

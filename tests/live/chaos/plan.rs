@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::Path;
 
-use crate::chance::Chance;
+use crate::chance::Rng;
 
 /// The plugin's verbs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -108,7 +108,7 @@ pub(crate) struct Plan {
 
 impl Plan {
     /// Plans a round that starts with `now` voters.
-    pub(crate) fn new((verb, fault): Kind, now: u64, chance: &mut Chance) -> Self {
+    pub(crate) fn new((verb, fault): Kind, now: u64, chance: &mut Rng) -> Self {
         let fault = fault.unwrap_or_else(|| *chance.pick(&ANY).unwrap());
         let drifts = fault == Fault::Drift && 1 < now;
         let goal = if drifts { now } else { voters(chance) };
@@ -180,12 +180,12 @@ fn word(of: &impl fmt::Debug) -> String {
 }
 
 /// 1, 3 or 5.
-pub(crate) fn voters(chance: &mut Chance) -> u64 {
+pub(crate) fn voters(chance: &mut Rng) -> u64 {
     2 * chance.between(1, 3) - 1
 }
 
 /// The smallest majority of the voters, chosen at random.
-fn majority(voters: u64, chance: &mut Chance) -> Vec<u8> {
+fn majority(voters: u64, chance: &mut Rng) -> Vec<u8> {
     let mut ids: Vec<u8> = (1..=u8::try_from(voters).unwrap()).collect();
     ids.sort_by_cached_key(|_| chance.below(u64::MAX));
     ids.truncate(ids.len() / 2 + 1);
@@ -193,7 +193,7 @@ fn majority(voters: u64, chance: &mut Chance) -> Vec<u8> {
 }
 
 /// The round's main command. `goal` is the target number of voters.
-fn first(verb: Verb, now: u64, goal: u64, chance: &mut Chance) -> String {
+fn first(verb: Verb, now: u64, goal: u64, chance: &mut Rng) -> String {
     match verb {
         Verb::Scale => {
             let observers = chance.below(2);
@@ -210,12 +210,12 @@ fn first(verb: Verb, now: u64, goal: u64, chance: &mut Chance) -> String {
     }
 }
 
-fn update(chance: &mut Chance) -> String {
+fn update(chance: &mut Rng) -> String {
     format!("update zk --memory {}Mi", chance.between(384, 400))
 }
 
 /// A random concurrent command.
-fn another(now: u64, chance: &mut Chance) -> String {
+fn another(now: u64, chance: &mut Rng) -> String {
     let id = chance.between(1, now);
     match chance.below(6) {
         0 => "restart zk".to_owned(),
@@ -228,7 +228,7 @@ fn another(now: u64, chance: &mut Chance) -> String {
 }
 
 fn plans(seed: u64, now: u64) -> Vec<Plan> {
-    let mut chance = Chance::seeded(seed);
+    let mut chance = Rng::seeded(seed);
     let plan = |kind| Plan::new(kind, now, &mut chance.fork());
     kinds().take(2000).map(plan).collect()
 }

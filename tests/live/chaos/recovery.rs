@@ -6,16 +6,16 @@ use std::path::Path;
 use std::time::Duration;
 
 use crate::backup::acknowledged;
+use crate::backup::assert_exact;
 use crate::backup::has_no_torn_multi;
-use crate::backup::is_exact;
-use crate::chance::Chance;
-use crate::chaos::hands::Hands;
+use crate::chance::Rng;
+use crate::chaos::hands::CommandRunner;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Writing;
 use crate::ensemble::Written;
 use crate::run::Run;
 use crate::run::await_until;
-use crate::run::is_within;
+use crate::run::poll_until;
 
 /// For how long a recovery that failed is run again.
 const RETRYING: Duration = Duration::from_secs(420);
@@ -29,7 +29,7 @@ pub(crate) fn back_up(zk: &Ensemble<'_>, file: &Path, writers: &[Written]) -> BT
     await_until("a backup is taken", || {
         zk.namespace.zk(&["backup", zk.name, &to]).code == Some(0)
     });
-    let znodes = is_exact(file, &before);
+    let znodes = assert_exact(file, &before);
     if let Some(first) = writers.first() {
         has_no_torn_multi(&znodes, &first.path);
     }
@@ -48,7 +48,7 @@ pub(crate) fn znodes(zk: &Ensemble<'_>) -> BTreeSet<String> {
 /// Before the last of them stops, the running voters are a bare majority, so each of them logs every write. The surviving disks
 /// therefore have every acknowledged write, and a repair may lose none.
 #[track_caller]
-pub(crate) fn lose_quorum(zk: &Ensemble<'_>, lost: &[u8], writing: &Writing, chance: &mut Chance) {
+pub(crate) fn lose_quorum(zk: &Ensemble<'_>, lost: &[u8], writing: &Writing, chance: &mut Rng) {
     for &id in lost {
         writing.await_more(20);
         zk.scale(id, 0);
@@ -69,19 +69,19 @@ pub(crate) fn lose_quorum(zk: &Ensemble<'_>, lost: &[u8], writing: &Writing, cha
 
 /// Runs the command again until it has succeeded, and checks that the ensemble no longer accepts its old disks.
 #[track_caller]
-pub(crate) fn finish(hands: &Hands<'_>, line: &str, mut runs: Vec<Run>, old_uuid: &str) {
+pub(crate) fn finish(hands: &CommandRunner<'_>, line: &str, mut runs: Vec<Run>, old_uuid: &str) {
     // A repair that was killed after its last step is refused when it runs again.
     let is_done = |run: &Run| run.code == Some(0) || run.stderr.contains("has a quorum");
-    let finished = is_within(RETRYING, || {
+    let finished = poll_until(RETRYING, || {
         if !runs.iter().any(is_done) {
             let last = runs.last().unwrap().stderr.lines();
             let error = last.filter(|it| it.to_lowercase().starts_with("error"));
             println!("chaos: run again after: {}", error.collect::<String>());
-            runs.push(hands.runs(line));
+            runs.push(hands.run(line));
         }
         runs.iter().any(is_done)
     });
     assert!(finished, "the same command does not finish it: {runs:#?}");
-    hands.end_in_order(&runs);
+    hands.follow_hints(&runs);
     assert_ne!(hands.zk.identity(), old_uuid, "{runs:#?}");
 }

@@ -4,9 +4,9 @@
 use std::sync::Arc;
 use std::sync::Mutex;
 
-use crate::chance::Chance;
-use crate::passage::Keeper;
-use crate::passage::Passage;
+use crate::chance::Rng;
+use crate::passage::ApiProxy;
+use crate::passage::Interceptor;
 
 /// The percentage of requests to delay.
 const HELD: u64 = 15;
@@ -15,19 +15,19 @@ const HELD: u64 = 15;
 const CHANGES: [&[u8]; 3] = [b"DELETE ", b"PATCH ", b"POST "];
 
 /// Delays requests at random.
-struct Slow(Mutex<Chance>);
+struct Slow(Mutex<Rng>);
 
 /// Starts a delaying proxy.
-pub(crate) fn slow(chance: Chance) -> Passage {
-    Passage::open(Arc::new(Slow(Mutex::new(chance))))
+pub(crate) fn slow(chance: Rng) -> ApiProxy {
+    ApiProxy::open(Arc::new(Slow(Mutex::new(chance))))
 }
 
-impl Keeper for Slow {
+impl Interceptor for Slow {
     fn asked(&self, bytes: &[u8]) -> bool {
         let held = self.held(bytes);
         let is_held = held.is_some();
         if let Some(mut chance) = held {
-            chance.pass(1, 30);
+            chance.sleep_between(1, 30);
         }
         is_held
     }
@@ -36,7 +36,7 @@ impl Keeper for Slow {
 impl Slow {
     /// If the request is to be delayed, returns a generator for the delay, so that no lock is held
     /// while sleeping.
-    fn held(&self, bytes: &[u8]) -> Option<Chance> {
+    fn held(&self, bytes: &[u8]) -> Option<Rng> {
         if !may_be_late(bytes) {
             return None;
         }

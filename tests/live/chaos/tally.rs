@@ -13,7 +13,7 @@ use crate::writers::stall;
 
 /// The rounds so far.
 #[derive(Default)]
-pub(crate) struct Tally {
+pub(crate) struct Statistics {
     rounds: u32,
     /// Rounds with a concurrent second command.
     second: u32,
@@ -44,7 +44,7 @@ struct Sort {
     stall: f64,
 }
 
-impl Tally {
+impl Statistics {
     /// Records one writer's writes in a round.
     pub(crate) fn add(&mut self, plan: &Plan, written: Written) {
         let sort = self.sorts.entry(plan.sort()).or_default();
@@ -102,7 +102,7 @@ impl Tally {
     }
 
     /// Prints the summary.
-    pub(crate) fn tell(&self, seed: u64) {
+    pub(crate) fn print(&self, seed: u64) {
         for (name, Sort { rounds, stall }) in &self.sorts {
             match self.recoveries.get(name) {
                 Some(Recoveries { expected, lost, .. }) => println!(

@@ -6,7 +6,7 @@ use serde_json::json;
 use tempfile::NamedTempFile;
 
 use crate::bed;
-use crate::causes::typed;
+use crate::causes::run_hint;
 use crate::ensemble::write_to;
 use crate::namespace::Namespace;
 use crate::others::layout::Layout;
@@ -20,13 +20,13 @@ use crate::run::run;
 /// single follower, and the leader.
 #[track_caller]
 pub(crate) fn goes_through_its_states(layout: Layout) {
-    Other::new(layout.name, layout).goes_through_its_states();
+    ThirdPartyEnsemble::new(layout.name, layout).goes_through_its_states();
 }
 
 /// Its servers refuse `conf`, and sessions without SASL.
 #[track_caller]
 pub(crate) fn wants_sasl(layout: Layout) {
-    let other = Other::new("sasl", layout);
+    let other = ThirdPartyEnsemble::new("sasl", layout);
     await_until("the AdminServers tell the voters", || {
         let findings = other.status()["findings"].to_string();
         findings.contains("needs-sasl") && !findings.contains("guessed")
@@ -38,14 +38,14 @@ pub(crate) fn wants_sasl(layout: Layout) {
 /// directory of the container.
 #[track_caller]
 pub(crate) fn moves(layout: Layout, folder: &str) {
-    let other = Other::new(layout.name, layout);
+    let other = ThirdPartyEnsemble::new(layout.name, layout);
     let namespace = &other.namespace;
     let service = namespace.field("service", layout.service.0, ".spec.clusterIP");
     let written = write_to(&[service].into(), 100);
     let (file, pod) = (NamedTempFile::new().unwrap(), other.pod(other.leader()));
     let file = file.path().display();
     let exec = format!("kubectl exec {pod} -n {} -- tar", namespace.name);
-    typed(&format!("{exec} -C {folder} -cz version-2 >{file}"));
+    run_hint(&format!("{exec} -C {folder} -cz version-2 >{file}"));
     other.goes_through_its_states();
     let restore = [
         "restore",
@@ -55,13 +55,13 @@ pub(crate) fn moves(layout: Layout, folder: &str) {
         "--replicas",
         "1",
     ];
-    let restored = namespace.zk(&restore).ends_with(0);
-    typed(&restored.hinted()[0]);
+    let restored = namespace.zk(&restore).exits_with(0);
+    run_hint(&restored.hinted()[0]);
     namespace.ensemble("zk2").verify_at(1, &written);
 }
 
 /// A deployed third-party ensemble.
-struct Other {
+struct ThirdPartyEnsemble {
     layout: Layout,
     namespace: Namespace,
 }
@@ -69,7 +69,7 @@ struct Other {
 /// The ID and role of a serving server.
 type Served = (u64, String);
 
-impl Other {
+impl ThirdPartyEnsemble {
     fn new(test: &str, layout: Layout) -> Self {
         let namespace = Namespace::new(test);
         // Not every tool keeps to the restricted standard.
@@ -296,7 +296,7 @@ impl Other {
             let to = file.path().to_str().unwrap();
             namespace.zk(&["backup", name, "-o", to]).ok();
         } else if std::env::var("STATES").is_ok() {
-            self.zk(&["backup", name, "-o", "/dev/null"]).ends_with(1);
+            self.zk(&["backup", name, "-o", "/dev/null"]).exits_with(1);
         }
         let whose = format!("made by {}", self.layout.made_by);
         for verb in [
@@ -304,10 +304,14 @@ impl Other {
             &["restart"],
             &["delete", "--yes"],
         ] {
-            self.zk(&[verb, &[name]].concat()).ends_with(1).says(&whose);
+            self.zk(&[verb, &[name]].concat())
+                .exits_with(1)
+                .stderr_contains(&whose);
         }
         let restore = ["restore", name, "--from", "tests/cli/restore/zk.tgz"];
-        self.zk(&restore).ends_with(1).says("another tool made it");
+        self.zk(&restore)
+            .exits_with(1)
+            .stderr_contains("another tool made it");
         let mut servers = seen["servers"].as_array().unwrap().iter();
         assert!(
             servers.all(|it| self
@@ -328,7 +332,7 @@ impl Other {
         let report = NamedTempFile::new().unwrap();
         let report = report.path().to_str().unwrap();
         self.zk(&["report", name, "-o", report]).ok();
-        let services = typed(&format!("tar -xzOf {report} --wildcards '*services.yaml'")).stdout;
+        let services = run_hint(&format!("tar -xzOf {report} --wildcards '*services.yaml'")).stdout;
         assert!(
             services.contains(&format!("name: {service}\n")),
             "{services}"
@@ -390,7 +394,9 @@ impl Other {
         };
         select("here".into());
         let refused = self.namespace.zk(&["connection-string", self.layout.name]);
-        refused.ends_with(1).says("has no Service for clients");
+        refused
+            .exits_with(1)
+            .stderr_contains("has no Service for clients");
         self.is_judged("its Service broken", 3, "degraded");
         assert_eq!(self.status()["findings"][0]["id"], "no-service");
         select(Value::Null);

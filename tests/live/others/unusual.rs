@@ -4,7 +4,7 @@
 use serde_json::Value;
 use tempfile::NamedTempFile;
 
-use crate::causes::typed;
+use crate::causes::run_hint;
 use crate::namespace::Namespace;
 use crate::run::await_some;
 use crate::run::await_until;
@@ -58,7 +58,9 @@ fn without_declared_ports_and_then_standalone_twice() {
     let backup = ["backup", "zk", "-o", file.path().to_str().unwrap()];
     namespace.user_for("saver", &["backup"]).zk(&backup).ok();
     let elsewhere = namespace.zk(&[&backup[..], &["--admin-port", "9991"]].concat());
-    elsewhere.ends_with(1).says("nothing listens at port 9991");
+    elsewhere
+        .exits_with(1)
+        .stderr_contains("nothing listens at port 9991");
     let checked = namespace.zk(&["check", "zk", "-o", "json"]).stdout;
     assert!(checked.contains("can reach port 9990"), "{checked}");
 
@@ -79,11 +81,11 @@ fn without_declared_ports_and_then_standalone_twice() {
         "{seen}"
     );
     let why = "servers 1 and 2 run standalone";
-    namespace.zk(&RESTORE).ends_with(1).says(why);
+    namespace.zk(&RESTORE).exits_with(1).stderr_contains(why);
     namespace
         .zk(&["connection-string", "zk"])
-        .ends_with(0)
-        .says(why);
+        .exits_with(0)
+        .stderr_contains(why);
 }
 
 /// Servers 1 and 2 in one namespace, and server 3, which leads, in another.
@@ -113,9 +115,9 @@ fn soak_spread_over_two_namespaces() {
     let backup = ["backup", "zk", "-o", file.path().to_str().unwrap()];
     let refused = new
         .zk(&backup)
-        .ends_with(1)
-        .says("its leader runs outside namespace");
-    assert!(typed(&refused.hinted()[0]).stdout.contains("\nzk "));
+        .exits_with(1)
+        .stderr_contains("its leader runs outside namespace");
+    assert!(run_hint(&refused.hinted()[0]).stdout.contains("\nzk "));
     old.zk(&backup).ok();
     new.zk(&RESTORE).ok();
 }

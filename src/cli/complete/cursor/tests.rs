@@ -21,11 +21,11 @@ fn program() -> Command {
 fn at(line: &str) -> String {
     let program = program();
     let words: Vec<String> = line.split(' ').map(str::to_owned).collect();
-    match read(&program, &words).at {
-        At::Verb => "verb".to_owned(),
-        At::Flag => "flag".to_owned(),
-        At::Value { arg, typed, prefix } => format!("{prefix}{}:{typed}", arg.get_id()),
-        At::Unknown => "-".to_owned(),
+    match read(&program, &words).position {
+        Position::Verb => "verb".to_owned(),
+        Position::Flag => "flag".to_owned(),
+        Position::Value { arg, typed, prefix } => format!("{prefix}{}:{typed}", arg.get_id()),
+        Position::Unknown => "-".to_owned(),
     }
 }
 

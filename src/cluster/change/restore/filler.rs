@@ -7,7 +7,7 @@ use crate::manifest::restore::CONTAINER;
 
 /// The state of the helper pod that fills a disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Filler {
+pub enum HelperPodState {
     /// The pod is pending for this reason.
     Waits(String),
     /// The pod is running.
@@ -19,7 +19,7 @@ pub enum Filler {
 }
 
 /// Uses the state of the helper container, because an injected sidecar may keep running.
-pub(super) fn filler(pod: &Pod) -> Filler {
+pub(super) fn state_of(pod: &Pod) -> HelperPodState {
     let status = pod.status.clone().unwrap_or_default();
     let mut containers = status.container_statuses.iter().flatten();
     let own = containers.find(|it| it.name == CONTAINER);
@@ -32,23 +32,23 @@ pub(super) fn filler(pod: &Pod) -> Filler {
         ContainerState {
             terminated: Some(end),
             ..
-        } if end.exit_code == 0 => Filler::Done,
+        } if end.exit_code == 0 => HelperPodState::Done,
         ContainerState {
             terminated: Some(end),
             ..
         } => {
             let reason = end.message.or(end.reason);
-            Filler::Failed(reason.unwrap_or_else(|| format!("exit code {}", end.exit_code)))
+            HelperPodState::Failed(reason.unwrap_or_else(|| format!("exit code {}", end.exit_code)))
         }
         ContainerState {
             running: Some(_), ..
-        } => Filler::Runs,
+        } => HelperPodState::Runs,
         _ if status.phase.as_deref() == Some("Failed") => {
-            Filler::Failed(status.message.or(status.reason).unwrap_or_default())
+            HelperPodState::Failed(status.message.or(status.reason).unwrap_or_default())
         }
         ContainerState { waiting, .. } => {
             let waits = waiting.and_then(|it| it.message.or(it.reason));
-            Filler::Waits(
+            HelperPodState::Waits(
                 waits
                     .or_else(unscheduled)
                     .unwrap_or_else(|| "starting".to_owned()),

@@ -16,9 +16,9 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::change::remove::Kind;
-use crate::cluster::change::remove::Thing;
-use crate::cluster::change::remove::ours;
-use crate::cluster::change::remove::thing;
+use crate::cluster::change::remove::OwnedObject;
+use crate::cluster::change::remove::ensemble_selector;
+use crate::cluster::change::remove::owned_object;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
 use crate::cluster::observe::lists;
@@ -30,19 +30,19 @@ use crate::ensemble::intent::labels;
 use crate::manifest::identity;
 use crate::manifest::restore::empty_claim;
 use crate::plan::seed::Disk;
-use crate::plan::seed::Site;
+use crate::plan::seed::RestoreState;
 
 /// The objects observed for an in-place restore.
-pub(crate) struct Found {
-    pub(crate) sets: Vec<Thing>,
+pub(crate) struct RestoreObjects {
+    pub(crate) sets: Vec<OwnedObject>,
     pods: Vec<String>,
     claims: BTreeMap<ServerId, PersistentVolumeClaim>,
     secret: Option<Secret>,
 }
 
-impl Found {
+impl RestoreObjects {
     /// Returns the input of the restore planner.
-    pub(crate) fn site(&self) -> Site {
+    pub(crate) fn restore_state(&self) -> RestoreState {
         let disk = |claim: &PersistentVolumeClaim| Disk {
             uid: claim.uid().unwrap_or_default(),
             going: claim.metadata.deletion_timestamp.is_some(),
@@ -52,7 +52,7 @@ impl Found {
                 .is_some_and(|it| it.phase.as_deref() == Some("Lost")),
             founded: claim.annotations().get(labels::FOUNDED).cloned(),
         };
-        Site {
+        RestoreState {
             has_sets: !self.sets.is_empty(),
             pods: self.pods.clone(),
             disks: self.claims.iter().map(|(id, it)| (*id, disk(it))).collect(),
@@ -61,18 +61,24 @@ impl Found {
     }
 
     /// The disks of these servers.
-    pub(crate) fn disks(&self, ids: &BTreeSet<ServerId>) -> Vec<Thing> {
+    pub(crate) fn disks(&self, ids: &BTreeSet<ServerId>) -> Vec<OwnedObject> {
         let claims = ids.iter().filter_map(|id| self.claims.get(id));
-        claims.map(|it| thing(it, Kind::Disk)).collect()
+        claims.map(|it| owned_object(it, Kind::Disk)).collect()
     }
 }
 
 impl Cluster {
     /// Reads the StatefulSets first, then their pods, then the claims and the Secret that pods use.
-    pub(crate) async fn found(&self, name: &EnsembleName) -> Result<Found, Fault> {
-        let sets = self.of_kind::<StatefulSet>(name, Kind::StatefulSet).await?;
-        let pods = self.pods_left(name).await?;
-        let claims: Vec<PersistentVolumeClaim> = lists::list(&self.api(), &ours(name)).await?;
+    pub(crate) async fn restore_objects(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<RestoreObjects, Fault> {
+        let sets = self
+            .owned_of_kind::<StatefulSet>(name, Kind::StatefulSet)
+            .await?;
+        let pods = self.remaining_pods(name).await?;
+        let claims: Vec<PersistentVolumeClaim> =
+            lists::list(&self.api(), &ensemble_selector(name)).await?;
         let claims = claims
             .into_iter()
             .filter_map(|it| Some((facts::server_id(&it.metadata)?, it)));
@@ -80,7 +86,7 @@ impl Cluster {
         let claims = claims
             .filter(|(id, it)| it.name_any() == name.claim(*id))
             .collect();
-        Ok(Found {
+        Ok(RestoreObjects {
             sets,
             pods,
             claims,
@@ -89,7 +95,7 @@ impl Cluster {
     }
 
     /// Creates the first disk.
-    pub(crate) async fn make_disk(&self, ensemble: &Ensemble) -> Result<(), Fault> {
+    pub(crate) async fn create_first_disk(&self, ensemble: &Ensemble) -> Result<(), Fault> {
         if let Some(claim) = empty_claim(ensemble) {
             self.api().create(&PostParams::default(), &claim).await?;
         }
@@ -101,7 +107,7 @@ impl Cluster {
     /// ensemble is deleted before its servers have started.
     pub(crate) async fn mark_seeded(
         &self,
-        found: &Found,
+        found: &RestoreObjects,
         ensemble: &Ensemble,
         uuid: &str,
     ) -> Result<(), Fault> {
@@ -115,7 +121,11 @@ impl Cluster {
     }
 
     /// Sets the UUID in the identity Secret, and keeps the password.
-    pub(crate) async fn renew_identity(&self, found: &Found, uuid: &str) -> Result<(), Fault> {
+    pub(crate) async fn set_identity_uuid(
+        &self,
+        found: &RestoreObjects,
+        uuid: &str,
+    ) -> Result<(), Fault> {
         if let Some(secret) = &found.secret {
             let patch = Patch::Merge(json!({
                 "metadata": {"uid": secret.uid(), "resourceVersion": secret.resource_version()},

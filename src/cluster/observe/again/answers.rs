@@ -6,74 +6,75 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 use crate::ensemble::Mode;
-use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::ProbeResponse;
 
 /// The maximum age of a response while its pod is unchanged. A change to a serving server shows
 /// elsewhere first.
-const OLDEST: Duration = Duration::from_secs(3);
+const MAX_AGE: Duration = Duration::from_secs(3);
 
 /// The maximum age of the leader's response once all servers serve. Only its follower count is then
 /// left to wait for.
-const LEADER: Duration = Duration::from_millis(1500);
+const LEADER_MAX_AGE: Duration = Duration::from_millis(1500);
 
 /// The probe interval for an unresponsive server. A server takes longer than this from opening its
 /// port to serving.
-const SILENT: Duration = Duration::from_millis(700);
+const UNRESPONSIVE_INTERVAL: Duration = Duration::from_millis(700);
 
 /// The probe interval for short-lived states: an election, or a member list older than another
 /// server's.
-const BRIEF: Duration = Duration::from_millis(200);
+const TRANSIENT_INTERVAL: Duration = Duration::from_millis(200);
 
 /// The latest probe results, by pod UID.
 #[derive(Clone, Default)]
-pub(super) struct Answers(BTreeMap<String, Said>);
+pub(super) struct ProbeCache(BTreeMap<String, CachedProbe>);
 
 /// A probe result, with its time and the pod's resource version at that time.
 #[derive(Clone)]
-struct Said {
+struct CachedProbe {
     probe: Probe,
     when: Instant,
     version: String,
     /// Whether the pod is being deleted.
-    ends: bool,
+    terminating: bool,
 }
 
-impl Answers {
-    pub(super) fn note(&mut self, pod: &Pod, probe: Probe, when: Instant) {
+impl ProbeCache {
+    pub(super) fn record(&mut self, pod: &Pod, probe: Probe, when: Instant) {
         let version = pod.version.clone();
-        let said = Said {
+        let said = CachedProbe {
             probe,
             when,
             version,
-            ends: pod.deleting,
+            terminating: pod.deleting,
         };
         self.0.insert(pod.uid.clone(), said);
     }
 
     /// Drops the results of pods that no longer run, and serving responses that predate a pod's
     /// deletion.
-    pub(super) fn keep(&mut self, pods: &[&Pod]) {
+    pub(super) fn prune(&mut self, pods: &[&Pod]) {
         self.0.retain(|uid, said| {
             let pod = pods.iter().find(|pod| pod.uid == *uid && pod.running);
-            let ended = std::mem::replace(&mut said.ends, pod.is_none_or(|pod| pod.deleting));
-            pod.is_some() && (ended == said.ends || !said.serves())
+            let ended =
+                std::mem::replace(&mut said.terminating, pod.is_none_or(|pod| pod.deleting));
+            pod.is_some() && (ended == said.terminating || !said.serves())
         });
     }
 
     /// Whether the pod's cached result is missing or stale.
     pub(super) fn is_due(&self, pod: &Pod, now: Instant) -> bool {
-        let holds = |said: &Said| {
+        let holds = |said: &CachedProbe| {
             let has_turn = self.next_in_turn(now) == Some(&pod.uid);
-            said.version == pod.version && now < said.when + self.lasts(said) && !has_turn
+            said.version == pod.version && now < said.when + self.max_age(said) && !has_turn
         };
         !self.0.get(&pod.uid).is_some_and(holds)
     }
 
     /// Whether any server's role or member list has changed, in which case the other responses may
     /// be stale too.
-    pub(super) fn differ(&self, before: &Self) -> bool {
+    pub(super) fn differs_from(&self, before: &Self) -> bool {
         let part = |all: &Self, uid: &String| {
             let answer = all.0.get(uid)?.answer()?;
             Some((answer.mode, answer.config.clone()))
@@ -85,47 +86,59 @@ impl Answers {
 
     /// Whether the pod's server was serving at its last probe.
     pub(super) fn serves(&self, pod: &Pod) -> bool {
-        self.0.get(&pod.uid).is_some_and(Said::serves)
+        self.0.get(&pod.uid).is_some_and(CachedProbe::serves)
     }
 
     /// Whether all probed servers are serving, and no member list has more servers than were
     /// probed.
     pub(super) fn all_serve(&self) -> bool {
-        let listed = |it: &Answer| it.config.as_ref().map_or(0, |list| list.servers.len());
-        let serves = |said: &Said| said.answer().is_some_and(|it| listed(it) <= self.0.len());
+        let listed = |it: &ProbeResponse| it.config.as_ref().map_or(0, |list| list.servers.len());
+        let serves =
+            |said: &CachedProbe| said.answer().is_some_and(|it| listed(it) <= self.0.len());
         !self.0.is_empty() && self.0.values().all(serves)
     }
 
     pub(super) fn probes(&self) -> BTreeMap<String, Probe> {
-        let probe = |(uid, said): (&String, &Said)| (uid.clone(), said.probe.clone());
+        let probe = |(uid, said): (&String, &CachedProbe)| (uid.clone(), said.probe.clone());
         self.0.iter().map(probe).collect()
     }
 
-    fn lasts(&self, said: &Said) -> Duration {
-        let newest = self.0.values().map(Said::list_version).max().flatten();
+    fn max_age(&self, said: &CachedProbe) -> Duration {
+        let newest = self
+            .0
+            .values()
+            .map(CachedProbe::list_version)
+            .max()
+            .flatten();
         match said.answer() {
-            Some(_) if said.list_version().is_some_and(|it| Some(it) < newest) => BRIEF,
-            Some(it) if it.mode == Mode::Leader && self.all_serve() => LEADER,
-            _ => OLDEST,
+            Some(_) if said.list_version().is_some_and(|it| Some(it) < newest) => {
+                TRANSIENT_INTERVAL
+            }
+            Some(it) if it.mode == Mode::Leader && self.all_serve() => LEADER_MAX_AGE,
+            _ => MAX_AGE,
         }
     }
 
     /// Servers that are not serving are probed round-robin: they usually start together, and probes
     /// slow their startup.
     fn next_in_turn(&self, now: Instant) -> Option<&String> {
-        let waiting = || self.0.iter().filter(|(_, it)| !it.serves() && !it.ends);
+        let waiting = || {
+            self.0
+                .iter()
+                .filter(|(_, it)| !it.serves() && !it.terminating)
+        };
         let (_, last) = waiting().max_by_key(|(_, said)| said.when)?;
         let pause = match last.probe {
-            Probe::NotServing => BRIEF,
-            _ => SILENT,
+            Probe::NotServing => TRANSIENT_INTERVAL,
+            _ => UNRESPONSIVE_INTERVAL,
         };
         let (uid, _) = waiting().min_by_key(|(_, said)| said.when)?;
         (last.when + pause <= now).then_some(uid)
     }
 }
 
-impl Said {
-    fn answer(&self) -> Option<&Answer> {
+impl CachedProbe {
+    fn answer(&self) -> Option<&ProbeResponse> {
         match &self.probe {
             Probe::Answered(answer) => Some(answer),
             _ => None,
@@ -161,15 +174,15 @@ mod tests {
         seen.members[&ServerId::any(number)].probe.clone()
     }
 
-    fn said(probes: [Probe; 3]) -> Answers {
-        let mut answers = Answers::default();
+    fn said(probes: [Probe; 3]) -> ProbeCache {
+        let mut answers = ProbeCache::default();
         for (number, probe) in (1..).zip(probes) {
-            answers.note(&pod(number), probe, Instant::now());
+            answers.record(&pod(number), probe, Instant::now());
         }
         answers
     }
 
-    fn due(answers: &Answers, after: Duration) -> Vec<u8> {
+    fn due(answers: &ProbeCache, after: Duration) -> Vec<u8> {
         let is_due = |number: &u8| answers.is_due(&pod(*number), Instant::now() + after);
         (1..=3).filter(is_due).collect()
     }
@@ -177,12 +190,12 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn how_long_an_answer_holds() {
         let all = said([1, 2, 3].map(serving));
-        assert!(due(&all, SILENT).is_empty());
-        assert_eq!(due(&all, LEADER), [1]);
-        assert_eq!(due(&all, OLDEST), [1, 2, 3]);
+        assert!(due(&all, UNRESPONSIVE_INTERVAL).is_empty());
+        assert_eq!(due(&all, LEADER_MAX_AGE), [1]);
+        assert_eq!(due(&all, MAX_AGE), [1, 2, 3]);
         let silent = said([serving(1), serving(2), Probe::Refused]);
-        assert!(due(&silent, BRIEF).is_empty());
-        assert_eq!(due(&silent, LEADER), [3]);
+        assert!(due(&silent, TRANSIENT_INTERVAL).is_empty());
+        assert_eq!(due(&silent, LEADER_MAX_AGE), [3]);
         let changed = Pod {
             version: "8".to_owned(),
             ..pod(2)
@@ -195,9 +208,9 @@ mod tests {
         let mut answers = said([0; 3].map(|_| Probe::NotServing));
         for number in [1, 2, 3, 1] {
             assert!(due(&answers, Duration::ZERO).is_empty());
-            tokio::time::advance(BRIEF).await;
+            tokio::time::advance(TRANSIENT_INTERVAL).await;
             assert_eq!(due(&answers, Duration::ZERO), [number]);
-            answers.note(&pod(number), Probe::NotServing, Instant::now());
+            answers.record(&pod(number), Probe::NotServing, Instant::now());
         }
     }
 
@@ -208,8 +221,8 @@ mod tests {
             answer.config.as_mut().unwrap().version = Some(9);
         }
         let answers = said([serving(1), late, serving(3)]);
-        assert_eq!(due(&answers, BRIEF), [2]);
-        assert!(answers.differ(&said([1, 2, 3].map(serving))));
+        assert_eq!(due(&answers, TRANSIENT_INTERVAL), [2]);
+        assert!(answers.differs_from(&said([1, 2, 3].map(serving))));
     }
 
     #[tokio::test(start_paused = true)]
@@ -219,11 +232,11 @@ mod tests {
             deleting: true,
             ..pod(number)
         };
-        answers.keep(&[&pod(1), &ends(2), &ends(3)]);
+        answers.prune(&[&pod(1), &ends(2), &ends(3)]);
         assert_eq!(answers.probes().into_keys().collect::<Vec<_>>(), ["1", "3"]);
-        assert_eq!(answers.next_in_turn(Instant::now() + OLDEST), None);
-        answers.note(&ends(2), serving(2), Instant::now());
-        answers.keep(&[&ends(2)]);
+        assert_eq!(answers.next_in_turn(Instant::now() + MAX_AGE), None);
+        answers.record(&ends(2), serving(2), Instant::now());
+        answers.prune(&[&ends(2)]);
         assert_eq!(answers.probes().len(), 1, "it has said so since");
     }
 
@@ -231,10 +244,10 @@ mod tests {
     async fn a_server_that_only_starts_plays_no_part() {
         let starting = said([serving(1), serving(2), Probe::NotServing]);
         let mut before = starting.clone();
-        before.keep(&[&pod(1), &pod(2)]);
-        assert!(!starting.differ(&before));
+        before.prune(&[&pod(1), &pod(2)]);
+        assert!(!starting.differs_from(&before));
         let all = said([1, 2, 3].map(serving));
-        assert!(all.differ(&before) && starting.differ(&all));
+        assert!(all.differs_from(&before) && starting.differs_from(&all));
         assert_eq!(
             [all, starting, before].map(|it| it.all_serve()),
             [true, false, false]

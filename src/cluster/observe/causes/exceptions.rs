@@ -25,7 +25,7 @@ const TAIL: Tail = Tail {
 };
 
 /// The maximum number of concurrent log reads.
-const AT_ONCE: usize = 16;
+const CONCURRENCY: usize = 16;
 
 /// The timeout for reading a log over a fast connection.
 const DEADLINE: Duration = Duration::from_secs(3);
@@ -42,7 +42,7 @@ impl Cluster {
                 reads.push(Box::pin(self.add_exception(&seen.namespace, pod)));
             }
         }
-        let each = stream::iter(reads).for_each_concurrent(AT_ONCE, |read| read);
+        let each = stream::iter(reads).for_each_concurrent(CONCURRENCY, |read| read);
         each.await;
     }
 
@@ -54,7 +54,7 @@ impl Cluster {
         };
         let deadline = self.patience.of(DEADLINE).max(DEADLINE);
         if let Ok(Ok(log)) = timeout(deadline, logs::tail(&pods, container, TAIL)).await {
-            pod.exception = exception::repeated(&log).map(str::to_owned);
+            pod.exception = exception::find_repeated(&log).map(str::to_owned);
         }
     }
 }

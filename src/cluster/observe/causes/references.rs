@@ -29,7 +29,10 @@ impl Cluster {
             for pod in waiting.filter_map(|it| it.pod.as_mut()) {
                 let is_missing = match exists {
                     Some(exists) => !exists,
-                    None => self.kubelet_misses(&seen.namespace, pod, &reference).await,
+                    None => {
+                        self.kubelet_reports_missing(&seen.namespace, pod, &reference)
+                            .await
+                    }
                 };
                 pod.missing.extend(is_missing.then(|| reference.clone()));
             }
@@ -72,7 +75,12 @@ impl Cluster {
     }
 
     /// Whether the container's status or the pod's last event says that the object does not exist.
-    async fn kubelet_misses(&self, namespace: &str, pod: &Pod, reference: &Reference) -> bool {
+    async fn kubelet_reports_missing(
+        &self,
+        namespace: &str,
+        pod: &Pod,
+        reference: &Reference,
+    ) -> bool {
         let of_node =
             |it: &Event| !matches!(it.reason.as_deref(), Some("Scheduled" | "FailedScheduling"));
         let last = self.last_event(namespace, ("Pod", &pod.name, &pod.uid), of_node);
@@ -84,5 +92,5 @@ impl Cluster {
 
 fn awaits_start(member: &Member) -> bool {
     let waits = |pod: &Pod| pod.never_ran() && !pod.deleting;
-    !member.is_old() && member.pod.as_ref().is_some_and(waits)
+    !member.has_outdated_pod() && member.pod.as_ref().is_some_and(waits)
 }

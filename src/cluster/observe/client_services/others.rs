@@ -16,7 +16,7 @@ use crate::manifest::services::selects;
 impl Cluster {
     /// Returns a Service that selects a server's pod and targets its client port. Prefers one with
     /// a cluster IP, and falls back to a headless one if `or_headless` is set.
-    pub(crate) async fn service_of_other(
+    pub(crate) async fn third_party_service(
         &self,
         seen: &Observed,
         or_headless: bool,

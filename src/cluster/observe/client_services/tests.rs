@@ -55,11 +55,11 @@ fn from_where_it_is_reached() {
     let ports = json!([{"name": "client", "port": 2181, "nodePort": 31000}]);
     assert_eq!(
         exposure(&json!({"ports": ports}), &json!({})),
-        Exposure::Inside("ClusterIP".to_owned())
+        Exposure::Internal("ClusterIP".to_owned())
     );
     assert_eq!(
         exposure(&json!({"type": "NodePort", "ports": ports}), &json!({})),
-        Exposure::Nodes(Some(31000))
+        Exposure::NodePort(Some(31000))
     );
     let balancer = json!({"type": "LoadBalancer", "ports": ports});
     assert_eq!(

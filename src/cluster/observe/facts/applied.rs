@@ -8,33 +8,33 @@ use kube::core::ObjectMeta;
 use serde_json::Value;
 
 use crate::cluster::Object;
-use crate::cluster::observe::facts::foreign::Field;
+use crate::cluster::observe::facts::foreign::ExternalField;
 use crate::cluster::observe::facts::foreign::Path;
 use crate::cluster::observe::facts::foreign::entries;
+use crate::cluster::observe::facts::foreign::external_fields;
 use crate::cluster::observe::facts::foreign::find;
-use crate::cluster::observe::facts::foreign::foreign;
 use crate::cluster::observe::facts::foreign::is_ours;
 use crate::cluster::observe::facts::foreign::paths;
-use crate::cluster::observe::facts::foreign::restore;
+use crate::cluster::observe::facts::foreign::revert_fields;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::labels;
 
 /// Returns `live` with external edits reverted and `wanted` applied, and whether it had any
 /// external edits.
-pub(crate) fn applied_over<K: Object>(live: &K, wanted: &K) -> (Value, bool) {
+pub(crate) fn preview_apply<K: Object>(live: &K, wanted: &K) -> (Value, bool) {
     let [mut object, wanted] =
         [live, wanted].map(|it| serde_json::to_value(it).unwrap_or_default());
-    let theirs: Vec<Field> = foreign(live.meta());
-    restore(&mut object, &theirs, &wanted);
-    let gone = no_longer(&object, live.meta(), &wanted);
-    restore(&mut object, &gone, &wanted);
-    lay(&mut object, &wanted, false);
+    let theirs: Vec<ExternalField> = external_fields(live.meta());
+    revert_fields(&mut object, &theirs, &wanted);
+    let gone = replaced_fields(&object, live.meta(), &wanted);
+    revert_fields(&mut object, &gone, &wanted);
+    merge(&mut object, &wanted, false);
     (object, !theirs.is_empty())
 }
 
 /// Returns the fields we applied that the next apply removes or replaces entirely: those absent
 /// from `wanted`, and atomic maps and lists. The restart annotation is set by a patch, so it stays.
-fn no_longer(object: &Value, metadata: &ObjectMeta, wanted: &Value) -> Vec<Field> {
+fn replaced_fields(object: &Value, metadata: &ObjectMeta, wanted: &Value) -> Vec<ExternalField> {
     let applied =
         |entry: &ManagedFieldsEntry| is_ours(entry) && entry.operation.as_deref() == Some("Apply");
     let is_whole = |path: &Path| {
@@ -50,9 +50,9 @@ fn no_longer(object: &Value, metadata: &ObjectMeta, wanted: &Value) -> Vec<Field
     let is_leaf = |path: &Path| !ours.iter().any(|other| is_above(path, other));
     let changes = |path: &Path| find(wanted, path).is_none() || is_leaf(path) && is_whole(path);
     let gone = ours.iter().filter(|it| changes(it)).cloned();
-    let field = |path| Field {
+    let field = |path| ExternalField {
         path,
-        by: labels::MANAGER.to_owned(),
+        manager: labels::MANAGER.to_owned(),
         since: None,
     };
     gone.map(field).collect()
@@ -60,32 +60,32 @@ fn no_longer(object: &Value, metadata: &ObjectMeta, wanted: &Value) -> Vec<Field
 
 /// Merges `wanted` into `over`. Lists of named items merge by name, and other lists of equal length
 /// by index. Under `resources`, `500m` equals `0.5`.
-fn lay(over: &mut Value, wanted: &Value, quantities: bool) {
+fn merge(over: &mut Value, wanted: &Value, quantities: bool) {
     match (over, wanted) {
         (Value::Object(over), Value::Object(wanted)) => {
             for (key, value) in wanted {
                 let quantities = quantities || key == "resources";
-                lay(over.entry(key).or_insert(Value::Null), value, quantities);
+                merge(over.entry(key).or_insert(Value::Null), value, quantities);
             }
         }
         (Value::Array(over), Value::Array(wanted)) if are_named(over) && are_named(wanted) => {
             for value in wanted {
                 match over.iter_mut().find(|it| it["name"] == value["name"]) {
-                    Some(same) => lay(same, value, quantities),
+                    Some(same) => merge(same, value, quantities),
                     None => over.push(value.clone()),
                 }
             }
         }
         (Value::Array(over), Value::Array(wanted)) if over.len() == wanted.len() => {
             let pairs = over.iter_mut().zip(wanted);
-            pairs.for_each(|(it, value)| lay(it, value, quantities));
+            pairs.for_each(|(it, value)| merge(it, value, quantities));
         }
-        (over, wanted) if quantities && are_equal(over, wanted) => {}
+        (over, wanted) if quantities && is_same_quantity(over, wanted) => {}
         (over, wanted) => over.clone_from(wanted),
     }
 }
 
-fn are_equal(one: &Value, other: &Value) -> bool {
+fn is_same_quantity(one: &Value, other: &Value) -> bool {
     let quantity = |value: &Value| value.as_str()?.parse::<Quantity>().ok();
     quantity(one).is_some_and(|one| quantity(other) == Some(one))
 }
@@ -124,7 +124,7 @@ mod tests {
             json!({"metadata": {"name": "a"}, "spec": {"type": "ClusterIP",
             "ports": [{"name": "y", "port": 2}]}}),
         );
-        let (mut object, taken) = applied_over(&live, &wanted);
+        let (mut object, taken) = preview_apply(&live, &wanted);
         object["metadata"]
             .as_object_mut()
             .unwrap()
@@ -157,7 +157,7 @@ mod tests {
             let wanted: StatefulSet = serde_json::from_value(json!({"metadata": {"name": "a"},
                 "spec": {"serviceName": "", "selector": {}, "template": {"spec": set(json!({"a": "1"}), cpu)}}}))
             .unwrap();
-            let (object, _) = applied_over(&live, &wanted);
+            let (object, _) = preview_apply(&live, &wanted);
             let template = &object["spec"]["template"];
             assert_eq!(template["metadata"]["annotations"]["at"], "now");
             assert_eq!(template["spec"], set(json!({"a": "1"}), then));

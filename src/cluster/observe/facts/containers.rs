@@ -10,7 +10,7 @@ use k8s_openapi::api::core::v1::Volume;
 
 use crate::cluster::observe::facts::undeclared;
 use crate::ensemble::Quantity;
-use crate::ensemble::observed::Other;
+use crate::ensemble::observed::FailingContainer;
 
 /// The prefix of the server container's name in the convention. The id follows it.
 pub(crate) const CONTAINER: &str = "zookeeper-server-";
@@ -22,10 +22,10 @@ pub(super) fn limit(container: &Container, resource: &str) -> Option<Quantity> {
 }
 
 /// The waiting reasons that are part of a normal startup.
-const NOT_YET: [&str; 2] = ["PodInitializing", "ContainerCreating"];
+const STARTUP_REASONS: [&str; 2] = ["PodInitializing", "ContainerCreating"];
 
 /// The quorum port and the election port.
-const AMONG_SERVERS: [i32; 2] = [2888, 3888];
+const QUORUM_PORTS: [i32; 2] = [2888, 3888];
 
 /// Third-party names for the client port, and its usual numbers. Stackable uses `zk`, Strimzi
 /// `tcp-clients`.
@@ -50,7 +50,7 @@ pub(crate) fn server(pod: &PodSpec) -> Option<&Container> {
     let first = |is_it: fn(&Container) -> bool| pod.containers.iter().find(|it| is_it(it));
     ours.or_else(|| first(declares_server))
         .or_else(|| first(undeclared::starts_server))
-        .or_else(|| first(is_named))
+        .or_else(|| first(is_named_zookeeper))
         .or(pod.containers.first())
 }
 
@@ -71,11 +71,12 @@ fn declares_server(container: &Container) -> bool {
         let mut ports = container.ports.iter().flatten();
         ports.any(|port| port.container_port == *number)
     };
-    AMONG_SERVERS.iter().all(declares) || is_named(container) && declares_clients(container)
+    QUORUM_PORTS.iter().all(declares)
+        || is_named_zookeeper(container) && declares_clients(container)
 }
 
 /// Whether the container's name or image contains `zookeeper`.
-pub(crate) fn is_named(container: &Container) -> bool {
+pub(crate) fn is_named_zookeeper(container: &Container) -> bool {
     let image = container.image.as_deref();
     container.name.contains("zookeeper") || image.is_some_and(|image| image.contains("zookeeper"))
 }
@@ -96,7 +97,7 @@ pub(crate) fn mounts(pod: &PodSpec, container: &Container) -> Vec<String> {
     mounts.map(|it| it.mount_path.clone()).collect()
 }
 
-pub(crate) fn outlives(volume: &Volume) -> bool {
+pub(crate) fn outlives_pod(volume: &Volume) -> bool {
     let passing = volume.empty_dir.is_some() || volume.config_map.is_some();
     let passing = passing || volume.secret.is_some() || volume.projected.is_some();
     let passing = passing || volume.ephemeral.is_some() || volume.csi.is_some();
@@ -121,7 +122,7 @@ pub(crate) fn client_ports(container: &Container) -> Vec<u16> {
 
 /// Returns the possible client ports: the declared ones, or else those in the settings and probes,
 /// and any other port not used between servers.
-pub(crate) fn ports(container: &Container) -> Vec<u16> {
+pub(crate) fn candidate_ports(container: &Container) -> Vec<u16> {
     let found = client_ports(container);
     if !found.is_empty() {
         return found;
@@ -130,23 +131,23 @@ pub(crate) fn ports(container: &Container) -> Vec<u16> {
     // an HTTP request.
     let declared = container.ports.iter().flatten();
     let declared = declared.filter(|_| is_server(container));
-    let others = declared.filter(|port| !AMONG_SERVERS.contains(&port.container_port));
+    let others = declared.filter(|port| !QUORUM_PORTS.contains(&port.container_port));
     let others =
         others.filter(|port| !TLS_NAMES.contains(&port.name.as_deref().unwrap_or_default()));
     let others = others.filter_map(|port| u16::try_from(port.container_port).ok());
     // Declaring ports is optional.
     let mut ports = Vec::new();
     if !declares_clients(container) {
-        extend(&mut ports, undeclared::client_ports(container));
+        add_client_ports(&mut ports, undeclared::client_ports(container));
     }
-    extend(&mut ports, others.chain([CLIENT_PORTS[0]]));
+    add_client_ports(&mut ports, others.chain([CLIENT_PORTS[0]]));
     ports
 }
 
 /// Appends ports, skipping duplicates and the quorum and election ports.
-pub(crate) fn extend(ports: &mut Vec<u16>, more: impl IntoIterator<Item = u16>) {
+pub(crate) fn add_client_ports(ports: &mut Vec<u16>, more: impl IntoIterator<Item = u16>) {
     for port in more {
-        if !ports.contains(&port) && !AMONG_SERVERS.contains(&port.into()) {
+        if !ports.contains(&port) && !QUORUM_PORTS.contains(&port.into()) {
             ports.push(port);
         }
     }
@@ -174,13 +175,13 @@ pub(crate) fn secrets(pod: &PodSpec) -> Vec<String> {
 
 /// Returns the first container other than the server that keeps the pod from being ready. Init
 /// containers come first.
-pub(crate) fn trouble(status: &PodStatus, server: &str) -> Option<Other> {
+pub(crate) fn trouble(status: &PodStatus, server: &str) -> Option<FailingContainer> {
     let first = status.init_container_statuses.iter().flatten();
     let first = first.filter_map(|it| {
         let (why, has_ended) = failure(it)?;
         let other = other("init container", it, (why, has_ended))?;
         let holds_up = !has_ended || 1 <= it.restart_count;
-        Some(Other { holds_up, ..other })
+        Some(FailingContainer { holds_up, ..other })
     });
     let beside = status.container_statuses.iter().flatten();
     let beside = beside.filter(|it| it.name != server && !it.ready);
@@ -191,9 +192,13 @@ pub(crate) fn trouble(status: &PodStatus, server: &str) -> Option<Other> {
     first.chain(beside).next()
 }
 
-fn other(kind: &str, status: &ContainerStatus, (why, has_ended): (String, bool)) -> Option<Other> {
+fn other(
+    kind: &str,
+    status: &ContainerStatus,
+    (why, has_ended): (String, bool),
+) -> Option<FailingContainer> {
     let what = format!("{kind} {}: {why}", status.name);
-    (!why.is_empty()).then(|| Other {
+    (!why.is_empty()).then(|| FailingContainer {
         name: status.name.clone(),
         what,
         has_ended,
@@ -212,7 +217,7 @@ fn failure(status: &ContainerStatus) -> Option<(String, bool)> {
     let reason = waiting
         .reason
         .clone()
-        .filter(|it| !NOT_YET.contains(&it.as_str()))?;
+        .filter(|it| !STARTUP_REASONS.contains(&it.as_str()))?;
     let message = waiting.message.as_ref().map(|text| format!(": {text}"));
     Some((format!("{reason}{}", message.unwrap_or_default()), false))
 }
@@ -238,7 +243,7 @@ mod tests {
     use serde_json::Value;
     use serde_json::json;
 
-    fn told(kind: &str, state: &Value, last: &Value) -> Option<Other> {
+    fn told(kind: &str, state: &Value, last: &Value) -> Option<FailingContainer> {
         let restarts = last.as_object().map_or(0, serde_json::Map::len);
         let status = json!({"name": "mesh", "ready": false, "restartCount": restarts, "image": "", "imageID": "", "state": state, "lastState": last});
         let server = json!({"name": "zookeeper-server-1", "ready": false, "restartCount": 0, "image": "", "imageID": "", "state": {"waiting": {"reason": "PodInitializing"}}});
@@ -252,8 +257,8 @@ mod tests {
     }
 
     /// `has_ended`: the container has a log. `holds_up`: it blocks the server container.
-    fn other(what: &str, has_ended: bool, holds_up: bool) -> Other {
-        Other {
+    fn other(what: &str, has_ended: bool, holds_up: bool) -> FailingContainer {
+        FailingContainer {
             name: "mesh".to_owned(),
             what: what.to_owned(),
             has_ended,

@@ -11,21 +11,21 @@ use serde_json::Value;
 use crate::cluster::observe::facts::containers::CONTAINER;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
-use crate::ensemble::observed::Foreign;
-use crate::ensemble::observed::Part;
+use crate::ensemble::observed::EditScope;
+use crate::ensemble::observed::ExternalEdit;
 
 /// Only fields under `spec` are checked, since anyone may set labels and annotations.
 const SPEC: &str = "f:spec";
 
 /// The path of the pod template's metadata, which `kubectl rollout restart` annotates.
-const ABOUT: [&str; 3] = [SPEC, "f:template", "f:metadata"];
+const TEMPLATE_METADATA: [&str; 3] = [SPEC, "f:template", "f:metadata"];
 
 /// A manager of one of these fields has applied the whole object, defaults included, and is treated
 /// as its owner. An example is `kubectl apply` of the `create --dry-run` output.
-const WHOLE: [&str; 2] = ["f:selector", "f:podSelector"];
+const FULL_APPLY_FIELDS: [&str; 2] = ["f:selector", "f:podSelector"];
 
 /// The Service fields that cloud providers and load balancers set.
-const THEIRS: [&str; 10] = [
+const CLOUD_FIELDS: [&str; 10] = [
     "f:allocateLoadBalancerNodePorts",
     "f:clusterIP",
     "f:clusterIPs",
@@ -39,38 +39,38 @@ const THEIRS: [&str; 10] = [
 ];
 
 /// Fields whose values have dedicated health checks.
-const JUDGED: [&str; 4] = ["f:minAvailable", "f:ports", "f:replicas", "f:selector"];
+const CHECKED_FIELDS: [&str; 4] = ["f:minAvailable", "f:ports", "f:replicas", "f:selector"];
 
 /// A field path in managed-fields notation (`f:name`, `k:{"name":"tmp"}`, `v:"text"`, `i:0`).
 pub(crate) type Path = Vec<String>;
 
 /// A field owned by another manager and not by the plugin.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Field {
+pub(crate) struct ExternalField {
     pub path: Path,
     /// The field manager, such as `kubectl-patch` or `argocd-controller`.
-    pub by: String,
+    pub manager: String,
     /// The time of the manager's last change to the object, in Unix seconds.
     pub since: Option<i64>,
 }
 
 /// Returns the topmost spec fields owned only by other managers. Empty if the plugin did not apply
 /// the object.
-pub(crate) fn foreign(metadata: &ObjectMeta) -> Vec<Field> {
+pub(crate) fn external_fields(metadata: &ObjectMeta) -> Vec<ExternalField> {
     let others: Vec<&ManagedFieldsEntry> = entries(metadata)
-        .filter(|entry| !is_ours(entry) && changes_alone(entry))
+        .filter(|entry| !is_ours(entry) && is_partial_edit(entry))
         .collect();
     if others.is_empty() {
         return Vec::new();
     }
     let ours = entries(metadata).filter(|entry| is_ours(entry));
     let ours: BTreeSet<Path> = ours.flat_map(paths).collect();
-    if !ours.iter().any(specifies) {
+    if !ours.iter().any(is_spec_field) {
         return Vec::new();
     }
     others
         .iter()
-        .flat_map(|entry| taken(entry, &ours))
+        .flat_map(|entry| exclusive_fields(entry, &ours))
         .collect()
 }
 
@@ -94,14 +94,19 @@ pub(super) fn is_ours(entry: &ManagedFieldsEntry) -> bool {
 }
 
 /// Whether the entry's manager set individual spec fields rather than the whole spec.
-fn changes_alone(entry: &ManagedFieldsEntry) -> bool {
+fn is_partial_edit(entry: &ManagedFieldsEntry) -> bool {
     let spec = fields(entry).and_then(|fields| fields.get(SPEC));
-    spec.is_some_and(|spec| WHOLE.iter().all(|field| spec.get(field).is_none()))
+    spec.is_some_and(|spec| {
+        FULL_APPLY_FIELDS
+            .iter()
+            .all(|field| spec.get(field).is_none())
+    })
 }
 
 /// Whether a path is inside the spec, but outside the template metadata that a restart annotates.
-fn specifies(path: &Path) -> bool {
-    let is_about = path.len() >= ABOUT.len() && path.iter().zip(ABOUT).all(|(a, b)| a == b);
+fn is_spec_field(path: &Path) -> bool {
+    let is_about = path.len() >= TEMPLATE_METADATA.len()
+        && path.iter().zip(TEMPLATE_METADATA).all(|(a, b)| a == b);
     path[0] == SPEC && path.len() > 1 && !is_about
 }
 
@@ -117,21 +122,23 @@ pub(super) fn paths(entry: &ManagedFieldsEntry) -> Vec<Path> {
 }
 
 /// Returns the entry's topmost fields that contain none of ours.
-fn taken(entry: &ManagedFieldsEntry, ours: &BTreeSet<Path>) -> Vec<Field> {
+fn exclusive_fields(entry: &ManagedFieldsEntry, ours: &BTreeSet<Path>) -> Vec<ExternalField> {
     let mut found = Vec::new();
     let has_ours = |path: &Path| {
         let mut from = ours.range(path.clone()..);
         from.next().is_some_and(|it| it.starts_with(path))
     };
     walk(&mut Vec::new(), fields(entry), &mut |path, _| {
-        if !specifies(path) || has_ours(path) {
+        if !is_spec_field(path) || has_ours(path) {
             return true;
         }
-        let is_theirs = path.last().is_some_and(|it| THEIRS.contains(&it.as_str()));
+        let is_theirs = path
+            .last()
+            .is_some_and(|it| CLOUD_FIELDS.contains(&it.as_str()));
         if !is_theirs {
-            found.push(Field {
+            found.push(ExternalField {
                 path: path.clone(),
-                by: entry.manager.clone().unwrap_or_default(),
+                manager: entry.manager.clone().unwrap_or_default(),
                 since: entry.time.as_ref().map(|time| time.0.as_second()),
             });
         }
@@ -162,16 +169,20 @@ fn walk(
     }
 }
 
-impl Field {
+impl ExternalField {
     /// Describes the field as an external edit of `object`. `server` is set for a server's
     /// StatefulSet.
-    pub(crate) fn fact(&self, object: String, server: Option<ServerId>) -> Foreign {
-        Foreign {
+    pub(crate) fn to_external_edit(
+        &self,
+        object: String,
+        server: Option<ServerId>,
+    ) -> ExternalEdit {
+        ExternalEdit {
             object,
             server,
             field: self.text(),
             part: self.part(),
-            by: self.by.clone(),
+            by: self.manager.clone(),
             since: self.since,
         }
     }
@@ -179,26 +190,26 @@ impl Field {
     /// Formats the path for display:
     /// `spec.template.spec.containers[zookeeper-server-1].env[DEBUG]`.
     fn text(&self) -> String {
-        let text: String = self.path.iter().map(|step| shown(step)).collect();
+        let text: String = self.path.iter().map(|step| format_segment(step)).collect();
         text.trim_start_matches('.').to_owned()
     }
 
-    fn part(&self) -> Part {
+    fn part(&self) -> EditScope {
         let is_image = self.path.last().is_some_and(|it| it == "f:image");
         let of_server = self.path.iter().any(|step| {
             let name = step.strip_prefix("k:").map(element);
             name.is_some_and(|name| name.starts_with(CONTAINER))
         });
         match self.path[1].as_str() {
-            "f:template" if is_image && of_server => Part::Value,
-            "f:template" => Part::Pod,
-            field if JUDGED.contains(&field) => Part::Value,
-            _ => Part::Rest,
+            "f:template" if is_image && of_server => EditScope::Value,
+            "f:template" => EditScope::Pod,
+            field if CHECKED_FIELDS.contains(&field) => EditScope::Value,
+            _ => EditScope::Rest,
         }
     }
 }
 
-fn shown(step: &str) -> String {
+fn format_segment(step: &str) -> String {
     match step.split_once(':').unwrap_or_default() {
         ("f", name) if name.contains('.') => format!("[{name}]"),
         ("f", name) => format!(".{name}"),
@@ -217,7 +228,11 @@ fn element(key: &str) -> String {
 
 /// Resets the fields to their values in `wanted`, removing those it lacks. Returns the equivalent
 /// JSON Patch operations (RFC 6902), in order.
-pub(crate) fn restore(object: &mut Value, fields: &[Field], wanted: &Value) -> Vec<Value> {
+pub(crate) fn revert_fields(
+    object: &mut Value,
+    fields: &[ExternalField],
+    wanted: &Value,
+) -> Vec<Value> {
     let mut steps = Vec::new();
     for field in fields {
         let Some((pointer, last)) = find(object, &field.path) else {
@@ -261,12 +276,12 @@ pub(super) fn find(object: &Value, path: &[String]) -> Option<(String, String)> 
             pointer.push('/');
             pointer += &escaped(&last);
         }
-        (at, last) = below(at, step)?;
+        (at, last) = child(at, step)?;
     }
     Some((pointer, last))
 }
 
-fn below<'a>(at: &'a Value, step: &str) -> Option<(&'a Value, String)> {
+fn child<'a>(at: &'a Value, step: &str) -> Option<(&'a Value, String)> {
     let (kind, key) = step.split_once(':')?;
     if kind == "f" {
         return Some((at.get(key)?, key.to_owned()));
@@ -290,7 +305,7 @@ fn escaped(key: &str) -> String {
 
 /// Returns JSON Patch operations that remove these managers' managed-fields entries, highest index
 /// first.
-pub(crate) fn forget(metadata: &ObjectMeta, managers: &BTreeSet<&str>) -> Vec<Value> {
+pub(crate) fn remove_managers(metadata: &ObjectMeta, managers: &BTreeSet<&str>) -> Vec<Value> {
     let entries = metadata.managed_fields.iter().flatten().enumerate();
     let theirs = entries.filter(|(_, entry)| {
         let manager = entry.manager.as_deref().unwrap_or_default();

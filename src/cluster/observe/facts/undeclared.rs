@@ -6,7 +6,7 @@ use k8s_openapi::api::core::v1::Probe;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
 /// Commands that start a server: ZooKeeper's, Kafka's, Pulsar's, and that of Kubernetes' tutorial.
-const STARTS: [&str; 6] = [
+const START_COMMANDS: [&str; 6] = [
     "zkServer.sh start",
     "QuorumPeerMain",
     "ZooKeeperServerMain",
@@ -52,7 +52,7 @@ pub(crate) fn starts_server(container: &Container) -> bool {
     let repository = repository.split([':', '@']).next().unwrap_or_default();
     let mut variables = container.env.iter().flatten();
     let is_configured = variables.any(|it| VARIABLES.contains(&it.name.as_str()));
-    STARTS.iter().any(|it| command.contains(it))
+    START_COMMANDS.iter().any(|it| command.contains(it))
         || repository.ends_with("zookeeper") && (command.is_empty() || is_configured)
 }
 

@@ -35,25 +35,25 @@ pub(crate) fn workload(set: &StatefulSet) -> observed::Workload {
     observed::Workload {
         name: set.metadata.name.clone().unwrap_or_default(),
         uid: set.metadata.uid.clone().unwrap_or_default(),
-        ensemble: selected(set),
+        ensemble: selected_ensemble(set),
         replicas: replicas.unwrap_or(1),
         revision: status
             .filter(|it| is_newest(it))
             .and_then(|status| status.update_revision.clone()),
         failed_create: None,
         unlabelled: false,
-        marked: mark(set).as_deref().and_then(moment),
-        mark: mark(set),
+        marked: restart_annotation(set).as_deref().and_then(parse_timestamp),
+        mark: restart_annotation(set),
         image: template(set).and_then(|pod| server(pod)?.image.clone()),
         service_links: template(set).is_some_and(|pod| pod.enable_service_links != Some(false)),
-        config_maps: template(set).map(needed).unwrap_or_default(),
-        lacks: ours.map(lacks).unwrap_or_default(),
+        config_maps: template(set).map(required_config_maps).unwrap_or_default(),
+        lacks: ours.map(missing_fields).unwrap_or_default(),
     }
 }
 
 /// Returns the required fields that the container lacks. Removing a field leaves no trace in the
 /// managed fields.
-fn lacks(server: &Container) -> Vec<String> {
+fn missing_fields(server: &Container) -> Vec<String> {
     let has_variable = |name| server.env.iter().flatten().any(|it| it.name == name);
     let has_mount = |path| (server.volume_mounts.iter().flatten()).any(|it| it.mount_path == path);
     let fields = [
@@ -70,7 +70,7 @@ fn lacks(server: &Container) -> Vec<String> {
 }
 
 /// Returns the ensemble named in the StatefulSet's selector.
-fn selected(set: &StatefulSet) -> Option<String> {
+fn selected_ensemble(set: &StatefulSet) -> Option<String> {
     let labels = set.spec.as_ref()?.selector.match_labels.as_ref()?;
     labels.get(labels::INSTANCE).cloned()
 }
@@ -80,7 +80,7 @@ fn template(set: &StatefulSet) -> Option<&PodSpec> {
 }
 
 /// The ConfigMaps that a pod's volumes need.
-fn needed(pod: &PodSpec) -> Vec<String> {
+fn required_config_maps(pod: &PodSpec) -> Vec<String> {
     let volumes = pod.volumes.iter().flatten();
     let sources = volumes.filter_map(|volume| volume.config_map.as_ref());
     let needed = sources.filter(|source| source.optional != Some(true));
@@ -88,13 +88,13 @@ fn needed(pod: &PodSpec) -> Vec<String> {
 }
 
 /// Returns the template's restart timestamp.
-fn mark(set: &StatefulSet) -> Option<String> {
+fn restart_annotation(set: &StatefulSet) -> Option<String> {
     let template = &set.spec.as_ref()?.template;
     let annotations = template.metadata.as_ref()?.annotations.as_ref()?;
     annotations.get(RESTARTED).cloned()
 }
 
-fn moment(mark: &str) -> Option<i64> {
+fn parse_timestamp(mark: &str) -> Option<i64> {
     let when: Timestamp = mark.parse().ok()?;
     Some(when.as_second())
 }

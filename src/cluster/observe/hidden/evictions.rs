@@ -15,13 +15,13 @@ const RECENT: i64 = 600;
 
 /// A pod created within this many seconds of the ensemble is a server's first, so no eviction
 /// preceded it.
-const FIRST: i64 = 10;
+const FIRST_POD_WINDOW: i64 = 10;
 
 impl Cluster {
     /// Returns each server's recent eviction messages, newest last. Events are fetched only for
     /// recently recreated pods.
     pub(crate) async fn evictions(&self, seen: &Observed) -> Fact<BTreeMap<ServerId, Vec<String>>> {
-        let since = (seen.now - RECENT).max(seen.created.unwrap_or(0) + FIRST);
+        let since = (seen.now - RECENT).max(seen.created.unwrap_or(0) + FIRST_POD_WINDOW);
         let mut all = BTreeMap::new();
         for member in seen.members.values() {
             if let Some(pod) = member.pod.as_ref().filter(|it| Some(since) < it.created) {
@@ -29,14 +29,14 @@ impl Cluster {
                 let Some(events) = events else {
                     return Fact::Unknown;
                 };
-                all.insert(member.id, evicted(events, since));
+                all.insert(member.id, eviction_messages(events, since));
             }
         }
         Fact::Known(all)
     }
 }
 
-fn evicted(mut events: Vec<Event>, since: i64) -> Vec<String> {
+fn eviction_messages(mut events: Vec<Event>, since: i64) -> Vec<String> {
     let is_recent = |it: &Event| lists::time_of(it).is_some_and(|time| since <= time.as_second());
     events.retain(|it| it.reason.as_deref() == Some("Evicted") && is_recent(it));
     events.sort_by_key(lists::time_of);
@@ -61,6 +61,6 @@ mod tests {
             ("Evicted", 4),
             ("Evicted", 5),
         ];
-        assert_eq!(evicted(all.map(event).into(), 5), ["5", "9"]);
+        assert_eq!(eviction_messages(all.map(event).into(), 5), ["5", "9"]);
     }
 }

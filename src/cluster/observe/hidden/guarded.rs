@@ -20,17 +20,17 @@ use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backups::Backups;
-use crate::ensemble::observed::backups::longest_pause;
+use crate::ensemble::observed::backups::max_schedule_interval;
 use crate::ensemble::observed::identity::Identity;
 use crate::manifest::identity::DIGEST;
 use crate::manifest::identity::ENSEMBLE;
 use crate::manifest::identity::PASSWORD;
 
 /// The maximum number of ensembles queried concurrently.
-const AT_ONCE: usize = 16;
+const CONCURRENCY: usize = 16;
 
 /// The identities that only the plugin has written, by namespace and name.
-pub(crate) struct Untouched(BTreeMap<(String, String), Identity>);
+pub(crate) struct UneditedIdentities(BTreeMap<(String, String), Identity>);
 
 impl Cluster {
     /// Returns the identity, if it exists. Fetches only the Secret's metadata, unless another
@@ -44,39 +44,43 @@ impl Cluster {
         let found = match secrets.get_metadata_opt(&name.identity()).await {
             Ok(Some(it)) if editor(&it.metadata).is_some() => {
                 let whole = secrets.get_opt(&name.identity()).await;
-                whole.map(|it| it.as_ref().map(edited))
+                whole.map(|it| it.as_ref().map(edited_identity))
             }
-            found => found.map(|it| it.map(|it| untouched(&it.metadata))),
+            found => found.map(|it| it.map(|it| unedited_identity(&it.metadata))),
         };
         found.map_or(Fact::Unknown, Fact::Known)
     }
 
     /// Lists the unedited identities in a scope. Needs permission to list Secrets.
-    pub(crate) async fn identities(&self, scope: &Scope) -> Option<Untouched> {
+    pub(crate) async fn identities(&self, scope: &Scope) -> Option<UneditedIdentities> {
         let secrets: Api<Secret> = scope.api(&self.client);
         let ours = format!("{}={}", labels::MANAGED_BY, labels::MANAGER);
         let (mut params, mut all) = (scope.params().labels(&ours), Vec::new());
         loop {
             let page = secrets.list_metadata(&params).await.ok()?;
             let metadata = page.items.into_iter().map(|it| it.metadata);
-            all.extend(metadata.filter_map(if_untouched));
+            all.extend(metadata.filter_map(unedited_entry));
             match page.metadata.continue_.filter(|token| !token.is_empty()) {
                 Some(token) => params = params.continue_token(&token),
-                None => return Some(Untouched(all.into_iter().collect())),
+                None => return Some(UneditedIdentities(all.into_iter().collect())),
             }
         }
     }
 
     /// Adds the identity, backup schedule and evictions to each managed ensemble. Without `listed`,
     /// identities are fetched individually, unless the first cannot be read.
-    pub(crate) async fn add_guarded(&self, all: &mut [Observed], listed: Option<&Untouched>) {
-        let mut ours: Vec<&mut Observed> = all.iter_mut().filter(|it| it.is_ours()).collect();
+    pub(crate) async fn add_restricted_facts(
+        &self,
+        all: &mut [Observed],
+        listed: Option<&UneditedIdentities>,
+    ) {
+        let mut ours: Vec<&mut Observed> = all.iter_mut().filter(|it| it.is_managed()).collect();
         let mut asks = listed.is_some();
         if let Some(first) = ours.first_mut().filter(|_| !asks) {
             first.identity = self.identity(&first.namespace, &first.name).await;
             asks = first.identity != Fact::Unknown;
         }
-        let each = stream::iter(ours).for_each_concurrent(AT_ONCE, |seen| async move {
+        let each = stream::iter(ours).for_each_concurrent(CONCURRENCY, |seen| async move {
             let key = (seen.namespace.clone(), seen.name.identity());
             if let Some(known) = listed.and_then(|it| it.0.get(&key)) {
                 seen.identity = Fact::Known(Some(known.clone()));
@@ -84,7 +88,7 @@ impl Cluster {
                 seen.identity = self.identity(&seen.namespace, &seen.name).await;
             }
             seen.evictions = self.evictions(seen).await;
-            if seen.has_schedule() {
+            if seen.has_backup_schedule() {
                 seen.backups = self.backups(&seen.namespace, &seen.name).await;
             }
         });
@@ -106,7 +110,10 @@ impl Cluster {
 fn backups(job: CronJob) -> Backups {
     let status = job.status.unwrap_or_default();
     let due = seconds(status.last_schedule_time.as_ref());
-    let pause = job.spec.as_ref().and_then(|it| longest_pause(&it.schedule));
+    let pause = job
+        .spec
+        .as_ref()
+        .and_then(|it| max_schedule_interval(&it.schedule));
     let last = due.or(facts::created(&job.metadata));
     Backups {
         next: last.zip(pause).map(|(last, pause)| last + pause),
@@ -117,22 +124,24 @@ fn backups(job: CronJob) -> Backups {
     }
 }
 
-fn if_untouched(metadata: ObjectMeta) -> Option<((String, String), Identity)> {
-    let identity = editor(&metadata).is_none().then(|| untouched(&metadata))?;
+fn unedited_entry(metadata: ObjectMeta) -> Option<((String, String), Identity)> {
+    let identity = editor(&metadata)
+        .is_none()
+        .then(|| unedited_identity(&metadata))?;
     Some(((metadata.namespace?, metadata.name?), identity))
 }
 
-fn untouched(metadata: &ObjectMeta) -> Identity {
+fn unedited_identity(metadata: &ObjectMeta) -> Identity {
     Identity {
         since: facts::created(metadata).unwrap_or(0),
         edited: None,
-        lacks: lacks(metadata),
+        lacks: missing_keys(metadata),
     }
 }
 
 /// Returns the required keys that have no manager: a removed key also disappears from the managed
 /// fields. Empty if the managed fields were wiped.
-fn lacks(metadata: &ObjectMeta) -> Vec<&'static str> {
+fn missing_keys(metadata: &ObjectMeta) -> Vec<&'static str> {
     let entries = metadata.managed_fields.iter().flatten();
     let data: Vec<_> = entries
         .filter_map(|it| it.fields_v1.as_ref()?.0.get("f:data"))
@@ -143,8 +152,11 @@ fn lacks(metadata: &ObjectMeta) -> Vec<&'static str> {
         .collect()
 }
 
-fn edited(secret: &Secret) -> Identity {
-    let (made, editor) = (untouched(&secret.metadata), editor(&secret.metadata));
+fn edited_identity(secret: &Secret) -> Identity {
+    let (made, editor) = (
+        unedited_identity(&secret.metadata),
+        editor(&secret.metadata),
+    );
     let uuid = secret.data.as_ref().and_then(|data| data.get(ENSEMBLE));
     let uuid = uuid.map(|it| String::from_utf8_lossy(&it.0).into_owned());
     let has = |key: &str| secret.data.as_ref().is_some_and(|it| it.contains_key(key));

@@ -5,24 +5,24 @@ use futures::stream;
 
 use crate::cluster::Cluster;
 use crate::cluster::server::access::Access;
-use crate::cluster::server::access::NoSession;
-use crate::cluster::server::asking::Asking;
+use crate::cluster::server::access::OpenSessionError;
 use crate::cluster::server::asking::Depth;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::cluster::server::probe::probe_at;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::size;
-use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::ProbeResponse;
 use crate::zookeeper::error::SessionError;
 
 /// The maximum number of leaders tested concurrently.
-const AT_ONCE: usize = 16;
+const CONCURRENCY: usize = 16;
 
 impl Cluster {
     /// Records for each ensemble whether its leader is stalled.
     pub(crate) async fn add_stalled(&self, all: &mut [Observed]) {
-        let each = stream::iter(all).for_each_concurrent(AT_ONCE, |seen| async {
+        let each = stream::iter(all).for_each_concurrent(CONCURRENCY, |seen| async {
             seen.stalled = Box::pin(self.is_stalled(seen)).await;
         });
         each.await;
@@ -36,9 +36,10 @@ impl Cluster {
         else {
             return false;
         };
-        let (dial, usual) = (self.dial(&seen.namespace), Asking::default().deadline);
-        let leader = Access::seen(&*dial, pod, self.patience.of(usual).max(usual));
-        is_unanswered(leader).await && stands_still(before, &probe_at(leader, Depth::Sparing).await)
+        let (dial, usual) = (self.dial(&seen.namespace), ProbeOptions::default().deadline);
+        let leader = Access::observed_pod(&*dial, pod, self.patience.of(usual).max(usual));
+        session_times_out(leader).await
+            && made_no_progress(before, &probe_at(leader, Depth::Sparing).await)
     }
 }
 
@@ -53,20 +54,23 @@ fn may_be_stalled(seen: &Observed) -> bool {
         && !voters.iter().any(lags)
 }
 
-async fn is_unanswered(leader: Access<'_>) -> bool {
+async fn session_times_out(leader: Access<'_>) -> bool {
     match leader.session().await {
         Ok(session) => {
             // If the close is lost, the session expires.
             let _ = session.close().await;
             false
         }
-        Err(why) => matches!(why, NoSession::Session(SessionError::DeadlinePassed { .. })),
+        Err(why) => matches!(
+            why,
+            OpenSessionError::Session(SessionError::DeadlinePassed { .. })
+        ),
     }
 }
 
 /// Whether the leader queued the request and committed nothing meanwhile, which rules out a
 /// connection problem.
-fn stands_still(before: &Answer, after: &Probe) -> bool {
+fn made_no_progress(before: &ProbeResponse, after: &Probe) -> bool {
     matches!(after, Probe::Answered(after)
         if (after.mode, after.zxid) == (before.mode, before.zxid) && before.outstanding < after.outstanding)
 }

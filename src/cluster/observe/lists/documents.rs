@@ -35,15 +35,17 @@ pub struct Documents {
 impl Cluster {
     /// Returns one list for each kind of an ensemble's objects, followed by their events.
     pub async fn documents(&self, seen: &Observed) -> Vec<Documents> {
-        let its = |metadata: &ObjectMeta, object: &Value| is_its(seen, metadata, object);
+        let its =
+            |metadata: &ObjectMeta, object: &Value| belongs_to_ensemble(seen, metadata, object);
         let mut all = vec![
-            self.all_of::<Pod>("pods", its).await,
-            self.all_of::<StatefulSet>("statefulsets.apps", its).await,
-            self.all_of::<Service>("services", its).await,
-            self.all_of::<ConfigMap>("configmaps", its).await,
-            self.all_of::<PersistentVolumeClaim>("persistentvolumeclaims", its)
+            self.list_documents::<Pod>("pods", its).await,
+            self.list_documents::<StatefulSet>("statefulsets.apps", its)
                 .await,
-            self.all_of::<PodDisruptionBudget>("poddisruptionbudgets.policy", its)
+            self.list_documents::<Service>("services", its).await,
+            self.list_documents::<ConfigMap>("configmaps", its).await,
+            self.list_documents::<PersistentVolumeClaim>("persistentvolumeclaims", its)
+                .await,
+            self.list_documents::<PodDisruptionBudget>("poddisruptionbudgets.policy", its)
                 .await,
         ];
         let lists = all.iter().filter_map(|it| it.list.as_ref().ok());
@@ -52,11 +54,11 @@ impl Cluster {
             let name = event["involvedObject"]["name"].as_str();
             name.is_some_and(|name| names.contains(name))
         };
-        all.push(self.all_of::<Event>("events", about).await);
+        all.push(self.list_documents::<Event>("events", about).await);
         all
     }
 
-    async fn all_of<K: Object>(
+    async fn list_documents<K: Object>(
         &self,
         resource: &'static str,
         is_wanted: impl Fn(&ObjectMeta, &Value) -> bool,
@@ -85,23 +87,23 @@ fn names(list: &Value) -> Vec<String> {
 
 /// Whether an object belongs to the ensemble: by its labels (even if edited), as a server's pod, or
 /// as a Service that selects a manually created ensemble's pods.
-fn is_its(seen: &Observed, metadata: &ObjectMeta, object: &Value) -> bool {
+fn belongs_to_ensemble(seen: &Observed, metadata: &ObjectMeta, object: &Value) -> bool {
     let (name, spec) = (metadata.name.as_deref(), &object["spec"]);
     let mut relabelled = seen.relabelled.iter().map(|it| it.object.split('/').nth(1));
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     let is_pod = pods.any(|pod| name == Some(&pod.name)) && spec["containers"].is_array();
     let is_set = seen.maker.is_some() && name == Some(seen.name.as_str());
-    let leads = !seen.is_ours() && spec["selector"][labels::NAME] == labels::POD;
+    let leads = !seen.is_managed() && spec["selector"][labels::NAME] == labels::POD;
     let is_named = is_pod || is_set || relabelled.any(|it| it == name);
     facts::is_ours(metadata, &seen.name)
         || is_named
         || leads
-        || is_of_its_pods(seen, name.unwrap_or_default(), spec)
+        || belongs_to_third_party(seen, name.unwrap_or_default(), spec)
 }
 
 /// Whether an object selects a third-party ensemble's pods or is one of their claims. ConfigMaps
 /// are excluded, because they may hold passwords.
-fn is_of_its_pods(seen: &Observed, name: &str, spec: &Value) -> bool {
+fn belongs_to_third_party(seen: &Observed, name: &str, spec: &Value) -> bool {
     let Some(maker) = &seen.maker else {
         return false;
     };

@@ -39,7 +39,7 @@ impl Cluster {
         // The log reflects the running server, but the kubelet rotates it, and not every Role may
         // read it.
         let log = timeout(self.deadline(), pods.logs(&pod.name, &params)).await;
-        if let Some(port) = log.ok().and_then(|log| logged(&log.ok()?)) {
+        if let Some(port) = log.ok().and_then(|log| port_from_log(&log.ok()?)) {
             return Some(port);
         }
         let configured = async {
@@ -58,7 +58,7 @@ impl Cluster {
     }
 }
 
-fn logged(log: &str) -> Option<u16> {
+fn port_from_log(log: &str) -> Option<u16> {
     let (_, rest) = log.split_once(STARTED)?;
     let (_, port) = rest.lines().next()?.split_once(", port ")?;
     port.split(' ').next()?.parse().ok()

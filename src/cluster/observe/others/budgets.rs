@@ -9,21 +9,21 @@ use kube::core::SelectorExt as _;
 
 use crate::cluster::Cluster;
 use crate::ensemble::ServerId;
-use crate::ensemble::observed::Maker;
+use crate::ensemble::observed::ManagedBy;
 use crate::ensemble::observed::maker::Budget;
 
 impl Cluster {
     /// Returns the budgets that select a pod of the ensemble. `None` if listing fails or one has no
     /// current status.
-    pub(crate) async fn budgets_of(&self, maker: &Maker) -> Option<Vec<Budget>> {
-        let all: Vec<PodDisruptionBudget> = self.all().await.ok()?;
+    pub(crate) async fn budgets_of(&self, maker: &ManagedBy) -> Option<Vec<Budget>> {
+        let all: Vec<PodDisruptionBudget> = self.list_all().await.ok()?;
         let theirs = all.iter().filter_map(|it| Some((it, selected(it, maker)?)));
         theirs.map(|(it, servers)| budget(it, servers)).collect()
     }
 }
 
 /// Returns the servers that a budget selects, if any. A budget without a selector selects none.
-fn selected(budget: &PodDisruptionBudget, maker: &Maker) -> Option<BTreeSet<ServerId>> {
+fn selected(budget: &PodDisruptionBudget, maker: &ManagedBy) -> Option<BTreeSet<ServerId>> {
     let selector = Selector::try_from(budget.spec.as_ref()?.selector.clone()?).ok()?;
     let selected = maker.labels.iter().filter(|(_, it)| selector.matches(it));
     let selected: BTreeSet<ServerId> = selected.map(|(id, _)| *id).collect();

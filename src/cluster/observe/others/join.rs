@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
-use crate::cluster::observe::assemble::join_one;
-use crate::cluster::observe::lists::Lists;
-use crate::cluster::observe::others::kept::Sets;
-use crate::cluster::observe::others::lists::count;
+use crate::cluster::observe::assemble::assemble_ensemble;
+use crate::cluster::observe::lists::ObjectLists;
+use crate::cluster::observe::others::kept::StatefulSets;
+use crate::cluster::observe::others::lists::infer_member_list;
 use crate::cluster::observe::others::lists::is_same;
-use crate::cluster::observe::others::lists::level;
-use crate::cluster::observe::others::maker::how;
-use crate::cluster::observe::others::maker::maker;
-use crate::cluster::observe::others::pods::Asked;
-use crate::cluster::observe::others::pods::Pods;
+use crate::cluster::observe::others::lists::normalize_member_lists;
+use crate::cluster::observe::others::maker::change_hint;
+use crate::cluster::observe::others::maker::describe_manager;
+use crate::cluster::observe::others::pods::PodSet;
+use crate::cluster::observe::others::pods::ProbedPod;
 use crate::cluster::observe::others::pods::may_be_in;
 use crate::cluster::observe::others::pods::pod_of;
 use crate::ensemble::EnsembleName;
@@ -21,53 +21,53 @@ use crate::ensemble::Membership;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::observed::Maker;
+use crate::ensemble::observed::ManagedBy;
 use crate::ensemble::observed::Probe;
 
 /// Servers that belong together.
 #[derive(Clone, Debug)]
-pub(super) struct Group {
+pub(super) struct PodGroup {
     namespace: String,
-    maker: Maker,
+    maker: ManagedBy,
     created: Option<i64>,
-    pods: Vec<Pods>,
+    pods: Vec<PodSet>,
 }
 
-impl Group {
+impl PodGroup {
     /// Groups pods by name prefix.
-    pub(super) fn all(asked: Vec<Asked>, sets: &Sets) -> Vec<Self> {
-        let mut groups = BTreeMap::<(String, String), BTreeMap<usize, Asked>>::new();
+    pub(super) fn all(asked: Vec<ProbedPod>, sets: &StatefulSets) -> Vec<Self> {
+        let mut groups = BTreeMap::<(String, String), BTreeMap<usize, ProbedPod>>::new();
         let standalone = asked.iter().filter(|it| is_standalone(it));
         let standalone: BTreeSet<(String, String)> = standalone.filter_map(owner).collect();
         // An unresponsive replica is assumed to be standalone if another one of its Deployment is.
-        let is_replica = |it: &Asked| {
+        let is_replica = |it: &ProbedPod| {
             let is_alike = || owner(it).is_some_and(|key| standalone.contains(&key));
             replica_of(it).is_some() && (is_standalone(it) || it.answer().is_none() && is_alike())
         };
         let (mut replicas, rest): (Vec<_>, Vec<_>) = asked.into_iter().partition(is_replica);
         for asked in rest {
-            let about = &asked.pod.about;
-            let (name, number) = numbered(&about.name);
+            let about = &asked.pod.meta;
+            let (name, number) = split_ordinal(&about.name);
             let key = (about.namespace.clone(), name.to_owned());
             groups.entry(key).or_default().insert(number, asked);
         }
-        replicas.sort_by(|a, b| a.pod.about.name.cmp(&b.pod.about.name));
+        replicas.sort_by(|a, b| a.pod.meta.name.cmp(&b.pod.meta.name));
         for asked in replicas {
             let name = replica_of(&asked).unwrap_or_default().to_owned();
             let group = groups
-                .entry((asked.pod.about.namespace.clone(), name))
+                .entry((asked.pod.meta.namespace.clone(), name))
                 .or_default();
             group.insert(group.keys().last().map_or(0, |last| last + 1), asked);
         }
         // Include StatefulSets whose pods could not be created.
-        for (key, _) in sets.iter().filter(|(_, set)| set.fact.is_named) {
+        for (key, _) in sets.iter().filter(|(_, set)| set.fact.is_recognized) {
             groups.entry(key.clone()).or_default();
         }
         let group = |(key, servers)| Self::of(key, servers, sets);
         groups.into_iter().map(group).collect()
     }
 
-    fn of(key: (String, String), servers: BTreeMap<usize, Asked>, sets: &Sets) -> Self {
+    fn of(key: (String, String), servers: BTreeMap<usize, ProbedPod>, sets: &StatefulSets) -> Self {
         let set = sets.get(&key);
         let first = servers.values().next().map(|asked| &asked.pod);
         let mut labels = set.map(|set| set.fact.labels.clone()).unwrap_or_default();
@@ -78,48 +78,49 @@ impl Group {
                 .and_then(|pod| pod.fact.facts.owner.as_deref())
                 .filter(|it| !it.starts_with("deployment/") && !it.starts_with("statefulset/")),
         };
-        let made = servers.values().filter_map(|it| it.pod.about.created);
-        let first = set.map_or(0, |set| set.fact.first);
+        let made = servers.values().filter_map(|it| it.pod.meta.created);
+        let first = set.map_or(0, |set| set.fact.first_ordinal);
         let replicas = set.map_or(0, |set| set.fact.replicas);
         let (namespace, name) = key;
         Self {
-            maker: Maker {
-                name: maker(&labels, owner),
-                how: how(&labels, owner),
-                ..Maker::default()
+            maker: ManagedBy {
+                name: describe_manager(&labels, owner),
+                how: change_hint(&labels, owner),
+                ..ManagedBy::default()
             },
-            created: set.and_then(|set| set.about.created).or(made.min()),
+            created: set.and_then(|set| set.meta.created).or(made.min()),
             namespace: namespace.clone(),
-            pods: vec![Pods {
+            pods: vec![PodSet {
                 namespace,
                 name,
-                wanted: first..first + replicas,
-                rolls: set.is_some_and(|set| set.fact.rolls),
+                ordinals: first..first + replicas,
+                rolling_update: set.is_some_and(|set| set.fact.rolling_update),
                 servers,
             }],
         }
     }
 
-    fn asked(&self) -> impl Iterator<Item = &Asked> {
+    fn probed_pods(&self) -> impl Iterator<Item = &ProbedPod> {
         self.pods.iter().flat_map(|pods| pods.servers.values())
     }
 
     /// Whether a member list of this group names a pod of `other`, or both groups have the same
     /// list.
-    fn names(&self, other: &Self) -> bool {
-        let lists = self.asked().filter_map(Asked::list);
+    fn refers_to(&self, other: &Self) -> bool {
+        let lists = self.probed_pods().filter_map(ProbedPod::member_list);
         let lines = lists.flat_map(|list| list.servers.values());
         let mut hosts = lines
             .filter(|it| may_be_in(it, &self.namespace))
             .map(pod_of);
-        let is_it = |host: &str, it: &Pods| numbered(host).0 == it.name || host == it.name;
+        let is_it = |host: &str, it: &PodSet| split_ordinal(host).0 == it.name || host == it.name;
         let is_there = |host: &str| other.pods.iter().any(|it| is_it(host, it));
         self.namespace == other.namespace && (hosts.any(is_there) || self.shares_list(other))
     }
 
     /// Needed because a member list may name IPs or Services instead of pods.
     fn shares_list(&self, other: &Self) -> bool {
-        let [ours, theirs] = [self, other].map(|it| it.asked().find_map(Asked::list));
+        let [ours, theirs] =
+            [self, other].map(|it| it.probed_pods().find_map(ProbedPod::member_list));
         ours.zip(theirs)
             .is_some_and(|(ours, theirs)| is_same(ours, theirs))
     }
@@ -127,10 +128,13 @@ impl Group {
     /// Whether both groups are one ensemble. Groups that share a server id are separate, whatever
     /// their member lists name.
     fn belongs_to(&self, other: &Self) -> bool {
-        if !self.names(other) && !other.names(self) {
+        if !self.refers_to(other) && !other.refers_to(self) {
             return false;
         }
-        let lists = self.asked().chain(other.asked()).filter_map(Asked::list);
+        let lists = self
+            .probed_pods()
+            .chain(other.probed_pods())
+            .filter_map(ProbedPod::member_list);
         let lists: Vec<Membership> = lists.cloned().collect();
         let ids = |group: &Self| -> BTreeSet<ServerId> {
             let ids = group.pods.iter().map(|pods| pods.ids(&lists));
@@ -139,7 +143,7 @@ impl Group {
         ids(self).is_disjoint(&ids(other))
     }
 
-    fn take(&mut self, other: Self) {
+    fn merge(&mut self, other: Self) {
         self.pods.extend(other.pods);
         self.created = self.created.min(other.created);
     }
@@ -147,42 +151,42 @@ impl Group {
 
 /// Returns a pod's Deployment, if another pod already represents that Deployment. No member list
 /// connects standalone replicas, but their clients treat them as one ensemble.
-fn replica_of(asked: &Asked) -> Option<&str> {
+fn replica_of(asked: &ProbedPod) -> Option<&str> {
     let owner = asked.pod.fact.facts.owner.as_ref()?;
-    let is_further = asked.pod.about.name == asked.pod.fact.facts.name;
+    let is_further = asked.pod.meta.name == asked.pod.fact.facts.name;
     owner.strip_prefix("deployment/").filter(|_| is_further)
 }
 
 /// The namespace and the owner of a pod.
-fn owner(asked: &Asked) -> Option<(String, String)> {
+fn owner(asked: &ProbedPod) -> Option<(String, String)> {
     let owner = asked.pod.fact.facts.owner.clone()?;
-    Some((asked.pod.about.namespace.clone(), owner))
+    Some((asked.pod.meta.namespace.clone(), owner))
 }
 
-fn is_standalone(asked: &Asked) -> bool {
+fn is_standalone(asked: &ProbedPod) -> bool {
     asked.answer().is_some_and(|it| it.mode == Mode::Standalone)
 }
 
 /// Merges the groups into ensembles, and drops those that are not ZooKeeper.
-pub(super) fn ensembles(groups: Vec<Group>) -> Vec<Observed> {
-    let is_zookeeper = |group: &Group| {
-        let is_to_be = group.pods.iter().any(|pods| !pods.wanted.is_empty());
-        let mut asked = group.asked().peekable();
-        asked.peek().is_none() && is_to_be || asked.any(Asked::is_zookeeper)
+pub(super) fn ensembles(groups: Vec<PodGroup>) -> Vec<Observed> {
+    let is_zookeeper = |group: &PodGroup| {
+        let is_to_be = group.pods.iter().any(|pods| !pods.ordinals.is_empty());
+        let mut asked = group.probed_pods().peekable();
+        asked.peek().is_none() && is_to_be || asked.any(ProbedPod::is_zookeeper)
     };
-    let whole = joined(groups).into_iter().filter(is_zookeeper);
+    let whole = merge_groups(groups).into_iter().filter(is_zookeeper);
     whole.map(observed).collect()
 }
 
 /// Merges groups transitively: two may be connected only through a third.
-fn joined(mut groups: Vec<Group>) -> Vec<Group> {
+fn merge_groups(mut groups: Vec<PodGroup>) -> Vec<PodGroup> {
     let mut at = 0;
     while let Some(group) = groups.get(at) {
         let mut others = groups[at + 1..].iter();
         match others.position(|other| group.belongs_to(other)) {
             Some(next) => {
                 let other = groups.remove(at + 1 + next);
-                groups[at].take(other);
+                groups[at].merge(other);
             }
             None => at += 1,
         }
@@ -192,19 +196,22 @@ fn joined(mut groups: Vec<Group>) -> Vec<Group> {
 
 /// Splits a pod name into prefix and ordinal: `zk-2` gives `zk` and 2. A number above 255, the
 /// highest server id, is part of the name.
-pub(super) fn numbered(pod: &str) -> (&str, usize) {
+pub(super) fn split_ordinal(pod: &str) -> (&str, usize) {
     let parts = pod.rsplit_once('-');
     let numbered = parts.and_then(|(name, number)| Some((name, number.parse::<u8>().ok()?)));
     numbered.map_or((pod, 0), |(name, number)| (name, number.into()))
 }
 
-fn observed(group: Group) -> Observed {
+fn observed(group: PodGroup) -> Observed {
     let name = group.pods.first().map_or("", |pods| pods.name.as_str());
-    let (listed, probes) = (Lists::default(), BTreeMap::new());
-    let name = EnsembleName::of_another(name);
-    let mut seen = join_one(&listed, &group.namespace, name, &probes);
+    let (listed, probes) = (ObjectLists::default(), BTreeMap::new());
+    let name = EnsembleName::third_party(name);
+    let mut seen = assemble_ensemble(&listed, &group.namespace, name, &probes);
     seen.created = group.created;
-    let lists = group.asked().filter_map(Asked::list).cloned();
+    let lists = group
+        .probed_pods()
+        .filter_map(ProbedPod::member_list)
+        .cloned();
     let lists: Vec<Membership> = lists.collect();
     let mut maker = group.maker;
     for mut pods in group.pods {
@@ -223,14 +230,14 @@ fn observed(group: Group) -> Observed {
     }
     seen.maker = Some(maker);
     if lists.is_empty() {
-        count(&mut seen);
+        infer_member_list(&mut seen);
     } else {
-        level(&mut seen);
+        normalize_member_lists(&mut seen);
     }
     seen
 }
 
-fn add(seen: &mut Observed, id: ServerId, Asked { pod, probe }: Asked) {
+fn add(seen: &mut Observed, id: ServerId, ProbedPod { pod, probe }: ProbedPod) {
     if let Probe::Forbidden(right) = &probe
         && !seen.missing_rights.contains(right)
     {

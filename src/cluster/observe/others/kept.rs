@@ -13,7 +13,7 @@ use crate::cluster::observe::facts;
 use crate::cluster::observe::facts::containers;
 use crate::cluster::observe::facts::undeclared;
 use crate::cluster::observe::kept::Fact;
-use crate::cluster::observe::kept::Kept;
+use crate::cluster::observe::kept::Summary;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed;
@@ -23,20 +23,20 @@ use crate::ensemble::observed;
 const APP: [&str; 2] = ["app.kubernetes.io/name", "app"];
 
 /// StatefulSets by namespace and name.
-pub(crate) type Sets = BTreeMap<(String, String), Kept<Set>>;
+pub(crate) type StatefulSets = BTreeMap<(String, String), Summary<StatefulSetSummary>>;
 
 #[derive(Clone, Debug)]
-pub(crate) struct Set {
+pub(crate) struct StatefulSetSummary {
     /// Whether the pod template looks like a server.
-    pub looks: bool,
+    pub is_candidate: bool,
     /// Whether the container is named after ZooKeeper or starts a server, so that the StatefulSet
     /// counts even without pods.
-    pub is_named: bool,
+    pub is_recognized: bool,
     /// The ordinal of the first pod.
-    pub first: usize,
+    pub first_ordinal: usize,
     pub replicas: usize,
     /// Whether a template change restarts the pods automatically.
-    pub rolls: bool,
+    pub rolling_update: bool,
     /// The labels of the StatefulSet itself.
     pub labels: Labels,
     /// The controller, such as `zookeepercluster/pv`.
@@ -45,12 +45,12 @@ pub(crate) struct Set {
 
 /// The summary of a third-party pod.
 #[derive(Clone, Debug)]
-pub(crate) struct Server {
+pub(crate) struct ServerPod {
     /// Whether the pod may be a server, and so is probed.
-    pub looks: bool,
+    pub is_candidate: bool,
     /// Whether the pod counts even without a response: it has a server's ports and name, or it
     /// starts a server.
-    pub is_named: bool,
+    pub is_recognized: bool,
     /// Whether the pod declares a client port. If not, Services suggest the ports to try.
     pub declares_clients: bool,
     /// The possible client ports, most likely first.
@@ -67,7 +67,7 @@ pub(crate) struct Server {
     pub facts: observed::Pod,
 }
 
-impl Fact for Set {
+impl Fact for StatefulSetSummary {
     type Object = StatefulSet;
 
     fn of(set: &StatefulSet) -> Self {
@@ -79,41 +79,45 @@ impl Fact for Set {
         let pods = spec.and_then(|spec| spec.template.metadata.as_ref()?.labels.as_ref());
         let strategy = spec.and_then(|spec| spec.update_strategy.as_ref()?.type_.as_deref());
         Self {
-            looks: template.is_some_and(looks),
-            is_named: server
-                .is_some_and(|it| containers::is_named(it) || undeclared::starts_server(it))
-                && !pods.is_some_and(is_of_convention),
-            first: number(first.unwrap_or(0)),
+            is_candidate: template.is_some_and(has_server_container),
+            is_recognized: server.is_some_and(|it| {
+                containers::is_named_zookeeper(it) || undeclared::starts_server(it)
+            }) && !pods.is_some_and(follows_convention),
+            first_ordinal: number(first.unwrap_or(0)),
             replicas: number(replicas),
-            rolls: strategy != Some("OnDelete"),
+            rolling_update: strategy != Some("OnDelete"),
             labels: set.labels().clone(),
             owner: facts::owner(&set.metadata),
         }
     }
 }
 
-impl Fact for Server {
+impl Fact for ServerPod {
     type Object = v1::Pod;
 
     fn of(pod: &v1::Pod) -> Self {
         let container = pod.spec.as_ref().and_then(containers::server);
         let mut facts = facts::pod(pod);
         let all = pod.spec.iter().flat_map(|spec| &spec.containers);
-        let is_server = pod.spec.as_ref().is_some_and(looks);
-        let has_name = container.is_some_and(containers::is_named)
+        let is_server = pod.spec.as_ref().is_some_and(has_server_container);
+        let has_name = container.is_some_and(containers::is_named_zookeeper)
             || APP
                 .iter()
                 .any(|key| facts::label(&pod.metadata, key) == Some("zookeeper"));
         let declares_clients = container.is_some_and(containers::declares_clients);
         // Pods that follow the convention are discovered separately.
-        let looks = (is_server || has_name && !declares_clients) && !is_of_convention(pod.labels());
+        let looks =
+            (is_server || has_name && !declares_clients) && !follows_convention(pod.labels());
         let container = container.filter(|_| looks);
         facts.admin_port = container.and_then(undeclared::admin_port);
         Self {
-            looks,
-            is_named: is_server && (has_name || container.is_some_and(undeclared::starts_server)),
+            is_candidate: looks,
+            is_recognized: is_server
+                && (has_name || container.is_some_and(undeclared::starts_server)),
             declares_clients,
-            ports: container.map(containers::ports).unwrap_or_default(),
+            ports: container
+                .map(containers::candidate_ports)
+                .unwrap_or_default(),
             tls_ports: container.map(containers::tls_ports).unwrap_or_default(),
             declared: all
                 .flat_map(|it| it.ports.clone().unwrap_or_default())
@@ -141,7 +145,7 @@ fn is_anonymous(server: &v1::Container) -> bool {
     is_on("ALLOW_ANONYMOUS_LOGIN") && !is_on("ZOO_ENABLE_AUTH")
 }
 
-pub(super) fn is_of_convention(pod: &Labels) -> bool {
+pub(super) fn follows_convention(pod: &Labels) -> bool {
     pod.get(labels::NAME).map(String::as_str) == Some(labels::POD)
 }
 
@@ -154,23 +158,23 @@ fn number(number: i32) -> usize {
 
 /// Returns the pods that look like servers. A Deployment's pods have no stable names, so its best
 /// pod is renamed `NAME-0`, as in a StatefulSet. Its other running pods keep their names.
-pub(super) fn servers(mut pods: Vec<Kept<Server>>) -> Vec<Kept<Server>> {
-    let deployment = |pod: &Kept<Server>| {
+pub(super) fn servers(mut pods: Vec<Summary<ServerPod>>) -> Vec<Summary<ServerPod>> {
+    let deployment = |pod: &Summary<ServerPod>| {
         let name = pod.fact.facts.owner.as_ref()?.strip_prefix("deployment/")?;
-        Some((pod.about.namespace.clone(), name.to_owned()))
+        Some((pod.meta.namespace.clone(), name.to_owned()))
     };
-    let runs = |pod: &Kept<Server>| pod.fact.facts.running && !pod.fact.facts.deleting;
-    pods.retain(|pod| pod.fact.looks);
-    pods.sort_by_key(|pod| (!runs(pod), pod.fact.facts.has_ended()));
+    let runs = |pod: &Summary<ServerPod>| pod.fact.facts.running && !pod.fact.facts.deleting;
+    pods.retain(|pod| pod.fact.is_candidate);
+    pods.sort_by_key(|pod| (!runs(pod), pod.fact.facts.is_terminated()));
     let mut named = BTreeSet::new();
     pods.retain_mut(|pod| match deployment(pod) {
         Some(key) if named.insert(key.clone()) => {
-            pod.about.name = format!("{}-0", key.1);
+            pod.meta.name = format!("{}-0", key.1);
             true
         }
         Some(_) => runs(pod),
         None => {
-            !pod.fact.facts.has_ended()
+            !pod.fact.facts.is_terminated()
                 || pod
                     .fact
                     .facts
@@ -182,6 +186,6 @@ pub(super) fn servers(mut pods: Vec<Kept<Server>>) -> Vec<Kept<Server>> {
     pods
 }
 
-fn looks(pod: &PodSpec) -> bool {
+fn has_server_container(pod: &PodSpec) -> bool {
     pod.containers.iter().any(containers::is_server)
 }

@@ -14,39 +14,39 @@ use crate::cluster::Fault;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::asking::Depth;
 use crate::cluster::server::probe::probe_at;
-use crate::cluster::server::tls::is_spoken;
+use crate::cluster::server::tls::offers_tls;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::tls::Tls;
 
 /// The maximum number of Secrets to try. Each attempt may take a full timeout.
-const TRIED: usize = 4;
+const MAX_SECRETS: usize = 4;
 
 impl Cluster {
     /// Returns the credentials used and the probe result, or `None` if the port does not offer TLS.
     /// `secrets` are those that the pod mounts.
-    pub(crate) async fn ask_by_tls(
+    pub(crate) async fn probe_over_tls(
         &self,
         server: Access<'_>,
         namespace: &str,
         secrets: &[String],
         depth: Depth,
     ) -> Option<(Tls, Probe)> {
-        let spoken = timeout(server.deadline(), is_spoken(server.client().await.ok()?));
+        let spoken = timeout(server.deadline(), offers_tls(server.client().await.ok()?));
         spoken.await.ok()?.then_some(())?;
-        if let Some(said) = answer(server, Tls::default(), depth).await {
+        if let Some(said) = try_credentials(server, Tls::default(), depth).await {
             return Some(said);
         }
         let api = Api::<Secret>::namespaced(self.client.clone(), namespace);
         let mut why = "no Secret of its pod has one in PEM that it accepts".to_owned();
-        for name in secrets.iter().take(TRIED) {
+        for name in secrets.iter().take(MAX_SECRETS) {
             match api
                 .get(name)
                 .await
-                .map(|it| key(&it.data?))
+                .map(|it| client_credentials(&it.data?))
                 .map_err(Fault::from)
             {
                 Ok(Some(tls)) => {
-                    if let Some(said) = answer(server, tls, depth).await {
+                    if let Some(said) = try_credentials(server, tls, depth).await {
                         return Some(said);
                     }
                 }
@@ -63,14 +63,14 @@ impl Cluster {
     }
 }
 
-async fn answer(server: Access<'_>, tls: Tls, depth: Depth) -> Option<(Tls, Probe)> {
-    let probe = Box::pin(probe_at(server.by(Some(&tls)), depth)).await;
+async fn try_credentials(server: Access<'_>, tls: Tls, depth: Depth) -> Option<(Tls, Probe)> {
+    let probe = Box::pin(probe_at(server.with_tls(Some(&tls)), depth)).await;
     matches!(probe, Probe::Answered(_) | Probe::NotServing).then_some((tls, probe))
 }
 
 /// Returns the first key with a certificate, in the same file or as `NAME.key` and `NAME.crt`.
 /// Skips the CA's files.
-fn key(files: &BTreeMap<String, ByteString>) -> Option<Tls> {
+fn client_credentials(files: &BTreeMap<String, ByteString>) -> Option<Tls> {
     let mut own = files.iter().filter(|(name, _)| !name.starts_with("ca."));
     own.find_map(|(name, file)| {
         let beside = name
@@ -94,7 +94,7 @@ mod tests {
             let files = files
                 .iter()
                 .map(|&(name, text)| (name.into(), ByteString(text.into())));
-            key(&files.collect())
+            client_credentials(&files.collect())
         };
         let found = of(&[("tls.crt", public), ("tls.key", private)]).unwrap();
         assert_eq!(*found.0, *format!("{private}\n{public}").as_bytes());

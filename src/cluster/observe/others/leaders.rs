@@ -2,33 +2,36 @@
 //! port-forward and two writes to a third-party ensemble. If its follower count matches the other
 //! pods of its StatefulSet, and they agree on a list, it has the same voters.
 
-use crate::cluster::observe::kept::Kept;
-use crate::cluster::observe::others::join::numbered;
-use crate::cluster::observe::others::kept::Server;
-use crate::cluster::observe::others::lists::TELLS;
+use crate::cluster::observe::kept::Summary;
+use crate::cluster::observe::others::join::split_ordinal;
+use crate::cluster::observe::others::kept::ServerPod;
+use crate::cluster::observe::others::lists::FIRST_WITH_MEMBER_LIST;
 use crate::cluster::observe::others::lists::roles;
-use crate::cluster::observe::others::pods::Asked;
+use crate::cluster::observe::others::pods::ProbedPod;
 use crate::ensemble::Membership;
 use crate::ensemble::Mode;
 use crate::ensemble::ServerId;
-use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::ProbeResponse;
 
 /// Returns the complete results, and the pods of the leaders that must still be queried.
-pub(super) fn with_lists(all: Vec<Asked>) -> (Vec<Asked>, Vec<Kept<Server>>) {
-    let lacks =
-        |it: &Answer| it.mode == Mode::Leader && it.config.is_none() && Some(TELLS) <= it.version;
+pub(super) fn infer_member_lists(all: Vec<ProbedPod>) -> (Vec<ProbedPod>, Vec<Summary<ServerPod>>) {
+    let lacks = |it: &ProbeResponse| {
+        it.mode == Mode::Leader && it.config.is_none() && Some(FIRST_WITH_MEMBER_LIST) <= it.version
+    };
     let (leaders, mut known): (Vec<_>, Vec<_>) = all
         .into_iter()
         .partition(|it| it.answer().is_some_and(lacks));
     let mut again = Vec::new();
     for mut leader in leaders {
-        let others = known.iter().filter(|it| set(it) == set(&leader));
-        let others: Option<Vec<&Answer>> = others.map(Asked::answer).collect();
+        let others = known
+            .iter()
+            .filter(|it| stateful_set_key(it) == stateful_set_key(&leader));
+        let others: Option<Vec<&ProbeResponse>> = others.map(ProbedPod::answer).collect();
         match leader
             .answer()
             .zip(others)
-            .and_then(|(it, others)| completed(it, &others))
+            .and_then(|(it, others)| infer_from_followers(it, &others))
         {
             Some(answer) => {
                 leader.probe = Probe::Answered(Box::new(answer));
@@ -40,22 +43,25 @@ pub(super) fn with_lists(all: Vec<Asked>) -> (Vec<Asked>, Vec<Kept<Server>>) {
     (known, again)
 }
 
-fn set(asked: &Asked) -> (&str, &str) {
+fn stateful_set_key(asked: &ProbedPod) -> (&str, &str) {
     (
-        &asked.pod.about.namespace,
-        numbered(&asked.pod.about.name).0,
+        &asked.pod.meta.namespace,
+        split_ordinal(&asked.pod.meta.name).0,
     )
 }
 
 /// Needs two followers, because a single one may not report its own address.
-fn completed(leader: &Answer, others: &[&Answer]) -> Option<Answer> {
+fn infer_from_followers(
+    leader: &ProbeResponse,
+    others: &[&ProbeResponse],
+) -> Option<ProbeResponse> {
     let (list, counted) = (others.get(1)?.config.as_ref()?, leader.monitor.as_ref()?);
     let is_same = |it: &Membership| {
         it.version == list.version
             && roles(it) == roles(list)
             && it.votes == Membership::default().votes
     };
-    let follows = |it: &Answer| {
+    let follows = |it: &ProbeResponse| {
         it.mode == Mode::Follower
             && it.zxid.epoch() == leader.zxid.epoch()
             && it.config.as_ref().is_some_and(is_same)
@@ -76,7 +82,7 @@ fn completed(leader: &Answer, others: &[&Answer]) -> Option<Answer> {
         .copied()
         .filter(|id| others.iter().all(|it| it.id != Some(*id)));
     let [id] = untold.collect::<Vec<ServerId>>().try_into().ok()?;
-    agree.then(|| Answer {
+    agree.then(|| ProbeResponse {
         id: Some(id),
         config: Some(list.clone()),
         ..leader.clone()
@@ -92,10 +98,10 @@ mod tests {
 
     /// Returns the id inferred for a leader of three, after `change` edits its metrics and a
     /// follower's response.
-    fn id(change: fn(&mut Monitor, &mut Answer)) -> Option<u8> {
+    fn id(change: fn(&mut Monitor, &mut ProbeResponse)) -> Option<u8> {
         let seen = fixture::ensemble(3, 3);
         let any = seen.leader().unwrap().1;
-        let follower = |id| Answer {
+        let follower = |id| ProbeResponse {
             id: Some(ServerId::any(id)),
             mode: Mode::Follower,
             ..any.clone()
@@ -109,13 +115,17 @@ mod tests {
         };
         let mut first = follower(1);
         change(&mut counted, &mut first);
-        let leader = Answer {
+        let leader = ProbeResponse {
             id: None,
             config: None,
             monitor: Some(counted),
             ..any.clone()
         };
-        Some(completed(&leader, &[&first, &follower(3)])?.id?.get())
+        Some(
+            infer_from_followers(&leader, &[&first, &follower(3)])?
+                .id?
+                .get(),
+        )
     }
 
     #[test]

@@ -6,21 +6,21 @@ use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Version;
-use crate::ensemble::membership::ITSELF;
 use crate::ensemble::membership::Role;
 use crate::ensemble::membership::ServerLine;
-use crate::ensemble::observed::Answer;
+use crate::ensemble::membership::WILDCARD_HOST;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::ProbeResponse;
 
 /// Makes equivalent member lists equal. Without dynamic reconfiguration, each server reports its
 /// own file with version 0, and may list itself as `0.0.0.0`. Lists are equivalent if they have the
 /// same ids in the same roles.
-pub(super) fn level(seen: &mut Observed) {
+pub(super) fn normalize_member_lists(seen: &mut Observed) {
     let own = seen.serving().filter(|(member, it)| {
         it.config
             .as_ref()
             .and_then(|list| list.servers.get(&member.id))
-            .is_some_and(|line| line.host == ITSELF)
+            .is_some_and(|line| line.host == WILDCARD_HOST)
     });
     seen.maker.get_or_insert_default().wildcards = own.map(|(member, _)| member.id).collect();
     add_observers(seen);
@@ -34,10 +34,10 @@ pub(super) fn level(seen: &mut Observed) {
     let own = list
         .servers
         .iter_mut()
-        .filter(|(_, line)| line.host == ITSELF);
+        .filter(|(_, line)| line.host == WILDCARD_HOST);
     for (id, line) in own {
         let others = lists.iter().filter_map(|list| list.servers.get(id));
-        if let Some(other) = others.into_iter().find(|other| other.host != ITSELF) {
+        if let Some(other) = others.into_iter().find(|other| other.host != WILDCARD_HOST) {
             *line = other.clone();
         }
     }
@@ -65,20 +65,20 @@ fn add_observers(seen: &mut Observed) {
 pub(super) fn is_same(one: &Membership, other: &Membership) -> bool {
     let lines = one.servers.values().zip(other.servers.values());
     let mut known = lines
-        .filter(|(a, b)| a.host != ITSELF && b.host != ITSELF)
+        .filter(|(a, b)| a.host != WILDCARD_HOST && b.host != WILDCARD_HOST)
         .peekable();
     roles(one) == roles(other) && known.peek().is_some() && known.all(|(a, b)| a.host == b.host)
 }
 
 /// The first ZooKeeper release that reports its member list.
-pub(super) const TELLS: Version = Version(3, 5, 0);
+pub(super) const FIRST_WITH_MEMBER_LIST: Version = Version(3, 5, 0);
 
 /// Infers the member list from the existing and expected pods, for servers that report none: those
 /// before 3.5, and some with SASL.
-pub(super) fn count(seen: &mut Observed) {
-    let is_old = |(_, answer): (_, &Answer)| {
+pub(super) fn infer_member_list(seen: &mut Observed) {
+    let is_old = |(_, answer): (_, &ProbeResponse)| {
         answer.mode != Mode::Standalone
-            && (answer.needs_sasl || answer.version.is_some_and(|it| it < TELLS))
+            && (answer.needs_sasl || answer.version.is_some_and(|it| it < FIRST_WITH_MEMBER_LIST))
     };
     if !seen.serving().all(is_old) {
         return;
@@ -94,7 +94,7 @@ pub(super) fn count(seen: &mut Observed) {
     }
 }
 
-fn answers(seen: &mut Observed) -> impl Iterator<Item = &mut Answer> {
+fn answers(seen: &mut Observed) -> impl Iterator<Item = &mut ProbeResponse> {
     let members = seen.members.values_mut();
     members.filter_map(|member| match &mut member.probe {
         Probe::Answered(answer) => Some(&mut **answer),
@@ -116,6 +116,6 @@ fn line(member: &Member) -> ServerLine {
             _ => Role::Participant,
         },
         client: None,
-        ..ServerLine::of_convention(host.unwrap_or_default())
+        ..ServerLine::with_default_ports(host.unwrap_or_default())
     }
 }

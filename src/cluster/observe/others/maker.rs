@@ -8,9 +8,9 @@ struct Tool {
     /// A label unique to the tool's objects.
     label: &'static str,
     /// The tool's term for the resource that contains the ensemble.
-    what: &'static str,
+    resource_kind: &'static str,
     /// The label that holds the name of that resource.
-    named: &'static str,
+    name_label: &'static str,
     /// The tool's name; empty for Helm.
     name: &'static str,
     /// A plaintext client port that its servers do not declare.
@@ -20,36 +20,36 @@ struct Tool {
 const TOOLS: [Tool; 5] = [
     Tool {
         label: "strimzi.io/cluster",
-        what: "Kafka",
-        named: "strimzi.io/cluster",
+        resource_kind: "Kafka",
+        name_label: "strimzi.io/cluster",
         name: "Strimzi",
         port: Some(12181),
     },
     Tool {
         label: "stackable.tech/vendor",
-        what: "ZookeeperCluster",
-        named: labels::INSTANCE,
+        resource_kind: "ZookeeperCluster",
+        name_label: labels::INSTANCE,
         name: "Stackable operator",
         port: None,
     },
     Tool {
         label: "apps.kubeblocks.io/component-name",
-        what: "Cluster",
-        named: labels::INSTANCE,
+        resource_kind: "Cluster",
+        name_label: labels::INSTANCE,
         name: "KubeBlocks",
         port: None,
     },
     Tool {
         label: "helm.sh/chart",
-        what: "Helm release",
-        named: labels::INSTANCE,
+        resource_kind: "Helm release",
+        name_label: labels::INSTANCE,
         name: "",
         port: None,
     },
     Tool {
         label: "chart",
-        what: "Helm release",
-        named: "release",
+        resource_kind: "Helm release",
+        name_label: "release",
         name: "",
         port: None,
     },
@@ -57,20 +57,20 @@ const TOOLS: [Tool; 5] = [
 
 /// Describes an object's manager, such as `Kafka my-cluster (Strimzi)`. Falls back to the
 /// controller, `owner`, if no tool is recognised.
-pub(crate) fn maker(labels: &Labels, owner: Option<&str>) -> Option<String> {
+pub(crate) fn describe_manager(labels: &Labels, owner: Option<&str>) -> Option<String> {
     let Some(tool) = tool(labels) else {
         return owner.map(|owner| owner.replacen('/', " ", 1));
     };
-    let name = labels.get(tool.named).map_or("", String::as_str);
+    let name = labels.get(tool.name_label).map_or("", String::as_str);
     let by = match tool.name {
         "" => format!("chart {}", labels[tool.label]),
         by => by.to_owned(),
     };
-    Some(format!("{} {name} ({by})", tool.what))
+    Some(format!("{} {name} ({by})", tool.resource_kind))
 }
 
 /// Returns advice on changing the ensemble so that its tool does not revert the change.
-pub(crate) fn how(labels: &Labels, owner: Option<&str>) -> Option<&'static str> {
+pub(crate) fn change_hint(labels: &Labels, owner: Option<&str>) -> Option<&'static str> {
     match (tool(labels).map(|it| it.name), owner) {
         (None, None) => None,
         (Some(""), None) => {
@@ -81,7 +81,7 @@ pub(crate) fn how(labels: &Labels, owner: Option<&str>) -> Option<&'static str> 
 }
 
 /// Returns the undeclared plaintext client port of servers with these labels.
-pub(crate) fn hidden_port(labels: &Labels) -> Option<u16> {
+pub(crate) fn undeclared_port(labels: &Labels) -> Option<u16> {
     tool(labels)?.port
 }
 
@@ -97,7 +97,7 @@ mod tests {
     fn made_by(pairs: &[(&str, &str)], owner: Option<&str>) -> Option<String> {
         let pairs = pairs.iter();
         let labels = pairs.map(|(key, value)| ((*key).to_owned(), (*value).to_owned()));
-        maker(&labels.collect(), owner)
+        describe_manager(&labels.collect(), owner)
     }
 
     #[test]

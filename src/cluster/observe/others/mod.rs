@@ -20,17 +20,17 @@ use futures::stream::FuturesUnordered;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::SECOND_LOOK;
-use crate::cluster::observe::kept::Kept;
+use crate::cluster::observe::LEADER_RECHECK_DELAY;
+use crate::cluster::observe::kept::Summary;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::observe::others::join::Group;
-use crate::cluster::observe::others::kept::Server;
-use crate::cluster::observe::others::kept::Set;
-use crate::cluster::observe::others::kept::Sets;
-use crate::cluster::observe::others::pods::Asked;
+use crate::cluster::observe::others::join::PodGroup;
+use crate::cluster::observe::others::kept::ServerPod;
+use crate::cluster::observe::others::kept::StatefulSetSummary;
+use crate::cluster::observe::others::kept::StatefulSets;
+use crate::cluster::observe::others::pods::ProbedPod;
 use crate::cluster::server::access::Access;
-use crate::cluster::server::asking::Asking;
 use crate::cluster::server::asking::Depth;
+use crate::cluster::server::asking::ProbeOptions;
 use crate::cluster::server::probe::probe_at;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -39,20 +39,20 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::tls::Tls;
 
 /// Selects the objects that the plugin does not manage.
-const OTHERS: &str = "app.kubernetes.io/managed-by!=kubectl-zk";
+const UNMANAGED_SELECTOR: &str = "app.kubernetes.io/managed-by!=kubectl-zk";
 
 /// The maximum number of concurrent probes.
-const ASKED: usize = 32;
+const CONCURRENCY: usize = 32;
 
-type Candidates = (Sets, Vec<Kept<Server>>);
+type Candidates = (StatefulSets, Vec<Summary<ServerPod>>);
 
 /// Pairs of namespace and pod name prefix.
 type Names = BTreeSet<(String, String)>;
 
 fn names((sets, pods): &Candidates) -> Names {
-    let of_pod = |pod: &Kept<Server>| {
-        let (name, _) = join::numbered(&pod.about.name);
-        (pod.about.namespace.clone(), name.to_owned())
+    let of_pod = |pod: &Summary<ServerPod>| {
+        let (name, _) = join::split_ordinal(&pod.meta.name);
+        (pod.meta.namespace.clone(), name.to_owned())
     };
     sets.keys()
         .cloned()
@@ -60,18 +60,18 @@ fn names((sets, pods): &Candidates) -> Names {
         .collect()
 }
 
-fn is_chosen(seen: &Observed, chosen: &Names) -> bool {
+fn is_selected(seen: &Observed, chosen: &Names) -> bool {
     let pods = seen.members.values().filter_map(|it| it.pod.as_ref());
-    let mut names = pods.map(|pod| join::numbered(&pod.name).0);
+    let mut names = pods.map(|pod| join::split_ordinal(&pod.name).0);
     let is_there = |name: &str| chosen.contains(&(seen.namespace.clone(), name.to_owned()));
     is_there(seen.name.as_str()) || names.any(is_there)
 }
 
 /// A user who names one ensemble does not expect another ensemble's Secrets to be read.
-fn only_secrets_of(name: &EnsembleName, servers: &mut [Kept<Server>]) {
+fn only_secrets_of(name: &EnsembleName, servers: &mut [Summary<ServerPod>]) {
     let own = servers
         .iter()
-        .filter(|it| join::numbered(&it.about.name).0 == name.as_str());
+        .filter(|it| join::split_ordinal(&it.meta.name).0 == name.as_str());
     let own: BTreeSet<String> = own.flat_map(|it| it.fact.secrets.clone()).collect();
     for server in servers {
         server.fact.secrets.retain(|it| own.contains(it));
@@ -81,10 +81,10 @@ fn only_secrets_of(name: &EnsembleName, servers: &mut [Kept<Server>]) {
 impl Cluster {
     /// Observes the third-party ensembles in the scope, sorted by namespace and name. Forbidden
     /// lists are treated as empty.
-    pub(crate) async fn observe_others(
+    pub(crate) async fn observe_all_third_party(
         &self,
         scope: &Scope,
-        asking: Asking,
+        asking: ProbeOptions,
     ) -> Result<Vec<Observed>, Fault> {
         // A selector that finds one pod of an ensemble must not hide the others.
         let whole = Scope {
@@ -99,19 +99,21 @@ impl Cluster {
         if let Some(names) = &chosen {
             let is_near = |of: &str| names.iter().any(|(namespace, _)| namespace == of);
             sets.retain(|(namespace, _), _| is_near(namespace));
-            pods.retain(|pod| is_near(&pod.about.namespace));
+            pods.retain(|pod| is_near(&pod.meta.namespace));
         }
-        let mut seen = self.among(&whole, (sets, pods), None, asking).await?;
-        seen.retain(|seen| chosen.as_ref().is_none_or(|names| is_chosen(seen, names)));
+        let mut seen = self
+            .observe_candidates(&whole, (sets, pods), None, asking)
+            .await?;
+        seen.retain(|seen| chosen.as_ref().is_none_or(|names| is_selected(seen, names)));
         Ok(seen)
     }
 
-    async fn among(
+    async fn observe_candidates(
         &self,
         scope: &Scope,
         candidates: Candidates,
         wanted: Option<&EnsembleName>,
-        asking: Asking,
+        asking: ProbeOptions,
     ) -> Result<Vec<Observed>, Fault> {
         let (sets, mut servers) = candidates;
 
@@ -121,25 +123,31 @@ impl Cluster {
         if let Some(name) = wanted {
             only_secrets_of(name, &mut servers);
         }
-        let asking = self.patient(asking);
+        let asking = self.effective_probe_options(asking);
         let (services, mut all) = if servers.iter().all(|it| it.fact.declares_clients) {
-            futures::join!(scope.all(&self.client), self.told(&servers, &sets, asking))
+            futures::join!(
+                scope.all(&self.client),
+                self.probe_and_group(&servers, &sets, asking)
+            )
         } else {
             let services = scope.all(&self.client).await;
             services::add_ports(&mut servers, services.as_deref().unwrap_or_default());
-            (services, Box::pin(self.told(&servers, &sets, asking)).await)
+            (
+                services,
+                Box::pin(self.probe_and_group(&servers, &sets, asking)).await,
+            )
         };
         if all.iter().any(|seen| 2 <= seen.leaders().len()) {
             // Two leaders count only when seen twice.
-            tokio::time::sleep(SECOND_LOOK).await;
-            all = self.told(&servers, &sets, asking).await;
+            tokio::time::sleep(LEADER_RECHECK_DELAY).await;
+            all = self.probe_and_group(&servers, &sets, asking).await;
         }
         for seen in all.iter_mut().filter(|_| asking.depth != Depth::Nothing) {
             self.explain(seen).await;
         }
         if let Some(services) = services {
             for seen in &mut all {
-                services::note(seen, &servers, &services);
+                services::record_reachability(seen, &servers, &services);
             }
         }
         Ok(all)
@@ -150,37 +158,55 @@ impl Cluster {
     async fn candidates(&self, scope: &Scope, always: bool) -> Result<Candidates, Fault> {
         let sets = async |wanted: bool| {
             if wanted {
-                scope.with_labels::<Set>(&self.client, OTHERS).await
+                scope
+                    .with_labels::<StatefulSetSummary>(&self.client, UNMANAGED_SELECTOR)
+                    .await
             } else {
                 Ok(Vec::new())
             }
         };
-        let (early, pods) = futures::join!(sets(always), scope.with_labels(&self.client, OTHERS));
+        let (early, pods) = futures::join!(
+            sets(always),
+            scope.with_labels(&self.client, UNMANAGED_SELECTOR)
+        );
         let pods = kept::servers(pods?);
         let late = sets(!always && !pods.is_empty()).await?;
-        let sets = early?.into_iter().chain(late).filter(|set| set.fact.looks);
-        let key = |set: &Kept<Set>| (set.about.namespace.clone(), set.about.name.clone());
+        let sets = early?
+            .into_iter()
+            .chain(late)
+            .filter(|set| set.fact.is_candidate);
+        let key =
+            |set: &Summary<StatefulSetSummary>| (set.meta.namespace.clone(), set.meta.name.clone());
         Ok((sets.map(|set| (key(&set), set)).collect(), pods))
     }
 
-    async fn told(&self, pods: &[Kept<Server>], sets: &Sets, asking: Asking) -> Vec<Observed> {
+    async fn probe_and_group(
+        &self,
+        pods: &[Summary<ServerPod>],
+        sets: &StatefulSets,
+        asking: ProbeOptions,
+    ) -> Vec<Observed> {
         if asking.depth != Depth::Brief {
-            return join::ensembles(Group::all(self.asked(pods.to_vec(), asking).await, sets));
+            return join::ensembles(PodGroup::all(
+                self.probe_candidates(pods.to_vec(), asking).await,
+                sets,
+            ));
         }
-        let sparing = Asking {
+        let sparing = ProbeOptions {
             depth: Depth::Sparing,
             ..asking
         };
-        let (mut asked, again) = leaders::with_lists(self.asked(pods.to_vec(), sparing).await);
-        asked.extend(self.asked(again, asking).await);
-        join::ensembles(Group::all(asked, sets))
+        let (mut asked, again) =
+            leaders::infer_member_lists(self.probe_candidates(pods.to_vec(), sparing).await);
+        asked.extend(self.probe_candidates(again, asking).await);
+        join::ensembles(PodGroup::all(asked, sets))
     }
 
     /// Observes the third-party ensemble with this name in the current namespace.
-    pub(crate) async fn observe_other(
+    pub(crate) async fn observe_third_party(
         &self,
         name: &EnsembleName,
-        asking: Asking,
+        asking: ProbeOptions,
     ) -> Result<Option<Observed>, Fault> {
         let scope = Scope {
             namespace: Some(self.namespace.clone()),
@@ -190,41 +216,59 @@ impl Cluster {
         if !names(&candidates).contains(&(self.namespace.clone(), name.to_string())) {
             return Ok(None);
         }
-        let all = self.among(&scope, candidates, Some(name), asking).await?;
+        let all = self
+            .observe_candidates(&scope, candidates, Some(name), asking)
+            .await?;
         Ok(all.into_iter().find(|seen| seen.name == *name))
     }
 
-    async fn asked(&self, pods: Vec<Kept<Server>>, asking: Asking) -> Vec<Asked> {
+    async fn probe_candidates(
+        &self,
+        pods: Vec<Summary<ServerPod>>,
+        asking: ProbeOptions,
+    ) -> Vec<ProbedPod> {
         let asked = pods.into_iter().map(|mut pod| async move {
             pod.fact.facts.admin_port = self.admin_port.or(pod.fact.facts.admin_port);
-            let (port, tls, probe) = Box::pin(self.ask_other(&pod, asking)).await;
+            let (port, tls, probe) = Box::pin(self.probe_candidate(&pod, asking)).await;
             (pod.fact.facts.client_port, pod.fact.facts.tls) = (Some(port), tls);
-            Asked { pod, probe }
+            ProbedPod { pod, probe }
         });
-        stream::iter(asked).buffer_unordered(ASKED).collect().await
+        stream::iter(asked)
+            .buffer_unordered(CONCURRENCY)
+            .collect()
+            .await
     }
 
     /// Probes all possible client ports and takes the first plaintext response, falling back to
     /// TLS. Returns the port, the TLS credentials and the result.
-    async fn ask_other(&self, pod: &Kept<Server>, asking: Asking) -> (u16, Option<Tls>, Probe) {
-        let Server {
+    async fn probe_candidate(
+        &self,
+        pod: &Summary<ServerPod>,
+        asking: ProbeOptions,
+    ) -> (u16, Option<Tls>, Probe) {
+        let ServerPod {
             facts,
             ports,
             tls_ports,
             secrets,
             ..
         } = &pod.fact;
-        let hidden = maker::hidden_port(&pod.fact.labels);
+        let hidden = maker::undeclared_port(&pod.fact.labels);
         let mut ports = hidden.into_iter().chain(ports.iter().copied());
         let first = ports.next().unwrap_or(CLIENT_PORT);
         let mut last = (first, None, Probe::NotAsked);
         if !facts.running || asking.depth == Depth::Nothing {
             return last;
         }
-        let dial = self.dial(&pod.about.namespace);
+        let dial = self.dial(&pod.meta.namespace);
         let access = Access::pod(&*dial, &facts.name, asking.deadline);
         let access = access.with_admin_port(facts.admin_port);
-        let ask = |port| async move { (port, probe_at(access.at(port), asking.depth).await) };
+        let ask = |port| async move {
+            (
+                port,
+                probe_at(access.with_client_port(port), asking.depth).await,
+            )
+        };
         let mut said: FuturesUnordered<_> = [first].into_iter().chain(ports).map(ask).collect();
         let mut secure = tls_ports.clone();
         while let Some((port, probe)) = said.next().await {
@@ -239,8 +283,12 @@ impl Cluster {
             last = (port, None, probe);
         }
         for port in secure {
-            let asked =
-                self.ask_by_tls(access.at(port), &pod.about.namespace, secrets, asking.depth);
+            let asked = self.probe_over_tls(
+                access.with_client_port(port),
+                &pod.meta.namespace,
+                secrets,
+                asking.depth,
+            );
             if let Some((tls, probe)) = asked.await {
                 return (port, Some(tls), probe);
             }

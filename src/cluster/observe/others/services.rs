@@ -8,9 +8,9 @@ use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use crate::cluster::observe::facts;
 use crate::cluster::observe::facts::containers;
 use crate::cluster::observe::kept::Fact;
-use crate::cluster::observe::kept::Kept;
-use crate::cluster::observe::others::kept::Server;
-use crate::cluster::observe::others::kept::is_of_convention;
+use crate::cluster::observe::kept::Summary;
+use crate::cluster::observe::others::kept::ServerPod;
+use crate::cluster::observe::others::kept::follows_convention;
 use crate::ensemble::Observed;
 use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::intent::labels;
@@ -44,18 +44,22 @@ impl Fact for Service {
 /// For each pod that declares no client port, adds the target ports of the Services that select it.
 /// A pod recognised only by name may be an exporter, and gets only ports identified as client
 /// ports.
-pub(super) fn add_ports(pods: &mut [Kept<Server>], services: &[Kept<Service>]) {
-    for Kept { about, fact: pod } in pods.iter_mut().filter(|it| !it.fact.declares_clients) {
+pub(super) fn add_ports(pods: &mut [Summary<ServerPod>], services: &[Summary<Service>]) {
+    for Summary {
+        meta: about,
+        fact: pod,
+    } in pods.iter_mut().filter(|it| !it.fact.declares_clients)
+    {
         let near = services
             .iter()
-            .filter(|it| it.about.namespace == about.namespace);
+            .filter(|it| it.meta.namespace == about.namespace);
         let selecting = near.filter(|it| selects(&it.fact.selector, &pod.labels));
         let (clients, rest): (Vec<&ServicePort>, Vec<&ServicePort>) =
             selecting.flat_map(|it| &it.fact.ports).partition(|it| {
                 let is_named = it.name.as_ref().is_some_and(|name| name.contains("client"));
                 is_named || it.port == i32::from(CLIENT_PORT)
             });
-        let likely = if clients.is_empty() && pod.is_named {
+        let likely = if clients.is_empty() && pod.is_recognized {
             rest
         } else {
             clients
@@ -63,29 +67,37 @@ pub(super) fn add_ports(pods: &mut [Kept<Server>], services: &[Kept<Service>]) {
         let targets = likely.into_iter().map(|port| pod.target(port));
         let targets = targets.filter_map(|it| u16::try_from(it).ok().filter(|it| *it != 0));
         let targets: Vec<u16> = targets.collect();
-        containers::extend(&mut pod.ports, targets);
+        containers::add_client_ports(&mut pod.ports, targets);
     }
 }
 
 /// Records how Services expose an ensemble. `pods` holds the pods of all ensembles.
-pub(super) fn note(seen: &mut Observed, pods: &[Kept<Server>], services: &[Kept<Service>]) {
+pub(super) fn record_reachability(
+    seen: &mut Observed,
+    pods: &[Summary<ServerPod>],
+    services: &[Summary<Service>],
+) {
     let reach = reach(seen, pods, services);
     let mut near = services
         .iter()
-        .filter(|it| it.about.namespace == seen.namespace);
+        .filter(|it| it.meta.namespace == seen.namespace);
     let maker = seen.maker.get_or_insert_default();
     maker.has_namesake = near.any(|it| it.fact.peer_of.as_deref() == Some(seen.name.as_str()));
     maker.reach = reach;
 }
 
 /// Returns `None` if the ensemble has no pod.
-fn reach(seen: &Observed, pods: &[Kept<Server>], services: &[Kept<Service>]) -> Option<Reach> {
+fn reach(
+    seen: &Observed,
+    pods: &[Summary<ServerPod>],
+    services: &[Summary<Service>],
+) -> Option<Reach> {
     let near = pods
         .iter()
-        .filter(|it| it.about.namespace == seen.namespace)
+        .filter(|it| it.meta.namespace == seen.namespace)
         .map(|it| &it.fact);
     let members = seen.members.values().filter_map(|it| it.pod.as_ref());
-    let (own, others): (Vec<&Server>, Vec<&Server>) =
+    let (own, others): (Vec<&ServerPod>, Vec<&ServerPod>) =
         near.partition(|it| members.clone().any(|pod| pod.uid == it.facts.uid));
     let answered = seen
         .serving()
@@ -94,22 +106,22 @@ fn reach(seen: &Observed, pods: &[Kept<Server>], services: &[Kept<Service>]) -> 
     let first = own.first()?;
     let mut services = services
         .iter()
-        .filter(|it| it.about.namespace == seen.namespace && it.fact.has_address);
+        .filter(|it| it.meta.namespace == seen.namespace && it.fact.has_address);
     if services
         .clone()
-        .any(|it| own.iter().any(|pod| it.fact.leads_to(pod, &answered)))
+        .any(|it| own.iter().any(|pod| it.fact.routes_to(pod, &answered)))
     {
         return Some(Reach::Service);
     }
-    let broken = services.find_map(|Kept { about, fact }| {
+    let broken = services.find_map(|Summary { meta: about, fact }| {
         let port = fact.ports.iter().find(|it| first.serves_at(it.port))?.port;
-        let finds = |pods: &[&Server]| pods.iter().any(|it| selects(&fact.selector, &it.labels));
+        let finds = |pods: &[&ServerPod]| pods.iter().any(|it| selects(&fact.selector, &it.labels));
         let name = about.name.clone();
         if finds(&own) {
             return Some(Reach::OtherPort(name, port));
         }
         let is_anothers =
-            fact.selector.is_empty() || is_of_convention(&fact.selector) || finds(&others);
+            fact.selector.is_empty() || follows_convention(&fact.selector) || finds(&others);
         (!is_anothers && is_named_after(&name, seen.name.as_str()))
             .then(|| Reach::NoServer(name, labels::query(&fact.selector)))
     });
@@ -128,7 +140,7 @@ impl Service {
     /// Whether the Service routes clients to the pod. Its client port may target any declared port,
     /// since a proxy may front the server. If the pod declares no client port, only the `answered`
     /// ports count, if there are any.
-    fn leads_to(&self, pod: &Server, answered: &[u16]) -> bool {
+    fn routes_to(&self, pod: &ServerPod, answered: &[u16]) -> bool {
         let leads = |port: &ServicePort| {
             let (target, mut declared) = (pod.target(port), pod.declared.iter());
             let serves = if pod.declares_clients || answered.is_empty() {
@@ -142,7 +154,7 @@ impl Service {
     }
 }
 
-impl Server {
+impl ServerPod {
     /// Resolves a Service port's target in this pod; 0 if the pod has no port of that name.
     fn target(&self, port: &ServicePort) -> i32 {
         match &port.target_port {

@@ -24,11 +24,11 @@ use crate::manifest::services::PEER;
 
 /// The names of the policies that block traffic between servers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Barriers {
+pub(crate) struct BlockingPolicies {
     /// The policies that block ingress.
-    pub inwards: Vec<String>,
+    pub ingress: Vec<String>,
     /// The policies that block egress.
-    pub outwards: Vec<String>,
+    pub egress: Vec<String>,
 }
 
 /// The peers and ports of a rule.
@@ -39,30 +39,36 @@ type Rule<'a> = (
 
 impl Cluster {
     /// Returns the policies that currently block these servers. Unknown if listing fails.
-    pub(crate) async fn barriers_now(&self, objects: &Objects) -> Fact<BTreeSet<String>> {
-        let labels = &of_pods(objects);
-        self.all().await.map_or(Fact::Unknown, |policies| {
+    pub(crate) async fn current_blocking_policies(
+        &self,
+        objects: &Objects,
+    ) -> Fact<BTreeSet<String>> {
+        let labels = &pod_labels(objects);
+        self.list_all().await.map_or(Fact::Unknown, |policies| {
             let ways = ["Ingress", "Egress"].into_iter();
             Fact::Known(
-                ways.flat_map(|way| barriers(&policies, labels, way))
+                ways.flat_map(|way| blocking_names(&policies, labels, way))
                     .collect(),
             )
         })
     }
 
     /// Returns the policies that would block the servers once `objects` are applied.
-    pub(crate) async fn barriers(&self, objects: &Objects) -> Result<Barriers, Fault> {
-        let mut policies: Vec<NetworkPolicy> = self.all().await?;
+    pub(crate) async fn blocking_policies(
+        &self,
+        objects: &Objects,
+    ) -> Result<BlockingPolicies, Fault> {
+        let mut policies: Vec<NetworkPolicy> = self.list_all().await?;
         policies.extend(objects.network_policy.clone());
-        let labels = of_pods(objects);
-        Ok(Barriers {
-            inwards: barriers(&policies, &labels, "Ingress"),
-            outwards: barriers(&policies, &labels, "Egress"),
+        let labels = pod_labels(objects);
+        Ok(BlockingPolicies {
+            ingress: blocking_names(&policies, &labels, "Ingress"),
+            egress: blocking_names(&policies, &labels, "Egress"),
         })
     }
 }
 
-fn of_pods(objects: &Objects) -> Labels {
+fn pod_labels(objects: &Objects) -> Labels {
     let template = objects.stateful_sets.first().and_then(|set| {
         let template = &set.spec.as_ref()?.template;
         template.metadata.as_ref()?.labels.clone()
@@ -70,7 +76,7 @@ fn of_pods(objects: &Objects) -> Labels {
     template.unwrap_or_default()
 }
 
-fn barriers(policies: &[NetworkPolicy], labels: &Labels, way: &str) -> Vec<String> {
+fn blocking_names(policies: &[NetworkPolicy], labels: &Labels, way: &str) -> Vec<String> {
     let with_spec = policies
         .iter()
         .filter_map(|it| Some((it, it.spec.as_ref()?)));
@@ -79,7 +85,7 @@ fn barriers(policies: &[NetworkPolicy], labels: &Labels, way: &str) -> Vec<Strin
     let governing: Vec<(&NetworkPolicy, &NetworkPolicySpec)> = governing.collect();
     let is_open = |port| {
         let mut rules = governing.iter().flat_map(|(_, spec)| rules(spec, way));
-        rules.any(|(peers, ports)| is_for(peers, labels) && has(ports, port))
+        rules.any(|(peers, ports)| allows_peer(peers, labels) && allows_port(ports, port))
     };
     if is_open(PEER) && is_open(ELECTION) {
         Vec::new()
@@ -117,14 +123,14 @@ fn rules<'a>(spec: &'a NetworkPolicySpec, way: &str) -> Vec<Rule<'a>> {
     }
 }
 
-fn is_for(peers: Option<&Vec<NetworkPolicyPeer>>, labels: &Labels) -> bool {
+fn allows_peer(peers: Option<&Vec<NetworkPolicyPeer>>, labels: &Labels) -> bool {
     let is_it = |peer: &NetworkPolicyPeer| {
         peer.ip_block.is_some() || selects(peer.pod_selector.as_ref(), labels)
     };
     peers.is_none_or(|peers| peers.is_empty() || peers.iter().any(is_it))
 }
 
-fn has(ports: Option<&Vec<NetworkPolicyPort>>, (name, number): (&str, i32)) -> bool {
+fn allows_port(ports: Option<&Vec<NetworkPolicyPort>>, (name, number): (&str, i32)) -> bool {
     let is_it = |port: &NetworkPolicyPort| {
         let is_tcp = port.protocol.as_deref().is_none_or(|it| it == "TCP");
         let is_it = match &port.port {
@@ -153,7 +159,7 @@ mod tests {
         };
         let policies: Vec<NetworkPolicy> = specs.iter().enumerate().map(policy).collect();
         let labels = [("app".to_owned(), "zk".to_owned())].into();
-        barriers(&policies, &labels, way)
+        blocking_names(&policies, &labels, way)
     }
 
     #[test]

@@ -14,7 +14,7 @@ use crate::manifest::first_pod;
 impl Cluster {
     /// Describes a quota that the new servers would exceed, counting claims only with `new_disks`.
     /// `None` if they fit or quotas cannot be listed.
-    pub(crate) async fn lack_of_quota(
+    pub(crate) async fn quota_shortfall(
         &self,
         sets: &[StatefulSet],
         new_disks: bool,
@@ -23,13 +23,13 @@ impl Cluster {
             let disks = sets
                 .iter()
                 .filter(|_| new_disks)
-                .filter_map(|set| of_disk(set, key));
+                .filter_map(|set| disk_usage(set, key));
             sets.iter()
-                .filter_map(|set| of_pod(set, key))
+                .filter_map(|set| pod_usage(set, key))
                 .chain(disks)
                 .sum()
         };
-        let quotas: Vec<ResourceQuota> = self.all().await.ok()?;
+        let quotas: Vec<ResourceQuota> = self.list_all().await.ok()?;
         quotas.iter().find_map(|quota| {
             let (name, count, what) = (quota.name_any(), sets.len(), exceeded(quota, needed)?);
             Some(format!(
@@ -50,7 +50,7 @@ fn exceeded(quota: &ResourceQuota, needed: impl Fn(&str) -> i128) -> Option<Stri
     })
 }
 
-fn of_pod(set: &StatefulSet, key: &str) -> Option<i128> {
+fn pod_usage(set: &StatefulSet, key: &str) -> Option<i128> {
     if matches!(key, "pods" | "count/pods") {
         return Some(1_000);
     }
@@ -66,7 +66,7 @@ fn of_pod(set: &StatefulSet, key: &str) -> Option<i128> {
     Some(each.sum())
 }
 
-fn of_disk(set: &StatefulSet, key: &str) -> Option<i128> {
+fn disk_usage(set: &StatefulSet, key: &str) -> Option<i128> {
     let requests = first_pod::disk(set)?.spec?.resources?.requests?;
     match key.trim_start_matches("count/") {
         "persistentvolumeclaims" => Some(1_000),

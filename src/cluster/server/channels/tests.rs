@@ -6,12 +6,16 @@ use tokio::io::AsyncReadExt as _;
 use tokio_tungstenite::tungstenite::protocol::Role;
 
 use crate::cluster::server::stream::Unreachable;
-use crate::zookeeper::four_letter::ask::Silence;
-use crate::zookeeper::four_letter::ask::ask;
+use crate::zookeeper::four_letter::ask::QueryError;
+use crate::zookeeper::four_letter::ask::query_word;
 use crate::zookeeper::four_letter::word::Word;
 
 /// Two streams, and the kubelet's end of their socket.
-async fn two() -> (Forwarded, Forwarded, WebSocketStream<DuplexStream>) {
+async fn two() -> (
+    ForwardedStream,
+    ForwardedStream,
+    WebSocketStream<DuplexStream>,
+) {
     let (near, far) = tokio::io::duplex(1 << 16);
     let near = WebSocketStream::from_raw_socket(near, Role::Client, None).await;
     let far = WebSocketStream::from_raw_socket(far, Role::Server, None).await;
@@ -32,7 +36,7 @@ async fn begin(kubelet: &mut WebSocketStream<DuplexStream>) {
     }
 }
 
-async fn read(stream: &mut Forwarded, length: usize) -> Vec<u8> {
+async fn read(stream: &mut ForwardedStream, length: usize) -> Vec<u8> {
     let mut bytes = vec![0; length];
     stream.read_exact(&mut bytes).await.unwrap();
     bytes
@@ -78,10 +82,10 @@ async fn what_is_asked_too_late_is_refused_too_and_without_a_word_it_is_empty() 
         kubelet.close(None).await.unwrap();
         // The relay task acknowledges the close and exits.
         while kubelet.next().await.is_some() {}
-        let answer = ask(second, Word::Srvr, std::time::Duration::from_secs(9)).await;
+        let answer = query_word(second, Word::Srvr, std::time::Duration::from_secs(9)).await;
         match said {
-            Some(_) => assert!(matches!(answer, Err(Silence::Refused(_))), "{answer:?}"),
-            None => assert_eq!(answer, Err(Silence::Empty)),
+            Some(_) => assert!(matches!(answer, Err(QueryError::Refused(_))), "{answer:?}"),
+            None => assert_eq!(answer, Err(QueryError::Empty)),
         }
         drop(first);
     }
@@ -124,8 +128,8 @@ async fn a_server_that_closes_is_told_without_the_words_of_containerd() {
         let said =
             format!("error forwarding port 2181 to pod 0a1b: read tcp4 127.0.0.1:4: {words}");
         say(&mut kubelet, 1, said.as_bytes()).await;
-        let silence = ask(first, Word::Srvr, std::time::Duration::from_secs(9)).await;
-        assert_eq!(silence, Err(Silence::Empty));
+        let silence = query_word(first, Word::Srvr, std::time::Duration::from_secs(9)).await;
+        assert_eq!(silence, Err(QueryError::Empty));
     }
 }
 

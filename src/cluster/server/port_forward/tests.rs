@@ -189,7 +189,7 @@ async fn the_runtimes_complaint_ends_the_waiting_at_once() {
 async fn a_silent_server_costs_one_deadline_and_is_not_blamed_on_a_proxy() {
     let ((forward, upgrades), began) = (through(Proxy::FrozenServer), Instant::now());
     let said = probe(&forward, "zk-0", Depth::Brief, DEADLINE).await;
-    assert_eq!(said.silence(), Some("no answer within 3s"));
+    assert_eq!(said.failure_reason(), Some("no answer within 3s"));
     assert_eq!(began.elapsed(), DEADLINE);
     assert_eq!(*upgrades.lock().unwrap(), ["2181,2181,2181", "2181"]);
     assert!(forward.multiplexing.is_on());

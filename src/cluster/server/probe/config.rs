@@ -23,14 +23,18 @@ pub(super) struct Config {
 
 /// Reads through a session on `spare`. A port-forward does not report that the server rejected a
 /// stream, so after `patience` a second stream is tried concurrently.
-pub(super) async fn over(server: Access<'_>, spare: Box<dyn Stream>, patience: Duration) -> Config {
+pub(super) async fn read_on_spare(
+    server: Access<'_>,
+    spare: Box<dyn Stream>,
+    patience: Duration,
+) -> Config {
     let mut first = Box::pin(read(server, spare));
     let config = match tokio::time::timeout(patience, &mut first).await {
-        Ok(None) => anew(server).await,
+        Ok(None) => read_on_new_stream(server).await,
         Ok(config) => config,
         Err(_) => tokio::select! {
             config @ Some(_) = first => config,
-            config @ Some(_) = anew(server) => config,
+            config @ Some(_) = read_on_new_stream(server) => config,
             else => None,
         },
     };
@@ -38,7 +42,7 @@ pub(super) async fn over(server: Access<'_>, spare: Box<dyn Stream>, patience: D
 }
 
 /// Reads through a session on a new stream.
-pub(super) async fn anew(server: Access<'_>) -> Option<Config> {
+pub(super) async fn read_on_new_stream(server: Access<'_>) -> Option<Config> {
     read(server, server.client().await.ok()?).await
 }
 

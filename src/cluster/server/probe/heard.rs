@@ -4,9 +4,9 @@ use serde_json::Value;
 
 use crate::ensemble::Mode;
 use crate::ensemble::Zxid;
-use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::ProbeResponse;
 use crate::zookeeper::four_letter::mntr::Mntr;
 use crate::zookeeper::four_letter::small::Dirs;
 use crate::zookeeper::four_letter::srvr::Srvr;
@@ -22,7 +22,7 @@ const RECENT_SYNCS: &str = "fsynctime{quantile=\"0.5\"}";
 ///
 /// # Errors
 /// The response lacks the mode, which every serving server reports.
-pub(super) fn from_srvr(srvr: &Srvr, ours: u64) -> Result<Answer, Probe> {
+pub(super) fn from_srvr(srvr: &Srvr, ours: u64) -> Result<ProbeResponse, Probe> {
     let unread = || Probe::Unreachable("its answer to srvr cannot be read".to_owned());
     let mode = srvr.mode.ok_or_else(unread)?;
     let count = |number: Option<i64>| {
@@ -30,7 +30,7 @@ pub(super) fn from_srvr(srvr: &Srvr, ours: u64) -> Result<Answer, Probe> {
             .and_then(|number| u64::try_from(number).ok())
             .unwrap_or(0)
     };
-    Ok(Answer {
+    Ok(ProbeResponse {
         id: None,
         mode: if srvr.read_only { Mode::ReadOnly } else { mode },
         version: srvr.version,
@@ -60,8 +60,8 @@ pub(super) fn from_mntr(mntr: &Mntr<'_>) -> Monitor {
         disk: None,
         open_files: number("open_file_descriptor_count"),
         most_files: number("max_file_descriptor_count"),
-        slow_write: recent(mntr, RECENT_WRITES, "updatelatency_count"),
-        slow_sync: recent(mntr, RECENT_SYNCS, "fsynctime_count"),
+        slow_write: recent_quantile(mntr, RECENT_WRITES, "updatelatency_count"),
+        slow_sync: recent_quantile(mntr, RECENT_SYNCS, "fsynctime_count"),
         ephemerals: number("ephemerals_count"),
         digest_mismatches: number("digest_mismatches_count"),
     }
@@ -86,15 +86,15 @@ pub(super) fn from_dirs(dirs: &Dirs) -> Option<u64> {
 }
 
 /// The minimum sample count for a meaningful 99th percentile.
-const ENOUGH: i64 = 100;
+const MIN_SAMPLES: i64 = 100;
 
 /// Returns a recent quantile, or 0 if there were too few writes. `None` with ZooKeeper's other
 /// metrics provider, whose figures cover all writes since startup.
-fn recent(mntr: &Mntr<'_>, quantile: &str, count: &str) -> Option<u64> {
+fn recent_quantile(mntr: &Mntr<'_>, quantile: &str, count: &str) -> Option<u64> {
     mntr.text(quantile)?;
     let writes = mntr.i64(count).unwrap_or(0);
     // The value is NaN if there was no recent write.
-    let took = mntr.i64(quantile).filter(|_| ENOUGH <= writes);
+    let took = mntr.i64(quantile).filter(|_| MIN_SAMPLES <= writes);
     let took = took.and_then(|took| u64::try_from(took).ok());
     // Less than a millisecond is rounded up, so that 0 only means that nothing was measured.
     Some(took.map_or(0, |took| took.max(1)))

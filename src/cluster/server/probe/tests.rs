@@ -107,7 +107,7 @@ impl Server {
         silent
     }
 
-    async fn probed(&self, depth: Depth) -> Box<Answer> {
+    async fn probed(&self, depth: Depth) -> Box<ProbeResponse> {
         match probe(self, "zk-server-1-0", depth, DEADLINE).await {
             Probe::Answered(answer) => answer,
             other => panic!("{other:?}"),

@@ -171,13 +171,13 @@ fn the_users_settings_win() {
 fn what_wants_other_settings() {
     let user = |lines: &[&str]| parse(lines.iter().copied()).unwrap();
     let port = user(&["secureClientPort=2281", "serverCnxnFactory=x"]);
-    let missing = check_together(&port, "").unwrap_err().to_string();
+    let missing = check_consistency(&port, "").unwrap_err().to_string();
     let wanted = "secureClientPort needs ssl.keyStore.location, which is not set";
     assert_eq!(missing, wanted);
     let flags = "-Xss1m -Dzookeeper.ssl.keyStore.location=/k.pem";
-    assert_eq!(check_together(&port, flags), Ok(()));
-    assert!(check_together(&user(&["sslQuorum=true"]), "").is_err());
-    assert_eq!(check_together(&user(&["sslQuorum=false"]), ""), Ok(()));
+    assert_eq!(check_consistency(&port, flags), Ok(()));
+    assert!(check_consistency(&user(&["sslQuorum=true"]), "").is_err());
+    assert_eq!(check_consistency(&user(&["sslQuorum=false"]), ""), Ok(()));
     for (lines, why) in [
         (
             &["minSessionTimeout=60000"][..],
@@ -189,11 +189,11 @@ fn what_wants_other_settings() {
             "and metricsProvider.httpPort are both 7000",
         ),
     ] {
-        let told = check_together(&user(lines), "").unwrap_err().to_string();
+        let told = check_consistency(&user(lines), "").unwrap_err().to_string();
         assert!(told.contains(why), "{told}");
     }
     let off = user(&["admin.enableServer=false", "metricsProvider.httpPort=8080"]);
-    assert_eq!(check_together(&off, ""), Ok(()));
+    assert_eq!(check_consistency(&off, ""), Ok(()));
     let both = user(&["minSessionTimeout=60000", "maxSessionTimeout=60000"]);
-    assert_eq!(check_together(&both, ""), Ok(()));
+    assert_eq!(check_consistency(&both, ""), Ok(()));
 }

@@ -15,21 +15,23 @@ const UNUSABLE: &str = "not usable by user or serviceaccount";
 
 impl Workload {
     /// Diagnoses a failed pod creation from the message of the StatefulSet's last event.
-    pub(super) fn refused(&self, why: &str, seen: &Observed) -> Trouble {
-        let reason = said::of_creation(why);
-        if said::is_too_soon(why) || transient::is_transient(reason) {
-            return Trouble::passing(format!("its pod cannot be created yet: {reason}"));
+    pub(super) fn diagnose_failed_create(&self, why: &str, seen: &Observed) -> Trouble {
+        let reason = said::pod_creation_cause(why);
+        if said::is_control_plane_initializing(why) || transient::is_transient(reason) {
+            return Trouble::transient(format!("its pod cannot be created yet: {reason}"));
         }
         let describe = format!("kubectl describe statefulset {}", self.name);
         if let Some((_, objections)) = why.split_once(NO_CONSTRAINT) {
-            return without_constraint(objections, seen, describe);
+            return diagnose_scc_rejection(objections, seen, describe);
         }
-        let fix = match said::quota(why) {
-            Some(_) if wants_cpu(why, seen) => {
+        let fix = match said::quota_name(why) {
+            Some(_) if needs_cpu_request(why, seen) => {
                 format!("kubectl zk update {} --cpu 100m", seen.name)
             }
             Some(quota) => format!("kubectl describe resourcequota {quota}"),
-            None if said::is_of_limits(why) => "kubectl describe limitranges".to_owned(),
+            None if said::is_limit_range_violation(why) => {
+                "kubectl describe limitranges".to_owned()
+            }
             None => describe,
         };
         Trouble::lasting(format!("its pod cannot be created: {reason}"), fix)
@@ -47,7 +49,7 @@ fn names_user(objections: &str) -> bool {
 
 /// The user cannot be changed after creation, so the fix is to recreate the ensemble. That is not
 /// offered if the ensemble may hold data.
-fn without_constraint(objections: &str, seen: &Observed, describe: String) -> Trouble {
+fn diagnose_scc_rejection(objections: &str, seen: &Observed, describe: String) -> Trouble {
     let list = objections.trim_start_matches([':', ' ', '[']);
     let list = list.strip_suffix(']').unwrap_or(list);
     let list = list.strip_prefix("provider ").unwrap_or(list);
@@ -67,7 +69,7 @@ fn without_constraint(objections: &str, seen: &Observed, describe: String) -> Tr
     }
     // An unsealed ensemble also has data once a server has run.
     let has_run = |member: &Member| member.pod.as_ref().is_some_and(|pod| !pod.never_ran());
-    if seen.may_be_founded() || seen.members.values().any(has_run) {
+    if seen.may_be_bootstrapped() || seen.members.values().any(has_run) {
         let grant =
             format!("oc adm policy add-scc-to-user nonroot-v2 -z SERVICEACCOUNT -n {namespace}");
         let what = format!(
@@ -85,7 +87,7 @@ fn without_constraint(objections: &str, seen: &Observed, describe: String) -> Tr
 }
 
 /// Whether a quota rejects a server of a sealed ensemble because it has no CPU request.
-fn wants_cpu(why: &str, seen: &Observed) -> bool {
+fn needs_cpu_request(why: &str, seen: &Observed) -> bool {
     let has_none = seen.ensemble().is_some_and(|it| it.cpu.is_none());
     has_none && seen.sealed.is(&true) && why.contains("requests.cpu for: zookeeper-server-")
 }

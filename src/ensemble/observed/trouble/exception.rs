@@ -29,7 +29,7 @@ const JOINED: &str = "ing - broadcast";
 
 /// Extracts the exception from a log line, ignoring connection errors:
 /// `java.io.IOException: Unreasonable length = 2331048`.
-pub(crate) fn of_line(line: &str) -> Option<&str> {
+pub(crate) fn from_log_line(line: &str) -> Option<&str> {
     let line = line.trim_end();
     let line = line.strip_prefix("Caused by: ").unwrap_or(line);
     let class = line.split_once(':').map_or(line, |(class, _)| class);
@@ -45,18 +45,23 @@ pub(super) fn is_later_epoch(exception: &str) -> bool {
 }
 
 /// The exception that a server logs repeatedly, preferring the last of those with a known remedy.
-pub(crate) fn repeated(log: &str) -> Option<&str> {
+pub(crate) fn find_repeated(log: &str) -> Option<&str> {
     let recent = log.lines().rev();
     let recent = recent.take_while(|line| !line.ends_with(JOINED));
-    let all: Vec<&str> = recent.filter_map(of_line).collect();
-    let is_known = |it: &&str| is_later_epoch(it) || max_buffer::length(it).is_some();
-    let repeats = |it: &&str| 1 < all.iter().filter(|other| is_same(it, other)).count();
+    let all: Vec<&str> = recent.filter_map(from_log_line).collect();
+    let is_known = |it: &&str| is_later_epoch(it) || max_buffer::rejected_length(it).is_some();
+    let repeats = |it: &&str| {
+        1 < all
+            .iter()
+            .filter(|other| eq_ignoring_digits(it, other))
+            .count()
+    };
     let mut found = all.iter().copied().filter(repeats);
     found.clone().find(is_known).or_else(|| found.next())
 }
 
 /// Epochs, ports and zxids differ from one attempt to the next.
-fn is_same(one: &str, other: &str) -> bool {
+fn eq_ignoring_digits(one: &str, other: &str) -> bool {
     let is_text = |c: &char| !c.is_ascii_digit();
     one.chars()
         .filter(is_text)

@@ -11,21 +11,21 @@ pub(crate) const DEFAULT: u32 = 0xf_ffff;
 
 /// A length this large indicates corruption. ZooKeeper keeps its data in memory, so no real record
 /// is as long.
-const ABSURD: u32 = 1 << 30;
+const IMPLAUSIBLE_LENGTH: u32 = 1 << 30;
 
 /// The largest limit to suggest. ZooKeeper adds the allowance in 32-bit arithmetic, where twice 1
 /// GiB overflows.
-const MOST: u32 = 1 << 29;
+const MAX_LIMIT: u32 = 1 << 29;
 
 /// Extracts the length of an oversized record from ZooKeeper's message
 /// (`BinaryInputArchive.checkLength`).
-pub(super) fn length(said: &str) -> Option<u32> {
+pub(super) fn rejected_length(said: &str) -> Option<u32> {
     let words = ["Unreasonable length = ", "Len error "];
     let mut found = words.iter().filter_map(|words| said.split_once(words));
     let (_, rest) = found.next()?;
     let end = rest.find(|c: char| !c.is_ascii_digit());
     let number = rest.get(..end.unwrap_or(rest.len()))?.parse().ok()?;
-    (number < ABSURD).then_some(number)
+    (number < IMPLAUSIBLE_LENGTH).then_some(number)
 }
 
 /// Returns the `--jvm-flags` argument that allows a record of `length` bytes and keeps the other
@@ -35,14 +35,17 @@ pub(super) fn length(said: &str) -> Option<u32> {
 /// defaults to the same size again, but client requests and responses may not. The suggested limit
 /// therefore ignores that allowance. It is twice the length, rounded up to a power of two, because
 /// only the first oversized record is reported and others may be longer.
-pub(crate) fn flag(have: &str, length: u32) -> String {
-    format!("--jvm-flags={}", shell::word(&raised(have, length)))
+pub(crate) fn update_flag(have: &str, length: u32) -> String {
+    format!(
+        "--jvm-flags={}",
+        shell::quote(&raised_jvm_flags(have, length))
+    )
 }
 
 /// Returns the JVM flags with the limit raised for a record of `length` bytes.
-pub(crate) fn raised(have: &str, length: u32) -> String {
-    let set = among(have);
-    let wanted = length.saturating_mul(2).min(MOST).next_power_of_two();
+pub(crate) fn raised_jvm_flags(have: &str, length: u32) -> String {
+    let set = from_jvm_flags(have);
+    let wanted = length.saturating_mul(2).min(MAX_LIMIT).next_power_of_two();
     let size = wanted.max(set.unwrap_or_default());
     let others = have
         .split_whitespace()
@@ -55,7 +58,7 @@ pub(crate) fn raised(have: &str, length: u32) -> String {
 }
 
 /// Returns the limit that the JVM flags set, if any.
-pub(crate) fn among(flags: &str) -> Option<u32> {
+pub(crate) fn from_jvm_flags(flags: &str) -> Option<u32> {
     let flags = flags.split_whitespace();
     let mut set = flags.filter_map(|flag| flag.strip_prefix(PROPERTY));
     parse(set.next_back()?)
@@ -81,29 +84,38 @@ mod tests {
 
     #[test]
     fn lengths_that_may_be_records() {
-        assert_eq!(length("Unreasonable length = 3000090"), Some(3_000_090));
         assert_eq!(
-            length("java.io.IOException: Len error 1048576\n"),
+            rejected_length("Unreasonable length = 3000090"),
+            Some(3_000_090)
+        );
+        assert_eq!(
+            rejected_length("java.io.IOException: Len error 1048576\n"),
             Some(1 << 20)
         );
-        assert_eq!(length("Unreasonable length = 1073741823"), Some(ABSURD - 1));
+        assert_eq!(
+            rejected_length("Unreasonable length = 1073741823"),
+            Some(IMPLAUSIBLE_LENGTH - 1)
+        );
         for noise in ["-5", "1073741824", "4294967296", ""] {
-            assert_eq!(length(&format!("Unreasonable length = {noise}")), None);
+            assert_eq!(
+                rejected_length(&format!("Unreasonable length = {noise}")),
+                None
+            );
         }
-        assert_eq!(length("CRC check failed"), None);
+        assert_eq!(rejected_length("CRC check failed"), None);
     }
 
     #[test]
     fn values_are_read_as_java_reads_them() {
         for value in ["4194304", "0x400000", "#400000", "020000000"] {
-            assert_eq!(among(&format!("{PROPERTY}{value}")), Some(4 << 20));
+            assert_eq!(from_jvm_flags(&format!("{PROPERTY}{value}")), Some(4 << 20));
         }
         assert_eq!((parse("4M"), parse("")), (None, None));
     }
 
     #[test]
     fn flags_that_let_it_pass() {
-        let told = |have, length| flag(have, length);
+        let told = |have, length| update_flag(have, length);
         assert_eq!(told("", 3_000_090), "--jvm-flags=-Djute.maxbuffer=8388608");
         assert_eq!(told("", 1 << 22), "--jvm-flags=-Djute.maxbuffer=8388608");
         assert_eq!(
@@ -116,7 +128,7 @@ mod tests {
             "--jvm-flags=-Djute.maxbuffer=50000000"
         );
         assert_eq!(
-            told("", ABSURD - 1),
+            told("", IMPLAUSIBLE_LENGTH - 1),
             "--jvm-flags=-Djute.maxbuffer=536870912"
         );
     }

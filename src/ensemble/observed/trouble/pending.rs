@@ -8,7 +8,7 @@ use crate::ensemble::observed::trouble::said;
 use crate::ensemble::observed::trouble::transient;
 
 /// How long a provisioner or an autoscaler that reports no problem may take before someone should look at it, in seconds.
-const PROVISIONING: i64 = 300;
+const MAX_PROVISIONING_SECS: i64 = 300;
 
 impl Member {
     /// Whether the server needs attention: its problem is permanent, or its pod has waited
@@ -20,9 +20,9 @@ impl Member {
                 || self.waits_for_volume(pod)
                     && self.claim.as_ref().is_some_and(|it| it.reason.is_none());
             if is_provided {
-                PROVISIONING < pod.age(seen.now)
+                MAX_PROVISIONING_SECS < pod.age(seen.now)
             } else {
-                pod.is_late(seen.now)
+                pod.is_overdue(seen.now)
             }
         };
         let pod = self.pod.as_ref().filter(|_| self.waits_for_cluster());
@@ -43,19 +43,19 @@ impl Member {
     fn waits_for_volume(&self, pod: &Pod) -> bool {
         let is_pending = self.claim.as_ref().is_some_and(|it| it.phase == "Pending");
         let why = pod.unschedulable.as_deref();
-        is_pending && pod.node.is_none() && why.is_none_or(said::is_of_binding)
+        is_pending && pod.node.is_none() && why.is_none_or(said::is_waiting_for_binding)
     }
 
     /// Diagnoses an unbound claim. Provisioners retry after a warning, so only a missing
     /// StorageClass is permanent.
-    pub(super) fn unbound(&self, pod: &Pod, seen: &Observed) -> Option<Trouble> {
+    pub(super) fn diagnose_unbound_claim(&self, pod: &Pod, seen: &Observed) -> Option<Trouble> {
         let claim = self.claim.as_ref().filter(|it| it.phase != "Bound")?;
-        let is_late = pod.node.is_none() && pod.is_late(seen.now);
+        let is_late = pod.node.is_none() && pod.is_overdue(seen.now);
         let is_told = is_late || pod.unschedulable.is_some();
         let (what, lasting) = match &claim.reason {
             Some(why) if is_late => (
                 format!("its disk {} is not available: {why}", claim.name),
-                transient::is_without_class(why),
+                transient::is_storage_class_missing(why),
             ),
             None if is_told && self.waits_for_volume(pod) => (
                 format!(
@@ -74,7 +74,7 @@ impl Member {
 impl Pod {
     /// Diagnoses missing Secrets and ConfigMaps of the pod template. Nothing in the cluster is
     /// expected to create them.
-    pub(super) fn missing_references(&self) -> Option<Trouble> {
+    pub(super) fn diagnose_missing_references(&self) -> Option<Trouble> {
         let names: Vec<String> = self.missing.iter().map(ToString::to_string).collect();
         let verb = match names.len() {
             0 => return None,
@@ -84,13 +84,13 @@ impl Pod {
         let names = names.join(" and ");
         Some(Trouble::lasting(
             format!("its pod template names {names}, which {verb} not exist"),
-            self.describe(),
+            self.describe_command(),
         ))
     }
 
     /// Diagnoses an unschedulable pod. This is usually transient: an autoscaler may add a node
     /// without reporting it, and other pods may free capacity.
-    pub(super) fn placement(&self, now: i64) -> Option<Trouble> {
+    pub(super) fn diagnose_scheduling(&self, now: i64) -> Option<Trouble> {
         let message = self.unschedulable.as_ref()?;
         let why = said::first_sentence(message);
         let makes_room = if self.makes_room {
@@ -100,8 +100,8 @@ impl Pod {
         };
         Some(Trouble {
             what: format!("its pod cannot be scheduled: {why}{makes_room}"),
-            lasting: transient::is_without_claim(message) && self.is_late(now),
-            fix: Some(self.describe()),
+            lasting: transient::is_claim_missing(message) && self.is_overdue(now),
+            fix: Some(self.describe_command()),
         })
     }
 }

@@ -1,27 +1,27 @@
 //! Diagnoses from a pod's Kubernetes status why it is not running.
 
 use crate::ensemble::Observed;
-use crate::ensemble::observed::Other;
+use crate::ensemble::observed::FailingContainer;
 use crate::ensemble::observed::Pod;
-use crate::ensemble::observed::trouble::PATIENCE;
+use crate::ensemble::observed::trouble::GRACE_PERIOD_SECS;
 use crate::ensemble::observed::trouble::Trouble;
 use crate::ensemble::observed::trouble::said;
 use crate::ensemble::observed::trouble::transient;
 
 /// The start script's exit code for permanent errors (`EX_CONFIG` in sysexits.h).
-pub(super) const REFUSED: i32 = 78;
+pub(super) const EX_CONFIG: i32 = 78;
 
 /// Seconds for which a kubelet that lost the API server may be unaware of a new Service. It retries
 /// after up to 30 s plus as much jitter (client-go, `Reflector`), and each container start repeats
 /// the lookup.
-const LATE_SERVICE: i64 = 120;
+const SERVICE_PROPAGATION_SECS: i64 = 120;
 
 /// Seconds within which a server that cannot read its data exits. Its port is briefly open until
 /// then.
-const READING: i64 = 30;
+const CRASH_WINDOW_SECS: i64 = 30;
 
 /// Seconds for which a server may load its data before it is considered hung.
-const LOADING: i64 = 300;
+const MAX_LOAD_SECS: i64 = 300;
 
 impl Pod {
     /// Returns the pod's age in seconds.
@@ -30,12 +30,12 @@ impl Pod {
     }
 
     /// Whether the pod is old enough that it should have started.
-    pub(crate) fn is_late(&self, now: i64) -> bool {
-        PATIENCE < self.age(now)
+    pub(crate) fn is_overdue(&self, now: i64) -> bool {
+        GRACE_PERIOD_SECS < self.age(now)
     }
 
     /// Whether the pod is in a terminal phase, because it was evicted or has completed.
-    pub(crate) fn has_ended(&self) -> bool {
+    pub(crate) fn is_terminated(&self) -> bool {
         ["Succeeded", "Failed"].contains(&self.phase.as_str())
     }
 
@@ -46,29 +46,29 @@ impl Pod {
     }
 
     /// Whether the container has been running for longer than it would in a crash loop.
-    pub(crate) fn stays_up(&self, now: i64) -> bool {
+    pub(crate) fn is_running_stably(&self, now: i64) -> bool {
         let since = self.running_since.unwrap_or_default();
-        self.running && self.has_started() && READING < now - since
+        self.running && self.has_started() && CRASH_WINDOW_SECS < now - since
     }
 
     pub(super) fn trouble(&self, seen: &Observed) -> Option<Trouble> {
         let now = seen.now;
-        self.held(now)
-            .or_else(|| self.placement(now))
-            .or_else(|| self.image_trouble(seen))
-            .or_else(|| self.crash(now))
-            .or_else(|| self.setup(now))
+        self.diagnose_finalizers(now)
+            .or_else(|| self.diagnose_scheduling(now))
+            .or_else(|| self.diagnose_image_pull(seen))
+            .or_else(|| self.diagnose_crash(now))
+            .or_else(|| self.diagnose_container_creation(now))
     }
 
     /// Builds a transient diagnosis that points at the node if that is not ready, and otherwise at
     /// the pod.
-    pub(super) fn silent(&self, what: String) -> Trouble {
+    pub(super) fn transient_trouble(&self, what: String) -> Trouble {
         let (what, fix) = match (&self.node, &self.node_trouble) {
             (Some(node), Some(why)) => (
                 format!("{what}; node {node} is not ready: {why}"),
                 format!("kubectl describe node {node}"),
             ),
-            _ => (what, self.describe()),
+            _ => (what, self.describe_command()),
         };
         Trouble {
             what,
@@ -85,40 +85,40 @@ impl Pod {
 
     /// Whether the server may still be loading its data, during which it accepts connections but
     /// does not respond.
-    pub(super) fn may_load(&self, now: i64) -> bool {
+    pub(super) fn may_be_loading(&self, now: i64) -> bool {
         !self.was_ready()
             && self
                 .running_since
-                .is_some_and(|since| now < since + LOADING)
+                .is_some_and(|since| now < since + MAX_LOAD_SECS)
     }
 
     /// Returns the command for investigating a failing sidecar or init container.
-    pub(crate) fn look_at(&self, other: &Other) -> String {
+    pub(crate) fn inspect_container_command(&self, other: &FailingContainer) -> String {
         if other.has_ended {
             format!("kubectl logs {} -c {}", self.name, other.name)
         } else {
-            self.describe()
+            self.describe_command()
         }
     }
 
-    pub(super) fn describe(&self) -> String {
+    pub(super) fn describe_command(&self) -> String {
         format!("kubectl describe pod {}", self.name)
     }
 
     /// Diagnoses a terminated pod that a finalizer holds. No replacement with the same name can be
     /// created.
-    fn held(&self, now: i64) -> Option<Trouble> {
+    fn diagnose_finalizers(&self, now: i64) -> Option<Trouble> {
         let held = self.deleting && !self.running && self.last_end.is_some();
         let finalizers = self.finalizers.join(" and ");
         if !held || finalizers.is_empty() {
             return None;
         }
-        let lasting = self.due.is_some_and(|due| due + PATIENCE < now);
+        let lasting = self.due.is_some_and(|due| due + GRACE_PERIOD_SECS < now);
         let what = format!("its pod has ended, and the finalizer {finalizers} holds it");
         if !lasting {
             return Some(Trouble {
-                fix: Some(self.describe()),
-                ..Trouble::passing(what)
+                fix: Some(self.describe_command()),
+                ..Trouble::transient(what)
             });
         }
         Some(Trouble::lasting(
@@ -133,48 +133,50 @@ impl Pod {
     /// Diagnoses a terminated container. A refusal by the start script is permanent at once, unless
     /// the kubelet may not know all Services yet. Other crashes are permanent from the second one.
     /// A refusal is still reported after a restart, until the server is up.
-    fn crash(&self, now: i64) -> Option<Trouble> {
+    fn diagnose_crash(&self, now: i64) -> Option<Trouble> {
         let end = self.last_end.as_ref()?;
-        if self.running && (end.code != REFUSED || self.has_started()) {
+        if self.running && (end.code != EX_CONFIG || self.has_started()) {
             return None;
         }
         let why = end.why();
         let in_vain = match end.code {
-            REFUSED if said::is_too_early(&end.message) => LATE_SERVICE < self.age(now),
-            REFUSED => true,
+            EX_CONFIG if said::is_service_address_missing(&end.message) => {
+                SERVICE_PROPAGATION_SECS < self.age(now)
+            }
+            EX_CONFIG => true,
             _ => 1 <= self.restarts,
         };
         let what = match end.code {
-            REFUSED => format!("it refuses to start: {why}"),
+            EX_CONFIG => format!("it refuses to start: {why}"),
             code => format!("it exited with code {code}: {why}"),
         };
         Some(Trouble {
             what,
             lasting: !self.running && in_vain,
-            fix: Some(self.logs()),
+            fix: Some(self.crash_logs_command()),
         })
     }
 
     /// Returns the command that prints the log of the terminated container.
-    pub(crate) fn logs(&self) -> String {
+    pub(crate) fn crash_logs_command(&self) -> String {
         let previous = if self.running { " --previous" } else { "" };
-        format!("{}{previous}", self.log())
+        format!("{}{previous}", self.logs_command())
     }
 
     /// Returns the command that prints the server's log.
-    pub(super) fn log(&self) -> String {
-        format!("kubectl logs {}", self.with_container())
+    pub(super) fn logs_command(&self) -> String {
+        format!("kubectl logs {}", self.kubectl_target())
     }
 
     /// Returns the command that kills the server container, which then restarts in the same pod
     /// with the same settings and data.
-    pub(crate) fn end_container(&self, namespace: &str) -> String {
-        let pod = self.with_container();
+    pub(crate) fn kill_container_command(&self, namespace: &str) -> String {
+        let pod = self.kubectl_target();
         format!("kubectl exec {pod} -n {namespace} -- bash -c 'kill 1'")
     }
 
     /// kubectl defaults to the first container.
-    fn with_container(&self) -> String {
+    fn kubectl_target(&self) -> String {
         if self.after_others {
             format!("{} -c {}", self.name, self.container)
         } else {
@@ -184,8 +186,8 @@ impl Pod {
 
     /// Diagnoses a container that cannot be created, for example because a Secret is missing, or
     /// that the node has not created yet.
-    fn setup(&self, now: i64) -> Option<Trouble> {
-        let patient = !self.is_late(now);
+    fn diagnose_container_creation(&self, now: i64) -> Option<Trouble> {
+        let patient = !self.is_overdue(now);
         let none = (String::new(), String::new());
         let (reason, message) = self.waiting.as_ref().unwrap_or(&none);
         if ["ContainerCreating", "PodInitializing", ""].contains(&reason.as_str()) {
@@ -195,28 +197,28 @@ impl Pod {
                 .filter(|it| it.holds_up && !self.running)
             {
                 let is_final = if other.fails_to_pull() {
-                    self.is_final_pull(&other.what, now)
+                    self.is_permanent_pull_error(&other.what, now)
                 } else {
                     !transient::is_transient(&other.what)
                 };
                 return Some(Trouble {
                     what: format!("its container waits for another: {}", other.what),
                     lasting: !patient && is_final,
-                    fix: Some(self.look_at(other)),
+                    fix: Some(self.inspect_container_command(other)),
                 });
             }
-            let late = !patient && self.is_unmade();
+            let late = !patient && self.awaits_container();
             let place = self.node.as_ref().filter(|_| late)?;
             let what = format!("node {place} has not created its container yet");
-            return Some(self.silent(match &self.event {
+            return Some(self.transient_trouble(match &self.event {
                 Some(event) => format!("{what}: {event}"),
                 None => what,
             }));
         }
         // `create` recreates the identity from the disks' annotations.
-        let fix = match said::lost_identity(message) {
+        let fix = match said::ensemble_missing_identity(message) {
             Some(ensemble) => format!("kubectl zk create {ensemble}"),
-            None => self.describe(),
+            None => self.describe_command(),
         };
         Some(Trouble {
             what: format!("its container cannot be created: {reason}: {message}"),
@@ -228,7 +230,7 @@ impl Pod {
     /// Whether the kubelet last reported the identity Secret as missing.
     pub(crate) fn lacks_identity(&self) -> bool {
         let waiting = self.waiting.as_ref();
-        waiting.is_some_and(|(_, message)| said::lost_identity(message).is_some())
+        waiting.is_some_and(|(_, message)| said::ensemble_missing_identity(message).is_some())
     }
 
     pub(crate) fn never_ran(&self) -> bool {
@@ -236,7 +238,7 @@ impl Pod {
     }
 
     /// Whether the pod is scheduled but its container has never run.
-    pub(crate) fn is_unmade(&self) -> bool {
+    pub(crate) fn awaits_container(&self) -> bool {
         self.node.is_some() && self.never_ran()
     }
 }

@@ -1,6 +1,6 @@
 //! Classifies and shortens error messages from Kubernetes, containerd and Java.
 
-use crate::ensemble::observed::End;
+use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::trouble::max_buffer;
 
 /// Lines that Java prints after the cause, and other uninformative lines.
@@ -15,11 +15,11 @@ const NOISE: [&str; 6] = [
 
 /// The stack frame in which ZooKeeper loads its data on startup. An exception there indicates bad
 /// data, except for `ENVIRONMENT_ERRORS` and Java `Error`s such as an exhausted heap.
-const READS_DATA: &str = "QuorumPeer.loadDataBase(";
+const LOAD_DATABASE_FRAME: &str = "QuorumPeer.loadDataBase(";
 
 /// Load failures caused by the disk, by permissions, or by running an older release than the one
 /// that wrote the data.
-const ELSEWHERE: [&str; 9] = [
+const ENVIRONMENT_ERRORS: [&str; 9] = [
     "No space left on device",
     "Disk quota exceeded",
     "Read-only file system",
@@ -36,18 +36,18 @@ pub(crate) const OUT_OF_MEMORY: &str = "java.lang.OutOfMemoryError";
 
 /// Thrown after every snapshot has been tried. The individual causes are only logged
 /// (`FileSnap.deserialize`).
-const SNAPSHOTS: &str = "Not able to find valid snapshots";
+const NO_VALID_SNAPSHOT: &str = "Not able to find valid snapshots";
 
 /// Thrown by `FileTxnSnapLog` before it reads anything.
 const UNWRITABLE: &str = "Cannot write to data directory";
 
 /// The size of the log tail that becomes the termination message, which may start mid-line (the
 /// kubelet's `MaxContainerTerminationMessageLogLength`).
-const LOG_END: usize = 2048;
+const LOG_TAIL_BYTES: usize = 2048;
 
 /// The reason why a server could not load its data.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Unread<'a> {
+pub(super) enum DataLoadError<'a> {
     /// A record is longer than `jute.maxbuffer` allows.
     TooLong {
         /// The record length in bytes.
@@ -56,7 +56,7 @@ pub(super) enum Unread<'a> {
         said: &'a str,
     },
     /// No snapshot could be read, for an unknown reason.
-    Snapshots(&'a str),
+    NoValidSnapshot(&'a str),
     /// The data directory is not writable.
     Unwritable,
     /// The data is corrupt.
@@ -70,7 +70,7 @@ pub(super) fn first_sentence(message: &str) -> &str {
 }
 
 /// Extracts the API server's error from `create Pod P in StatefulSet S failed error: …`.
-pub(super) fn of_creation(message: &str) -> &str {
+pub(super) fn pod_creation_cause(message: &str) -> &str {
     let said = message
         .split_once(" failed error: ")
         .map_or(message, |(_, said)| said);
@@ -81,7 +81,7 @@ pub(super) fn of_creation(message: &str) -> &str {
 }
 
 /// Extracts the quota name from `exceeded quota: Q, …` or `failed quota: Q: …`.
-pub(crate) fn quota(message: &str) -> Option<&str> {
+pub(crate) fn quota_name(message: &str) -> Option<&str> {
     let (_, rest) = message.split_once("quota: ")?;
     rest.split([',', ':'])
         .next()
@@ -90,14 +90,14 @@ pub(crate) fn quota(message: &str) -> Option<&str> {
 
 /// Whether the message is a `LimitRange` violation:
 /// `maximum memory usage per Container is 256Mi, but limit is 384Mi`.
-pub(super) fn is_of_limits(message: &str) -> bool {
+pub(super) fn is_limit_range_violation(message: &str) -> bool {
     [" usage per ", " ratio per "]
         .iter()
         .any(|it| message.contains(it))
 }
 
 /// Extracts the root cause from the error chain of the kubelet and containerd.
-pub(super) fn of_pull(message: &str) -> &str {
+pub(super) fn image_pull_cause(message: &str) -> &str {
     let chain = [
         "ErrImagePull: ",
         "Failed to pull image ",
@@ -114,12 +114,12 @@ pub(super) fn of_pull(message: &str) -> &str {
 
 /// Returns the most informative line of a termination message or log tail: an out-of-memory error,
 /// an exception's cause, or the last line that is neither a stack frame nor noise.
-fn of_end(message: &str) -> &str {
+fn termination_cause(message: &str) -> &str {
     let tells = |line: &str| {
         let frame = line.starts_with("at ") || line.starts_with("... ");
         !line.is_empty() && !frame && !NOISE.iter().any(|noise| line.contains(noise))
     };
-    let is_cut = LOG_END <= message.len();
+    let is_cut = LOG_TAIL_BYTES <= message.len();
     let whole = message.split_once('\n').filter(|_| is_cut);
     let whole = whole.map_or(message, |(_, rest)| rest);
     let mut lines = whole.lines().map(str::trim).rev();
@@ -137,16 +137,17 @@ fn of_end(message: &str) -> &str {
         .unwrap_or_default()
 }
 
-impl End {
+impl ContainerExit {
     /// Returns the data load error that caused the termination, if any. Of two possible causes, the
     /// harmless one is preferred.
-    pub(super) fn unread(&self) -> Option<Unread<'_>> {
+    pub(super) fn load_error(&self) -> Option<DataLoadError<'_>> {
         if self.message.contains(UNWRITABLE) {
-            return Some(Unread::Unwritable);
+            return Some(DataLoadError::Unwritable);
         }
-        let why = of_end(&self.message);
-        let elsewhere = is_error(why) || ELSEWHERE.iter().any(|words| why.contains(words));
-        if self.code == 0 || !self.message.contains(READS_DATA) || elsewhere {
+        let why = termination_cause(&self.message);
+        let elsewhere =
+            is_java_error(why) || ENVIRONMENT_ERRORS.iter().any(|words| why.contains(words));
+        if self.code == 0 || !self.message.contains(LOAD_DATABASE_FRAME) || elsewhere {
             return None;
         }
         let said = match why.split_once("Exception: ") {
@@ -155,21 +156,21 @@ impl End {
             Some((_, said)) => said,
             None => why,
         };
-        Some(match max_buffer::length(said) {
-            Some(length) => Unread::TooLong { length, said },
-            None if said.starts_with(SNAPSHOTS) => Unread::Snapshots(said),
-            None => Unread::Damaged(said),
+        Some(match max_buffer::rejected_length(said) {
+            Some(length) => DataLoadError::TooLong { length, said },
+            None if said.starts_with(NO_VALID_SNAPSHOT) => DataLoadError::NoValidSnapshot(said),
+            None => DataLoadError::Damaged(said),
         })
     }
 
     /// Whether the server ran out of Java heap or container memory.
-    pub(crate) fn lacked_memory(&self) -> bool {
+    pub(crate) fn is_out_of_memory(&self) -> bool {
         self.reason == "OOMKilled" || self.why().ends_with("Java heap space")
     }
 
     /// Returns the cause of the termination in one line.
     pub fn why(&self) -> &str {
-        match (of_end(&self.message), self.reason.as_str()) {
+        match (termination_cause(&self.message), self.reason.as_str()) {
             (_, "OOMKilled") => "it exceeded its memory limit",
             ("", reason) => reason,
             (message, _) => message,
@@ -179,20 +180,20 @@ impl End {
 
 /// Matches a Java `Error` such as `java.lang.OutOfMemoryError: Java heap space`, with or without a
 /// thread prefix.
-fn is_error(line: &str) -> bool {
+fn is_java_error(line: &str) -> bool {
     let thrown = line.split(": ").next().unwrap_or(line);
     thrown.ends_with("Error")
 }
 
 /// Whether the start script could not find a Service. A kubelet that was cut off from the API
 /// server learns of new Services late, and each container start repeats the lookup.
-pub(super) fn is_too_early(message: &str) -> bool {
+pub(super) fn is_service_address_missing(message: &str) -> bool {
     message.starts_with("no Service address for server ")
 }
 
 /// Whether Kubernetes itself is not ready yet, and its controllers retry: a new namespace has no service account for a
 /// moment, and an API server that has just started refuses its own controllers until it has read the roles.
-pub(super) fn is_too_soon(message: &str) -> bool {
+pub(super) fn is_control_plane_initializing(message: &str) -> bool {
     let words = [
         "error looking up service account",
         "User \"system:serviceaccount:kube-system:",
@@ -201,7 +202,7 @@ pub(super) fn is_too_soon(message: &str) -> bool {
 }
 
 /// Whether the scheduler rejects nodes because of a volume's node affinity.
-pub(super) fn is_bound(message: &str) -> bool {
+pub(super) fn is_volume_affinity_conflict(message: &str) -> bool {
     let words = [
         "volume node affinity conflict",
         "match PersistentVolume's node affinity",
@@ -210,13 +211,13 @@ pub(super) fn is_bound(message: &str) -> bool {
 }
 
 /// Whether the scheduler waits for a claim to be bound.
-pub(super) fn is_of_binding(message: &str) -> bool {
+pub(super) fn is_waiting_for_binding(message: &str) -> bool {
     message.contains("unbound immediate PersistentVolumeClaims")
         || message.contains("PreBind plugin \"VolumeBinding\"")
 }
 
 /// Extracts the ensemble name from `secret "zk-identity" not found`.
-pub(super) fn lost_identity(message: &str) -> Option<&str> {
+pub(super) fn ensemble_missing_identity(message: &str) -> Option<&str> {
     let (_, rest) = message.split_once("secret \"")?;
     rest.split_once("-identity\" not found")
         .map(|(name, _)| name)

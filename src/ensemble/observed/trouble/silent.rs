@@ -12,15 +12,15 @@ use crate::ensemble::observed::trouble::Trouble;
 impl Member {
     /// A server is hung if its node reports no problem, but it neither responds nor follows the
     /// leader. Only a restart fixes that.
-    pub(super) fn silent(&self, pod: &Pod, seen: &Observed, why: &str) -> Trouble {
+    pub(super) fn diagnose_unresponsive(&self, pod: &Pod, seen: &Observed, why: &str) -> Trouble {
         let what = format!("it does not answer: {why}");
-        if matches!(self.probe, Probe::UsedUp(_)) && !seen.is_uncounted(self.id) {
+        if matches!(self.probe, Probe::UsedUp(_)) && !seen.is_uncounted_by_leader(self.id) {
             let (name, namespace) = (&seen.name, &seen.namespace);
             let lift = format!(
                 "; to lift the limit: kubectl zk update {name} --config maxClientCnxns=0 -n {namespace}"
             );
             // An update needs a responding leader.
-            let may_lift = seen.is_ours() && seen.leader().is_some();
+            let may_lift = seen.is_managed() && seen.leader().is_some();
             return Trouble {
                 what: what + if may_lift { &lift } else { "" },
                 lasting: false,
@@ -32,28 +32,28 @@ impl Member {
         }
         let silent = matches!(self.probe, Probe::Unreachable(_) | Probe::UsedUp(_));
         let well = (pod.ready || pod.fails_probe) && pod.node_trouble.is_none() && !pod.deleting;
-        if silent && well && pod.may_load(seen.now) {
+        if silent && well && pod.may_be_loading(seen.now) {
             return Trouble {
-                fix: Some(pod.log()),
-                ..Trouble::passing(format!("{what}; it may still be loading its data"))
+                fix: Some(pod.logs_command()),
+                ..Trouble::transient(format!("{what}; it may still be loading its data"))
             };
         }
         // A restart would roll out external edits.
-        let may_restart = silent && well && seen.is_ours() && !seen.is_altered(self.id);
-        match self.hangs(pod, seen).filter(|_| may_restart) {
+        let may_restart = silent && well && seen.is_managed() && !seen.has_template_drift(self.id);
+        match self.hang_evidence(pod, seen).filter(|_| may_restart) {
             Some((sign, fix)) => Trouble {
                 fix: Some(fix),
-                ..Trouble::passing(format!("{what}, and {sign}"))
+                ..Trouble::transient(format!("{what}, and {sign}"))
             },
-            None => pod.silent(what),
+            None => pod.transient_trouble(what),
         }
     }
 
     /// Returns further evidence that the server is hung, and the command that restarts it. For a
     /// single server that is not `restart`, which would wait for it.
-    fn hangs(&self, pod: &Pod, seen: &Observed) -> Option<(&'static str, String)> {
+    fn hang_evidence(&self, pod: &Pod, seen: &Observed) -> Option<(&'static str, String)> {
         let restart = format!("kubectl zk restart {} --id {}", seen.name, self.id);
-        if seen.is_uncounted(self.id) {
+        if seen.is_uncounted_by_leader(self.id) {
             return Some((
                 "the leader does not count it as a follower in sync",
                 restart,

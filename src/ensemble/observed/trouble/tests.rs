@@ -11,11 +11,11 @@ mod stages;
 use super::*;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Claim;
-use crate::ensemble::observed::End;
+use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::fixture;
 use crate::ensemble::observed::stage::Stage;
-use crate::ensemble::observed::trouble::pod::REFUSED;
+use crate::ensemble::observed::trouble::pod::EX_CONFIG;
 
 fn member(pod: Pod) -> Member {
     let mut member = Member::new(ServerId::try_from(1).unwrap());
@@ -52,7 +52,7 @@ fn waiting(reason: &str, message: &str) -> Member {
 }
 
 fn ended(code: i32, reason: &str, message: &str, restarts: i32) -> Member {
-    let end = End {
+    let end = ContainerExit {
         reason: reason.to_owned(),
         code,
         message: message.to_owned(),
@@ -189,7 +189,7 @@ fn crashes() {
 #[test]
 fn a_kubelet_that_knows_a_service_late() {
     let message = "no Service address for server 3 in the environment";
-    let refused = ended(REFUSED, "Error", message, 9);
+    let refused = ended(EX_CONFIG, "Error", message, 9);
     assert!(!trouble(&refused, 120).unwrap().lasting);
     assert!(trouble(&refused, 121).unwrap().lasting);
 }
@@ -255,7 +255,7 @@ fn a_refusal_is_told_until_the_next_start_succeeds() {
         (pod.running, pod.was_started) = (true, was_started);
         member
     };
-    let refused = starting(REFUSED, false);
+    let refused = starting(EX_CONFIG, false);
     assert_eq!(refused.stage(), Stage::Starting);
     check(
         &refused,
@@ -263,7 +263,7 @@ fn a_refusal_is_told_until_the_next_start_succeeds() {
         "it refuses to start: this disk is b's",
         false,
     );
-    assert_eq!(trouble(&starting(REFUSED, true), 100), None);
+    assert_eq!(trouble(&starting(EX_CONFIG, true), 100), None);
     assert_eq!(trouble(&starting(1, false), 100), None);
 }
 
@@ -275,7 +275,7 @@ fn what_mends_it() {
         "secret \"zk-identity\" not found",
     );
     assert_eq!(fix(&lost), "kubectl zk create zk");
-    let mut crashed = ended(REFUSED, "Error", "no", 1);
+    let mut crashed = ended(EX_CONFIG, "Error", "no", 1);
     assert_eq!(fix(&crashed), "kubectl logs zk-server-1-0");
     crashed.pod.as_mut().unwrap().running = true;
     assert_eq!(fix(&crashed), "kubectl logs zk-server-1-0 --previous");

@@ -67,7 +67,7 @@ pub(super) fn is_refused_pull(message: &str) -> bool {
 }
 
 /// Whether the node cannot find the registry at all.
-pub(super) fn is_without_registry(message: &str) -> bool {
+pub(super) fn is_registry_unreachable(message: &str) -> bool {
     !is_transient(message) && contains_any(message, &NO_REGISTRY)
 }
 
@@ -82,13 +82,13 @@ pub(crate) fn is_bare_back_off(message: &str) -> bool {
 }
 
 /// Whether a claim's event says that its StorageClass does not exist, or that it has none and the cluster has no default.
-pub(crate) fn is_without_class(message: &str) -> bool {
+pub(crate) fn is_storage_class_missing(message: &str) -> bool {
     message.starts_with("storageclass.storage.k8s.io \"") && message.ends_with("\" not found")
         || message.contains("no storage class is set")
 }
 
 /// Whether the scheduler says that a claim of the pod does not exist, or is being deleted.
-pub(super) fn is_without_claim(message: &str) -> bool {
+pub(super) fn is_claim_missing(message: &str) -> bool {
     message.contains("persistentvolumeclaim \"")
         && contains_any(message, &["\" not found", "\" is being deleted"])
 }

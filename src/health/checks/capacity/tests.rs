@@ -3,14 +3,14 @@
 use super::*;
 use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::fixture;
-use crate::health::checks::tests::told;
+use crate::health::checks::tests::finding_lines;
 
 /// Returns the findings when server 1 has these `mntr` values and a 1Gi disk.
-fn found(rule: &Rule, monitor: Monitor) -> Vec<String> {
+fn findings_with(rule: &Rule, monitor: Monitor) -> Vec<String> {
     let mut seen = fixture::ensemble(3, 3);
     seen.now = 100_000;
     let member = seen.members.values_mut().next().unwrap();
-    fixture::answer_mut(member).monitor = Some(monitor);
+    fixture::response_mut(member).monitor = Some(monitor);
     member.pod.as_mut().unwrap().running_since = Some(10_000);
     member.claim = Some(Claim {
         uuid: None,
@@ -23,7 +23,7 @@ fn found(rule: &Rule, monitor: Monitor) -> Vec<String> {
         reason: None,
         size: "1Gi".to_owned(),
     });
-    told(rule, &seen)
+    finding_lines(rule, &seen)
 }
 
 #[test]
@@ -32,9 +32,9 @@ fn disks() {
         disk: Some(mebibytes << 20),
         ..Monitor::default()
     };
-    assert!(found(&FILLING_DISK, with(800)).is_empty());
+    assert!(findings_with(&FILLING_DISK, with(800)).is_empty());
     assert_eq!(
-        found(&FILLING_DISK, with(922)),
+        findings_with(&FILLING_DISK, with(922)),
         [
             "filling-disk: the data of server 1 takes 90 % of its disk of 1Gi [kubectl zk update zk --storage 2Gi -n default]"
         ]
@@ -48,9 +48,9 @@ fn files() {
         most_files: Some(1000),
         ..Monitor::default()
     };
-    assert!(found(&OPEN_FILES, with(799)).is_empty());
+    assert!(findings_with(&OPEN_FILES, with(799)).is_empty());
     assert_eq!(
-        found(&OPEN_FILES, with(800)),
+        findings_with(&OPEN_FILES, with(800)),
         [
             "open-files: server 1 has 800 files and connections open, of at most 1000: then it accepts no more clients [kubectl zk exec zk cons --id 1 -n default]"
         ]
@@ -60,11 +60,11 @@ fn files() {
 #[test]
 fn requests() {
     let mut seen = fixture::ensemble(3, 3);
-    assert!(told(&WAITING_REQUESTS, &seen).is_empty());
+    assert!(finding_lines(&WAITING_REQUESTS, &seen).is_empty());
     let member = seen.members.values_mut().next().unwrap();
-    fixture::answer_mut(member).outstanding = 900;
+    fixture::response_mut(member).outstanding = 900;
     assert_eq!(
-        told(&WAITING_REQUESTS, &seen),
+        finding_lines(&WAITING_REQUESTS, &seen),
         [
             "waiting-requests: server 1 has 900 requests waiting: it cannot keep up with its clients [-]"
         ]
@@ -77,9 +77,9 @@ fn writes() {
         slow_write: Some(took),
         ..Monitor::default()
     };
-    assert!(found(&SLOW_WRITES, with(999)).is_empty());
+    assert!(findings_with(&SLOW_WRITES, with(999)).is_empty());
     assert_eq!(
-        found(&SLOW_WRITES, with(2000)),
+        findings_with(&SLOW_WRITES, with(2000)),
         [
             "slow-writes: one in a hundred recent writes through server 1 took 2000 ms or longer: its disk or its processor is too slow, or busy with something else [kubectl zk exec zk mntr --id 1 -n default]"
         ]
@@ -98,7 +98,7 @@ fn elections() {
         .unwrap()
         .running_since = Some(50_003);
     assert_eq!(
-        started_then(&seen, 50_000).unwrap(),
+        coinciding_start(&seen, 50_000).unwrap(),
         "; server 3 started at that time (a new pod)"
     );
     let with = |seconds: u64| Monitor {
@@ -106,10 +106,10 @@ fn elections() {
         ..Monitor::default()
     };
     for quiet in [3_600, 89_900] {
-        assert!(found(&RECENT_ELECTION, with(quiet)).is_empty());
+        assert!(findings_with(&RECENT_ELECTION, with(quiet)).is_empty());
     }
     assert_eq!(
-        found(&RECENT_ELECTION, with(600)),
+        findings_with(&RECENT_ELECTION, with(600)),
         [
             "recent-election: server 1 has served for only 10 minutes, but has run for longer: it had no leader before [kubectl zk logs zk --since 1h --grep ELECTION -n default]"
         ]

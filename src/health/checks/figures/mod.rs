@@ -12,7 +12,7 @@ use crate::ensemble::text::count;
 use crate::health::checks::admins;
 use crate::health::checks::admins::reports;
 use crate::health::checks::capacity;
-use crate::health::checks::capacity::NEAR;
+use crate::health::checks::capacity::WARN_PERCENT;
 use crate::health::checks::capacity::monitored;
 use crate::health::checks::load;
 use crate::health::checks::servers;
@@ -22,10 +22,10 @@ use crate::health::max_buffer::MaxBuffer;
 use crate::health::rule::Rule;
 
 /// Formats the measured value and the limit. Returns `None` if the value is unknown.
-type Figure = fn(&Observed) -> Option<String>;
+type Measurement = fn(&Observed) -> Option<String>;
 
 /// The measurements, by rule id.
-const FIGURES: &[(&str, Figure)] = &[
+const MEASUREMENTS: &[(&str, Measurement)] = &[
     (servers::BEHIND.id, lag),
     (servers::EVICTED.id, evictions),
     (capacity::FILLING_DISK.id, claim),
@@ -43,23 +43,23 @@ const FIGURES: &[(&str, Figure)] = &[
 ];
 
 /// Formats the measurement of a rule that passed: `p99 255 ms on server 2; limit 1000 ms`.
-pub(crate) fn figure(rule: &Rule, seen: &Observed) -> Option<String> {
-    let (_, figure) = FIGURES.iter().find(|(id, _)| *id == rule.id)?;
+pub(crate) fn measurement(rule: &Rule, seen: &Observed) -> Option<String> {
+    let (_, figure) = MEASUREMENTS.iter().find(|(id, _)| *id == rule.id)?;
     figure(seen)
 }
 
 /// Formats the `(used, total, text)` entry with the highest utilization.
-fn fullest(all: impl Iterator<Item = (u128, u128, String)>) -> Option<String> {
+fn highest_usage(all: impl Iterator<Item = (u128, u128, String)>) -> Option<String> {
     let parts =
         all.filter_map(|(used, total, text)| Some(((used * 100).checked_div(total)?, used, text)));
     let (part, _, text) = parts.max()?;
-    Some(format!("{text}, {part} %; limit {NEAR} %"))
+    Some(format!("{text}, {part} %; limit {WARN_PERCENT} %"))
 }
 
 fn lag(seen: &Observed) -> Option<String> {
     let lags = seen.serving().filter_map(|(it, _)| seen.lag(it.id));
     let lag = count(lags.max()?, "transaction");
-    Some(format!("{lag}; limit {}", servers::LAG))
+    Some(format!("{lag}; limit {}", servers::MAX_LAG))
 }
 
 fn evictions(seen: &Observed) -> Option<String> {
@@ -71,7 +71,7 @@ fn evictions(seen: &Observed) -> Option<String> {
 }
 
 fn claim(seen: &Observed) -> Option<String> {
-    fullest(monitored(seen).filter_map(|(member, monitor)| {
+    highest_usage(monitored(seen).filter_map(|(member, monitor)| {
         let (id, size) = (member.id, &member.claim.as_ref()?.size);
         let total = u128::try_from(size.parse::<Quantity>().ok()?.units()).ok()?;
         let used = capacity::data_size(seen, id, monitor)?;
@@ -95,11 +95,13 @@ fn file_system(seen: &Observed) -> Option<String> {
         (used, total, text)
     };
     let all = seen.volumes.iter().flatten();
-    fullest(all.flat_map(|(id, volumes)| volumes.iter().flatten().map(move |it| amount(*id, it))))
+    highest_usage(
+        all.flat_map(|(id, volumes)| volumes.iter().flatten().map(move |it| amount(*id, it))),
+    )
 }
 
 fn open_files(seen: &Observed) -> Option<String> {
-    fullest(monitored(seen).filter_map(|(member, monitor)| {
+    highest_usage(monitored(seen).filter_map(|(member, monitor)| {
         let (open, most) = (monitor.open_files?, monitor.most_files?);
         let text = format!("{open} of {most} on server {}", member.id);
         Some((open.into(), most.into(), text))
@@ -109,15 +111,15 @@ fn open_files(seen: &Observed) -> Option<String> {
 fn waiting_requests(seen: &Observed) -> Option<String> {
     let most = seen.serving().map(|(_, it)| it.outstanding).max()?;
     let requests = count(most, "request");
-    Some(format!("{requests}; limit {}", capacity::WAITING))
+    Some(format!("{requests}; limit {}", capacity::MAX_OUTSTANDING))
 }
 
 fn writes(seen: &Observed) -> Option<String> {
-    latency(seen, "p99", |it| it.slow_write, capacity::SLOW)
+    latency(seen, "p99", |it| it.slow_write, capacity::SLOW_WRITE_MS)
 }
 
 fn syncs(seen: &Observed) -> Option<String> {
-    latency(seen, "median", |it| it.slow_sync, load::SLOW)
+    latency(seen, "median", |it| it.slow_sync, load::SLOW_FSYNC_MS)
 }
 
 /// A latency of 0 means that the server had too few writes to measure it.
@@ -135,7 +137,7 @@ fn latency(
 }
 
 fn connections(seen: &Observed) -> Option<String> {
-    let limited = fullest(reports(seen).map(|(id, it)| {
+    let limited = highest_usage(reports(seen).map(|(id, it)| {
         let (open, most) = (it.crowd.connections, it.crowd.limit);
         (
             open.into(),
@@ -153,7 +155,7 @@ fn connections(seen: &Observed) -> Option<String> {
 fn clocks(seen: &Observed) -> Option<String> {
     let clocks = || reports(seen).filter_map(|(_, it)| it.ahead);
     let apart = clocks().max()? - clocks().min()?;
-    (1 < clocks().count()).then(|| format!("{apart} s apart; limit {} s", admins::APART))
+    (1 < clocks().count()).then(|| format!("{apart} s apart; limit {} s", admins::MAX_SKEW_SECONDS))
 }
 
 fn znode_sizes(seen: &Observed) -> Option<String> {
@@ -167,7 +169,7 @@ fn znode_sizes(seen: &Observed) -> Option<String> {
     };
     let limit = MaxBuffer::of(seen);
     Some(format!(
-        "{}{place}; limit {NEAR} % of {limit}",
+        "{}{place}; limit {WARN_PERCENT} % of {limit}",
         count(bytes, "byte")
     ))
 }
@@ -185,7 +187,10 @@ fn snapshots(seen: &Observed) -> Option<String> {
         let age = report.and_then(|(id, it)| load::snapshot_age(seen, id, it));
         age.unwrap_or_else(|| answer.zxid.counter().into())
     });
-    let (age, limit) = (count(ages.max()?, "transaction"), AdminReport::FAR_BEHIND);
+    let (age, limit) = (
+        count(ages.max()?, "transaction"),
+        AdminReport::STALE_SNAPSHOT_TXNS,
+    );
     Some(format!("at most {age} in this epoch; limit {limit}"))
 }
 
@@ -194,7 +199,7 @@ fn sessions(seen: &Observed) -> Option<String> {
     let ephemeral = reports(seen).map(|(_, it)| it.ephemeral_bytes).max()?;
     let limit = MaxBuffer::of(seen);
     Some(format!(
-        "{watched} bytes of watched and {ephemeral} bytes of ephemeral paths; limit {NEAR} % of {limit}"
+        "{watched} bytes of watched and {ephemeral} bytes of ephemeral paths; limit {WARN_PERCENT} % of {limit}"
     ))
 }
 

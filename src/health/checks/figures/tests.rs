@@ -5,11 +5,11 @@ use super::*;
 use crate::ensemble::Zxid;
 use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::fixture;
-use crate::ensemble::observed::inspection::Crowd;
+use crate::ensemble::observed::inspection::BusiestClient;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
 use crate::health::checks::all;
-use crate::health::checks::tests::told;
+use crate::health::checks::tests::finding_lines;
 
 /// Returns an ensemble that passes every threshold rule, with the highest load on server 2.
 fn loaded() -> Observed {
@@ -21,7 +21,7 @@ fn loaded() -> Observed {
             size: "1Gi".to_owned(),
             ..Claim::default()
         });
-        let answer = fixture::answer_mut(member);
+        let answer = fixture::response_mut(member);
         (answer.outstanding, answer.zxid) = (load, Zxid((1 << 32) + 101 - load));
         answer.monitor = Some(Monitor {
             disk: Some((100 * load) << 20),
@@ -33,7 +33,7 @@ fn loaded() -> Observed {
             ..Monitor::default()
         });
         let report = AdminReport {
-            crowd: Crowd {
+            crowd: BusiestClient {
                 address: "10.0.0.9".to_owned(),
                 connections: 6 * load,
                 limit: 60,
@@ -71,12 +71,12 @@ fn loaded() -> Observed {
 fn each_figure_is_that_of_the_server_nearest_to_the_limit() {
     let seen = loaded();
     let line = |rule: &Rule| {
-        let figure = figure(rule, &seen)?;
-        assert_eq!(told(rule, &seen).concat(), "");
+        let figure = measurement(rule, &seen)?;
+        assert_eq!(finding_lines(rule, &seen).concat(), "");
         Some(format!("{} = {figure}", rule.id))
     };
     let lines: Vec<String> = all().filter_map(line).collect();
-    assert_eq!(lines.len(), FIGURES.len());
+    assert_eq!(lines.len(), MEASUREMENTS.len());
     insta::assert_snapshot!(lines.join("\n"), @"
     behind = 4 transactions; limit 1000
     evicted = 1 in 10 minutes; limit 1
@@ -98,7 +98,7 @@ fn each_figure_is_that_of_the_server_nearest_to_the_limit() {
 #[test]
 fn no_figure_is_made_up() {
     let mut seen = fixture::ensemble(1, 1);
-    let answer = fixture::answer_mut(seen.members.values_mut().next().unwrap());
+    let answer = fixture::response_mut(seen.members.values_mut().next().unwrap());
     answer.monitor.get_or_insert_default().slow_write = Some(0);
     assert_eq!(writes(&seen).unwrap(), "too few to measure; limit 1000 ms");
     assert_eq!(connections(&seen).unwrap(), "0 connections; no limit");

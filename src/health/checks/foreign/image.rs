@@ -8,7 +8,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::image;
 use crate::ensemble::shell;
 use crate::ensemble::text::servers;
-use crate::health::checks::objects::take_back;
+use crate::health::checks::objects::reconcile_command;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -26,7 +26,7 @@ pub(crate) const IMAGE_DIFFERS: Rule = Rule {
 /// Reports StatefulSets whose image is not the desired one. A restart would run that image.
 fn image_differs(seen: &Observed) -> Vec<Case> {
     let mut images: BTreeMap<String, Vec<ServerId>> = BTreeMap::new();
-    for (id, image) in seen.other_images() {
+    for (id, image) in seen.drifted_images() {
         images.entry(image).or_default().push(id);
     }
     let Some(ensemble) = seen.ensemble() else {
@@ -34,17 +34,17 @@ fn image_differs(seen: &Observed) -> Vec<Case> {
     };
     let case = |(image, ids): (String, Vec<ServerId>)| {
         let whose = servers(ids.iter().copied());
-        let (by, adopt) = (setter(seen, &ids), adopting(seen, &image));
+        let (by, adopt) = (set_by_clause(seen, &ids), adopt_hint(seen, &image));
         let what = format!(
             "the image of {whose} is {image} in Kubernetes,{by} and the ensemble's is {}: do not restart before that is changed back{adopt}",
             ensemble.image
         );
-        Case::new(what).about(ids).mended_by(take_back(seen))
+        Case::new(what).about(ids).with_fix(reconcile_command(seen))
     };
     images.into_iter().map(case).collect()
 }
 
-fn setter(seen: &Observed, ids: &[ServerId]) -> String {
+fn set_by_clause(seen: &Observed, ids: &[ServerId]) -> String {
     let images = seen.foreign.iter();
     let mut images = images.filter(|it| it.field.rsplit('.').next() == Some("image"));
     let field = images.find(|it| it.server.is_some_and(|id| ids.contains(&id)));
@@ -52,11 +52,11 @@ fn setter(seen: &Observed, ids: &[ServerId]) -> String {
 }
 
 /// Returns the hint for adopting `image`, or an empty string if it is not a valid reference.
-fn adopting(seen: &Observed, image: &str) -> String {
+fn adopt_hint(seen: &Observed, image: &str) -> String {
     let update = format!(
         "kubectl zk update {} --image {} --force-conflicts",
         seen.name,
-        shell::word(image)
+        shell::quote(image)
     );
     let update = image::is_valid(image).then(|| in_namespace(seen, &update));
     update.map_or_else(String::new, |it| format!("; to adopt it instead: {it}"))

@@ -7,7 +7,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::text::servers;
 use crate::health::checks::objects::is_settled;
-use crate::health::checks::objects::take_back;
+use crate::health::checks::objects::reconcile_command;
 use crate::health::finding::Severity;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
@@ -34,7 +34,7 @@ fn removed_field(seen: &Observed) -> Vec<Case> {
     let case = |(fields, ids): (String, Vec<ServerId>)| {
         let whose = servers(ids.iter().copied());
         let what = format!("someone removed {fields} from the pod template of {whose}");
-        Case::new(what).about(ids).mended_by(take_back(seen))
+        Case::new(what).about(ids).with_fix(reconcile_command(seen))
     };
     same.into_iter().map(case).collect()
 }
@@ -44,21 +44,23 @@ mod tests {
     use super::*;
     use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::fixture;
-    use crate::health::checks::tests::told;
+    use crate::health::checks::tests::finding_lines;
 
     #[test]
     fn a_server_without_the_seal() {
         let mut seen = fixture::ensemble(3, 3);
         seen.sealed = Fact::Known(true);
-        assert!(told(&REMOVED_FIELD, &seen).is_empty());
+        assert!(finding_lines(&REMOVED_FIELD, &seen).is_empty());
         let last = seen.members.values_mut().last().unwrap();
         last.workload.as_mut().unwrap().lacks = vec!["volumeMounts[/founded]".to_owned()];
         assert_eq!(
-            told(&REMOVED_FIELD, &seen),
+            finding_lines(&REMOVED_FIELD, &seen),
             [
                 "removed-field: someone removed volumeMounts[/founded] from the pod template of server 3 [kubectl zk update zk --force-conflicts -n default]"
             ]
         );
-        assert!(seen.is_altered(ServerId::any(3)) && !seen.is_altered(ServerId::any(2)));
+        assert!(
+            seen.has_template_drift(ServerId::any(3)) && !seen.has_template_drift(ServerId::any(2))
+        );
     }
 }

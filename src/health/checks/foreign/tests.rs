@@ -6,12 +6,12 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Relabelled;
 use crate::ensemble::observed::fixture;
 use crate::health::assess;
-use crate::health::checks::tests::told;
+use crate::health::checks::tests::finding_lines;
 use crate::health::verdict::Verdict;
 
-fn set(by: &str, field: &str, of: &str, part: Part) -> Foreign {
+fn set(by: &str, field: &str, of: &str, part: EditScope) -> ExternalEdit {
     let server = of.strip_prefix("statefulset.apps/zk-server-");
-    Foreign {
+    ExternalEdit {
         object: of.to_owned(),
         server: server.map(|id| id.parse().unwrap()),
         field: field.to_owned(),
@@ -21,7 +21,7 @@ fn set(by: &str, field: &str, of: &str, part: Part) -> Foreign {
     }
 }
 
-fn of(fields: &[Foreign]) -> Observed {
+fn of(fields: &[ExternalEdit]) -> Observed {
     let mut seen = fixture::ensemble(3, 3);
     seen.sealed = Fact::Known(true);
     seen.foreign = fields.to_vec();
@@ -35,13 +35,18 @@ fn what_and_where_and_who() {
             "kubectl-patch",
             "spec.template.spec.nodeSelector",
             of,
-            Part::Pod,
+            EditScope::Pod,
         )
     };
     let seen = of(&[
         selector("statefulset.apps/zk-server-1"),
         selector("statefulset.apps/zk-server-2"),
-        set("a", "spec.sessionAffinity", "service/zk-client", Part::Rest),
+        set(
+            "a",
+            "spec.sessionAffinity",
+            "service/zk-client",
+            EditScope::Rest,
+        ),
     ]);
     let take_back = "[kubectl zk update zk --force-conflicts -n default]";
     let lines = [
@@ -52,11 +57,11 @@ fn what_and_where_and_who() {
             "foreign-field: kubectl-patch set spec.template.spec.nodeSelector of statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, last at 2026-11-30T10:00:00Z, outside the ensemble's own settings {take_back}"
         ),
     ];
-    assert_eq!(told(&FOREIGN_FIELD, &seen), lines);
+    assert_eq!(finding_lines(&FOREIGN_FIELD, &seen), lines);
     let servers = FOREIGN_FIELD.findings(&seen).pop().unwrap().servers;
     let altered = [1, 2].map(|id| ServerId::try_from(id).unwrap());
     assert_eq!(servers, altered);
-    let is_altered = |id: &ServerId| seen.is_altered(*id);
+    let is_altered = |id: &ServerId| seen.has_template_drift(*id);
     let found: Vec<ServerId> = seen.members.keys().copied().filter(is_altered).collect();
     assert_eq!(found, altered, "a restart would run it");
     assert_eq!(assess(&seen).summary.verdict, Verdict::Degraded);
@@ -69,21 +74,21 @@ fn what_has_its_own_rule_and_what_changes_now() {
         "a",
         "spec.template.spec.containers[…].image",
         set_in,
-        Part::Value,
+        EditScope::Value,
     );
     let seen = of(&[image]);
-    assert!(told(&FOREIGN_FIELD, &seen).is_empty());
-    assert!(!seen.is_altered(ServerId::try_from(2).unwrap()));
-    let mut seen = of(&[set("a", "spec.updateStrategy", set_in, Part::Rest)]);
-    assert!(!seen.is_altered(ServerId::try_from(2).unwrap()));
+    assert!(finding_lines(&FOREIGN_FIELD, &seen).is_empty());
+    assert!(!seen.has_template_drift(ServerId::try_from(2).unwrap()));
+    let mut seen = of(&[set("a", "spec.updateStrategy", set_in, EditScope::Rest)]);
+    assert!(!seen.has_template_drift(ServerId::try_from(2).unwrap()));
     seen.updating = true;
-    assert!(told(&FOREIGN_FIELD, &seen).is_empty());
+    assert!(finding_lines(&FOREIGN_FIELD, &seen).is_empty());
 }
 
 #[test]
 fn objects_with_the_label_of_another() {
     let mut seen = of(&[]);
-    assert!(told(&RELABELLED, &seen).is_empty());
+    assert!(finding_lines(&RELABELLED, &seen).is_empty());
     let moved = |object: &str, label: &str| Relabelled {
         object: object.to_owned(),
         label: label.to_owned(),
@@ -98,15 +103,18 @@ fn objects_with_the_label_of_another() {
             "relabelled: the label app.kubernetes.io/instance of 2 of its objects was {how}: what selects by labels does not find them {back}"
         )
     };
-    assert_eq!(told(&RELABELLED, &seen), [says("set to app")]);
+    assert_eq!(finding_lines(&RELABELLED, &seen), [says("set to app")]);
     seen.relabelled[0].label.clear();
-    assert_eq!(told(&RELABELLED, &seen), [says("removed or set to app")]);
+    assert_eq!(
+        finding_lines(&RELABELLED, &seen),
+        [says("removed or set to app")]
+    );
 }
 
 #[test]
 fn pods_of_others_with_its_labels() {
     let mut seen = of(&[]);
-    let stranger = |pod: &str, owner: Option<&str>| Stranger {
+    let stranger = |pod: &str, owner: Option<&str>| StrayPod {
         pod: pod.to_owned(),
         owner: owner.map(str::to_owned),
     };
@@ -116,7 +124,7 @@ fn pods_of_others_with_its_labels() {
     ];
     let says = "has the ensemble's labels, but is not one of its servers: Service zk-client and the disruption budget count it as one";
     assert_eq!(
-        told(&STRANGER, &seen),
+        finding_lines(&STRANGER, &seen),
         [
             format!(
                 "stranger: pod web {says} [kubectl label pod web app.kubernetes.io/instance- -n default]"
@@ -131,7 +139,12 @@ fn pods_of_others_with_its_labels() {
 #[test]
 fn a_changed_service_between_servers_without_a_quorum_comes_first() {
     let first = |service, looking| {
-        let mut seen = of(&[set("a", "spec.internalTrafficPolicy", service, Part::Rest)]);
+        let mut seen = of(&[set(
+            "a",
+            "spec.internalTrafficPolicy",
+            service,
+            EditScope::Rest,
+        )]);
         for member in seen.members.values_mut().take(looking) {
             member.probe = Probe::NotServing;
         }

@@ -4,7 +4,7 @@ use super::*;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::fixture;
-use crate::health::checks::tests::told;
+use crate::health::checks::tests::finding_lines;
 
 #[test]
 fn an_update_that_is_not_finished_says_how_to_go_on_and_back() {
@@ -21,9 +21,9 @@ fn an_update_that_is_not_finished_says_how_to_go_on_and_back() {
         ..Workload::default()
     });
     last.pod.as_mut().unwrap().revision = Some("a".to_owned());
-    assert!(told(&OLD_TEMPLATE, &seen).is_empty());
+    assert!(finding_lines(&OLD_TEMPLATE, &seen).is_empty());
     assert_eq!(
-        told(&UNFINISHED_UPDATE, &seen),
+        finding_lines(&UNFINISHED_UPDATE, &seen),
         [
             "unfinished-update: an update is not finished, server 3 has not been updated yet; to go back: kubectl zk update zk --undo -n default [kubectl zk update zk -n default]"
         ]
@@ -34,14 +34,14 @@ fn an_update_that_is_not_finished_says_how_to_go_on_and_back() {
     (pod.running, pod.ready) = (false, false);
     pod.waiting = Some(("InvalidImageName".to_owned(), String::new()));
     assert_eq!(
-        told(&UNFINISHED_UPDATE, &seen),
+        finding_lines(&UNFINISHED_UPDATE, &seen),
         [
             "unfinished-update: an update is not finished, server 3 has not been updated yet; to continue once the cause is fixed: kubectl zk update zk -n default [kubectl zk update zk --undo -n default]"
         ]
     );
     seen.updating = false;
-    assert!(told(&UNFINISHED_UPDATE, &seen).is_empty());
-    assert_eq!(told(&OLD_TEMPLATE, &seen).len(), 1);
+    assert!(finding_lines(&UNFINISHED_UPDATE, &seen).is_empty());
+    assert_eq!(finding_lines(&OLD_TEMPLATE, &seen).len(), 1);
 }
 
 /// The finding states whether a majority survives the node's failure.
@@ -53,7 +53,7 @@ fn servers_on_one_node() {
         for (member, node) in seen.members.values_mut().zip(nodes) {
             member.pod.as_mut().unwrap().node = Some((*node).to_owned());
         }
-        let found = told(&CO_LOCATED, &seen);
+        let found = finding_lines(&CO_LOCATED, &seen);
         let lost = |it: &String| it.contains("and the others are no majority");
         found.iter().map(lost).collect::<Vec<_>>()
     };

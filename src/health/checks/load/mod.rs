@@ -6,15 +6,15 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::inspection::AdminReport;
-use crate::ensemble::observed::inspection::Share;
+use crate::ensemble::observed::inspection::LargestSession;
 use crate::health::checks::admins::reports;
+use crate::health::checks::capacity::high_usage_percent;
 use crate::health::checks::capacity::monitored;
-use crate::health::checks::capacity::part;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
-use crate::health::limits::more_memory;
+use crate::health::limits::raise_memory_command;
 use crate::health::max_buffer::MaxBuffer;
-use crate::health::max_buffer::raise;
+use crate::health::max_buffer::raise_buffer_command;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -28,17 +28,17 @@ pub(super) const FILLING_HEAP: Rule = Rule {
 };
 
 /// The approximate heap overhead of a znode beyond its path and data, in bytes.
-const OF_A_ZNODE: u64 = 250;
+const ZNODE_OVERHEAD: u64 = 250;
 
 /// The estimated size of the data in memory, and the size of the heap, in mebibytes.
 pub(super) fn data_and_heap(seen: &Observed) -> Option<(u64, i128)> {
     let sizes = seen.serving().filter_map(|(_, it)| {
         let data = it.monitor.as_ref()?.data_size?;
-        Some(data.saturating_add(it.znodes.saturating_mul(OF_A_ZNODE)) >> 20)
+        Some(data.saturating_add(it.znodes.saturating_mul(ZNODE_OVERHEAD)) >> 20)
     });
     sizes
         .max()
-        .zip(seen.ensemble().map(Ensemble::real_heap_mebibytes))
+        .zip(seen.ensemble().map(Ensemble::effective_heap_mebibytes))
 }
 
 /// A server needs several times the data's size, because it also keeps recent transactions.
@@ -49,7 +49,7 @@ fn filling_heap(seen: &Observed) -> Vec<Case> {
             let what = format!(
                 "the data takes about {data}Mi of a heap of {heap}Mi: when the heap is full, all servers stop"
             );
-            vec![Case::new(what).mended_by(more_memory(seen))]
+            vec![Case::new(what).with_fix(raise_memory_command(seen))]
         }
         _ => Vec::new(),
     }
@@ -65,11 +65,14 @@ pub(super) const SLOW_DISK: Rule = Rule {
 
 /// The fsync latency to report, in milliseconds. Every write waits for an fsync on a majority of
 /// the disks.
-pub(super) const SLOW: u64 = 100;
+pub(super) const SLOW_FSYNC_MS: u64 = 100;
 
 fn slow_disk(seen: &Observed) -> Vec<Case> {
     let case = |(member, monitor): (&Member, &Monitor)| {
-        let (id, took) = (member.id, monitor.slow_sync.filter(|took| SLOW <= *took)?);
+        let (id, took) = (
+            member.id,
+            monitor.slow_sync.filter(|took| SLOW_FSYNC_MS <= *took)?,
+        );
         let what = format!(
             "the disk of server {id} took {took} ms or longer for half of its recent syncs"
         );
@@ -89,7 +92,7 @@ pub(super) const OLD_SNAPSHOT: Rule = Rule {
 /// Returns the age of the last snapshot in transactions, since an idle server needs no new
 /// snapshot. Transactions of earlier epochs cannot be counted.
 pub(super) fn snapshot_age(seen: &Observed, id: ServerId, report: &AdminReport) -> Option<u64> {
-    let (now, last) = (seen.answer_of(id)?.zxid, report.snapshot?);
+    let (now, last) = (seen.response_of(id)?.zxid, report.snapshot?);
     Some(now.0.checked_sub(last.0)?.min(now.counter().into()))
 }
 
@@ -100,10 +103,10 @@ fn old_snapshot(seen: &Observed) -> Vec<Case> {
             "server {id} has written no snapshot for at least {since} transactions: its logs are not purged, and it starts slowly"
         );
         let logs = format!("kubectl zk logs {} --id {id} --grep napshot", seen.name);
-        (u64::from(AdminReport::FAR_BEHIND) <= since).then(|| {
+        (u64::from(AdminReport::STALE_SNAPSHOT_TXNS) <= since).then(|| {
             Case::new(what)
                 .about([id])
-                .mended_by(in_namespace(seen, &logs))
+                .with_fix(in_namespace(seen, &logs))
         })
     };
     reports(seen).filter_map(case).collect()
@@ -130,19 +133,22 @@ fn large_session(seen: &Observed) -> Vec<Case> {
     let cons = in_namespace(seen, &format!("kubectl zk exec {} cons", seen.name));
     let unlisted = |count: u64, things: &str, id: ServerId| {
         let what = format!("server {id} has {count} {things}; they were not listed by session");
-        (Share::MANY <= count).then(|| Case::new(what).about([id]).rated(Severity::Info))
+        (LargestSession::MANY <= count)
+            .then(|| Case::new(what).about([id]).with_severity(Severity::Info))
     };
-    let case = |id: ServerId, share: Share, bytes: u64, (things, risk): (&str, &str)| match share {
-        Share::Few => None,
-        Share::Of(session, count) => {
-            let part = part(bytes.into(), limit.bytes.into())?;
-            let what = format!(
-                "session {session:#x} has {count} {things} whose paths take {bytes} bytes, {part} % of {limit}: {risk}"
-            );
-            let fix = raise(seen).unwrap_or_else(|| cons.clone());
-            Some(Case::new(what).about([id]).mended_by(fix))
+    let case = |id: ServerId, share: LargestSession, bytes: u64, (things, risk): (&str, &str)| {
+        match share {
+            LargestSession::Few => None,
+            LargestSession::Of(session, count) => {
+                let part = high_usage_percent(bytes.into(), limit.bytes.into())?;
+                let what = format!(
+                    "session {session:#x} has {count} {things} whose paths take {bytes} bytes, {part} % of {limit}: {risk}"
+                );
+                let fix = raise_buffer_command(seen).unwrap_or_else(|| cons.clone());
+                Some(Case::new(what).about([id]).with_fix(fix))
+            }
+            LargestSession::Unlisted(count) => unlisted(count, things, id),
         }
-        Share::Unlisted(count) => unlisted(count, things, id),
     };
     let watches = (
         "watches",
@@ -180,7 +186,7 @@ fn silent_session(seen: &Observed) -> Vec<Case> {
         Some(
             Case::new(what)
                 .about([id])
-                .mended_by(in_namespace(seen, &cons)),
+                .with_fix(in_namespace(seen, &cons)),
         )
     };
     reports(seen).filter_map(case).collect()

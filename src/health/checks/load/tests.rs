@@ -6,23 +6,23 @@ use crate::ensemble::Zxid;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::fixture;
-use crate::health::checks::tests::told;
+use crate::health::checks::tests::finding_lines;
 use crate::health::review::Outcome;
 use crate::health::review::review;
 
 /// Returns the findings when server 1, at transaction 1,000,000 of epoch 2, reports these values.
-fn found(rule: &Rule, tell: impl FnOnce(&mut Monitor, &mut AdminReport)) -> String {
+fn findings_with(rule: &Rule, tell: impl FnOnce(&mut Monitor, &mut AdminReport)) -> String {
     let (mut seen, mut report) = (fixture::ensemble(3, 3), AdminReport::default());
-    let answer = fixture::answer_mut(seen.members.values_mut().next().unwrap());
+    let answer = fixture::response_mut(seen.members.values_mut().next().unwrap());
     answer.zxid = Zxid((2 << 32) + 1_000_000);
     tell(answer.monitor.get_or_insert_default(), &mut report);
     seen.admins = Fact::Known([(ServerId::any(1), report)].into());
-    told(rule, &seen).concat()
+    finding_lines(rule, &seen).concat()
 }
 
 #[test]
 fn heaps() {
-    let with = |size: u64| found(&FILLING_HEAP, |it, _| it.data_size = Some(size << 20));
+    let with = |size: u64| findings_with(&FILLING_HEAP, |it, _| it.data_size = Some(size << 20));
     assert_eq!(with(204), "");
     assert_eq!(
         with(205),
@@ -32,7 +32,7 @@ fn heaps() {
 
 #[test]
 fn disks() {
-    let with = |took| found(&SLOW_DISK, |it, _| it.slow_sync = Some(took));
+    let with = |took| findings_with(&SLOW_DISK, |it, _| it.slow_sync = Some(took));
     assert_eq!(with(99), "");
     assert!(with(100).starts_with("slow-disk: the disk of server 1 took 100 ms"));
 }
@@ -40,7 +40,7 @@ fn disks() {
 #[test]
 fn snapshots() {
     let at = |epoch: u64, counter: u64| {
-        found(&OLD_SNAPSHOT, |_, it| {
+        findings_with(&OLD_SNAPSHOT, |_, it| {
             it.snapshot = Some(Zxid((epoch << 32) + counter));
         })
     };
@@ -54,18 +54,19 @@ fn snapshots() {
 #[test]
 fn sessions() {
     assert_eq!(
-        found(&LARGE_SESSION, |_, _| ()) + &found(&SILENT_SESSION, |_, _| ()),
+        findings_with(&LARGE_SESSION, |_, _| ()) + &findings_with(&SILENT_SESSION, |_, _| ()),
         ""
     );
     assert_eq!(
-        found(&LARGE_SESSION, |_, it| it.unlisted_watches = 10_000),
+        findings_with(&LARGE_SESSION, |_, it| it.unlisted_watches = 10_000),
         "large-session: server 1 has 10000 watches; they were not listed by session [-]"
     );
     assert_eq!(
-        found(&LARGE_SESSION, |_, it| it.watches = Share::Unlisted(90_000)),
+        findings_with(&LARGE_SESSION, |_, it| it.watches =
+            LargestSession::Unlisted(90_000)),
         "large-session: server 1 has 90000 watches; they were not listed by session [-]"
     );
-    let silent = found(&SILENT_SESSION, |_, it| {
+    let silent = findings_with(&SILENT_SESSION, |_, it| {
         it.silent.push("10.0.0.9:1".to_owned());
     });
     assert!(
@@ -78,8 +79,8 @@ fn sessions() {
 #[test]
 fn sessions_are_judged_by_the_bytes_of_their_paths() {
     let ephemerals = |count, bytes| {
-        found(&LARGE_SESSION, |_, it| {
-            (it.ephemerals, it.ephemeral_bytes) = (Share::Of(255, count), bytes);
+        findings_with(&LARGE_SESSION, |_, it| {
+            (it.ephemerals, it.ephemeral_bytes) = (LargestSession::Of(255, count), bytes);
         })
     };
     assert_eq!(ephemerals(40_000, 838_859), "");
@@ -87,8 +88,8 @@ fn sessions_are_judged_by_the_bytes_of_their_paths() {
         ephemerals(9_000, 2_331_000),
         "large-session: session 0xff has 9000 ephemeral znodes whose paths take 2331000 bytes, 222 % of jute.maxbuffer of 1048575 bytes: the session ends with one transaction that lists them all, and servers stop if that is too large [kubectl zk update zk --jvm-flags=-Djute.maxbuffer=8388608 -n default]"
     );
-    let watches = found(&LARGE_SESSION, |_, it| {
-        (it.watches, it.watch_bytes) = (Share::Of(255, 900), 838_860);
+    let watches = findings_with(&LARGE_SESSION, |_, it| {
+        (it.watches, it.watch_bytes) = (LargestSession::Of(255, 900), 838_860);
     });
     let expected =
         "large-session: session 0xff has 900 watches whose paths take 838860 bytes, 80 %";
@@ -104,13 +105,13 @@ fn the_limit_is_that_of_the_intent_or_else_of_the_servers() {
             (_, intent) => *intent = Intent::Absent,
         }
         let report = AdminReport {
-            ephemerals: Share::Of(255, 9_000),
+            ephemerals: LargestSession::Of(255, 9_000),
             ephemeral_bytes: 2_331_000,
             max_buffer,
             ..AdminReport::default()
         };
         seen.admins = Fact::Known([(ServerId::any(1), report)].into());
-        told(&LARGE_SESSION, &seen).concat()
+        finding_lines(&LARGE_SESSION, &seen).concat()
     };
     assert_eq!(with(Some("-Djute.maxbuffer=8388608"), None), "");
     assert_eq!(with(None, Some(8 << 20)), "");
@@ -124,10 +125,10 @@ fn the_limit_is_that_of_the_intent_or_else_of_the_servers() {
 #[test]
 fn paths_that_could_not_be_listed_are_unknown() {
     let mut seen = fixture::ensemble(1, 1);
-    let answer = fixture::answer_mut(seen.members.values_mut().next().unwrap());
+    let answer = fixture::response_mut(seen.members.values_mut().next().unwrap());
     answer.monitor.get_or_insert_default();
     let report = AdminReport {
-        ephemerals: Share::Unlisted(9_000),
+        ephemerals: LargestSession::Unlisted(9_000),
         ..AdminReport::default()
     };
     seen.admins = Fact::Known([(ServerId::any(1), report)].into());

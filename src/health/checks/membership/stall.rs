@@ -24,9 +24,9 @@ fn stalled(seen: &Observed) -> Vec<Case> {
     );
     // Restart only the container: `restart` refuses while a voter is out of sync, and a new pod may
     // get a different template or an empty disk.
-    let pod = leader.pod.as_ref().filter(|_| seen.is_ours());
-    let fix = pod.map(|pod| pod.end_container(&seen.namespace));
-    vec![Case::new(what).about([leader.id]).mended_by(fix)]
+    let pod = leader.pod.as_ref().filter(|_| seen.is_managed());
+    let fix = pod.map(|pod| pod.kill_container_command(&seen.namespace));
+    vec![Case::new(what).about([leader.id]).with_fix(fix)]
 }
 
 #[cfg(test)]
@@ -36,23 +36,23 @@ mod tests {
     use crate::ensemble::observed::Probe;
     use crate::ensemble::observed::fixture;
     use crate::health::checks::servers::SERVER_DOWN;
-    use crate::health::checks::tests::told;
+    use crate::health::checks::tests::finding_lines;
 
     #[test]
     fn the_leader_is_to_be_restarted_and_no_other() {
         let mut seen = fixture::ensemble(3, 3);
-        assert!(told(&LEADER_STALLED, &seen).is_empty());
+        assert!(finding_lines(&LEADER_STALLED, &seen).is_empty());
         seen.members.get_mut(&ServerId::any(3)).unwrap().probe = Probe::NotServing;
         seen.stalled = true;
-        let [found] = told(&LEADER_STALLED, &seen).try_into().unwrap();
+        let [found] = finding_lines(&LEADER_STALLED, &seen).try_into().unwrap();
         assert!(found.starts_with("leader-stalled: server 1 leads, but"));
         assert!(found.ends_with("[kubectl exec zk-server-1-0 -n default -- bash -c 'kill 1']"));
-        let [down] = told(&SERVER_DOWN, &seen).try_into().unwrap();
+        let [down] = finding_lines(&SERVER_DOWN, &seen).try_into().unwrap();
         assert!(down.ends_with("[-]"), "{down}");
         let leader = seen.members.get_mut(&ServerId::any(1)).unwrap();
         let pod = leader.pod.as_mut().unwrap();
         (pod.after_others, pod.container) = (true, "server".to_owned());
-        let [found] = told(&LEADER_STALLED, &seen).try_into().unwrap();
+        let [found] = finding_lines(&LEADER_STALLED, &seen).try_into().unwrap();
         assert!(found.contains("zk-server-1-0 -c server -n"), "{found}");
     }
 }

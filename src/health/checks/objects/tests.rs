@@ -8,7 +8,7 @@ use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::fixture;
 use crate::health::assess;
 use crate::health::checks::foreign::image::IMAGE_DIFFERS;
-use crate::health::checks::tests::told;
+use crate::health::checks::tests::finding_lines;
 use crate::health::verdict::Verdict;
 
 fn id(number: u8) -> ServerId {
@@ -16,7 +16,7 @@ fn id(number: u8) -> ServerId {
 }
 
 /// Returns a sealed ensemble of three servers with all its objects.
-fn whole() -> Observed {
+fn complete_ensemble() -> Observed {
     let mut seen = fixture::ensemble(3, 3);
     seen.sealed = Fact::Known(true);
     seen.config_maps = Fact::Known(["zk-config-1".to_owned()].into());
@@ -47,17 +47,17 @@ fn workload(seen: &mut Observed, number: u8) -> &mut Workload {
 
 #[track_caller]
 fn check(rule: &Rule, change: impl Fn(&mut Observed), expected: &[&str]) {
-    let mut seen = whole();
-    assert_eq!(told(rule, &seen), [""; 0], "nothing is wrong");
+    let mut seen = complete_ensemble();
+    assert_eq!(finding_lines(rule, &seen), [""; 0], "nothing is wrong");
     change(&mut seen);
-    assert_eq!(told(rule, &seen), expected);
+    assert_eq!(finding_lines(rule, &seen), expected);
     let verdict = assess(&seen).summary.verdict;
     assert_ne!(verdict, Verdict::Healthy, "healthy beside {expected:?}");
 }
 
 #[test]
 fn nothing_is_missing() {
-    let healthy = assess(&whole());
+    let healthy = assess(&complete_ensemble());
     assert_eq!(healthy.summary.verdict, Verdict::Healthy);
     assert!(healthy.findings.is_empty(), "{:?}", healthy.findings);
 }
@@ -110,7 +110,7 @@ fn the_client_service() {
 #[test]
 fn a_client_service_that_leads_to_some() {
     let rated = |servers: &[u8]| {
-        let mut seen = whole();
+        let mut seen = complete_ensemble();
         let route = all_routes(&mut seen).get_mut("zk-client").unwrap();
         route.servers = servers.iter().copied().map(id).collect();
         CLIENT_SERVICE.findings(&seen)[0].severity
@@ -184,10 +184,10 @@ fn what_pods_start_from() {
             "no-statefulset: StatefulSet zk-server-1 is missing or does not have the ensemble's labels: it is not certain that anything creates server 1's pod again [kubectl zk update zk --force-conflicts -n default]",
         ],
     );
-    let mut hidden = whole();
+    let mut hidden = complete_ensemble();
     hidden.members.get_mut(&id(1)).unwrap().workload = None;
-    hidden.missing_rights = vec![Right::new("list", "statefulsets.apps")];
-    assert!(told(&NO_STATEFUL_SET, &hidden).is_empty());
+    hidden.missing_rights = vec![Permission::new("list", "statefulsets.apps")];
+    assert!(finding_lines(&NO_STATEFUL_SET, &hidden).is_empty());
     check(
         &NO_STATEFUL_SET,
         |seen| seen.members.clear(),
@@ -227,10 +227,13 @@ fn the_intent() {
         },
         &[EDIT],
     );
-    let mut hidden = whole();
+    let mut hidden = complete_ensemble();
     garbled(&mut hidden);
     hidden.config_maps = Fact::Unknown;
-    assert!(told(&BAD_INTENT, &hidden).is_empty(), "it may not be seen");
+    assert!(
+        finding_lines(&BAD_INTENT, &hidden).is_empty(),
+        "it may not be seen"
+    );
 }
 
 /// A restart would run the externally set image.
@@ -251,15 +254,18 @@ fn an_image_of_somebody() {
         ],
     );
     // No restart is suggested even if the server hangs.
-    let mut seen = whole();
+    let mut seen = complete_ensemble();
     other(&mut seen);
     let leader = seen.members.get_mut(&id(1)).unwrap();
-    let monitor = fixture::answer_mut(leader).monitor.as_mut();
+    let monitor = fixture::response_mut(leader).monitor.as_mut();
     monitor.unwrap().synced_followers = Some(1);
     let silent = Probe::Unreachable("no answer within 3s".to_owned());
     seen.members.get_mut(&id(2)).unwrap().probe = silent;
     let hints = assess(&seen).findings.into_iter().filter_map(|it| it.fix);
     assert_eq!(hints.filter(|fix| fix.contains("restart")).count(), 0);
     seen.updating = true;
-    assert!(told(&IMAGE_DIFFERS, &seen).is_empty(), "an update is on");
+    assert!(
+        finding_lines(&IMAGE_DIFFERS, &seen).is_empty(),
+        "an update is on"
+    );
 }

@@ -23,15 +23,19 @@ fn elsewhere(seen: &Observed) -> Vec<Case> {
         let what = format!("server {id} runs outside this namespace, at {host}, and was not asked");
         Case::new(what).about([id])
     };
-    let mut cases: Vec<Case> = seen.elsewhere().into_iter().map(case).collect();
-    if let (voters, Some(in_sync)) = seen.voters_elsewhere()
+    let mut cases: Vec<Case> = seen.external_members().into_iter().map(case).collect();
+    if let (voters, Some(in_sync)) = seen.external_voters()
         && in_sync < voters.len()
     {
         let what = format!(
             "the leader counts {in_sync} of {} outside this namespace as in sync",
             count(voters.len(), "voter")
         );
-        cases.push(Case::new(what).about(voters).rated(Severity::Warning));
+        cases.push(
+            Case::new(what)
+                .about(voters)
+                .with_severity(Severity::Warning),
+        );
     }
     cases
 }
@@ -63,7 +67,7 @@ fn guessed(seen: &Observed) -> Option<Case> {
     let maker = seen
         .maker
         .as_ref()
-        .filter(|_| seen.standalone().is_none() && seen.separate_servers().is_empty())?;
+        .filter(|_| seen.standalone().is_none() && seen.standalone_servers().is_empty())?;
     let ids = || {
         format!(
             "the id is guessed from the pod's number for {}",

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::Membership;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::observed::Maker;
+use crate::ensemble::observed::ManagedBy;
 use crate::ensemble::observed::maker::Budget;
 use crate::ensemble::observed::maker::Properties;
 use crate::ensemble::observed::maker::Reach;
@@ -38,8 +38,8 @@ fn no_service(seen: &Observed) -> Option<Case> {
             let what = "no Service with an address leads to the servers' port for clients: clients need a headless Service, or the pods' names";
             return Some(
                 Case::new(what)
-                    .rated(Severity::Info)
-                    .mended_by(in_namespace(seen, "kubectl get services")),
+                    .with_severity(Severity::Info)
+                    .with_fix(in_namespace(seen, "kubectl get services")),
             );
         }
         Reach::NoServer(name, selector) => {
@@ -55,7 +55,7 @@ fn no_service(seen: &Observed) -> Option<Case> {
         Case::new(format!(
             "clients cannot connect through Service {name}: {why}"
         ))
-        .mended_by(describe),
+        .with_fix(describe),
     )
 }
 
@@ -76,12 +76,15 @@ pub(super) const UNSAFE_DRAIN: Rule = Rule {
 /// ensemble that tolerates no failure.
 fn unsafe_drain(seen: &Observed) -> Option<Case> {
     let maker = seen.maker.as_ref()?;
-    if seen.standalone().is_some() || survives(seen.committed()?) == 0 {
+    if seen.standalone().is_some() || fault_tolerance(seen.committed()?) == 0 {
         let what = "draining one node can cost the quorum: the ensemble does not survive every single failure";
-        return Some(Case::new(what).rated(Severity::Info));
+        return Some(Case::new(what).with_severity(Severity::Info));
     }
     let (budgets, list) = (maker.budgets.as_ref()?, seen.committed()?);
-    let (evicted, survives) = (evicted(maker, budgets, list), survives(list));
+    let (evicted, survives) = (
+        evictable_voters(maker, budgets, list),
+        fault_tolerance(list),
+    );
     if evicted <= survives {
         return None;
     }
@@ -93,12 +96,12 @@ fn unsafe_drain(seen: &Observed) -> Option<Case> {
     let what = format!(
         "{why}, draining nodes may evict {evicted} voters at once; the ensemble survives the loss of {survives}"
     );
-    Some(Case::new(what).mended_by(in_namespace(seen, "kubectl get poddisruptionbudgets")))
+    Some(Case::new(what).with_fix(in_namespace(seen, "kubectl get poddisruptionbudgets")))
 }
 
 /// Returns how many voters can be evicted at once. The API server never evicts a pod that several
 /// budgets select.
-fn evicted(maker: &Maker, budgets: &[Budget], list: &Membership) -> usize {
+fn evictable_voters(maker: &ManagedBy, budgets: &[Budget], list: &Membership) -> usize {
     let selected_by = |count: usize| {
         let over = |id: &ServerId| budgets.iter().filter(|it| it.servers.contains(id)).count();
         let mut voters = voters(list);
@@ -110,8 +113,8 @@ fn evicted(maker: &Maker, budgets: &[Budget], list: &Membership) -> usize {
 }
 
 /// Returns how many voter failures the quorum survives in the worst case.
-fn survives(list: &Membership) -> usize {
-    if list.votes.are_equal() {
+fn fault_tolerance(list: &Membership) -> usize {
+    if list.votes.is_simple_majority() {
         voters(list).len().saturating_sub(list.quorum())
     } else {
         list.votes.survive(&voters(list)).unwrap_or(0)
@@ -129,14 +132,14 @@ pub(super) const BLOCKED_DRAIN: Rule = Rule {
 /// Reports servers selected by several budgets, or by one that allows no disruption although all
 /// pods exist.
 fn blocked_drain(seen: &Observed) -> Vec<Case> {
-    let is_whole =
-        seen.members.values().filter(|it| it.pod.is_none()).count() == seen.elsewhere().len();
+    let is_whole = seen.members.values().filter(|it| it.pod.is_none()).count()
+        == seen.external_members().len();
     let budgets = seen.maker.iter().flat_map(|it| &it.budgets).flatten();
     let is_held = |id: &ServerId| {
         let mut over = budgets.clone().filter(|it| it.servers.contains(id));
         over.next().is_some_and(|it| is_whole && it.lets_go == 0) || over.next().is_some()
     };
-    about(
+    case_for_servers(
         seen.members.keys().copied().filter(is_held).collect(),
         |servers| {
             format!("PodDisruptionBudgets never let {servers} be evicted: a drain does not end")
@@ -193,7 +196,7 @@ pub(super) const ANONYMOUS_LOGIN: Rule = Rule {
 
 fn anonymous_login(seen: &Observed) -> Vec<Case> {
     let ids = seen.maker.iter().flat_map(|maker| &maker.anonymous);
-    about(ids.copied().collect(), |servers| {
+    case_for_servers(ids.copied().collect(), |servers| {
         format!("ALLOW_ANONYMOUS_LOGIN is set for {servers}: clients need no password")
     })
 }
@@ -207,7 +210,7 @@ pub(super) const SKIP_ACL: Rule = Rule {
 };
 
 fn skip_acl(seen: &Observed) -> Vec<Case> {
-    about(running_with(seen, |it| it.skips_acl), |servers| {
+    case_for_servers(running_with(seen, |it| it.skips_acl), |servers| {
         format!("skipACL is set for {servers}: access lists do not stop any client")
     })
 }
@@ -223,7 +226,7 @@ pub(super) const EXPOSED_ADMIN: Rule = Rule {
 fn exposed_admin(seen: &Observed) -> Vec<Case> {
     let ids = running_with(seen, |it| it.opens_admin);
     let port = ids.first().map_or(0, |id| seen.admin_port(*id));
-    about(ids, |servers| {
+    case_for_servers(ids, |servers| {
         format!(
             "anyone who can reach port {port} of {servers} may ask the AdminServer about clients and settings"
         )
@@ -238,7 +241,7 @@ fn running_with(seen: &Observed, is_set: fn(&Properties) -> bool) -> BTreeSet<Se
 }
 
 /// Returns a single case for `ids`, or none if `ids` is empty.
-fn about(ids: BTreeSet<ServerId>, what: impl Fn(&str) -> String) -> Vec<Case> {
+fn case_for_servers(ids: BTreeSet<ServerId>, what: impl Fn(&str) -> String) -> Vec<Case> {
     if ids.is_empty() {
         Vec::new()
     } else {

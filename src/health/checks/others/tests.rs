@@ -6,13 +6,13 @@ use crate::ensemble::Member;
 use crate::ensemble::Mode;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::fixture;
-use crate::health::checks::tests::told;
+use crate::health::checks::tests::finding_lines;
 use crate::health::review::Outcome;
 use crate::health::review::review;
 
-fn made(size: u8, change: impl FnOnce(&mut Maker)) -> Observed {
+fn third_party_ensemble(size: u8, change: impl FnOnce(&mut ManagedBy)) -> Observed {
     let mut seen = fixture::ensemble(size, size);
-    let maker = seen.maker.insert(Maker::default());
+    let maker = seen.maker.insert(ManagedBy::default());
     maker.labels = (1..=size)
         .map(|id| (ServerId::any(id), Labels::new()))
         .collect();
@@ -23,30 +23,30 @@ fn made(size: u8, change: impl FnOnce(&mut Maker)) -> Observed {
 /// The name, selected servers and allowed disruptions of each budget.
 type Budgets<'a> = &'a [(&'a str, &'a [u8], usize)];
 
-fn under(size: u8, budgets: Budgets<'_>) -> Observed {
+fn with_budgets(size: u8, budgets: Budgets<'_>) -> Observed {
     let budgets = budgets.iter().map(|&(name, ids, lets_go)| Budget {
         name: name.to_owned(),
         servers: ids.iter().copied().map(ServerId::any).collect(),
         lets_go,
     });
-    made(size, |it| it.budgets = Some(budgets.collect()))
+    third_party_ensemble(size, |it| it.budgets = Some(budgets.collect()))
 }
 
 fn drained(size: u8, budgets: Budgets<'_>) -> Vec<String> {
-    told(&UNSAFE_DRAIN, &under(size, budgets))
+    finding_lines(&UNSAFE_DRAIN, &with_budgets(size, budgets))
 }
 
 #[test]
 fn a_standalone_server_has_no_list_and_survives_no_drain() {
-    let mut seen = under(1, &[]);
-    let answer = fixture::answer_mut(seen.members.values_mut().next().unwrap());
+    let mut seen = with_budgets(1, &[]);
+    let answer = fixture::response_mut(seen.members.values_mut().next().unwrap());
     (answer.mode, answer.config) = (Mode::Standalone, None);
-    assert!(told(&UNSAFE_DRAIN, &seen)[0].contains("draining one node"));
+    assert!(finding_lines(&UNSAFE_DRAIN, &seen)[0].contains("draining one node"));
 }
 
 #[test]
 fn budgets_that_block() {
-    let blocked = |budgets: Budgets<'_>| told(&BLOCKED_DRAIN, &under(3, budgets));
+    let blocked = |budgets: Budgets<'_>| finding_lines(&BLOCKED_DRAIN, &with_budgets(3, budgets));
     assert!(blocked(&[("a", &[1, 2, 3], 1)]).is_empty());
     assert!(blocked(&[("a", &[1, 2, 3], 0)])[0].contains("servers 1, 2 and 3"));
     assert_eq!(
@@ -80,7 +80,7 @@ fn budgets_that_do_not() {
 
 #[test]
 fn what_was_not_seen_is_unknown() {
-    let all = review(&made(3, |_| ()));
+    let all = review(&third_party_ensemble(3, |_| ()));
     for rule in [UNSAFE_DRAIN, SKIP_ACL, EXPOSED_ADMIN] {
         let it = all.iter().find(|it| it.rule.id == rule.id).unwrap();
         assert!(matches!(it.outcome, Outcome::Unknown(_)), "{it:?}");
@@ -90,16 +90,19 @@ fn what_was_not_seen_is_unknown() {
 #[test]
 fn stateful_sets() {
     let rolled = |size| {
-        told(
+        finding_lines(
             &UNSAFE_ROLLOUT,
-            &made(size, |it| it.rolling = ["a".to_owned()].into()),
+            &third_party_ensemble(size, |it| it.rolling = ["a".to_owned()].into()),
         )
     };
     assert!(rolled(1).is_empty());
     assert!(rolled(3)[0].starts_with("unsafe-rollout: in a rolling update, StatefulSet a waits"));
     let next = |id| {
         let ids = [("a".to_owned(), ServerId::any(id))];
-        told(&NEXT_ID_TAKEN, &made(3, |it| it.next_ids = ids.into()))
+        finding_lines(
+            &NEXT_ID_TAKEN,
+            &third_party_ensemble(3, |it| it.next_ids = ids.into()),
+        )
     };
     assert!(next(4).is_empty());
     assert_eq!(
@@ -112,7 +115,7 @@ fn stateful_sets() {
 
 #[test]
 fn who_may_use_the_servers() {
-    let seen = made(3, |it| {
+    let seen = third_party_ensemble(3, |it| {
         let server = |id| {
             (
                 ServerId::any(id),
@@ -126,7 +129,7 @@ fn who_may_use_the_servers() {
         it.anonymous = [ServerId::any(1)].into();
     });
     assert_eq!(
-        [ANONYMOUS_LOGIN, SKIP_ACL, EXPOSED_ADMIN].map(|rule| told(&rule, &seen).concat()),
+        [ANONYMOUS_LOGIN, SKIP_ACL, EXPOSED_ADMIN].map(|rule| finding_lines(&rule, &seen).concat()),
         [
             "anonymous-login: ALLOW_ANONYMOUS_LOGIN is set for server 1: clients need no password [-]",
             "skip-acl: skipACL is set for server 2: access lists do not stop any client [-]",
@@ -137,7 +140,7 @@ fn who_may_use_the_servers() {
 
 #[test]
 fn a_service_that_leads_nowhere() {
-    let with = |reach| told(&NO_SERVICE, &made(3, |it| it.reach = reach));
+    let with = |reach| finding_lines(&NO_SERVICE, &third_party_ensemble(3, |it| it.reach = reach));
     assert!(with(None).is_empty() && with(Some(Reach::Service)).is_empty());
     assert_eq!(
         with(Some(Reach::NoServer("zk".into(), "x=y".into()))),
@@ -154,31 +157,38 @@ fn what_is_peculiar_about_the_lists() {
         lists::GUESSED_MEMBERS,
         lists::WILDCARD_ADDRESS,
     ];
-    assert!(rules.iter().all(|it| told(it, &made(3, |_| ())).is_empty()));
-    let mut seen = made(3, |it| {
+    assert!(
+        rules
+            .iter()
+            .all(|it| finding_lines(it, &third_party_ensemble(3, |_| ())).is_empty())
+    );
+    let mut seen = third_party_ensemble(3, |it| {
         (it.is_counted, it.wildcards) = (true, [ServerId::any(2)].into());
     });
-    fixture::answer_mut(seen.members.values_mut().next().unwrap()).needs_sasl = true;
+    fixture::response_mut(seen.members.values_mut().next().unwrap()).needs_sasl = true;
     let begins = [
         "needs-sasl: clients must",
         "guessed-members: no server tells",
         "wildcard-address: 0.0.0.0 stands",
     ];
     for (rule, begins) in rules.iter().zip(begins) {
-        assert!(told(rule, &seen).concat().starts_with(begins), "{begins}");
+        assert!(
+            finding_lines(rule, &seen).concat().starts_with(begins),
+            "{begins}"
+        );
     }
 }
 
 #[test]
 fn a_member_in_another_namespace_that_the_leader_misses() {
-    let (mut seen, third) = (made(3, |_| ()), ServerId::any(3));
+    let (mut seen, third) = (third_party_ensemble(3, |_| ()), ServerId::any(3));
     seen.members.insert(third, Member::new(third));
-    let leader = fixture::answer_mut(seen.members.values_mut().next().unwrap());
+    let leader = fixture::response_mut(seen.members.values_mut().next().unwrap());
     let line = leader.config.as_mut().unwrap().servers.get_mut(&third);
     "zk-0.hs.old.svc".clone_into(&mut line.unwrap().host);
     leader.monitor.as_mut().unwrap().synced_followers = Some(1);
     assert_eq!(
-        told(&lists::MEMBER_ELSEWHERE, &seen),
+        finding_lines(&lists::MEMBER_ELSEWHERE, &seen),
         [
             "member-elsewhere: server 3 runs outside this namespace, at zk-0.hs.old.svc, and was not asked [-]",
             "member-elsewhere: the leader counts 0 of 1 voter outside this namespace as in sync [-]"

@@ -1,47 +1,47 @@
 //! Tests the findings for servers that are down because of their resource limits.
 
 use super::*;
-use crate::ensemble::observed::End;
-use crate::ensemble::observed::Foreign;
-use crate::ensemble::observed::Part;
+use crate::ensemble::observed::ContainerExit;
+use crate::ensemble::observed::EditScope;
+use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::fixture;
-use crate::health::checks::tests::told;
+use crate::health::checks::tests::finding_lines;
 
 /// Returns the finding for an unresponsive server 1, with `change` applied to its pod.
-fn said(foreign: Option<Foreign>, change: impl FnOnce(&mut Pod)) -> String {
+fn down_finding(foreign: Option<ExternalEdit>, change: impl FnOnce(&mut Pod)) -> String {
     let mut seen = fixture::ensemble(3, 3);
     seen.foreign.extend(foreign);
     let first = seen.members.values_mut().next().unwrap();
     first.probe = Probe::Refused;
     change(first.pod.as_mut().unwrap());
-    told(&SERVER_DOWN, &seen).concat()
+    finding_lines(&SERVER_DOWN, &seen).concat()
 }
 
-fn by_hand() -> Foreign {
-    Foreign {
+fn by_hand() -> ExternalEdit {
+    ExternalEdit {
         object: "statefulset.apps/zk-server-1".to_owned(),
         server: Some(ServerId::any(1)),
         field: "spec.template.spec.containers[zookeeper-server-1].resources".to_owned(),
-        part: Part::Pod,
+        part: EditScope::Pod,
         by: "kubectl-set".to_owned(),
         since: None,
     }
 }
 
-fn slow_at(limit: &str, foreign: Option<Foreign>) -> String {
-    said(foreign, |pod| {
+fn slow_at(limit: &str, foreign: Option<ExternalEdit>) -> String {
+    down_finding(foreign, |pod| {
         pod.cpu_limit = limit.parse().ok();
         (pod.ready, pod.was_started) = (false, true);
     })
 }
 
-fn killed_at(limit: &str, foreign: Option<Foreign>) -> String {
-    said(foreign, |pod| {
+fn killed_at(limit: &str, foreign: Option<ExternalEdit>) -> String {
+    down_finding(foreign, |pod| {
         pod.memory_limit = limit.parse().ok();
         pod.running = false;
         pod.waiting = Some(("CrashLoopBackOff".to_owned(), String::new()));
-        pod.last_end = Some(End {
+        pod.last_end = Some(ContainerExit {
             reason: "OOMKilled".to_owned(),
             code: 137,
             message: String::new(),
@@ -79,7 +79,7 @@ fn a_cpu_limit_that_someone_set_is_reverted() {
 
 #[test]
 fn no_update_where_it_may_not_help() {
-    let ready = said(None, |pod| pod.cpu_limit = "10m".parse().ok());
+    let ready = down_finding(None, |pod| pod.cpu_limit = "10m".parse().ok());
     for said in [ready, killed_at("48Mi", None)] {
         assert!(
             said.contains("; its ") && !said.contains("update"),

@@ -61,7 +61,7 @@ fn blocked_peers(seen: &Observed) -> Vec<Case> {
         names.join(", ")
     );
     let describe = format!("kubectl describe networkpolicy {}", names.join(" "));
-    vec![Case::new(what).mended_by(in_namespace(seen, &describe))]
+    vec![Case::new(what).with_fix(in_namespace(seen, &describe))]
 }
 
 pub(super) const NO_PROBE: Rule = Rule {

@@ -3,7 +3,7 @@
 use super::*;
 
 use crate::ensemble::observed::fixture;
-use crate::health::checks::tests::told;
+use crate::health::checks::tests::finding_lines;
 
 #[test]
 fn zones() {
@@ -15,7 +15,7 @@ fn zones() {
                 .zip(zones.map(str::to_owned))
                 .collect(),
         );
-        told(&ONE_ZONE, &seen)
+        finding_lines(&ONE_ZONE, &seen)
     };
     assert!(within(["a", "a", "b", "b", "c"]).is_empty());
     assert_eq!(
@@ -27,10 +27,10 @@ fn zones() {
 #[test]
 fn policies() {
     let mut seen = fixture::ensemble(3, 3);
-    assert!(told(&BLOCKED_PEERS, &seen).is_empty());
+    assert!(finding_lines(&BLOCKED_PEERS, &seen).is_empty());
     seen.barriers = Fact::Known(["deny".to_owned()].into());
     assert_eq!(
-        told(&BLOCKED_PEERS, &seen),
+        finding_lines(&BLOCKED_PEERS, &seen),
         [
             "blocked-peers: no NetworkPolicy lets the servers reach each other at ports 2888 and 3888: deny [kubectl describe networkpolicy deny -n default]"
         ]
@@ -40,11 +40,11 @@ fn policies() {
 #[test]
 fn probes() {
     let mut seen = fixture::ensemble(3, 3);
-    assert!(told(&NO_PROBE, &seen).is_empty());
+    assert!(finding_lines(&NO_PROBE, &seen).is_empty());
     let first = seen.members.values_mut().next().unwrap();
     first.pod.as_mut().unwrap().has_no_probe = true;
     assert!(
-        told(&NO_PROBE, &seen)[0]
+        finding_lines(&NO_PROBE, &seen)[0]
             .starts_with("no-probe: there is no readiness probe for server 1:")
     );
 }

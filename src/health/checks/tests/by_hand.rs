@@ -3,19 +3,19 @@
 use crate::ensemble::Observed;
 use crate::ensemble::PeerService;
 use crate::ensemble::observed::fixture;
-use crate::ensemble::observed::fixture::answer_mut;
+use crate::ensemble::observed::fixture::response_mut;
 use crate::health::checks::by_hand::NO_ELECTION_PORT;
 use crate::health::checks::tests::check;
+use crate::health::checks::tests::finding_lines;
 use crate::health::checks::tests::first;
 use crate::health::checks::tests::last;
-use crate::health::checks::tests::told;
 
 /// The finding that every manually created ensemble has.
 const LIMITS: &str = "by-hand: made by hand, not by kubectl zk, so its intended size, its disks, and whether a server that lost its disk would vote with no data are unknown [-]";
 
 /// Makes the ensemble look manually created: one Service per server, and no intent.
 fn make_by_hand(seen: &mut Observed) {
-    fixture::by_hand(seen);
+    fixture::make_unmanaged(seen);
     for member in seen.members.values_mut() {
         member.peer_service = Some(PeerService {
             name: format!("zk-peer-{}", member.id),
@@ -54,8 +54,8 @@ fn a_service_without_the_election_port() {
         last_service(seen).lacks = Some(3888);
     }
     let lacks = r#"no-election-port: Service zk-peer-3 lacks the election port 3888: the other servers use this one address, and cannot elect a leader without the port [kubectl patch service zk-peer-3 --type=json -p '[{"op":"add","path":"/spec/ports/-","value":{"name":"election","port":3888}}]' -n default]"#;
-    assert_eq!(told(&NO_ELECTION_PORT, &alone), [lacks]);
-    assert!(told(&NO_ELECTION_PORT, &led).is_empty());
+    assert_eq!(finding_lines(&NO_ELECTION_PORT, &alone), [lacks]);
+    assert!(finding_lines(&NO_ELECTION_PORT, &led).is_empty());
 }
 
 #[test]
@@ -63,14 +63,14 @@ fn servers_that_report_little() {
     check(
         |seen| {
             let members = seen.members.values_mut();
-            members.for_each(|member| answer_mut(member).config = None);
+            members.for_each(|member| response_mut(member).config = None);
         },
         &[
             "members-unknown: no server reports its member list, so the voters are unknown: add conf to 4lw.commands.whitelist in zoo.cfg [-]",
         ],
     );
     check(
-        |seen| answer_mut(first(seen)).monitor = None,
+        |seen| response_mut(first(seen)).monitor = None,
         &[
             "sync-unknown: server 1 leads but does not answer mntr, so it is unknown whether all servers are in sync: add mntr to 4lw.commands.whitelist in zoo.cfg [-]",
         ],

@@ -3,14 +3,14 @@
 use crate::ensemble::Observed;
 use crate::health::assess;
 use crate::health::review::review;
-use crate::ui::Look;
+use crate::ui::TextOptions;
 use crate::ui::View as _;
 use crate::view::check::CheckView;
 use crate::view::status::EnsembleStatus;
 
 /// Asserts that the findings fit as `status` and `check` render them.
 pub(super) fn fits_80_columns(seen: &Observed) {
-    let look = Look {
+    let look = TextOptions {
         wide: true,
         headers: true,
         color: false,

@@ -3,23 +3,23 @@
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::Version;
-use crate::ensemble::observed::End;
+use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::FailingContainer;
 use crate::ensemble::observed::Monitor;
-use crate::ensemble::observed::Other;
 use crate::ensemble::observed::fixture;
-use crate::ensemble::observed::fixture::answer_mut;
+use crate::ensemble::observed::fixture::response_mut;
 use crate::health::checks::servers::SERVER_DOWN;
 use crate::health::checks::tests::check;
+use crate::health::checks::tests::findings_after;
 use crate::health::checks::tests::first;
-use crate::health::checks::tests::found;
 use crate::health::checks::tests::last;
 use crate::health::checks::tests::workload;
 use crate::health::finding::Severity;
 
 #[test]
 fn servers() {
-    let down = found(|seen| {
+    let down = findings_after(|seen| {
         *seen = Observed {
             sealed: Fact::Known(true),
             ..fixture::ensemble(3, 2)
@@ -33,7 +33,7 @@ fn servers() {
     );
     check(
         |seen| {
-            answer_mut(last(seen)).monitor = Some(Monitor {
+            response_mut(last(seen)).monitor = Some(Monitor {
                 digest_mismatches: Some(2),
                 ..Monitor::default()
             });
@@ -46,7 +46,7 @@ fn servers() {
         |seen| {
             let pod = last(seen).pod.as_mut().unwrap();
             pod.restarts = 2;
-            pod.last_end = Some(End {
+            pod.last_end = Some(ContainerExit {
                 reason: "Error".to_owned(),
                 code: 1,
                 message: "a\nboom\n".to_owned(),
@@ -57,7 +57,7 @@ fn servers() {
             "restarted: server 3 was restarted 2 times, most recently after exit code 1: boom [kubectl logs zk-server-3-0 --previous -n default]",
         ],
     );
-    let read_only = found(|seen| answer_mut(last(seen)).mode = Mode::ReadOnly);
+    let read_only = findings_after(|seen| response_mut(last(seen)).mode = Mode::ReadOnly);
     assert!(
         read_only[0].starts_with("read-only: server 3 is read-only"),
         "{read_only:?}"
@@ -66,9 +66,9 @@ fn servers() {
 
 #[test]
 fn servers_that_have_not_all_yet() {
-    check(|seen| answer_mut(last(seen)).zxid.0 -= 4, &[]);
+    check(|seen| response_mut(last(seen)).zxid.0 -= 4, &[]);
     check(
-        |seen| answer_mut(first(seen)).zxid.0 += 1_001,
+        |seen| response_mut(first(seen)).zxid.0 += 1_001,
         &[
             "behind: server 2 is 1001 transactions behind the leader [-]",
             "behind: server 3 is 1001 transactions behind the leader [-]",
@@ -76,7 +76,7 @@ fn servers_that_have_not_all_yet() {
     );
     check(
         |seen| {
-            let monitor = answer_mut(first(seen)).monitor.as_mut();
+            let monitor = response_mut(first(seen)).monitor.as_mut();
             monitor.unwrap().synced_followers = Some(1);
         },
         &["unsynced: the leader has 1 of 2 followers in sync [-]"],
@@ -101,7 +101,7 @@ fn a_standalone_server() {
                 sealed: Fact::Known(true),
                 ..fixture::ensemble(1, 1)
             };
-            let answer = answer_mut(first(seen));
+            let answer = response_mut(first(seen));
             (answer.mode, answer.config) = (Mode::Standalone, None);
         },
         &[
@@ -114,7 +114,7 @@ fn a_standalone_server() {
 #[test]
 fn different_releases() {
     check(
-        |seen| answer_mut(last(seen)).version = Some(Version(3, 8, 6)),
+        |seen| response_mut(last(seen)).version = Some(Version(3, 8, 6)),
         &[
             "mixed-versions: servers run different releases: server 3 runs 3.8.6, servers 1 and 2 run 3.9.5 [-]",
         ],
@@ -124,7 +124,7 @@ fn different_releases() {
 /// A brief readiness probe failure is not reported.
 #[test]
 fn servers_that_serve_and_get_no_clients() {
-    let unready = |seen: &mut Observed, since: i64, other: Option<Other>| {
+    let unready = |seen: &mut Observed, since: i64, other: Option<FailingContainer>| {
         let now = seen.now;
         let pod = last(seen).pod.as_mut().unwrap();
         (pod.ready, pod.unready_since, pod.other) = (false, Some(now - since), other);
@@ -144,7 +144,7 @@ fn servers_that_serve_and_get_no_clients() {
         ],
     );
     let mesh = |has_ended| {
-        Some(Other {
+        Some(FailingContainer {
             name: "mesh".to_owned(),
             what: "container mesh: it exited with code 4".to_owned(),
             has_ended,
@@ -166,7 +166,7 @@ fn a_full_heap_is_named_and_cured() {
     let restarted = |seen: &mut Observed| {
         let pod = first(seen).pod.as_mut().unwrap();
         pod.restarts = 1;
-        pod.last_end = Some(End {
+        pod.last_end = Some(ContainerExit {
             reason: "Error".to_owned(),
             code: 137,
             message: said.to_owned(),

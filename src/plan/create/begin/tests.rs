@@ -3,8 +3,8 @@
 use super::*;
 use crate::ensemble::Size;
 use crate::ensemble::existing;
-use crate::ensemble::existing::KeptDisk;
-use crate::ensemble::existing::Stranger;
+use crate::ensemble::existing::ConflictingObject;
+use crate::ensemble::existing::RetainedDisk;
 
 fn of(replicas: u8) -> Ensemble {
     Ensemble {
@@ -33,10 +33,10 @@ fn empty() -> Existing {
 
 /// Returns the state after `delete` of an ensemble of `voters`, with the disks of `left` retained.
 fn remains(voters: u8, left: &[u8], founded: bool) -> Existing {
-    let disk = KeptDisk {
+    let disk = RetainedDisk {
         founded: founded.then(|| "u".to_owned()),
         voters: if founded { ids(1..=voters) } else { ids([]) },
-        ..KeptDisk::default()
+        ..RetainedDisk::default()
     };
     Existing {
         identity: Some(existing::Identity {
@@ -77,7 +77,7 @@ fn a_disk_that_is_being_restored_is_waited_for() {
 #[test]
 fn things_of_others_are_in_the_way() {
     let strangers = Existing {
-        strangers: vec![Stranger {
+        strangers: vec![ConflictingObject {
             kind: "Service".to_owned(),
             name: "zk-client".to_owned(),
         }],
@@ -153,10 +153,10 @@ fn a_mark_on_a_single_disk_seals_even_if_the_intent_is_there() {
     assert!(!begin(&of(3), &found).unwrap().seal_first);
     found.claims.insert(
         ServerId::try_from(2).unwrap(),
-        KeptDisk {
+        RetainedDisk {
             founded: Some("u".to_owned()),
             voters: ids(1..=3),
-            ..KeptDisk::default()
+            ..RetainedDisk::default()
         },
     );
     assert!(begin(&of(3), &found).unwrap().seal_first);
@@ -259,9 +259,9 @@ fn applied_without_its_secret_it_is_finished_with_a_new_identity() {
 #[test]
 fn a_name_alone_means_the_ensemble_that_is_there() {
     let there = Intent::Known(Box::new(of(5)));
-    assert_eq!(meant(&of(3), true, &there), of(5));
-    assert_eq!(meant(&of(3), false, &there), of(3));
-    assert_eq!(meant(&of(3), true, &Intent::Absent), of(3));
+    assert_eq!(effective_ensemble(&of(3), true, &there), of(5));
+    assert_eq!(effective_ensemble(&of(3), false, &there), of(3));
+    assert_eq!(effective_ensemble(&of(3), true, &Intent::Absent), of(3));
 }
 
 /// Covers an interrupted `delete --delete-data`, and empty disks recreated after the others were
@@ -280,7 +280,7 @@ fn a_founded_ensemble_without_a_majority_of_its_disks_is_refused_even_if_its_int
     ));
     let mut made_again = remains(3, &[1, 2, 3], true);
     for id in ids([2, 3]) {
-        made_again.claims.insert(id, KeptDisk::default());
+        made_again.claims.insert(id, RetainedDisk::default());
     }
     assert!(matches!(
         begin(&of(3), &made_again),

@@ -24,11 +24,11 @@ fn seals_at_the_first_majority_and_ends_with_the_last_voter() {
     for size in 1..=9_u8 {
         for serving in 0..=size {
             let mut seen = fixture::ensemble(size, serving);
-            let sealing = go(&seen, PATIENCE);
+            let sealing = go(&seen, RETRY_GRACE_SECONDS);
             seen.sealed = Fact::Unknown;
-            let unseen = go(&seen, PATIENCE);
+            let unseen = go(&seen, RETRY_GRACE_SECONDS);
             seen.sealed = Fact::Known(true);
-            let sealed = go(&seen, PATIENCE);
+            let sealed = go(&seen, RETRY_GRACE_SECONDS);
             if serving * 2 <= size {
                 assert!(
                     matches!(sealing, Next::Wait(_)),
@@ -64,37 +64,39 @@ fn stops_with_the_cause_and_seals_before_it_stops() {
         ..Workload::default()
     });
     last.pod = None::<Pod>;
-    assert_eq!(go(&seen, PATIENCE), Next::Seal);
+    assert_eq!(go(&seen, RETRY_GRACE_SECONDS), Next::Seal);
     seen.sealed = Fact::Known(true);
-    assert!(matches!(go(&seen, PATIENCE), Next::Stop(stuck) if stuck[0].1.what.contains("quota")));
+    assert!(
+        matches!(go(&seen, RETRY_GRACE_SECONDS), Next::Stop(stuck) if stuck[0].1.what.contains("quota"))
+    );
 }
 
 #[test]
 fn two_leaders_and_differing_lists_are_no_quorum() {
     let mut seen = fixture::ensemble(3, 3);
     for member in seen.members.values_mut() {
-        fixture::answer_mut(member).mode = Mode::Leader;
+        fixture::response_mut(member).mode = Mode::Leader;
     }
     assert!(matches!(
-        go(&seen, PATIENCE),
+        go(&seen, RETRY_GRACE_SECONDS),
         Next::Wait(Unverified::TwoLeaders(_))
     ));
     let mut seen = fixture::ensemble(3, 3);
     seen.sealed = Fact::Known(true);
-    fixture::answer_mut(seen.members.values_mut().last().unwrap()).config = None;
+    fixture::response_mut(seen.members.values_mut().last().unwrap()).config = None;
     assert!(matches!(
-        go(&seen, PATIENCE),
+        go(&seen, RETRY_GRACE_SECONDS),
         Next::Wait(Unverified::Differs(_))
     ));
     let mut seen = fixture::ensemble(3, 3);
     seen.sealed = Fact::Known(true);
-    fixture::answer_mut(seen.members.values_mut().next().unwrap())
+    fixture::response_mut(seen.members.values_mut().next().unwrap())
         .monitor
         .as_mut()
         .unwrap()
         .synced_followers = Some(1);
     assert!(matches!(
-        go(&seen, PATIENCE),
+        go(&seen, RETRY_GRACE_SECONDS),
         Next::Wait(Unverified::Unsynced {
             synced: 1,
             wanted: 2
@@ -124,7 +126,7 @@ fn what_was_wrong_before_gets_a_moment() {
     let begun = next(&seen, &first_look);
     assert_eq!(begun, Next::Retry([first].into()));
     let waits = |waited| matches!(go(&seen, waited), Next::Wait(_));
-    assert!(waits(0) && waits(PATIENCE - 1) && !waits(PATIENCE));
+    assert!(waits(0) && waits(RETRY_GRACE_SECONDS - 1) && !waits(RETRY_GRACE_SECONDS));
 }
 
 #[test]
@@ -182,14 +184,14 @@ fn what_is_retried_late_gets_its_moment_too() {
         waited: 30,
         ..Waiting::default()
     };
-    wait.tried_again(id);
+    wait.record_retry(id);
     assert!(matches!(next(&seen, &wait), Next::Wait(_)));
-    wait.waited += PATIENCE;
+    wait.waited += RETRY_GRACE_SECONDS;
     assert!(matches!(next(&seen, &wait), Next::Stop(_)));
     let pod = seen.members.get_mut(&id).unwrap().pod.as_mut().unwrap();
     (pod.deleting, pod.due) = (true, Some(150));
     assert!(matches!(next(&seen, &wait), Next::Wait(_)));
-    seen.now = 151 + PATIENCE;
+    seen.now = 151 + RETRY_GRACE_SECONDS;
     assert!(matches!(next(&seen, &wait), Next::Stop(_)), "it is overdue");
 }
 
@@ -242,7 +244,7 @@ fn a_throttled_pull_is_retried_once_and_then_waited_for() {
         ..Waiting::default()
     };
     assert_eq!(next(&seen, &wait), Next::Retry([id].into()));
-    wait.tried_again(id);
+    wait.record_retry(id);
     wait.waited = 1000;
     assert!(matches!(next(&seen, &wait), Next::Wait(_)));
 }

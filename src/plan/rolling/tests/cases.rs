@@ -12,7 +12,7 @@ use crate::plan::rolling::tests::world::World;
 
 /// An initial state. There is a leader only if a majority is up.
 #[derive(Clone, Debug)]
-pub(crate) struct Beginning {
+pub(crate) struct InitialState {
     pub(crate) size: Goal,
     pub(crate) down: BTreeSet<ServerId>,
     pub(crate) leader: Option<ServerId>,
@@ -21,9 +21,9 @@ pub(crate) struct Beginning {
     pub(crate) number: usize,
 }
 
-impl Beginning {
+impl InitialState {
     pub(crate) fn world(&self) -> World {
-        World::begun(self.size, self.leader, &self.down, &self.old)
+        World::with_state(self.size, self.leader, &self.down, &self.old)
     }
 
     pub(crate) fn all(&self) -> BTreeSet<ServerId> {
@@ -31,7 +31,7 @@ impl Beginning {
     }
 
     /// Returns a subset of the servers that varies with the case's index.
-    pub(crate) fn some(&self) -> BTreeSet<ServerId> {
+    pub(crate) fn subset(&self) -> BTreeSet<ServerId> {
         let all = self.all().into_iter().enumerate();
         let chosen = all.filter(|(bit, _)| self.number >> bit & 1 == 1);
         chosen.map(|(_, id)| id).collect()
@@ -40,7 +40,11 @@ impl Beginning {
 
 /// Calls `each` for every initial state of up to `most` servers, and for one in `one_in` of the
 /// larger ones. `one_in` consecutive seeds cover them all.
-pub(crate) fn beginnings(most: usize, one_in: usize, mut each: impl FnMut(&Beginning)) {
+pub(crate) fn for_each_initial_state(
+    most: usize,
+    one_in: usize,
+    mut each: impl FnMut(&InitialState),
+) {
     let mut number = usize::try_from(seed()).unwrap();
     for size in sizes(5, 2) {
         let all: Vec<ServerId> = size.roles().into_keys().collect();
@@ -50,7 +54,7 @@ pub(crate) fn beginnings(most: usize, one_in: usize, mut each: impl FnMut(&Begin
                     number += 1;
                     let down = down.clone();
                     if all.len() <= most || number.is_multiple_of(one_in) {
-                        each(&Beginning {
+                        each(&InitialState {
                             size,
                             down,
                             leader,

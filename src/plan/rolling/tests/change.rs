@@ -4,18 +4,18 @@
 use std::collections::BTreeSet;
 
 use crate::ensemble::Observed;
-use crate::plan::members::scale::tests::witness::Verdict;
+use crate::plan::members::scale::tests::witness::InvariantResult;
 use crate::plan::members::scale::tests::witness::holds;
 use crate::plan::rolling::update::Changes;
 use crate::plan::step::Step;
 
 /// The outstanding parts of an update.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Change {
+pub(crate) struct PendingUpdate {
     changes: Changes,
 }
 
-impl Change {
+impl PendingUpdate {
     pub(crate) fn new(changes: Changes) -> Self {
         Self { changes }
     }
@@ -32,7 +32,7 @@ impl Change {
         }
     }
 
-    pub(crate) fn check(&self, seen: &Observed, step: &Step) -> Verdict {
+    pub(crate) fn check(&self, seen: &Observed, step: &Step) -> InvariantResult {
         match step {
             Step::WriteIntent { changes, desired } => {
                 let rest = !self.changes.intent.is_empty() && *changes == self.changes.intent;
@@ -61,13 +61,13 @@ impl Change {
         }
     }
 
-    fn is_intended(&self, seen: &Observed) -> Verdict {
+    fn is_intended(&self, seen: &Observed) -> InvariantResult {
         let same = seen.ensemble() == self.changes.desired.as_deref();
         holds(same, "what is done is intended")
     }
 
     /// Checks that only restarts remain.
-    pub(crate) fn is_made(&self, seen: &Observed) -> Verdict {
+    pub(crate) fn is_made(&self, seen: &Observed) -> InvariantResult {
         self.is_intended(seen)?;
         let rest = &self.changes;
         holds(rest.intent.is_empty(), "the intent comes before restarts")?;

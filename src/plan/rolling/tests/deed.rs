@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
-use crate::plan::rolling::tests::server::Life;
+use crate::plan::rolling::tests::server::PodPhase;
 use crate::plan::rolling::tests::server::Server;
 use crate::plan::rolling::tests::world::World;
 use crate::plan::step::Step;
@@ -29,7 +29,7 @@ impl World {
             other => panic!("{other:?}"),
         }
         self.settle();
-        self.show();
+        self.observe();
     }
 
     fn seal(&mut self) {
@@ -58,8 +58,8 @@ impl World {
         let (now, pace) = (self.clock, self.pace);
         let server = self.servers.get_mut(&id).unwrap();
         match pace.ending {
-            0 => (server.ends(), server.begins(now, pace)).1,
-            looks => server.life = Life::Ending(looks),
+            0 => (server.remove_pod(), server.create_pod(now, pace)).1,
+            looks => server.life = PodPhase::Ending(looks),
         }
     }
 }

@@ -9,20 +9,20 @@ use crate::ensemble::observed::Probe;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::ids;
-use crate::plan::members::scale::tests::plan::End;
+use crate::plan::members::scale::tests::plan::RunOutcome;
 use crate::plan::members::scale::tests::plan::refused;
 use crate::plan::members::scale::tests::sizes;
-use crate::plan::rolling::tests::order::Order;
+use crate::plan::rolling::tests::order::Request;
 use crate::plan::rolling::tests::order::restart;
 use crate::plan::rolling::tests::order::restart_of;
 use crate::plan::rolling::tests::order::update_to;
-use crate::plan::rolling::tests::plan::Plan;
-use crate::plan::rolling::tests::plan::arrive;
-use crate::plan::rolling::tests::plan::first;
+use crate::plan::rolling::tests::plan::TestDriver;
+use crate::plan::rolling::tests::plan::first_decision;
+use crate::plan::rolling::tests::plan::run_to_goal;
 use crate::plan::rolling::tests::rules::old;
 use crate::plan::rolling::tests::rules::restarts;
-use crate::plan::rolling::tests::world::Bad;
 use crate::plan::rolling::tests::world::NEWER;
+use crate::plan::rolling::tests::world::StartupFailure;
 use crate::plan::rolling::tests::world::World;
 use crate::plan::run::Run;
 use crate::plan::step::Next;
@@ -50,11 +50,11 @@ fn of_one_or_two_nobody_is_restarted() {
     ] {
         let world = ephemeral(World::new(goal(voters, 1), id(1)));
         for order in [restart(), update_to(NEWER, &world)] {
-            let refusal = refused(first(&order, &world, |_| {}));
+            let refusal = refused(first_decision(&order, &world, |_| {}));
             assert_eq!(refusal.to_string(), text);
         }
         let observer = restart_of(&[voters + 1]);
-        arrive(&observer, &mut world.clone());
+        run_to_goal(&observer, &mut world.clone());
     }
 }
 
@@ -66,27 +66,27 @@ fn of_one_the_intent_may_change() {
         network_policy: true,
         ..world.intent().clone()
     };
-    arrive(&Order::Update(Box::new(desired)), &mut world);
+    run_to_goal(&Request::Update(Box::new(desired)), &mut world);
 }
 
 /// Covers a server that was down at the start and is serving now.
 #[test]
 fn of_two_nobody_is_restarted_later_either() {
     let size = goal(2, 0);
-    let mut world = ephemeral(World::begun(size, None, &ids(&[1]), &ids(&[1, 2])));
-    let mut plan = Plan::new(restart(), &world);
+    let mut world = ephemeral(World::with_state(size, None, &ids(&[1]), &ids(&[1, 2])));
+    let mut plan = TestDriver::new(restart(), &world);
     plan.run.acted = true;
     world.recover();
-    world.pass();
-    assert!(matches!(plan.drive(&mut world), End::Refused(_)));
+    world.tick();
+    assert!(matches!(plan.drive(&mut world), RunOutcome::Refused(_)));
 }
 
 #[test]
 fn of_three_and_more_all_are_restarted() {
     for size in sizes(5, 1).filter(|size| 3 <= size.voters.get()) {
         let mut world = ephemeral(World::new(size, id(2)));
-        arrive(&restart(), &mut world);
-        arrive(&update_to(NEWER, &world), &mut world);
+        run_to_goal(&restart(), &mut world);
+        run_to_goal(&update_to(NEWER, &world), &mut world);
     }
 }
 
@@ -96,8 +96,8 @@ fn in_an_outage_pods_stay() {
     let mut world = ephemeral(old(3, 0));
     world.depose(100);
     let before = world.servers.clone();
-    let end = Plan::new(restart(), &world).drive(&mut world);
-    assert!(matches!(end, End::Stuck(_)), "{end:?}");
+    let end = TestDriver::new(restart(), &world).drive(&mut world);
+    assert!(matches!(end, RunOutcome::Stuck(_)), "{end:?}");
     assert!(
         before
             .values()
@@ -114,10 +114,10 @@ fn pods_that_never_ran_are_made_anew() {
     world
         .servers
         .values_mut()
-        .for_each(|server| server.has(nowhere));
-    world.bad = Some(Bad::Image(nowhere.to_owned()));
+        .for_each(|server| server.set_image(nowhere));
+    world.bad = Some(StartupFailure::Image(nowhere.to_owned()));
     world.rest();
-    arrive(&update_to(NEWER, &world), &mut world);
+    run_to_goal(&update_to(NEWER, &world), &mut world);
 }
 
 /// A terminated container may have written data.
@@ -130,7 +130,7 @@ fn pods_that_ran_once_stay() {
         leaderless: Some(0),
         ..Run::default()
     };
-    let after = |last_end: Option<observed::End>| {
+    let after = |last_end: Option<observed::ContainerExit>| {
         let mut seen = world.seen.clone();
         let member = seen.members.get_mut(&id(3)).unwrap();
         let pod = member.pod.as_mut().unwrap();
@@ -139,7 +139,7 @@ fn pods_that_ran_once_stay() {
         restart().next(&world.changes_of(&restart()), &seen, &run)
     };
     assert_eq!(after(None), restarts(3, false, false));
-    let ended = observed::End {
+    let ended = observed::ContainerExit {
         reason: "Error".to_owned(),
         code: 137,
         message: String::new(),

@@ -4,28 +4,28 @@
 use crate::ensemble::ServerId;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
+use crate::plan::rolling::tests::interrupted::assert_no_repeats;
 use crate::plan::rolling::tests::interrupted::every_moment;
-use crate::plan::rolling::tests::interrupted::has_done_no_more;
-use crate::plan::rolling::tests::interrupted::ways;
-use crate::plan::rolling::tests::order::Order;
-use crate::plan::rolling::tests::order::once;
-use crate::plan::rolling::tests::order::orders;
-use crate::plan::rolling::tests::order::remade;
-use crate::plan::rolling::tests::plan::Plan;
-use crate::plan::rolling::tests::plan::arrive;
-use crate::plan::rolling::tests::world::Pace;
+use crate::plan::rolling::tests::interrupted::for_each_scenario;
+use crate::plan::rolling::tests::order::Request;
+use crate::plan::rolling::tests::order::all_requests;
+use crate::plan::rolling::tests::order::assert_recreated_at_most_once;
+use crate::plan::rolling::tests::order::recreated;
+use crate::plan::rolling::tests::plan::TestDriver;
+use crate::plan::rolling::tests::plan::run_to_goal;
+use crate::plan::rolling::tests::world::Delays;
 use crate::plan::rolling::tests::world::World;
 use crate::plan::step::Step;
 
-fn makes_go(step: &Step) -> bool {
+fn deletes_pod(step: &Step) -> bool {
     matches!(step, Step::Restart { .. } | Step::Empty { .. })
 }
 
 /// Runs `turns` iterations under a fault, retrying refusals.
-fn struggles(plan: &mut Plan, world: &mut World, turns: usize) {
+fn run_under_fault(plan: &mut TestDriver, world: &mut World, turns: usize) {
     for _ in 0..turns {
-        if plan.turn(world).is_some() {
-            world.pass();
+        if plan.advance(world).is_some() {
+            world.tick();
         }
     }
 }
@@ -39,14 +39,14 @@ fn any(servers: impl IntoIterator<Item = ServerId>, number: usize) -> ServerId {
 #[test]
 fn a_server_crashes_and_comes_back() {
     let mut cases = 0;
-    ways(|order, before| {
+    for_each_scenario(|order, before| {
         every_moment(order, before.clone(), |plan, world| {
             let (mut plan, mut world) = (plan.clone(), world.clone());
             world.crash([any(before.servers.keys().copied(), cases)]);
-            struggles(&mut plan, &mut world, 4);
+            run_under_fault(&mut plan, &mut world, 4);
             world.recover();
             plan.patience += 6;
-            plan.arrive(&mut world);
+            plan.run_to_goal(&mut world);
             cases += 1;
         });
     });
@@ -56,12 +56,12 @@ fn a_server_crashes_and_comes_back() {
 #[test]
 fn another_one_leads() {
     let mut cases = 0;
-    ways(|order, before| {
+    for_each_scenario(|order, before| {
         every_moment(order, before.clone(), |plan, world| {
             let (mut plan, mut world) = (plan.clone(), world.clone());
             world.lead(any(before.able(), cases));
-            plan.arrive(&mut world);
-            has_done_no_more(order, &before, &world);
+            plan.run_to_goal(&mut world);
+            assert_no_repeats(order, &before, &world);
             cases += 1;
         });
     });
@@ -72,24 +72,24 @@ fn another_one_leads() {
 #[test]
 fn an_election_is_waited_for() {
     let mut cases = 0;
-    ways(|order, before| {
+    for_each_scenario(|order, before| {
         every_moment(order, before.clone(), |plan, world| {
             let (mut plan, mut world) = (plan.clone(), world.clone());
             plan.decide(&world);
             world.depose(5);
             waits_for_a_leader(&mut plan, &mut world);
-            plan.arrive(&mut world);
+            plan.run_to_goal(&mut world);
             cases += 1;
         });
     });
     println!("{cases} elections");
 }
 
-fn waits_for_a_leader(plan: &mut Plan, world: &mut World) {
-    let gone = plan.steps.iter().filter(|step| makes_go(step)).count();
+fn waits_for_a_leader(plan: &mut TestDriver, world: &mut World) {
+    let gone = plan.steps.iter().filter(|step| deletes_pod(step)).count();
     while world.leader.is_none() {
-        struggles(plan, world, 1);
-        let now = plan.steps.iter().filter(|step| makes_go(step)).count();
+        run_under_fault(plan, world, 1);
+        let now = plan.steps.iter().filter(|step| deletes_pod(step)).count();
         assert!(gone == now || 30 <= plan.run.leaderless(), "{plan:#?}");
     }
 }
@@ -98,12 +98,12 @@ fn waits_for_a_leader(plan: &mut Plan, world: &mut World) {
 #[test]
 fn nobody_leads_for_long() {
     let mut cases = 0;
-    ways(|order, before| {
+    for_each_scenario(|order, before| {
         every_moment(order, before.clone(), |plan, world| {
             let (mut plan, mut world) = (plan.clone(), world.clone());
             world.depose(14);
             plan.patience += 20;
-            plan.arrive(&mut world);
+            plan.run_to_goal(&mut world);
             cases += 1;
         });
     });
@@ -111,9 +111,9 @@ fn nobody_leads_for_long() {
 }
 
 /// Returns every combination of delays.
-fn paces() -> impl Iterator<Item = Pace> {
+fn paces() -> impl Iterator<Item = Delays> {
     let looks = |number: u8, place: u32| number / 3_u8.pow(place) % 3;
-    (0..3_u8.pow(5)).map(move |number| Pace {
+    (0..3_u8.pow(5)).map(move |number| Delays {
         late: looks(number, 0),
         ending: looks(number, 1),
         starting: looks(number, 2),
@@ -129,7 +129,7 @@ fn slow_worlds_come_to_the_same() {
         for size in [goal(1, 0), goal(3, 1)] {
             let mut world = World::new(size, id(1));
             world.pace = pace;
-            let mut orders = orders(&world);
+            let mut orders = all_requests(&world);
             let turn = cases % orders.len();
             orders.rotate_left(turn);
             orders.truncate(3);
@@ -142,11 +142,11 @@ fn slow_worlds_come_to_the_same() {
     println!("{cases} plans in slow worlds");
 }
 
-fn slowly(order: &Order, before: &World) {
+fn slowly(order: &Request, before: &World) {
     let mut world = before.clone();
-    let plan = arrive(order, &mut world);
-    once(&before.servers, &world);
-    let gone = plan.steps.iter().filter(|step| makes_go(step)).count();
-    assert_eq!(remade(&before.servers, &world).len(), gone, "{plan:#?}");
-    has_done_no_more(order, before, &world);
+    let plan = run_to_goal(order, &mut world);
+    assert_recreated_at_most_once(&before.servers, &world);
+    let gone = plan.steps.iter().filter(|step| deletes_pod(step)).count();
+    assert_eq!(recreated(&before.servers, &world).len(), gone, "{plan:#?}");
+    assert_no_repeats(order, before, &world);
 }

@@ -3,12 +3,12 @@
 
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
-use crate::plan::members::scale::tests::plan::End;
-use crate::plan::rolling::tests::cases::beginnings;
-use crate::plan::rolling::tests::order::Order;
-use crate::plan::rolling::tests::order::orders;
+use crate::plan::members::scale::tests::plan::RunOutcome;
+use crate::plan::rolling::tests::cases::for_each_initial_state;
+use crate::plan::rolling::tests::order::Request;
+use crate::plan::rolling::tests::order::all_requests;
 use crate::plan::rolling::tests::order::update_to;
-use crate::plan::rolling::tests::plan::Plan;
+use crate::plan::rolling::tests::plan::TestDriver;
 use crate::plan::rolling::tests::world::NEWER;
 use crate::plan::rolling::tests::world::World;
 use crate::plan::run::Run;
@@ -16,13 +16,13 @@ use crate::plan::simulate;
 use crate::plan::step::Step;
 
 /// Returns the steps performed if all servers recover at the first wait.
-fn done(order: &Order, world: &World) -> Result<Vec<Step>, End> {
+fn done(order: &Request, world: &World) -> Result<Vec<Step>, RunOutcome> {
     let mut world = world.clone();
-    let mut plan = Plan::new(order.clone(), &world);
+    let mut plan = TestDriver::new(order.clone(), &world);
     loop {
         let clock = world.clock;
-        match plan.turn(&mut world) {
-            Some(End::Done) => return Ok(plan.steps),
+        match plan.advance(&mut world) {
+            Some(RunOutcome::Done) => return Ok(plan.steps),
             Some(end) => return Err(end),
             None if world.clock != clock => world.recover(),
             None => {}
@@ -30,11 +30,11 @@ fn done(order: &Order, world: &World) -> Result<Vec<Step>, End> {
     }
 }
 
-fn check(order: &Order, world: &World) {
+fn check(order: &Request, world: &World) {
     let changes = world.changes_of(order);
     let next = |seen: &_, run: &Run| order.next(&changes, seen, run);
     let foretold = simulate::plan(world.seen.clone(), Run::default(), next);
-    let foretold = foretold.map_err(End::Refused);
+    let foretold = foretold.map_err(RunOutcome::Refused);
     let done = done(order, world).map(|steps| simulate::Plan { steps, waits: None });
     assert_eq!(foretold, done, "{order:?}: {world:#?}");
 }
@@ -42,10 +42,10 @@ fn check(order: &Order, world: &World) {
 #[test]
 fn every_plan_is_foretold() {
     let mut cases = 0;
-    beginnings(4, 61, |start| {
+    for_each_initial_state(4, 61, |start| {
         if start.leader.is_some() {
             let world = start.world();
-            let orders = orders(&world);
+            let orders = all_requests(&world);
             for (number, order) in orders.iter().enumerate() {
                 let turn = start.number % orders.len();
                 if world.servers.len() <= 2 || number == turn {
@@ -60,7 +60,7 @@ fn every_plan_is_foretold() {
 
 #[test]
 fn a_new_disk_and_the_seal_are_foretold() {
-    beginnings(2, 997, |start| {
+    for_each_initial_state(2, 997, |start| {
         if start.leader.is_some() {
             let mut world = start.world();
             world.seen.sealed = Fact::Known(false);
@@ -68,8 +68,8 @@ fn a_new_disk_and_the_seal_are_foretold() {
                 server.disk.marked = server.pod % 2 == 0;
             }
             world.small = start.all();
-            world.show();
-            for order in orders(&world) {
+            world.observe();
+            for order in all_requests(&world) {
                 check(&order, &world);
             }
         }
@@ -80,10 +80,10 @@ fn a_new_disk_and_the_seal_are_foretold() {
 #[test]
 fn the_way_back_is_foretold() {
     let mut cases = 0;
-    beginnings(4, 61, |start| {
+    for_each_initial_state(4, 61, |start| {
         let mut world = start.world();
         let back = update_to(&world.intent().image.clone(), &world);
-        let Order::Update(desired) = update_to(NEWER, &world) else {
+        let Request::Update(desired) = update_to(NEWER, &world) else {
             unreachable!()
         };
         world.seen.intent = Intent::Known(desired);
@@ -95,7 +95,7 @@ fn the_way_back_is_foretold() {
             return;
         };
         bad.made_from = bad.template.clone();
-        world.show();
+        world.observe();
         check(&back, &world);
         cases += 1;
     });

@@ -9,7 +9,7 @@ use crate::ensemble::observed::Fact;
 use crate::plan::members::scale::tests::ids;
 use crate::plan::rolling::replace;
 use crate::plan::rolling::restart;
-use crate::plan::rolling::restart::Whom;
+use crate::plan::rolling::restart::Targets;
 use crate::plan::rolling::tests::evidence::leader;
 use crate::plan::rolling::tests::evidence::missing;
 use crate::plan::rolling::tests::server::Server;
@@ -23,40 +23,40 @@ use crate::plan::run::Run;
 use crate::plan::step::Next;
 
 #[derive(Clone, Debug)]
-pub(crate) enum Order {
-    Restart(Whom),
+pub(crate) enum Request {
+    Restart(Targets),
     Update(Box<Ensemble>),
     Replace(replace::Goal),
 }
 
 /// Requests a restart of all servers.
-pub(crate) fn restart() -> Order {
-    Order::Restart(Whom::All)
+pub(crate) fn restart() -> Request {
+    Request::Restart(Targets::All)
 }
 
 /// Requests a restart of the given servers.
-pub(crate) fn restart_of(numbers: &[u8]) -> Order {
-    Order::Restart(Whom::These(ids(numbers)))
+pub(crate) fn restart_of(numbers: &[u8]) -> Request {
+    Request::Restart(Targets::These(ids(numbers)))
 }
 
 /// Requests the replacement of a server, allowing its disk to be deleted.
-pub(crate) fn replacement(id: ServerId) -> Order {
+pub(crate) fn replacement(id: ServerId) -> Request {
     let may_empty = true;
-    Order::Replace(replace::Goal {
+    Request::Replace(replace::Goal {
         id,
         may_empty,
         made_since: false,
     })
 }
 
-pub(crate) fn update_to(image: &str, world: &World) -> Order {
-    Order::Update(Box::new(Ensemble {
+pub(crate) fn update_to(image: &str, world: &World) -> Request {
+    Request::Update(Box::new(Ensemble {
         image: image.to_owned(),
         ..world.intent().clone()
     }))
 }
 
-impl Order {
+impl Request {
     /// Calls the planner for this request.
     pub(crate) fn next(&self, changes: &Changes, seen: &Observed, run: &Run) -> Next {
         match self {
@@ -69,15 +69,17 @@ impl Order {
     /// Returns the servers that are restarted if they are outdated.
     pub(crate) fn chosen(&self, world: &World) -> BTreeSet<ServerId> {
         match self {
-            Self::Restart(Whom::These(ids)) => ids.clone(),
-            Self::Restart(Whom::All) | Self::Update(_) => world.servers.keys().copied().collect(),
+            Self::Restart(Targets::These(ids)) => ids.clone(),
+            Self::Restart(Targets::All) | Self::Update(_) => {
+                world.servers.keys().copied().collect()
+            }
             Self::Replace(_) => BTreeSet::new(),
         }
     }
 
     /// Asserts that the request is complete and all servers are serving.
     #[track_caller]
-    pub(crate) fn is_done(&self, world: &World) {
+    pub(crate) fn assert_done(&self, world: &World) {
         let old = old(world);
         assert!(old.is_disjoint(&self.chosen(world)), "old: {world:#?}");
         assert!(leader(&world.seen).is_some(), "{world:#?}");
@@ -87,15 +89,15 @@ impl Order {
             Self::Update(desired) => {
                 assert_eq!(world.intent(), &**desired);
                 assert_eq!(world.changes(desired), settled(desired), "{world:#?}");
-                assert_eq!(self.again(world), Next::Done, "{world:#?}");
+                assert_eq!(self.rerun_decision(world), Next::Done, "{world:#?}");
             }
-            Self::Replace(_) => assert_eq!(self.again(world), Next::Done, "{world:#?}"),
+            Self::Replace(_) => assert_eq!(self.rerun_decision(world), Next::Done, "{world:#?}"),
         }
     }
 
     /// Returns the first decision of a new run. Ignores the seal, which an idle run without a
     /// leader does not create.
-    fn again(&self, world: &World) -> Next {
+    fn rerun_decision(&self, world: &World) -> Next {
         let changes = world.changes_of(self);
         let mut seen = world.seen.clone();
         seen.sealed = Fact::Known(true);
@@ -118,7 +120,7 @@ pub(crate) fn old(world: &World) -> BTreeSet<ServerId> {
 }
 
 /// Returns the servers whose pods were recreated.
-pub(crate) fn remade(before: &Servers, after: &World) -> BTreeSet<ServerId> {
+pub(crate) fn recreated(before: &Servers, after: &World) -> BTreeSet<ServerId> {
     let both = before.iter().zip(after.servers.values());
     let other = both.filter(|((_, before), after)| before.pod != after.pod);
     other.map(|((id, _), _)| *id).collect()
@@ -126,7 +128,7 @@ pub(crate) fn remade(before: &Servers, after: &World) -> BTreeSet<ServerId> {
 
 /// Asserts that no pod was recreated more than once.
 #[track_caller]
-pub(crate) fn once(before: &Servers, after: &World) {
+pub(crate) fn assert_recreated_at_most_once(before: &Servers, after: &World) {
     let both = before.values().zip(after.servers.values());
     let most = both.map(|(before, after)| after.pod - before.pod).max();
     assert!(most <= Some(1), "{after:#?}");
@@ -173,16 +175,16 @@ impl World {
         }
     }
 
-    pub(crate) fn changes_of(&self, order: &Order) -> Changes {
+    pub(crate) fn changes_of(&self, order: &Request) -> Changes {
         match order {
-            Order::Update(desired) => self.changes(desired),
+            Request::Update(desired) => self.changes(desired),
             _ => Changes::default(),
         }
     }
 }
 
 /// Returns a full restart, a single restart, an image update, and every possible replacement.
-pub(crate) fn orders(world: &World) -> Vec<Order> {
+pub(crate) fn all_requests(world: &World) -> Vec<Request> {
     let mut orders = vec![restart(), restart_of(&[1]), update_to(NEWER, world)];
     if 3 <= world.intent().replicas.get() {
         orders.extend(world.servers.keys().map(|id| replacement(*id)));

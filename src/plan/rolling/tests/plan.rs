@@ -1,11 +1,11 @@
 //! A test driver that runs a planner against the model and checks the invariants of each step.
 
 use crate::ensemble::Observed;
-use crate::plan::members::scale::tests::plan::End;
+use crate::plan::members::scale::tests::plan::RunOutcome;
 use crate::plan::refusal::Refusal;
-use crate::plan::rolling::tests::change::Change;
-use crate::plan::rolling::tests::order::Order;
-use crate::plan::rolling::tests::witness::Witness;
+use crate::plan::rolling::tests::change::PendingUpdate;
+use crate::plan::rolling::tests::order::Request;
+use crate::plan::rolling::tests::witness::InvariantChecker;
 use crate::plan::rolling::tests::world::World;
 use crate::plan::rolling::update::Changes;
 use crate::plan::run::Run;
@@ -16,27 +16,27 @@ use crate::plan::step::Step;
 const TURNS: usize = 600;
 
 #[derive(Clone, Debug)]
-pub(crate) struct Plan {
-    pub(crate) order: Order,
+pub(crate) struct TestDriver {
+    pub(crate) order: Request,
     pub(crate) changes: Changes,
     pub(crate) run: Run,
     pub(crate) steps: Vec<Step>,
     began: i64,
-    witness: Witness,
+    witness: InvariantChecker,
     turns: usize,
     /// The number of consecutive waits without progress, limited by `patience`.
     waits: usize,
     pub(crate) patience: usize,
 }
 
-impl Plan {
-    pub(crate) fn new(order: Order, world: &World) -> Self {
+impl TestDriver {
+    pub(crate) fn new(order: Request, world: &World) -> Self {
         let changes = world.changes_of(&order);
         Self {
             run: Run::default(),
             steps: Vec::new(),
             began: world.clock,
-            witness: Witness::new(order.clone(), Change::new(changes.clone())),
+            witness: InvariantChecker::new(order.clone(), PendingUpdate::new(changes.clone())),
             changes,
             order,
             turns: 0,
@@ -76,24 +76,26 @@ impl Plan {
 
     /// Performs one step or waits once.
     #[track_caller]
-    pub(crate) fn turn(&mut self, world: &mut World) -> Option<End> {
+    pub(crate) fn advance(&mut self, world: &mut World) -> Option<RunOutcome> {
         self.turns += 1;
         assert!(self.turns < TURNS, "no end: {self:#?}\n{world:#?}");
         match self.decide(world) {
-            Next::Done => return Some(End::Done),
-            Next::Refuse(refusal) => return Some(End::Refused(refusal)),
-            Next::Wait(reason) if self.patience <= self.waits => return Some(End::Stuck(reason)),
-            Next::Wait(_) => (self.waits, ()) = (self.waits + 1, world.pass()),
+            Next::Done => return Some(RunOutcome::Done),
+            Next::Refuse(refusal) => return Some(RunOutcome::Refused(refusal)),
+            Next::Wait(reason) if self.patience <= self.waits => {
+                return Some(RunOutcome::Stuck(reason));
+            }
+            Next::Wait(_) => (self.waits, ()) = (self.waits + 1, world.tick()),
             Next::Do(step) => (self.waits, ()) = (0, self.perform(world, step)),
         }
         None
     }
 
     #[track_caller]
-    pub(crate) fn drive(&mut self, world: &mut World) -> End {
+    pub(crate) fn drive(&mut self, world: &mut World) -> RunOutcome {
         self.waits = 0;
         loop {
-            if let Some(end) = self.turn(world) {
+            if let Some(end) = self.advance(world) {
                 return end;
             }
         }
@@ -102,37 +104,41 @@ impl Plan {
     /// Runs to completion. Like the command, retries transient refusals, but waits at most ten
     /// seconds for a permanent failure.
     #[track_caller]
-    pub(crate) fn arrive(&mut self, world: &mut World) {
+    pub(crate) fn run_to_goal(&mut self, world: &mut World) {
         let mut end = self.drive(world);
         let mut waits = 0;
-        while let End::Refused(refusal) = &end
-            && refusal.may_pass()
+        while let RunOutcome::Refused(refusal) = &end
+            && refusal.is_transient()
             && !matches!(refusal, Refusal::Stuck(_))
             && waits < self.patience
         {
             waits += 1;
-            world.pass();
+            world.tick();
             end = self.drive(world);
         }
-        assert_eq!(end, End::Done, "{self:#?}\n{world:#?}");
+        assert_eq!(end, RunOutcome::Done, "{self:#?}\n{world:#?}");
         // Servers that are not targets may start later.
         if self.steps.is_empty() || world.dice.is_some() {
             world.rest();
         }
-        self.order.is_done(world);
+        self.order.assert_done(world);
     }
 }
 
 /// Starts a new run and drives it to completion.
 #[track_caller]
-pub(crate) fn arrive(order: &Order, world: &mut World) -> Plan {
-    let mut plan = Plan::new(order.clone(), world);
-    plan.arrive(world);
+pub(crate) fn run_to_goal(order: &Request, world: &mut World) -> TestDriver {
+    let mut plan = TestDriver::new(order.clone(), world);
+    plan.run_to_goal(world);
     plan
 }
 
 /// Returns the first decision of a new run after `change` is applied.
-pub(crate) fn first(order: &Order, world: &World, change: impl FnOnce(&mut Observed)) -> Next {
+pub(crate) fn first_decision(
+    order: &Request,
+    world: &World,
+    change: impl FnOnce(&mut Observed),
+) -> Next {
     let mut seen = world.seen.clone();
     change(&mut seen);
     order.next(&world.changes_of(order), &seen, &Run::default())

@@ -3,17 +3,17 @@
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::fixture::answer_mut;
+use crate::ensemble::observed::fixture::response_mut;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::ids;
 use crate::plan::members::scale::tests::plan::refused;
 use crate::plan::members::scale::tests::plan::waits;
-use crate::plan::rolling::goes_on_without;
+use crate::plan::rolling::has_quorum_without;
 use crate::plan::rolling::tests::order::restart;
 use crate::plan::rolling::tests::order::restart_of;
-use crate::plan::rolling::tests::plan::first;
-use crate::plan::rolling::tests::server::Life;
+use crate::plan::rolling::tests::plan::first_decision;
+use crate::plan::rolling::tests::server::PodPhase;
 use crate::plan::rolling::tests::world::World;
 use crate::plan::run::Run;
 use crate::plan::step::Next;
@@ -23,16 +23,16 @@ use crate::plan::step::Step;
 pub(crate) fn old(voters: u8, observers: u8) -> World {
     let size = goal(voters, observers);
     let all = size.roles().into_keys().collect();
-    World::begun(size, Some(id(2)), &ids(&[]), &all)
+    World::with_state(size, Some(id(2)), &ids(&[]), &all)
 }
 
 /// Returns the first decision of a restart after `change` is applied.
 fn after(world: &World, change: impl FnOnce(&mut Observed)) -> Next {
-    first(&restart(), world, change)
+    first_decision(&restart(), world, change)
 }
 
 pub(crate) fn leader(seen: &mut Observed) -> &mut Monitor {
-    let answer = answer_mut(seen.members.get_mut(&id(2)).unwrap());
+    let answer = response_mut(seen.members.get_mut(&id(2)).unwrap());
     answer.monitor.as_mut().unwrap()
 }
 
@@ -61,7 +61,7 @@ fn the_lowest_goes_first_and_the_leader_last() {
         assert_eq!(next, restarts(number, true, leads));
         let server = world.servers.get_mut(&id(number)).unwrap();
         server.made_from = server.template.clone();
-        world.show();
+        world.observe();
     }
 }
 
@@ -87,7 +87,7 @@ fn a_leader_that_does_not_count_is_refused() {
     let world = old(3, 0);
     let text = "the leader does not report which servers are in sync: is `mntr` in 4lw.commands.whitelist?";
     let silent = after(&world, |seen| {
-        answer_mut(seen.members.get_mut(&id(2)).unwrap()).monitor = None;
+        response_mut(seen.members.get_mut(&id(2)).unwrap()).monitor = None;
     });
     assert_eq!(refused(silent).to_string(), text);
     let partial = after(&world, |seen| leader(seen).synced_followers = None);
@@ -101,7 +101,7 @@ fn who_serves_goes_only_if_all_go_by_the_list() {
         |number: u8| format!("server {number} is not in sync under the ensemble's member list");
     for number in [1, 3, 4] {
         let late = after(&world, |seen| {
-            let answer = answer_mut(seen.members.get_mut(&id(number)).unwrap());
+            let answer = response_mut(seen.members.get_mut(&id(number)).unwrap());
             answer.config.as_mut().unwrap().version = Some(1);
         });
         assert_eq!(waits(late).to_string(), text(number));
@@ -117,7 +117,7 @@ fn whoever_ends_ends_first() {
     };
     let text = "the pods of server 3 are stopping";
     assert_eq!(waits(after(&world, ends)).to_string(), text);
-    let other = first(&restart_of(&[1]), &world, ends);
+    let other = first_decision(&restart_of(&[1]), &world, ends);
     assert_eq!(waits(other).to_string(), text);
 }
 
@@ -142,7 +142,7 @@ fn a_pod_that_is_not_ready_is_waited_for() {
     assert_eq!(next, restarts(3, true, false));
     let leads = after(&old(3, 0), |seen| unready(seen, 2, Some(121)));
     assert_eq!(leads, restarts(2, true, true));
-    let other = first(&restart_of(&[1]), &old(3, 0), |seen| {
+    let other = first_decision(&restart_of(&[1]), &old(3, 0), |seen| {
         unready(seen, 3, Some(121));
     });
     assert_eq!(waits(other).to_string(), text);
@@ -164,12 +164,12 @@ fn a_controller_that_is_late_is_waited_for() {
 fn who_cannot_be_asked_goes_if_all_are_counted_or_nobody_counts_it() {
     let mut world = old(3, 0);
     world.mute.extend([id(3)]);
-    world.show();
+    world.observe();
     assert_eq!(after(&world, |_| {}), restarts(3, true, false));
     let unwell = waits(after(&world, |seen| unready(seen, 3, None))).to_string();
     assert!(unwell.starts_with("server 3 is not in sync"));
     let late = waits(after(&world, |seen| {
-        answer_mut(seen.members.get_mut(&id(1)).unwrap()).config = None;
+        response_mut(seen.members.get_mut(&id(1)).unwrap()).config = None;
     }));
     assert!(late.to_string().starts_with("server 3 is not in sync"));
     let uncounted = after(&world, |seen| leader(seen).synced_followers = Some(1));
@@ -201,7 +201,7 @@ fn an_observer_that_cannot_be_asked_has_no_vote_to_miss() {
     let mut world = old(3, 1);
     for mute in [4, 3] {
         world.mute.extend([id(mute)]);
-        world.show();
+        world.observe();
         assert_eq!(after(&world, |_| {}), restarts(4, false, false));
     }
 }
@@ -209,7 +209,7 @@ fn an_observer_that_cannot_be_asked_has_no_vote_to_miss() {
 /// The planner never calls this for a serving server, but the result must still be safe.
 #[test]
 fn who_is_counted_is_missed() {
-    assert!(!goes_on_without(&old(3, 0).seen, id(1)));
+    assert!(!has_quorum_without(&old(3, 0).seen, id(1)));
 }
 
 /// Two of four are not a majority, whatever the leader reports.
@@ -217,7 +217,7 @@ fn who_is_counted_is_missed() {
 fn who_is_needed_for_a_majority_is_missed() {
     let mut world = old(4, 0);
     world.mute.extend([id(3), id(4)]);
-    world.show();
+    world.observe();
     let next = after(&world, |seen| leader(seen).synced_followers = Some(1));
     assert!(
         waits(next)
@@ -240,13 +240,13 @@ fn in_an_outage_goes_only_who_is_known_not_to_serve() {
     let mut world = old(3, 0);
     world.depose(100);
     world.mute.extend([id(1), id(2)]);
-    world.show();
+    world.observe();
     assert_eq!(without_leader(&world, 99), restarts(3, false, false));
     world.mute.extend([id(3)]);
-    world.show();
+    world.observe();
     assert!(matches!(without_leader(&world, 99), Next::Wait(_)));
-    world.servers.get_mut(&id(2)).unwrap().life = Life::Starting(9);
-    world.show();
+    world.servers.get_mut(&id(2)).unwrap().life = PodPhase::Starting(9);
+    world.observe();
     assert_eq!(without_leader(&world, 99), restarts(2, false, false));
 }
 

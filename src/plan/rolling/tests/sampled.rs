@@ -5,18 +5,18 @@ use crate::ensemble::observed::Fact;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::sampled::seed;
-use crate::plan::members::scale::tests::world::Dice;
-use crate::plan::rolling::tests::order::Order;
-use crate::plan::rolling::tests::order::orders;
-use crate::plan::rolling::tests::plan::Plan;
-use crate::plan::rolling::tests::world::Bad;
+use crate::plan::members::scale::tests::world::Rng;
+use crate::plan::rolling::tests::order::Request;
+use crate::plan::rolling::tests::order::all_requests;
+use crate::plan::rolling::tests::plan::TestDriver;
+use crate::plan::rolling::tests::world::StartupFailure;
 use crate::plan::rolling::tests::world::World;
 
 const CASES: u64 = 200;
 
 /// Returns a slow model of up to nine voters and three observers, with some outdated pods and new
 /// disks.
-fn any_world(dice: &mut Dice) -> World {
+fn any_world(dice: &mut Rng) -> World {
     let size = goal(1 + dice.roll(9), dice.roll(4));
     let mut world = World::new(size, id(1 + dice.roll(size.voters.get())));
     world.dice = Some(dice.clone());
@@ -28,53 +28,53 @@ fn any_world(dice: &mut Dice) -> World {
         server.made_from.mark = dice.roll(3).min(1);
         server.disk.marked = dice.roll(5) != 0;
     }
-    world.show();
+    world.observe();
     world
 }
 
-fn any_server(world: &World, dice: &mut Dice) -> ServerId {
+fn any_server(world: &World, dice: &mut Rng) -> ServerId {
     let all = u8::try_from(world.servers.len()).unwrap();
     let chosen = usize::from(dice.roll(all));
     *world.servers.keys().nth(chosen).unwrap()
 }
 
-fn any_order(world: &World, dice: &mut Dice) -> Order {
-    let mut orders = orders(world);
+fn any_order(world: &World, dice: &mut Rng) -> Request {
+    let mut orders = all_requests(world);
     let which = dice.roll(u8::try_from(orders.len()).unwrap());
     orders.swap_remove(usize::from(which))
 }
 
 /// Injects a random fault, recovery, or change of goal.
-fn event(plan: &mut Plan, world: &mut World, dice: &mut Dice) {
+fn event(plan: &mut TestDriver, world: &mut World, dice: &mut Rng) {
     let server = any_server(world, dice);
     match dice.roll(32) {
         0..3 => world.crash([server]),
         3..6 => world.recover(),
         6 => world.lead(server),
         7 => world.depose(dice.roll(9)),
-        8 => world.bad = Some(Bad::Next(server)),
+        8 => world.bad = Some(StartupFailure::Next(server)),
         9 => world.mute.extend([server]),
-        10 => *plan = Plan::new(plan.order.clone(), world),
-        11 => *plan = Plan::new(any_order(world, dice), world),
+        10 => *plan = TestDriver::new(plan.order.clone(), world),
+        11 => *plan = TestDriver::new(any_order(world, dice), world),
         _ => {}
     }
-    world.show();
+    world.observe();
 }
 
 fn check(seed: u64) {
-    let mut dice = Dice::new(seed);
+    let mut dice = Rng::new(seed);
     let mut world = any_world(&mut dice);
-    let mut plan = Plan::new(any_order(&world, &mut dice), &world);
+    let mut plan = TestDriver::new(any_order(&world, &mut dice), &world);
     for _ in 0..dice.roll(50) {
         event(&mut plan, &mut world, &mut dice);
-        if plan.turn(&mut world).is_some() {
-            plan = Plan::new(plan.order.clone(), &world);
-            world.pass();
+        if plan.advance(&mut world).is_some() {
+            plan = TestDriver::new(plan.order.clone(), &world);
+            world.tick();
         }
     }
     world.recover();
-    let mut plan = Plan::new(plan.order.clone(), &world);
-    plan.arrive(&mut world);
+    let mut plan = TestDriver::new(plan.order.clone(), &world);
+    plan.run_to_goal(&mut world);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The model of one server: its template, pod lifecycle and disk.
 
 use crate::ensemble::membership::Role;
-use crate::plan::rolling::tests::world::Pace;
+use crate::plan::rolling::tests::world::Delays;
 
 /// A pod template.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ impl Template {
 
 /// The lifecycle phase of a pod. The numbers are the remaining ticks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Life {
+pub(crate) enum PodPhase {
     /// The process is running.
     Up,
     /// The pod is terminating, and serves until it is gone.
@@ -55,7 +55,7 @@ pub(crate) struct Server {
     pub(crate) made_from: Template,
     pub(crate) pod: u8,
     pub(crate) born: i64,
-    pub(crate) life: Life,
+    pub(crate) life: PodPhase,
     /// The ticks until Kubernetes reports the pod as ready.
     pub(crate) unready: u8,
     pub(crate) disk: Disk,
@@ -72,7 +72,7 @@ impl Server {
             late: 0,
             pod: 1,
             born: 0,
-            life: Life::Up,
+            life: PodPhase::Up,
             unready: 0,
             disk: Disk {
                 uid: 1,
@@ -87,11 +87,11 @@ impl Server {
     }
 
     pub(crate) fn is_ending(&self) -> bool {
-        matches!(self.life, Life::Ending(_))
+        matches!(self.life, PodPhase::Ending(_))
     }
 
     /// Sets the image of both the template and the current pod.
-    pub(crate) fn has(&mut self, image: &str) {
+    pub(crate) fn set_image(&mut self, image: &str) {
         image.clone_into(&mut self.template.image);
         image.clone_into(&mut self.made_from.image);
     }
@@ -103,8 +103,8 @@ impl Server {
     }
 
     /// Removes the pod, and replaces its disk if that is being deleted.
-    pub(crate) fn ends(&mut self) {
-        self.life = Life::Gone;
+    pub(crate) fn remove_pod(&mut self) {
+        self.life = PodPhase::Gone;
         if self.disk.deleting {
             self.disk = Disk {
                 uid: self.disk.uid + 1,
@@ -115,24 +115,24 @@ impl Server {
     }
 
     /// Creates the next pod, once the controller has observed the template.
-    pub(crate) fn begins(&mut self, now: i64, pace: Pace) {
+    pub(crate) fn create_pod(&mut self, now: i64, pace: Delays) {
         if self.late == 0 {
             self.made_from = self.template.clone();
             (self.pod, self.born) = (self.pod + 1, now);
-            (self.life, self.unready) = (Life::Starting(pace.starting), pace.ready);
+            (self.life, self.unready) = (PodPhase::Starting(pace.starting), pace.ready);
         }
     }
 
     /// Advances by one tick.
-    pub(crate) fn lives(&mut self, now: i64, pace: Pace) {
+    pub(crate) fn tick(&mut self, now: i64, pace: Delays) {
         self.late = self.late.saturating_sub(1);
         match self.life {
-            Life::Up => self.unready = self.unready.saturating_sub(1),
-            Life::Gone => self.begins(now, pace),
-            Life::Ending(0 | 1) => self.ends(),
-            Life::Ending(more) => self.life = Life::Ending(more - 1),
-            Life::Starting(0) => self.life = Life::Up,
-            Life::Starting(more) => self.life = Life::Starting(more - 1),
+            PodPhase::Up => self.unready = self.unready.saturating_sub(1),
+            PodPhase::Gone => self.create_pod(now, pace),
+            PodPhase::Ending(0 | 1) => self.remove_pod(),
+            PodPhase::Ending(more) => self.life = PodPhase::Ending(more - 1),
+            PodPhase::Starting(0) => self.life = PodPhase::Up,
+            PodPhase::Starting(more) => self.life = PodPhase::Starting(more - 1),
         }
     }
 }

@@ -3,11 +3,11 @@
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::fixture::answer_mut;
+use crate::ensemble::observed::fixture::response_mut;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::plan::waits;
-use crate::plan::rolling::tests::order::Order;
+use crate::plan::rolling::tests::order::Request;
 use crate::plan::rolling::tests::order::restart;
 use crate::plan::rolling::tests::order::restart_of;
 use crate::plan::rolling::tests::rules::leader;
@@ -18,7 +18,7 @@ use crate::plan::step::Next;
 use crate::plan::step::Step;
 
 /// Returns the decision once all targets have been restarted and `change` is applied.
-fn in_the_end(order: &Order, change: fn(&mut Observed)) -> Next {
+fn in_the_end(order: &Request, change: fn(&mut Observed)) -> Next {
     let world = World::new(goal(3, 1), id(2));
     let mut run = Run::default();
     let servers = order.chosen(&world);
@@ -33,7 +33,7 @@ fn silent(seen: &mut Observed) {
 }
 
 fn late(seen: &mut Observed) {
-    answer_mut(seen.members.get_mut(&id(3)).unwrap()).config = None;
+    response_mut(seen.members.get_mut(&id(3)).unwrap()).config = None;
 }
 
 fn uncounted(seen: &mut Observed) {

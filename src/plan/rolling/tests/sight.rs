@@ -5,16 +5,16 @@ use crate::ensemble::Mode;
 use crate::ensemble::ServerId;
 use crate::ensemble::Zxid;
 use crate::ensemble::membership::Role;
-use crate::ensemble::observed::Answer;
 use crate::ensemble::observed::Claim;
-use crate::ensemble::observed::End;
+use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::observed::Workload;
-use crate::plan::rolling::tests::server::Life;
+use crate::plan::rolling::tests::server::PodPhase;
 use crate::plan::rolling::tests::server::Server;
-use crate::plan::rolling::tests::world::Bad;
+use crate::plan::rolling::tests::world::StartupFailure;
 use crate::plan::rolling::tests::world::World;
 use crate::plan::rolling::tests::world::address;
 
@@ -23,7 +23,7 @@ const BEGAN: i64 = 1_000;
 
 impl World {
     /// Updates `seen` from the model's current state.
-    pub(crate) fn show(&mut self) {
+    pub(crate) fn observe(&mut self) {
         self.seen.now = BEGAN + self.clock;
         let ids = self.servers.keys();
         let members = ids.map(|id| (*id, self.member(*id))).collect();
@@ -42,7 +42,7 @@ impl World {
                 mark: None,
                 ..Workload::default()
             }),
-            pod: (server.life != Life::Gone).then(|| self.pod(id, server)),
+            pod: (server.life != PodPhase::Gone).then(|| self.pod(id, server)),
             claim: Some(claim(id, server)),
             address: Some(address(id)),
             probe: self.probe(id, server),
@@ -51,7 +51,7 @@ impl World {
     }
 
     fn pod(&self, id: ServerId, server: &Server) -> Pod {
-        let is_up = matches!(server.life, Life::Up | Life::Ending(_));
+        let is_up = matches!(server.life, PodPhase::Up | PodPhase::Ending(_));
         let pod = Pod {
             name: format!("zk-server-{id}-0"),
             uid: server.pod.to_string(),
@@ -72,7 +72,7 @@ impl World {
 
     fn probe(&self, id: ServerId, server: &Server) -> Probe {
         let plays = self.leader.is_some() && self.can_serve(id);
-        let is_up = matches!(server.life, Life::Up | Life::Ending(_));
+        let is_up = matches!(server.life, PodPhase::Up | PodPhase::Ending(_));
         match plays {
             _ if !is_up || self.is_bad(id) => Probe::NotAsked,
             _ if self.mute.contains(&id) => Probe::Unreachable("no route".to_owned()),
@@ -81,9 +81,9 @@ impl World {
         }
     }
 
-    fn answer(&self, id: ServerId, server: &Server) -> Answer {
+    fn answer(&self, id: ServerId, server: &Server) -> ProbeResponse {
         let leads = self.leader == Some(id);
-        Answer {
+        ProbeResponse {
             id: None,
             mode: match server.role {
                 _ if leads => Mode::Leader,
@@ -127,18 +127,18 @@ fn claim(id: ServerId, server: &Server) -> Claim {
 }
 
 /// Gives a pod the status that Kubernetes reports for this startup failure.
-fn failed(bad: &Bad, pod: Pod) -> Pod {
-    let end = End {
+fn failed(bad: &StartupFailure, pod: Pod) -> Pod {
+    let end = ContainerExit {
         reason: "Error".to_owned(),
         code: 1,
         message: String::new(),
     };
     match bad {
-        Bad::Image(_) => Pod {
+        StartupFailure::Image(_) => Pod {
             waiting: Some(("ImagePullBackOff".to_owned(), "not found".to_owned())),
             ..pod
         },
-        Bad::Next(_) => Pod {
+        StartupFailure::Next(_) => Pod {
             last_end: Some(end),
             restarts: 1,
             ..pod

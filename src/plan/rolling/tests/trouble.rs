@@ -3,18 +3,18 @@
 
 use crate::ensemble::ServerId;
 use crate::plan::members::scale::Goal;
-use crate::plan::members::scale::tests::plan::End;
+use crate::plan::members::scale::tests::plan::RunOutcome;
 use crate::plan::members::scale::tests::sizes;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::tests::evidence::missing;
-use crate::plan::rolling::tests::order::Order;
-use crate::plan::rolling::tests::order::remade;
+use crate::plan::rolling::tests::order::Request;
+use crate::plan::rolling::tests::order::recreated;
 use crate::plan::rolling::tests::order::restart;
 use crate::plan::rolling::tests::order::update_to;
-use crate::plan::rolling::tests::plan::Plan;
-use crate::plan::rolling::tests::plan::arrive;
-use crate::plan::rolling::tests::world::Bad;
+use crate::plan::rolling::tests::plan::TestDriver;
+use crate::plan::rolling::tests::plan::run_to_goal;
 use crate::plan::rolling::tests::world::IMAGE;
+use crate::plan::rolling::tests::world::StartupFailure;
 use crate::plan::rolling::tests::world::World;
 use crate::plan::step::Step;
 
@@ -31,9 +31,9 @@ fn everywhere(mut each: impl FnMut(Goal, ServerId)) {
 
 /// Runs the request and returns the one server that gets stuck.
 #[track_caller]
-fn stuck_alone(order: Order, world: &mut World) -> ServerId {
-    let end = Plan::new(order, world).drive(world);
-    let End::Refused(Refusal::Stuck(stuck)) = &end else {
+fn stuck_alone(order: Request, world: &mut World) -> ServerId {
+    let end = TestDriver::new(order, world).drive(world);
+    let RunOutcome::Refused(Refusal::Stuck(stuck)) = &end else {
         panic!("{end:?}: {world:#?}");
     };
     let [(id, _)] = stuck[..] else {
@@ -44,7 +44,7 @@ fn stuck_alone(order: Order, world: &mut World) -> ServerId {
 
 /// Like `stuck_alone`, and asserts that the others are serving if the ensemble tolerates a failure.
 #[track_caller]
-fn stuck(order: Order, world: &mut World) -> ServerId {
+fn stuck(order: Request, world: &mut World) -> ServerId {
     let id = stuck_alone(order, world);
     if 3 <= world.intent().replicas.get() {
         assert!(world.leader.is_some(), "{world:#?}");
@@ -58,12 +58,12 @@ fn an_image_that_is_not_there_costs_one_server_and_going_back_restarts_that_one(
     everywhere(|size, leader| {
         let mut world = World::new(size, leader);
         let before = world.servers.clone();
-        world.bad = Some(Bad::Image(NOWHERE.to_owned()));
+        world.bad = Some(StartupFailure::Image(NOWHERE.to_owned()));
         let id = stuck(update_to(NOWHERE, &world), &mut world);
-        assert_eq!(remade(&before, &world), [id].into(), "{world:#?}");
+        assert_eq!(recreated(&before, &world), [id].into(), "{world:#?}");
         let before = world.servers.clone();
-        arrive(&update_to(IMAGE, &world), &mut world);
-        assert_eq!(remade(&before, &world), [id].into(), "{world:#?}");
+        run_to_goal(&update_to(IMAGE, &world), &mut world);
+        assert_eq!(recreated(&before, &world), [id].into(), "{world:#?}");
     });
 }
 
@@ -75,9 +75,9 @@ fn a_server_that_does_not_come_back_ends_it() {
         for bad in size.roles().into_keys() {
             let mut world = World::new(size, leader);
             let before = world.servers.clone();
-            world.bad = Some(Bad::Next(bad));
+            world.bad = Some(StartupFailure::Next(bad));
             assert_eq!(stuck(restart(), &mut world), bad);
-            let gone = remade(&before, &world);
+            let gone = recreated(&before, &world);
             let first = size
                 .roles()
                 .into_keys()
@@ -87,7 +87,7 @@ fn a_server_that_does_not_come_back_ends_it() {
                 assert!(gone.into_iter().eq(expected), "{world:#?}");
             }
             world.recover();
-            arrive(&restart(), &mut world);
+            run_to_goal(&restart(), &mut world);
         }
     });
 }
@@ -100,15 +100,15 @@ fn who_only_waits_for_the_others_is_left_alone() {
         let mut world = World::new(size, size.voters.ids().last().unwrap());
         let broken: Vec<ServerId> = size.voters.ids().take(size.voters.quorum()).collect();
         for id in &broken {
-            world.servers.get_mut(id).unwrap().has(NOWHERE);
+            world.servers.get_mut(id).unwrap().set_image(NOWHERE);
         }
-        world.bad = Some(Bad::Image(NOWHERE.to_owned()));
+        world.bad = Some(StartupFailure::Image(NOWHERE.to_owned()));
         world.rest();
         assert_eq!(world.leader, None);
         let before = world.servers.clone();
         let id = stuck_alone(restart(), &mut world);
         assert_eq!(id, broken[0]);
-        assert_eq!(remade(&before, &world), [id].into(), "{world:#?}");
+        assert_eq!(recreated(&before, &world), [id].into(), "{world:#?}");
     }
 }
 
@@ -120,13 +120,13 @@ fn an_outage_of_all_is_mended_by_an_update() {
         world
             .servers
             .values_mut()
-            .for_each(|server| server.has(NOWHERE));
-        world.bad = Some(Bad::Image(NOWHERE.to_owned()));
+            .for_each(|server| server.set_image(NOWHERE));
+        world.bad = Some(StartupFailure::Image(NOWHERE.to_owned()));
         world.rest();
         assert_eq!(world.leader, None);
         let before = world.servers.clone();
-        arrive(&update_to(IMAGE, &world), &mut world);
-        assert_eq!(remade(&before, &world).len(), size.roles().len());
+        run_to_goal(&update_to(IMAGE, &world), &mut world);
+        assert_eq!(recreated(&before, &world).len(), size.roles().len());
     }
 }
 
@@ -136,10 +136,10 @@ fn who_is_broken_is_restarted_first() {
     for size in sizes(5, 2).filter(|size| 3 <= size.voters.get()) {
         for broken in size.roles().into_keys() {
             let mut world = World::new(size, size.voters.ids().last().unwrap());
-            world.servers.get_mut(&broken).unwrap().has(NOWHERE);
-            world.bad = Some(Bad::Image(NOWHERE.to_owned()));
+            world.servers.get_mut(&broken).unwrap().set_image(NOWHERE);
+            world.bad = Some(StartupFailure::Image(NOWHERE.to_owned()));
             world.rest();
-            let plan = arrive(&update_to("zookeeper:3.9.6", &world), &mut world);
+            let plan = run_to_goal(&update_to("zookeeper:3.9.6", &world), &mut world);
             let Step::Restart { server, serves, .. } = &plan.steps[2] else {
                 panic!("{plan:#?}");
             };

@@ -7,11 +7,11 @@ use crate::ensemble::ServerId;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
-use crate::plan::members::scale::tests::witness::Verdict;
+use crate::plan::members::scale::tests::witness::InvariantResult;
 use crate::plan::members::scale::tests::witness::holds;
 use crate::plan::members::scale::tests::witness::leading;
-use crate::plan::rolling::restart::Whom;
-use crate::plan::rolling::tests::change::Change;
+use crate::plan::rolling::restart::Targets;
+use crate::plan::rolling::tests::change::PendingUpdate;
 use crate::plan::rolling::tests::evidence::any_ends;
 use crate::plan::rolling::tests::evidence::counted;
 use crate::plan::rolling::tests::evidence::has_majority;
@@ -22,7 +22,7 @@ use crate::plan::rolling::tests::evidence::keeps_data;
 use crate::plan::rolling::tests::evidence::leader;
 use crate::plan::rolling::tests::evidence::missing;
 use crate::plan::rolling::tests::evidence::pending;
-use crate::plan::rolling::tests::order::Order;
+use crate::plan::rolling::tests::order::Request;
 use crate::plan::step::Step;
 use std::collections::BTreeSet;
 
@@ -34,9 +34,9 @@ const AWAY: i64 = 30;
 
 /// Checks the steps of one run.
 #[derive(Clone, Debug)]
-pub(crate) struct Witness {
-    order: Order,
-    change: Change,
+pub(crate) struct InvariantChecker {
+    order: Request,
+    change: PendingUpdate,
     began: bool,
     /// This and `emptied` record steps that must not be repeated.
     marked: bool,
@@ -46,8 +46,8 @@ pub(crate) struct Witness {
     now: i64,
 }
 
-impl Witness {
-    pub(crate) fn new(order: Order, change: Change) -> Self {
+impl InvariantChecker {
+    pub(crate) fn new(order: Request, change: PendingUpdate) -> Self {
         Self {
             order,
             change,
@@ -73,22 +73,22 @@ impl Witness {
         self.change.did(step);
     }
 
-    pub(crate) fn check(&self, seen: &Observed, step: &Step) -> Verdict {
+    pub(crate) fn check(&self, seen: &Observed, step: &Step) -> InvariantResult {
         let sealed = seen.sealed != Fact::Known(false) || leader(seen).is_none();
         let first = sealed || *step == Step::Seal;
         holds(first, "the seal comes first")?;
         match (step, &self.order) {
             (Step::Seal, _) => seals(seen),
-            (Step::Mark { servers }, Order::Restart(_)) => self.marks(seen, servers),
-            (Step::Empty { server, force }, Order::Replace(_)) => {
+            (Step::Mark { servers }, Request::Restart(_)) => self.marks(seen, servers),
+            (Step::Empty { server, force }, Request::Replace(_)) => {
                 self.empties(seen, *server, *force)
             }
-            (Step::Restart { .. }, Order::Restart(_)) => self.restarts(seen, step),
-            (Step::Restart { .. }, Order::Update(_)) => {
+            (Step::Restart { .. }, Request::Restart(_)) => self.restarts(seen, step),
+            (Step::Restart { .. }, Request::Update(_)) => {
                 self.change.is_made(seen)?;
                 self.restarts(seen, step)
             }
-            (_, Order::Update(_)) => self.change.check(seen, step),
+            (_, Request::Update(_)) => self.change.check(seen, step),
             _ => Err("this is no step of such a plan"),
         }
     }
@@ -96,12 +96,12 @@ impl Witness {
     /// The servers that may be restarted.
     fn chosen(&self, seen: &Observed) -> BTreeSet<ServerId> {
         match &self.order {
-            Order::Restart(Whom::These(ids)) => ids.clone(),
+            Request::Restart(Targets::These(ids)) => ids.clone(),
             _ => seen.members.keys().copied().collect(),
         }
     }
 
-    fn marks(&self, seen: &Observed, servers: &BTreeSet<ServerId>) -> Verdict {
+    fn marks(&self, seen: &Observed, servers: &BTreeSet<ServerId>) -> InvariantResult {
         let chosen = self.chosen(seen);
         holds(*servers == chosen, "all that were chosen are marked")?;
         holds(!self.marked, "nobody is marked twice")?;
@@ -112,7 +112,7 @@ impl Witness {
         holds(!beside, "nothing begins beside one that is not in step")
     }
 
-    fn restarts(&self, seen: &Observed, step: &Step) -> Verdict {
+    fn restarts(&self, seen: &Observed, step: &Step) -> InvariantResult {
         let Step::Restart {
             server,
             serves,
@@ -142,7 +142,7 @@ impl Witness {
     }
 
     /// Checks the restart of a server that is not serving.
-    fn is_missed_by_nobody(&self, seen: &Observed, member: &Member) -> Verdict {
+    fn is_missed_by_nobody(&self, seen: &Observed, member: &Member) -> InvariantResult {
         let (id, pod) = (member.id, member.pod.as_ref().ok_or("there is no pod")?);
         if has_majority(seen, id) && is_uncounted(seen, id) {
             return Ok(());
@@ -156,8 +156,8 @@ impl Witness {
         holds(kept, "what the pod has is kept by others")
     }
 
-    fn empties(&self, seen: &Observed, id: ServerId, force: bool) -> Verdict {
-        let Order::Replace(goal) = self.order else {
+    fn empties(&self, seen: &Observed, id: ServerId, force: bool) -> InvariantResult {
+        let Request::Replace(goal) = self.order else {
             return Err("no replacement");
         };
         holds(goal.id == id && goal.may_empty, "that disk was asked about")?;
@@ -181,7 +181,7 @@ impl Witness {
 }
 
 /// Checks the restart of a serving server.
-fn may_go(seen: &Observed, id: ServerId, chosen: &BTreeSet<ServerId>) -> Verdict {
+fn may_go(seen: &Observed, id: ServerId, chosen: &BTreeSet<ServerId>) -> InvariantResult {
     let (first, list) = leading(seen).ok_or("who serves goes only under a leader")?;
     holds(missing(seen).is_empty(), "all others are in step")?;
     let others = list.voters().count() as u64 - 1;
@@ -197,7 +197,7 @@ fn may_go(seen: &Observed, id: ServerId, chosen: &BTreeSet<ServerId>) -> Verdict
 }
 
 /// Checks the restart of an unreachable server that the leader counts as in sync.
-fn may_go_unasked(seen: &Observed, id: ServerId) -> Verdict {
+fn may_go_unasked(seen: &Observed, id: ServerId) -> InvariantResult {
     let (_, list) = leading(seen).ok_or("who serves goes only under a leader")?;
     let voters = list.voters().count() as u64;
     holds(counted(seen) == Some(voters - 1), "the leader counts them")?;
@@ -210,7 +210,7 @@ fn may_go_unasked(seen: &Observed, id: ServerId) -> Verdict {
     holds(kept, "what the pod has is kept by others")
 }
 
-fn seals(seen: &Observed) -> Verdict {
+fn seals(seen: &Observed) -> InvariantResult {
     holds(seen.sealed != Fact::Known(true), "one seal is enough")?;
     holds(leader(seen).is_some(), "a seal needs a quorum")
 }

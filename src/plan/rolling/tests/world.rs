@@ -14,9 +14,9 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::fixture;
 use crate::plan::members::scale::Goal;
-use crate::plan::members::scale::tests::world::Dice;
+use crate::plan::members::scale::tests::world::Rng;
 use crate::plan::members::scale::tests::world::WAIT;
-use crate::plan::rolling::tests::server::Life;
+use crate::plan::rolling::tests::server::PodPhase;
 use crate::plan::rolling::tests::server::Server;
 
 /// The initial image.
@@ -27,7 +27,7 @@ pub(crate) const NEWER: &str = "zookeeper:3.9.5";
 
 /// The model's delays, in ticks. A tick is one wait of the planner.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Pace {
+pub(crate) struct Delays {
     /// Until the controller observes a new template.
     pub(crate) late: u8,
     /// Until a deleted pod is gone.
@@ -42,7 +42,7 @@ pub(crate) struct Pace {
 
 /// An injected failure that keeps pods from starting.
 #[derive(Clone, Debug)]
-pub(crate) enum Bad {
+pub(crate) enum StartupFailure {
     /// This image cannot be pulled.
     Image(String),
     /// Every future pod of this server crashes at startup.
@@ -68,25 +68,25 @@ pub(crate) struct World {
     pub(crate) down: BTreeSet<ServerId>,
     /// The servers that are serving but cannot be probed.
     pub(crate) mute: BTreeSet<ServerId>,
-    pub(crate) bad: Option<Bad>,
-    pub(crate) pace: Pace,
+    pub(crate) bad: Option<StartupFailure>,
+    pub(crate) pace: Delays,
     /// Whether the NetworkPolicy matches the desired state.
     pub(crate) policy: bool,
     /// Servers whose disks are smaller than desired.
     pub(crate) small: BTreeSet<ServerId>,
     /// If set, pods start after a random delay.
-    pub(crate) dice: Option<Dice>,
+    pub(crate) dice: Option<Rng>,
 }
 
 impl World {
     /// An ensemble in its desired state.
     pub(crate) fn new(size: Goal, leader: ServerId) -> Self {
         let none = BTreeSet::new();
-        Self::begun(size, Some(leader), &none, &none)
+        Self::with_state(size, Some(leader), &none, &none)
     }
 
     /// Creates a model with the given leader, down servers and outdated pods.
-    pub(crate) fn begun(
+    pub(crate) fn with_state(
         size: Goal,
         leader: Option<ServerId>,
         down: &BTreeSet<ServerId>,
@@ -99,7 +99,7 @@ impl World {
             world.servers.get_mut(id).unwrap().made_from.mark = 0;
         }
         world.settle();
-        world.show();
+        world.observe();
         world
     }
 
@@ -127,7 +127,7 @@ impl World {
             down: BTreeSet::new(),
             mute: BTreeSet::new(),
             bad: None,
-            pace: Pace::default(),
+            pace: Delays::default(),
             policy: false,
             small: BTreeSet::new(),
             dice: None,
@@ -139,29 +139,29 @@ impl World {
     }
 
     /// Advances the model by one tick.
-    pub(crate) fn pass(&mut self) {
+    pub(crate) fn tick(&mut self) {
         self.clock += WAIT;
         let (now, pace) = (self.clock, self.pace);
         for server in self.servers.values_mut() {
             let waits = self.dice.as_mut().is_some_and(|dice| dice.roll(2) == 0);
             if !waits || server.is_ending() {
-                server.lives(now, pace);
+                server.tick(now, pace);
             }
         }
         self.settle();
         self.elect();
-        self.show();
+        self.observe();
     }
 
     /// Advances the model until every server that can start has done so.
     pub(crate) fn rest(&mut self) {
-        (0..20).for_each(|_| self.pass());
+        (0..20).for_each(|_| self.tick());
     }
 
     /// Returns the number of consecutive waits after which a run is stuck. Allows 30 s for an
     /// outage.
     pub(crate) fn patience(&self) -> usize {
-        let Pace {
+        let Delays {
             late,
             ending,
             starting,
@@ -200,21 +200,21 @@ impl World {
     /// Removes the leader for `looks` ticks.
     pub(crate) fn depose(&mut self, looks: u8) {
         (self.leader, self.election) = (None, looks);
-        self.show();
+        self.observe();
     }
 
     /// Makes `id` the leader, if it can lead.
     pub(crate) fn lead(&mut self, id: ServerId) {
         if self.able().contains(&id) && self.has_majority() {
             self.leader = Some(id);
-            self.show();
+            self.observe();
         }
     }
 
     pub(crate) fn crash(&mut self, servers: impl IntoIterator<Item = ServerId>) {
         self.down.extend(servers);
         self.settle();
-        self.show();
+        self.observe();
     }
 
     /// Clears all injected faults.
@@ -223,19 +223,19 @@ impl World {
         self.mute.clear();
         self.bad = None;
         self.settle();
-        self.show();
+        self.observe();
     }
 
     pub(crate) fn is_bad(&self, id: ServerId) -> bool {
         match &self.bad {
-            Some(Bad::Image(image)) => self.servers[&id].made_from.image == *image,
-            Some(Bad::Next(server)) => *server == id && 1 < self.servers[&id].pod,
+            Some(StartupFailure::Image(image)) => self.servers[&id].made_from.image == *image,
+            Some(StartupFailure::Next(server)) => *server == id && 1 < self.servers[&id].pod,
             None => false,
         }
     }
 
     pub(crate) fn can_serve(&self, id: ServerId) -> bool {
-        let lives = matches!(self.servers[&id].life, Life::Up | Life::Ending(_));
+        let lives = matches!(self.servers[&id].life, PodPhase::Up | PodPhase::Ending(_));
         lives && !self.down.contains(&id) && !self.is_bad(id)
     }
 
@@ -254,7 +254,7 @@ fn list(servers: &Servers) -> Membership {
     let line = |(id, server): (&ServerId, &Server)| {
         let host = address(*id);
         let role: Role = server.role;
-        let line = ServerLine::of_convention(host);
+        let line = ServerLine::with_default_ports(host);
         (*id, ServerLine { role, ..line })
     };
     Membership {

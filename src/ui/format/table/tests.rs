@@ -23,7 +23,7 @@ fn on_a_narrow_terminal_the_columns_move_together() {
     let on = |width| {
         servers().render(
             true,
-            Paper {
+            TableStyle {
                 color: false,
                 width: Some(width),
             },
@@ -79,9 +79,9 @@ fn no_headers_and_no_rows() {
 
 #[test]
 fn what_does_not_fit_goes_on_below() {
-    let mut table = Table::new(["id", "pod", "node"]).keyed(1);
+    let mut table = Table::new(["id", "pod", "node"]).with_key_columns(1);
     table.row(["1", "zk-server-1-0", "ip-10-0-12-34"].map(Cell::new));
-    let paper = Paper {
+    let paper = TableStyle {
         color: false,
         width: Some(20),
     };

@@ -9,9 +9,9 @@ use proptest::prelude::*;
 use super::*;
 
 use crate::zookeeper::copy::file::Digest;
-use crate::zookeeper::copy::node::Persisted;
+use crate::zookeeper::copy::node::StatPersisted;
 use crate::zookeeper::copy::node::parent;
-use crate::zookeeper::copy::transaction::Change;
+use crate::zookeeper::copy::transaction::TxnOp;
 use crate::zookeeper::message::record::Acl;
 
 const SESSIONS: [i64; 2] = [0x11, 0x22];
@@ -20,7 +20,7 @@ const SESSIONS: [i64; 2] = [0x11, 0x22];
 /// the code under test.
 #[derive(Default)]
 struct Server {
-    nodes: BTreeMap<String, Node>,
+    nodes: BTreeMap<String, StoredZnode>,
     acls: Vec<(i64, Vec<Acl>)>,
     zxid: i64,
     log: Vec<Transaction>,
@@ -29,11 +29,11 @@ struct Server {
 
 impl Server {
     fn new(choices: Vec<u16>) -> Self {
-        let root = Node {
+        let root = StoredZnode {
             path: String::new(),
             data: Some(Vec::new()),
             acl: -1,
-            stat: Persisted::default(),
+            stat: StatPersisted::default(),
         };
         Self {
             nodes: BTreeMap::from([(String::new(), root)]),
@@ -90,7 +90,7 @@ impl Server {
         self.acls[at].0
     }
 
-    fn create(&mut self, parent: &str, what: u16, session: i64) -> Option<Change> {
+    fn create(&mut self, parent: &str, what: u16, session: i64) -> Option<TxnOp> {
         let path = format!("{parent}/{}", ["a", "b", "c"][usize::from(what / 16) % 3]);
         let fits = self.nodes[parent].stat.owner == 0 && path.len() < 8;
         if !fits || self.nodes.contains_key(&path) {
@@ -98,17 +98,17 @@ impl Server {
         }
         let owner = if what.is_multiple_of(4) { session } else { 0 };
         let list = vec![Acl::world(i32::from(what / 64) % 2 + 30)];
-        let node = Node {
+        let node = StoredZnode {
             path: path.clone(),
             data: None,
             acl: self.number(&list),
-            stat: Persisted::new(self.zxid, self.zxid * 10, owner),
+            stat: StatPersisted::new(self.zxid, self.zxid * 10, owner),
         };
         self.nodes.insert(path.clone(), node);
         let parent = self.nodes.get_mut(parent)?;
         parent.stat.cversion += 1;
         parent.stat.pzxid = self.zxid;
-        Some(Change::Create {
+        Some(TxnOp::Create {
             path,
             data: None,
             acl: list,
@@ -117,22 +117,22 @@ impl Server {
         })
     }
 
-    fn delete(&mut self, path: &str) -> Option<Change> {
+    fn delete(&mut self, path: &str) -> Option<TxnOp> {
         let below = format!("{path}/");
         if path.is_empty() || self.nodes.keys().any(|it| it.starts_with(&below)) {
             return None;
         }
         self.nodes.remove(path);
         self.nodes.get_mut(parent(path)?)?.stat.pzxid = self.zxid;
-        Some(Change::Delete(path.to_owned()))
+        Some(TxnOp::Delete(path.to_owned()))
     }
 
-    fn data(&mut self, path: &str) -> Option<Change> {
+    fn data(&mut self, path: &str) -> Option<TxnOp> {
         let node = self.nodes.get_mut(path)?;
         node.data = Some(self.zxid.to_be_bytes().to_vec());
         node.stat.version += 1;
         (node.stat.mzxid, node.stat.mtime) = (self.zxid, self.zxid * 10);
-        Some(Change::Data {
+        Some(TxnOp::Data {
             // The root is `/` in transactions and empty in snapshots.
             path: if path.is_empty() { "/" } else { path }.to_owned(),
             data: node.data.clone(),
@@ -140,26 +140,26 @@ impl Server {
         })
     }
 
-    fn acl(&mut self, path: &str, which: usize) -> Option<Change> {
+    fn acl(&mut self, path: &str, which: usize) -> Option<TxnOp> {
         let list = vec![Acl::world(i32::try_from(which % 7).unwrap() + 1)];
         let number = self.number(&list);
         let node = self.nodes.get_mut(path)?;
         node.acl = number;
         node.stat.aversion += 1;
-        Some(Change::Acl {
+        Some(TxnOp::Acl {
             path: path.to_owned(),
             acl: list,
             version: node.stat.aversion,
         })
     }
 
-    fn end(&mut self, session: i64) -> Change {
+    fn end(&mut self, session: i64) -> TxnOp {
         let owned = self.nodes.values().filter(|it| it.stat.owner == session);
         let paths: Vec<String> = owned.map(|it| it.path.clone()).collect();
         for path in &paths {
             self.delete(path);
         }
-        Change::End(Some(paths))
+        TxnOp::End(Some(paths))
     }
 
     /// Sends a znode and lists its children atomically, then sends each child after further writes.
@@ -177,18 +177,21 @@ impl Server {
 }
 
 /// Replaces each znode's ACL ID, which servers choose freely, by the ACL itself.
-fn told(head: &Head, nodes: impl Iterator<Item = Node>) -> Vec<(Node, Vec<Acl>)> {
-    let with_list = |node: Node| {
+fn with_resolved_acls(
+    head: &Head,
+    nodes: impl Iterator<Item = StoredZnode>,
+) -> Vec<(StoredZnode, Vec<Acl>)> {
+    let with_list = |node: StoredZnode| {
         let list = head.acls.iter().find(|(number, _)| *number == node.acl);
         let list = list.map(|(_, list)| list.clone()).unwrap_or_default();
-        (Node { acl: 0, ..node }, list)
+        (StoredZnode { acl: 0, ..node }, list)
     };
     let mut told: Vec<_> = nodes.map(with_list).collect();
     told.sort_by(|(a, _), (b, _)| a.path.cmp(&b.path));
     told
 }
 
-fn read(file: &[u8]) -> (Head, Vec<Node>, Option<Digest>) {
+fn read(file: &[u8]) -> (Head, Vec<StoredZnode>, Option<Digest>) {
     let (mut head, mut nodes) = (Head::default(), Vec::new());
     let mut reader = Reader::new(file).unwrap();
     loop {
@@ -205,9 +208,9 @@ fn read(file: &[u8]) -> (Head, Vec<Node>, Option<Digest>) {
 #[test]
 fn nodes_that_nobody_names_go_with_their_session() {
     let mut server = Server::new(vec![0; 4]);
-    let ephemeral = Persisted::new(1, 1, SESSIONS[0]);
+    let ephemeral = StatPersisted::new(1, 1, SESSIONS[0]);
     let root = server.nodes[""].clone();
-    let node = Node {
+    let node = StoredZnode {
         path: "/e".to_owned(),
         stat: ephemeral,
         ..root
@@ -222,12 +225,12 @@ fn nodes_that_nobody_names_go_with_their_session() {
         session: SESSIONS[0],
         zxid: 9,
         time: 0,
-        changes: vec![Change::End(None)],
+        changes: vec![TxnOp::End(None)],
         digest: None,
     };
-    let since = Since {
+    let since = TransactionTail {
         transactions: vec![ends],
-        ..Since::default()
+        ..TransactionTail::default()
     };
     let exact = write(&mut tree.end().unwrap().0, &since, Vec::new()).unwrap();
     assert_eq!((exact.contents.nodes, exact.sessions), (1, 1));
@@ -251,12 +254,12 @@ proptest! {
         let (mut tree, _) = tree.end().unwrap();
         server.write_some();
         let mut file = Vec::new();
-        let since = Since { transactions: std::mem::take(&mut server.log), ..Since::default() };
+        let since = TransactionTail { transactions: std::mem::take(&mut server.log), ..TransactionTail::default() };
         let exact = write(&mut tree, &since, &mut file).unwrap();
         let (head, nodes, digest) = read(&file);
-        let expected = told(&server.head(), server.nodes.values().cloned());
-        prop_assert_eq!(told(&head, nodes.into_iter()), expected);
-        let sum = |sum: u64, node: &Node| sum.wrapping_add(node.digest());
+        let expected = with_resolved_acls(&server.head(), server.nodes.values().cloned());
+        prop_assert_eq!(with_resolved_acls(&head, nodes.into_iter()), expected);
+        let sum = |sum: u64, node: &StoredZnode| sum.wrapping_add(node.digest());
         prop_assert_eq!(exact.digest, server.nodes.values().fold(0, sum));
         let expected = Digest { zxid: since.last(), value: exact.digest, holds: true };
         prop_assert_eq!(digest, Some(expected));
@@ -271,9 +274,9 @@ proptest! {
         let mut file = tree.end_at(7).unwrap().0.into_inner();
         let at = at.index(file.len());
         file[at] ^= 1_u8 << bit;
-        let whole = each(&mut Cursor::new(&file), |_| Ok(()));
+        let whole = for_each_znode(&mut Cursor::new(&file), |_| Ok(()));
         prop_assert!(whole.is_err(), "byte {at} of {}", file.len());
-        let cut = each(&mut Cursor::new(&file[..at]), |_| Ok(()));
+        let cut = for_each_znode(&mut Cursor::new(&file[..at]), |_| Ok(()));
         // Without the digest and its checksum, the file is a valid ZooKeeper 3.5 snapshot.
         let is_old = at == file.len() - 33;
         prop_assert!(is_old || cut.is_err(), "cut at {at} of {}", file.len());

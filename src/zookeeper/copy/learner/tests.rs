@@ -10,10 +10,10 @@ use tokio::io::Sink;
 
 use super::*;
 use crate::zookeeper::copy::exact;
-use crate::zookeeper::copy::exact::Since;
+use crate::zookeeper::copy::exact::TransactionTail;
 use crate::zookeeper::copy::file::Reader;
 use crate::zookeeper::copy::file::Writer;
-use crate::zookeeper::copy::node::Node;
+use crate::zookeeper::copy::node::StoredZnode;
 use crate::zookeeper::copy::parted;
 use crate::zookeeper::copy::tree::Head;
 
@@ -27,7 +27,10 @@ fn recorded(release: &str, name: &str) -> Vec<u8> {
 
 /// Feeds the bytes in two pieces. Returns the snapshot, the later transactions, and the error that
 /// ended the stream.
-fn learned(sent: &[u8], cut: usize) -> Result<(Vec<u8>, Since, LearnerError), LearnerError> {
+fn learned(
+    sent: &[u8],
+    cut: usize,
+) -> Result<(Vec<u8>, TransactionTail, LearnerError), LearnerError> {
     let [first, second] = [&sent[..cut], &sent[cut..]].map(|it| Cursor::new(it.to_vec()));
     let stream: Bytes = tokio::io::join(Box::new(first.chain(second)), tokio::io::sink());
     let runtime = tokio::runtime::Builder::new_current_thread()
@@ -35,9 +38,9 @@ fn learned(sent: &[u8], cut: usize) -> Result<(Vec<u8>, Since, LearnerError), Le
         .build();
     runtime.unwrap().block_on(async {
         let mut learner = Learner::join(stream, Duration::from_secs(9)).await?;
-        let mut since = Since {
+        let mut since = TransactionTail {
             zxid: learner.last(),
-            ..Since::default()
+            ..TransactionTail::default()
         };
         let tree = tree(&mut learner).await?;
         loop {
@@ -66,7 +69,7 @@ async fn tree(learner: &mut Learner<Bytes>) -> Result<Vec<u8>, LearnerError> {
     Ok(writer.end().unwrap().0)
 }
 
-fn nodes(snapshot: &[u8]) -> Vec<Node> {
+fn nodes(snapshot: &[u8]) -> Vec<StoredZnode> {
     let (mut reader, mut nodes) = (Reader::new(snapshot).unwrap(), Vec::new());
     loop {
         match reader.part().unwrap() {
@@ -83,7 +86,10 @@ fn nodes(snapshot: &[u8]) -> Vec<Node> {
 fn the_copy_is_the_tree_that_the_leader_has_afterwards() {
     for release in RELEASES {
         let (tree, since, end) = learned(&recorded(release, "learner"), 0).unwrap();
-        assert!(matches!(end, LearnerError::Lost(_)), "{release}: {end}");
+        assert!(
+            matches!(end, LearnerError::ConnectionLost(_)),
+            "{release}: {end}"
+        );
         assert_eq!(since.transactions.len(), 7, "{release}");
         let mut copy = Vec::new();
         let exact = exact::write(&mut Cursor::new(tree), &since, &mut copy).unwrap();

@@ -1,23 +1,23 @@
 //! Tests subtree selection and the planned operations.
 
 use super::*;
-use crate::zookeeper::copy::node::Persisted;
+use crate::zookeeper::copy::node::StatPersisted;
 
 /// Returns a znode with the sequence counter `children` and its path as data.
 fn node(path: &str, children: i32) -> Part {
-    Part::Node(Node {
+    Part::Node(StoredZnode {
         path: path.to_owned(),
         data: Some(path.as_bytes().to_vec()),
         acl: -1,
-        stat: Persisted {
+        stat: StatPersisted {
             cversion: children,
-            ..Persisted::new(1, 1, 0)
+            ..StatPersisted::new(1, 1, 0)
         },
     })
 }
 
-fn picked(from: &str, to: &str) -> Vec<Wanted> {
-    let mut picker = Picker::new(from, to);
+fn picked(from: &str, to: &str) -> Vec<DesiredZnode> {
+    let mut picker = SubtreeSelector::new(from, to);
     let locked = Acl::world(Acl::READ);
     picker.part(Part::Acl(1, vec![locked]));
     for (path, children) in [
@@ -34,7 +34,7 @@ fn picked(from: &str, to: &str) -> Vec<Wanted> {
     picker.nodes
 }
 
-fn paths(nodes: &[Wanted]) -> Vec<&str> {
+fn paths(nodes: &[DesiredZnode]) -> Vec<&str> {
     nodes.iter().map(|node| node.path.as_str()).collect()
 }
 
@@ -49,20 +49,20 @@ fn a_node_and_all_below_it_is_picked() {
     );
     let nodes = picked("/a/b", "/a/b");
     assert_eq!(paths(&nodes), ["/a", "/a/b", "/a/b/c"]);
-    let above: Vec<bool> = nodes.iter().map(|node| node.is_above).collect();
+    let above: Vec<bool> = nodes.iter().map(|node| node.is_ancestor).collect();
     assert_eq!(above, [true, false, false]);
     assert!(picked("/b", "/b").is_empty());
 }
 
 #[test]
 fn what_ends_with_its_session_is_left_out_and_access_lists_stay() {
-    let mut picker = Picker::new("/a", "/a");
+    let mut picker = SubtreeSelector::new("/a", "/a");
     let locked = vec![Acl::world(Acl::READ)];
     picker.part(Part::Acl(1, locked.clone()));
     for (path, acl, owner) in [("/a", 1, 0), ("/a/b", 1, 99)] {
         let (path, data) = (path.to_owned(), None);
-        let stat = Persisted::new(1, 1, owner);
-        picker.part(Part::Node(Node {
+        let stat = StatPersisted::new(1, 1, owner);
+        picker.part(Part::Node(StoredZnode {
             path,
             data,
             acl,
@@ -78,22 +78,25 @@ fn what_ends_with_its_session_is_left_out_and_access_lists_stay() {
 #[test]
 fn parents_count_on_from_where_they_were() {
     let nodes = picked("/a", "/a");
-    let count = |times| Deed::Count("/a/kubectl-zk".to_owned(), times);
+    let count = |times| Op::AdvanceCounter("/a/kubectl-zk".to_owned(), times);
     let [a, b, c] = [0, 1, 2].map(|index| &nodes[index]);
-    let [create_b, create_c] = [b, c].map(Deed::Create);
-    let nothing = [There::Nothing; 3];
-    let all = [
-        Deed::Create(a),
-        count(6),
-        create_b.clone(),
-        create_c.clone(),
+    let [create_b, create_c] = [b, c].map(Op::Create);
+    let nothing = [ZnodeState::Missing; 3];
+    let all = [Op::Create(a), count(6), create_b.clone(), create_c.clone()];
+    assert_eq!(plan_ops(&nodes, &nothing), all);
+    let some = [
+        ZnodeState::Differs(3, 9),
+        ZnodeState::Missing,
+        ZnodeState::Missing,
     ];
-    assert_eq!(deeds(&nodes, &nothing), all);
-    let some = [There::Other(3, 9), There::Nothing, There::Nothing];
-    let rest = [Deed::SetData(a, 9), count(3), create_b, create_c];
-    assert_eq!(deeds(&nodes, &some), rest);
-    let unchanged = [There::Node(7), There::Node(0), There::Node(0)];
-    assert_eq!(deeds(&nodes, &unchanged), []);
+    let rest = [Op::SetData(a, 9), count(3), create_b, create_c];
+    assert_eq!(plan_ops(&nodes, &some), rest);
+    let unchanged = [
+        ZnodeState::Exists(7),
+        ZnodeState::Exists(0),
+        ZnodeState::Exists(0),
+    ];
+    assert_eq!(plan_ops(&nodes, &unchanged), []);
 }
 
 /// Slow counter updates run after all znodes exist.
@@ -101,8 +104,8 @@ fn parents_count_on_from_where_they_were() {
 fn large_numbers_come_last() {
     let mut nodes = picked("/a", "/a");
     nodes[0].children = 1_000_000;
-    let all = deeds(&nodes, &[There::Nothing; 3]);
-    assert!(matches!(&all[3], Deed::Count(_, 999_999)), "{all:?}");
+    let all = plan_ops(&nodes, &[ZnodeState::Missing; 3]);
+    assert!(matches!(&all[3], Op::AdvanceCounter(_, 999_999)), "{all:?}");
 }
 
 #[test]

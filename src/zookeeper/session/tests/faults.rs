@@ -135,7 +135,7 @@ async fn what_is_no_server_is_said_to_be_none() {
     assert!(
         matches!(error, SessionError::Malformed { source: BadReply::Length(got), .. } if got == length)
     );
-    for length in [-1i32, i32::MAX, LONGEST_REPLY + 1] {
+    for length in [-1i32, i32::MAX, MAX_REPLY_SIZE + 1] {
         let error = refused(vec![Answer::Bytes(length.to_be_bytes().to_vec())]).await;
         assert!(matches!(
             error,

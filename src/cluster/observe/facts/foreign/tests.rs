@@ -27,8 +27,8 @@ fn metadata(others: Value) -> ObjectMeta {
 }
 
 fn shown(metadata: &ObjectMeta) -> Vec<String> {
-    let fields = foreign(metadata);
-    fields.iter().map(Field::text).collect()
+    let fields = external_fields(metadata);
+    fields.iter().map(ExternalField::text).collect()
 }
 
 fn pod(spec: &Value) -> Value {
@@ -59,8 +59,8 @@ fn what_others_alone_manage_once_from_its_top() {
     let mut found = shown(&metadata(pod(&spec)));
     found.sort();
     assert_eq!(found, fields);
-    let first = &foreign(&metadata(pod(&spec)))[0];
-    assert_eq!(first.by, "kubectl-patch");
+    let first = &external_fields(&metadata(pod(&spec)))[0];
+    assert_eq!(first.manager, "kubectl-patch");
     assert_eq!(first.since, Some(1_796_032_800));
 }
 
@@ -89,14 +89,14 @@ fn they_are_taken_out_in_the_order_of_the_patch() {
         "f:absent": {},
         "f:finalizers": {"v:\"theirs\"": {}},
     });
-    let fields = foreign(&metadata(pod(&spec)));
+    let fields = external_fields(&metadata(pod(&spec)));
     let mut object = json!({"spec": {"template": {"spec": {
         "nodeSelector": {"disk": "ssd"},
         "containers": [{"name": "a"}, {"name": "zookeeper-server-1"}, {"name": "b"}],
         "finalizers": ["ours", "theirs"],
         "x/y~z": 1,
     }}}});
-    let steps = restore(&mut object, &fields, &json!({}));
+    let steps = revert_fields(&mut object, &fields, &json!({}));
     let left = json!({"spec": {"template": {"spec": {"containers": [{"name": "zookeeper-server-1"}], "finalizers": ["ours"]}}}});
     assert_eq!(object, left);
     let mut paths: Vec<&str> = steps.iter().filter_map(|it| it["path"].as_str()).collect();
@@ -131,7 +131,7 @@ fn what_is_ours_gets_its_value_back() {
     spec["nodeSelector"] = json!({"disk": "ssd"});
     spec["dnsPolicy"] = json!("Default");
     spec["containers"][0]["tty"] = json!(true);
-    let steps = restore(&mut live, &foreign(&metadata), &object("ours"));
+    let steps = revert_fields(&mut live, &external_fields(&metadata), &object("ours"));
     assert_eq!(live, object("ours"));
     assert_eq!(steps.len(), 4);
     let image =
@@ -157,7 +157,7 @@ fn entries_are_forgotten_from_the_last_on() {
     let metadata = metadata(pod(&json!({"f:nodeSelector": {}})));
     let paths = |managers: &[&str]| {
         let managers = managers.iter().copied().collect();
-        let steps = forget(&metadata, &managers);
+        let steps = remove_managers(&metadata, &managers);
         let paths = steps
             .iter()
             .map(|step| step["path"].as_str().unwrap().to_owned());
@@ -174,9 +174,9 @@ fn entries_are_forgotten_from_the_last_on() {
 
 #[test]
 fn what_a_field_is_of() {
-    let part = |metadata: &ObjectMeta| foreign(metadata)[0].part();
+    let part = |metadata: &ObjectMeta| external_fields(metadata)[0].part();
     let of_pod = |spec: &Value| part(&metadata(pod(spec)));
-    assert_eq!(of_pod(&json!({"f:nodeSelector": {}})), Part::Pod);
+    assert_eq!(of_pod(&json!({"f:nodeSelector": {}})), EditScope::Pod);
     let image = |container: &str| {
         let key = format!("k:{{\"name\":\"{container}\"}}");
         json!({"f:containers": {key: {"f:image": {}}}})
@@ -185,10 +185,10 @@ fn what_a_field_is_of() {
     ours.managed_fields.as_mut().unwrap()[0].fields_v1 = Some(serde_json::from_value(
         json!({"f:spec": {"f:replicas": {}, "f:template": {"f:spec": {"f:containers": {"k:{\"name\":\"zookeeper-server-1\"}": {".": {}}}}}}}),
     ).unwrap());
-    assert_eq!(part(&ours), Part::Value);
-    assert_eq!(of_pod(&image("istio")), Part::Pod);
+    assert_eq!(part(&ours), EditScope::Value);
+    assert_eq!(of_pod(&image("istio")), EditScope::Pod);
     let of = |field: &str| part(&metadata(json!({"f:spec": {field: {}}})));
-    assert_eq!(of("f:minAvailable"), Part::Value);
-    assert_eq!(of("f:ports"), Part::Value);
-    assert_eq!(of("f:updateStrategy"), Part::Rest);
+    assert_eq!(of("f:minAvailable"), EditScope::Value);
+    assert_eq!(of("f:ports"), EditScope::Value);
+    assert_eq!(of("f:updateStrategy"), EditScope::Rest);
 }

@@ -7,17 +7,17 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::cluster::observe::kept::Fact as _;
-use crate::cluster::observe::kept::Kept;
-use crate::cluster::observe::others::kept::Server;
-use crate::cluster::observe::others::kept::Set;
+use crate::cluster::observe::kept::Summary;
+use crate::cluster::observe::others::kept::ServerPod;
+use crate::cluster::observe::others::kept::StatefulSetSummary;
 use crate::ensemble::Version;
 use crate::ensemble::Zxid;
-use crate::ensemble::membership::ITSELF;
-use crate::ensemble::observed::Answer;
+use crate::ensemble::membership::WILDCARD_HOST;
 use crate::ensemble::observed::Monitor;
+use crate::ensemble::observed::ProbeResponse;
 
 /// A pod that declares the client, quorum and election ports.
-fn pod(name: &str, image: &str) -> Kept<Server> {
+fn pod(name: &str, image: &str) -> Summary<ServerPod> {
     let ports = json!([{"name": "client", "containerPort": 2181}, {"containerPort": 2888}, {"containerPort": 3888}]);
     let container = json!({"name": "server", "image": image, "ports": ports});
     let metadata = json!({"name": name, "namespace": "d", "uid": name});
@@ -29,7 +29,7 @@ fn pod(name: &str, image: &str) -> Kept<Server> {
 fn says(id: u8, leads: bool, list: &str) -> Probe {
     let list: Membership = list.parse().unwrap();
     let followers = list.voters().count().saturating_sub(1) as u64;
-    Probe::Answered(Box::new(Answer {
+    Probe::Answered(Box::new(ProbeResponse {
         id: Some(ServerId::any(id)),
         mode: if leads { Mode::Leader } else { Mode::Follower },
         version: Some(Version(3, 8, 6)),
@@ -47,20 +47,20 @@ fn says(id: u8, leads: bool, list: &str) -> Probe {
     }))
 }
 
-fn asked(pod: Kept<Server>, probe: Probe) -> Asked {
-    Asked { pod, probe }
+fn asked(pod: Summary<ServerPod>, probe: Probe) -> ProbedPod {
+    ProbedPod { pod, probe }
 }
 
-fn set(name: &str, replicas: usize) -> Sets {
+fn set(name: &str, replicas: usize) -> StatefulSets {
     let metadata = json!({"name": name, "namespace": "d"});
     let spec = json!({"replicas": replicas, "selector": {}, "serviceName": "", "template": {}});
-    let set: Kept<Set> =
+    let set: Summary<StatefulSetSummary> =
         serde_json::from_value(json!({"metadata": metadata, "spec": spec})).unwrap();
     [(("d".to_owned(), name.to_owned()), set)].into()
 }
 
-fn only(asked: Vec<Asked>, sets: &Sets) -> Observed {
-    let mut all = ensembles(Group::all(asked, sets));
+fn only(asked: Vec<ProbedPod>, sets: &StatefulSets) -> Observed {
+    let mut all = ensembles(PodGroup::all(asked, sets));
     assert_eq!(all.len(), 1, "{all:?}");
     all.remove(0)
 }
@@ -75,7 +75,7 @@ fn lists_that_say_the_same() {
     let list = |own: usize| {
         let host = |id| {
             if id == own {
-                ITSELF.to_owned()
+                WILDCARD_HOST.to_owned()
             } else {
                 format!("cp-{}.cp-headless.d", id - 1)
             }
@@ -87,7 +87,7 @@ fn lists_that_say_the_same() {
         let pod = pod(&format!("cp-{}", id - 1), "zookeeper:3.9.5");
         asked(pod, says(id, id == 2, &list(id.into())))
     });
-    let seen = only(servers.collect(), &Sets::new());
+    let seen = only(servers.collect(), &StatefulSets::new());
     assert_eq!((seen.name.as_str(), ids_of(&seen)), ("cp", vec![1, 2, 3]));
     assert_eq!(seen.verify(), Ok(ServerId::any(2)));
     let hosts = seen.committed().unwrap().servers.values().map(pod_of);
@@ -117,7 +117,7 @@ fn ids_from_zero() {
 #[test]
 fn without_a_list() {
     let old = |probe| match probe {
-        Probe::Answered(answer) => Probe::Answered(Box::new(Answer {
+        Probe::Answered(answer) => Probe::Answered(Box::new(ProbeResponse {
             version: Some(Version(3, 4, 10)),
             ..*answer
         })),
@@ -130,7 +130,7 @@ fn without_a_list() {
     let seen = only(servers, &set("zk", 3));
     let third = ServerId::any(3);
     assert_eq!(seen.committed().unwrap().voters().count(), 3);
-    assert!(seen.lacks_pod(third) && seen.answer_of(third).is_none());
+    assert!(seen.lacks_pod(third) && seen.response_of(third).is_none());
     assert_eq!(seen.voters_in_sync().len(), 2);
 }
 
@@ -140,16 +140,19 @@ fn two_sets_are_one_ensemble_if_their_lists_say_so() {
     let list = "server.1=a-0.h:2888:3888\nserver.10=b-0.h:2888:3888\nversion=0";
     let first = asked(pod("a-0", "zookeeper"), says(1, true, list));
     let second = |list| asked(pod("b-0", "zookeeper"), says(10, false, list));
-    let seen = only(vec![first.clone(), second(list)], &Sets::new());
+    let seen = only(vec![first.clone(), second(list)], &StatefulSets::new());
     assert_eq!((seen.name.as_str(), ids_of(&seen)), ("a", vec![1, 10]));
     // This also holds if no server of the second StatefulSet responds.
     let silent = asked(pod("b-0", "zookeeper"), Probe::Refused);
-    let seen = only(vec![first.clone(), silent], &Sets::new());
+    let seen = only(vec![first.clone(), silent], &StatefulSets::new());
     assert_eq!(ids_of(&seen), [1, 10]);
     let own = "server.10=b-0.h:2888:3888\nversion=0";
     let alone = "server.1=a-0.h:2888:3888\nversion=0";
     let first = asked(first.pod, says(1, true, alone));
-    let apart = ensembles(Group::all(vec![first, second(own)], &Sets::new()));
+    let apart = ensembles(PodGroup::all(
+        vec![first, second(own)],
+        &StatefulSets::new(),
+    ));
     assert_eq!(apart.len(), 2);
 }
 
@@ -162,7 +165,7 @@ fn lists_that_name_each_other() {
         asked(pod(&format!("{own}-0"), "zookeeper"), says(1, true, &list))
     };
     let both = vec![server("a", "b"), server("b", "a")];
-    let both = ensembles(Group::all(both, &Sets::new()));
+    let both = ensembles(PodGroup::all(both, &StatefulSets::new()));
     let names: Vec<&str> = both.iter().map(|seen| seen.name.as_str()).collect();
     assert_eq!(names, ["a", "b"]);
 }
@@ -173,7 +176,7 @@ fn a_set_for_each_server() {
     let list = (1..=3).map(|id| format!("server.{id}=zookeeper-{id}:2888:3888\n"));
     let list = list.collect::<String>() + "version=0";
     let sets = (1..=3).flat_map(|id| set(&format!("zookeeper-{id}"), 1));
-    let sets: Sets = sets.collect();
+    let sets: StatefulSets = sets.collect();
     let server = |id: u8, probe| asked(pod(&format!("zookeeper-{id}-0"), "zookeeper"), probe);
     let servers = vec![
         server(1, Probe::NotServing),
@@ -198,10 +201,10 @@ fn without_pods() {
         let metadata = json!({"name": "zk", "namespace": "d"});
         let spec =
             json!({"replicas": replicas, "selector": {}, "serviceName": "", "template": template});
-        let set: Kept<Set> =
+        let set: Summary<StatefulSetSummary> =
             serde_json::from_value(json!({"metadata": metadata, "spec": spec})).unwrap();
         let sets = [(("d".to_owned(), "zk".to_owned()), set)].into();
-        let seen = ensembles(Group::all(Vec::new(), &sets));
+        let seen = ensembles(PodGroup::all(Vec::new(), &sets));
         seen.iter().flat_map(ids_of).collect::<Vec<u8>>()
     };
     assert_eq!(looks(3, json!({"app": "zk"})), [1, 2, 3]);
@@ -227,7 +230,7 @@ fn ids_in_another_order() {
     };
     assert_eq!([1, 2, 3].map(pod), ["zk-1", "zk-0", "zk-2"]);
     // Two servers that report the same id are both included.
-    let seen = only(vec![server(0, 1), server(1, 1)], &Sets::new());
+    let seen = only(vec![server(0, 1), server(1, 1)], &StatefulSets::new());
     let pods = seen.members.values().filter(|it| it.pod.is_some());
     assert_eq!(pods.count(), 2);
 }
@@ -237,7 +240,7 @@ fn ids_in_another_order() {
 fn a_number_that_is_none() {
     for name in ["zookeeper-4711", "zookeeper-20261224193000"] {
         let server = asked(pod(name, "zookeeper"), Probe::Refused);
-        let seen = only(vec![server], &Sets::new());
+        let seen = only(vec![server], &StatefulSets::new());
         assert_eq!((seen.name.as_str(), ids_of(&seen)), (name, vec![1]));
     }
 }
@@ -255,7 +258,7 @@ fn one_that_is_down_is_not_swallowed() {
     };
     let down = |number: u8| asked(pod(&format!("b-{number}"), "zookeeper"), Probe::Refused);
     let all = vec![up(0), up(1), down(0), down(1), down(2)];
-    let all = ensembles(Group::all(all, &Sets::new()));
+    let all = ensembles(PodGroup::all(all, &StatefulSets::new()));
     let names: Vec<&str> = all.iter().map(|seen| seen.name.as_str()).collect();
     assert_eq!(names, ["a", "b"]);
 }
@@ -265,7 +268,7 @@ fn one_that_is_down_is_not_swallowed() {
 #[test]
 fn what_is_not_zookeeper() {
     let keeper = || match says(1, true, "") {
-        Probe::Answered(answer) => Probe::Answered(Box::new(Answer {
+        Probe::Answered(answer) => Probe::Answered(Box::new(ProbeResponse {
             version: None,
             ..*answer
         })),
@@ -273,7 +276,7 @@ fn what_is_not_zookeeper() {
     };
     let found = |image, probe| {
         let asked = vec![asked(pod("x-0", image), probe)];
-        ensembles(Group::all(asked, &Sets::new())).len()
+        ensembles(PodGroup::all(asked, &StatefulSets::new())).len()
     };
     assert_eq!(found("clickhouse-keeper", keeper()), 0);
     assert_eq!(found("bitnami/zookeeper", keeper()), 0);
@@ -287,7 +290,7 @@ fn the_conventions_own_pods_are_left_out() {
     let looks = |labels: Value| {
         let container = json!({"name": "zookeeper-server-1", "image": "zookeeper", "ports": [{"containerPort": 2888}, {"containerPort": 3888}]});
         let pod = json!({"metadata": {"labels": labels}, "spec": {"containers": [container]}});
-        Server::of(&serde_json::from_value::<v1::Pod>(pod).unwrap()).looks
+        ServerPod::of(&serde_json::from_value::<v1::Pod>(pod).unwrap()).is_candidate
     };
     assert!(looks(json!({"app": "zk"})));
     assert!(!looks(json!({"name": "zookeeper-pod", "server": "1"})));

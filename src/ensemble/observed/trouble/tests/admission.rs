@@ -10,7 +10,7 @@ fn refused(why: &str, seen: &Observed) -> Trouble {
         name: "zk-server-1".to_owned(),
         ..Workload::default()
     };
-    workload.refused(why, seen)
+    workload.diagnose_failed_create(why, seen)
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::*;
 use crate::ensemble::observed::Intent;
 
 /// Returns a member that terminated with this data load error.
-fn unread(said: &str) -> Member {
+fn member_with_load_error(said: &str) -> Member {
     let message = format!(
         "java.lang.RuntimeException: Unable to run quorum server \n\tat org.apache.zookeeper.server.quorum.QuorumPeer.loadDataBase(QuorumPeer.java:1204)\nCaused by: java.io.IOException: {said}\n\tat A.b(A.java:1)\n"
     );
@@ -24,7 +24,7 @@ fn unread(said: &str) -> Member {
 
 #[test]
 fn no_disk_is_given_up_for_a_limit_that_is_too_small() {
-    let long = unread("Unreasonable length = 3000090");
+    let long = member_with_load_error("Unreasonable length = 3000090");
     let what = "its data is larger than jute.maxbuffer allows, and not damaged: Unreasonable length = 3000090";
     check(&long, 0, what, true);
     let fix = |seen: &Observed| long.trouble(seen).unwrap().fix.unwrap();
@@ -47,7 +47,7 @@ fn no_disk_is_given_up_for_a_limit_that_is_too_small() {
 
 #[test]
 fn snapshots_that_cannot_be_read_have_two_causes() {
-    let snapshots = unread("Not able to find valid snapshots in /data/version-2");
+    let snapshots = member_with_load_error("Not able to find valid snapshots in /data/version-2");
     let what = "Not able to find valid snapshots in /data/version-2; see its log: if it says Unreasonable length, jute.maxbuffer is too small; otherwise they are damaged";
     check(&snapshots, 0, what, true);
     let fix = trouble(&snapshots, 0).unwrap().fix;
@@ -59,7 +59,7 @@ fn snapshots_that_cannot_be_read_have_two_causes() {
 #[test]
 fn damaged_data_is_told_between_two_crashes_too() {
     let between = |since| {
-        let mut member = unread("CRC check failed");
+        let mut member = member_with_load_error("CRC check failed");
         let pod = member.pod.as_mut().unwrap();
         (pod.running, pod.was_started, pod.running_since) = (true, true, Some(since));
         member.probe = Probe::Unreachable("connection refused".to_owned());
@@ -71,7 +71,7 @@ fn damaged_data_is_told_between_two_crashes_too() {
 
 #[test]
 fn damaged_data_is_replaced() {
-    let damaged = unread("CRC check failed");
+    let damaged = member_with_load_error("CRC check failed");
     check(&damaged, 0, "its data is damaged: CRC check failed", true);
     let fix = trouble(&damaged, 0).unwrap().fix;
     assert_eq!(fix.as_deref(), Some("kubectl zk replace zk --id 1"));
@@ -80,7 +80,7 @@ fn damaged_data_is_replaced() {
 /// `replace` would refuse and refer back to `status`.
 #[test]
 fn no_empty_disk_where_nobody_could_fill_it() {
-    let damaged = unread("CRC check failed");
+    let damaged = member_with_load_error("CRC check failed");
     let trouble = damaged.trouble(&fixture::ensemble(3, 0)).unwrap();
     let way = "kubectl zk repair zk --quorum -n default";
     assert!(trouble.what.ends_with(way), "{trouble:?}");
@@ -89,7 +89,7 @@ fn no_empty_disk_where_nobody_could_fill_it() {
 
 #[test]
 fn a_single_server_is_repaired_from_its_own_disk() {
-    let mut cut = unread("null");
+    let mut cut = member_with_load_error("null");
     let end = cut.pod.as_mut().unwrap().last_end.as_mut().unwrap();
     end.message = end.message.replace("IOException", "EOFException");
     let trouble = cut.trouble(&fixture::ensemble(1, 0)).unwrap();
@@ -102,7 +102,7 @@ fn a_single_server_is_repaired_from_its_own_disk() {
 /// lost.
 #[test]
 fn a_disk_that_is_bound_to_other_nodes() {
-    let mut bound = unread("");
+    let mut bound = member_with_load_error("");
     let pod = bound.pod.as_mut().unwrap();
     pod.last_end = None;
     pod.unschedulable =

@@ -20,7 +20,7 @@ fn only_a_repeated_cause_counts() {
         "java.net.SocketException: Socket closed",
         "a.b.SaslException: no",
     );
-    let found = |all: &[&str]| exception::repeated(&log(all)).map(str::to_owned);
+    let found = |all: &[&str]| exception::find_repeated(&log(all)).map(str::to_owned);
     assert_eq!(found(&[EPOCH]), None);
     assert_eq!(found(&[closed, closed, EPOCH]), None);
     assert_eq!(found(&[other, closed, other, closed]).unwrap(), other);
@@ -28,33 +28,33 @@ fn only_a_repeated_cause_counts() {
     let later = EPOCH.replace('1', "2");
     assert_eq!(found(&[EPOCH, &later]).unwrap(), later);
     let joined = log(&[EPOCH, EPOCH]) + "\nINFO - Peer state changed: following - broadcast";
-    assert_eq!(exception::repeated(&joined), None);
+    assert_eq!(exception::find_repeated(&joined), None);
 }
 
 /// Diagnoses server 3, which repeats the exception `thrown` while `serving` others are serving.
-fn throwing(thrown: &str, serving: u8) -> (Trouble, bool) {
+fn diagnose_exception(thrown: &str, serving: u8) -> (Trouble, bool) {
     let mut seen = fixture::ensemble(3, serving);
     let last = seen.members.values_mut().next_back().unwrap();
     last.probe = Probe::NotServing;
     last.pod.as_mut().unwrap().exception = Some(thrown.to_owned());
     let last = last.clone();
-    (last.trouble(&seen).unwrap(), last.fails_to_elect(&seen))
+    (last.trouble(&seen).unwrap(), last.is_election_stuck(&seen))
 }
 
 #[test]
 fn a_later_epoch_is_replaced_only_beside_a_quorum() {
-    let (beside, _) = throwing(EPOCH, 2);
+    let (beside, _) = diagnose_exception(EPOCH, 2);
     assert!(beside.lasting && beside.what.ends_with(EPOCH), "{beside:?}");
     assert_eq!(beside.fix.unwrap(), "kubectl zk replace zk --id 3");
     assert_eq!(
-        throwing(EPOCH, 1).0.fix.unwrap(),
+        diagnose_exception(EPOCH, 1).0.fix.unwrap(),
         "kubectl logs zk-server-3-0"
     );
 }
 
 #[test]
 fn a_record_that_is_too_long() {
-    let (trouble, _) = throwing(LENGTH, 0);
+    let (trouble, _) = diagnose_exception(LENGTH, 0);
     assert!(
         trouble.lasting && trouble.what.ends_with(LENGTH),
         "{trouble:?}"
@@ -65,13 +65,13 @@ fn a_record_that_is_too_long() {
 
 #[test]
 fn any_other_exception_is_quoted_and_is_critical_without_a_quorum() {
-    let (trouble, is_critical) = throwing("a.b.SaslException: no", 2);
+    let (trouble, is_critical) = diagnose_exception("a.b.SaslException: no", 2);
     assert_eq!(
         trouble.what,
         "it is running and cannot join: a.b.SaslException: no"
     );
     assert!(!trouble.lasting && !is_critical);
-    assert!(throwing("a.b.SaslException: no", 0).1);
+    assert!(diagnose_exception("a.b.SaslException: no", 0).1);
 }
 
 #[test]
@@ -82,7 +82,7 @@ fn an_election_that_does_not_end() {
             member.probe = Probe::NotServing;
             member.pod.as_mut().unwrap().unready_since = Some(seen.now - seconds);
         }
-        seen.members.values().any(|it| it.fails_to_elect(&seen))
+        seen.members.values().any(|it| it.is_election_stuck(&seen))
     };
     assert!(fails(2, 61) && !fails(2, 60) && !fails(1, 61));
 }

@@ -2,7 +2,7 @@
 //! do not.
 
 use super::*;
-use crate::ensemble::observed::Other;
+use crate::ensemble::observed::FailingContainer;
 
 const UNBOUND: &str =
     "0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: none";
@@ -111,7 +111,7 @@ fn only_a_refusal_or_an_unknown_registry_ends_the_wait_for_an_image() {
             expected,
         );
         let mut held = waiting("PodInitializing", "");
-        held.pod.as_mut().unwrap().other = Some(Other {
+        held.pod.as_mut().unwrap().other = Some(FailingContainer {
             name: "mesh".to_owned(),
             what: format!("init container mesh: ImagePullBackOff: {back_off}"),
             has_ended: false,

@@ -3,7 +3,7 @@
 use super::*;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
-use crate::ensemble::observed::Other;
+use crate::ensemble::observed::FailingContainer;
 
 #[test]
 fn a_silent_server_on_a_node_that_is_not_ready() {
@@ -22,13 +22,13 @@ fn a_silent_server_on_a_node_that_is_not_ready() {
 }
 
 /// Diagnoses the unreachable third server while the leader reports `counted` followers.
-fn told(counted: u64, change: impl Fn(&mut Member)) -> (String, Option<String>) {
+fn diagnose_last_server(counted: u64, change: impl Fn(&mut Member)) -> (String, Option<String>) {
     let mut seen = fixture::ensemble(3, 3);
     let (leader, last) = (
         ServerId::try_from(1).unwrap(),
         ServerId::try_from(3).unwrap(),
     );
-    let answer = fixture::answer_mut(seen.members.get_mut(&leader).unwrap());
+    let answer = fixture::response_mut(seen.members.get_mut(&leader).unwrap());
     answer.monitor.as_mut().unwrap().synced_followers = Some(counted);
     let member = seen.members.get_mut(&last).unwrap();
     member.probe = Probe::Unreachable("no answer within 3s".to_owned());
@@ -53,26 +53,37 @@ fn a_server_hangs_if_the_leader_has_lost_it_and_its_node_is_well() {
     let hangs = "it does not answer: no answer within 3s, and the leader does not count it as a follower in sync";
     let restart = Some("kubectl zk restart zk --id 3".to_owned());
     let hangs = (hangs.to_owned(), restart);
-    assert_eq!(told(1, |_| ()), hangs);
+    assert_eq!(diagnose_last_server(1, |_| ()), hangs);
     let probed = |member: &mut Member| {
         let pod = member.pod.as_mut().unwrap();
         (pod.ready, pod.fails_probe) = (false, true);
     };
-    assert_eq!(told(1, probed), hangs, "its node has seen it, too");
+    assert_eq!(
+        diagnose_last_server(1, probed),
+        hangs,
+        "its node has seen it, too"
+    );
     let silent = "it does not answer: no answer within 3s".to_owned();
     let describe = Some("kubectl describe pod zk-server-3-0".to_owned());
     let unknown = (silent, describe);
-    assert_eq!(told(2, |_| ()), unknown, "it follows");
+    assert_eq!(diagnose_last_server(2, |_| ()), unknown, "it follows");
     let [first, last] = [1, 3].map(|id| ServerId::try_from(id).unwrap());
     let mut seen = fixture::ensemble(3, 3);
-    let leader = fixture::answer_mut(seen.members.get_mut(&first).unwrap());
+    let leader = fixture::response_mut(seen.members.get_mut(&first).unwrap());
     leader.monitor.as_mut().unwrap().synced_followers = Some(1);
     let members = leader.config.as_mut().unwrap();
     members.servers.get_mut(&last).unwrap().role = Role::Observer;
     seen.members.get_mut(&last).unwrap().probe = Probe::NotServing;
-    assert!(!seen.is_uncounted(last), "an observer is never counted");
+    assert!(
+        !seen.is_uncounted_by_leader(last),
+        "an observer is never counted"
+    );
     let away = |member: &mut Member| member.pod.as_mut().unwrap().ready = false;
-    assert_eq!(told(1, away), unknown, "its node may be away");
+    assert_eq!(
+        diagnose_last_server(1, away),
+        unknown,
+        "its node may be away"
+    );
 }
 
 /// An injected container runs before the server's.
@@ -81,7 +92,7 @@ fn another_container_holds_it_up() {
     let mut held = waiting("PodInitializing", "");
     let pod = held.pod.as_mut().unwrap();
     pod.node = Some("n3".to_owned());
-    pod.other = Some(Other {
+    pod.other = Some(FailingContainer {
         name: "setup".to_owned(),
         what: "init container setup: it exited with code 4".to_owned(),
         has_ended: true,
@@ -127,7 +138,7 @@ fn a_server_that_started_without_the_leaders_service_is_to_be_restarted() {
 #[test]
 fn a_server_that_has_just_started_is_not_restarted_while_it_may_load() {
     let started = |since| {
-        told(1, |member| {
+        diagnose_last_server(1, |member| {
             let pod = member.pod.as_mut().unwrap();
             (pod.ready, pod.fails_probe) = (false, true);
             (pod.running_since, pod.unready_since) = (Some(since), Some(690));
@@ -158,7 +169,11 @@ fn an_observer_or_the_only_server_hangs_if_its_probe_fails_too() {
     assert_eq!(fix(one, 1, false), "kubectl describe pod zk-server-1-0");
     let mut three = fixture::ensemble(3, 3);
     for member in three.members.values_mut() {
-        let list = &mut fixture::answer_mut(member).config.as_mut().unwrap().servers;
+        let list = &mut fixture::response_mut(member)
+            .config
+            .as_mut()
+            .unwrap()
+            .servers;
         list.get_mut(&ServerId::any(3)).unwrap().role = Role::Observer;
     }
     assert_eq!(fix(three, 3, true), "kubectl zk restart zk --id 3");

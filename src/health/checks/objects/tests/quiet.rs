@@ -1,30 +1,30 @@
 //! Tests the cases in which missing objects are not reported.
 
 use super::*;
-use crate::ensemble::change::Aim;
-use crate::ensemble::change::Change;
+use crate::ensemble::change::Announcement;
+use crate::ensemble::change::ChangeGoal;
 use crate::health::checks::all;
 
 /// Covers objects that are about to be created or deleted, or cannot be listed.
 #[test]
 fn nothing_is_said_of_what_is_made_goes_or_is_hidden() {
-    let mut bare = whole();
+    let mut bare = complete_ensemble();
     all_routes(&mut bare).clear();
     bare.config_maps = Fact::Known(BTreeSet::new());
     let of_objects = |seen: &Observed| {
         let rules = all()
             .filter(|rule| ["client-service", "server-service", "no-config"].contains(&rule.id));
-        rules.flat_map(|rule| told(rule, seen)).count()
+        rules.flat_map(|rule| finding_lines(rule, seen)).count()
     };
     assert_eq!(of_objects(&bare), 8);
     let mut updated = bare.clone();
     updated.updating = true;
     assert_eq!(of_objects(&updated), 0);
     let mut changed = bare.clone();
-    changed.change = Some(Change {
-        aim: Aim::of(Verb::Restart),
+    changed.change = Some(Announcement {
+        aim: ChangeGoal::of(Operation::Restart),
         seen: bare.now,
-        ..Change::unreadable()
+        ..Announcement::unreadable()
     });
     assert_eq!(of_objects(&changed), 0, "a command drives it");
     let mut foreign = bare.clone();
@@ -53,9 +53,9 @@ fn nothing_is_said_of_what_is_made_goes_or_is_hidden() {
     made.sealed = Fact::Known(false);
     assert_eq!(of_objects(&made), 0);
     let mut goes = bare.clone();
-    goes.change = Some(Change {
-        aim: Aim::of(Verb::Delete),
-        ..Change::unreadable()
+    goes.change = Some(Announcement {
+        aim: ChangeGoal::of(Operation::Delete),
+        ..Announcement::unreadable()
     });
     assert_eq!(of_objects(&goes), 0);
     let mut hidden = bare;

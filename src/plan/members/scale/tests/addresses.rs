@@ -6,7 +6,7 @@ use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Intent;
-use crate::ensemble::observed::fixture::answer_mut;
+use crate::ensemble::observed::fixture::response_mut;
 use crate::ensemble::observed::quorum::voters;
 use crate::plan::members::addresses::drifted;
 use crate::plan::members::addresses::next;
@@ -42,7 +42,7 @@ fn restarted(world: &mut World, servers: &[ServerId]) {
         line.host = world.seen.members[id].address.clone().unwrap();
     }
     for id in servers {
-        answer_mut(world.seen.members.get_mut(id).unwrap()).config = Some(list.clone());
+        response_mut(world.seen.members.get_mut(id).unwrap()).config = Some(list.clone());
     }
 }
 
@@ -51,7 +51,12 @@ fn restarted(world: &mut World, servers: &[ServerId]) {
 fn check(world: &World, step: &Step, wrote: bool) {
     let seen = &world.seen;
     let leader = seen.leader().map(|(leader, _)| leader.id).unwrap();
-    let list_of = |id: &ServerId| seen.answer_of(*id).filter(|it| it.votes())?.config.as_ref();
+    let list_of = |id: &ServerId| {
+        seen.response_of(*id)
+            .filter(|it| it.votes())?
+            .config
+            .as_ref()
+    };
     let by_it = |id: &ServerId| list_of(id).is_some_and(|it| it.version == world.list.version);
     let is_ahead = |id: &ServerId| list_of(id) != Some(&world.list);
     assert!(voters(&world.list).iter().all(by_it), "all are in sync");
@@ -84,7 +89,7 @@ fn drive(world: &mut World) -> usize {
                 assert_eq!(wrote, 0 < restated, "a write comes last");
                 return restated;
             }
-            Next::Wait(_) => world.pass(),
+            Next::Wait(_) => world.tick(),
             Next::Refuse(refusal) => panic!("{refusal}"),
             Next::Do(step) => {
                 check(world, &step, wrote);
@@ -141,19 +146,19 @@ fn what_cannot_be_stated_is_refused() {
     let no_intent = refusal(|seen| seen.intent = Intent::Absent);
     assert_eq!(no_intent, Refusal::Unreadable("there is none".to_owned()));
     let observes = refusal(|seen| {
-        answer_mut(seen.members.get_mut(&id(3)).unwrap()).mode = Mode::Observer;
+        response_mut(seen.members.get_mut(&id(3)).unwrap()).mode = Mode::Observer;
     });
     assert!(matches!(observes, Refusal::Unsynced { missing, .. } if missing == ids(&[3])));
     let no_address = refusal(|seen| {
         let member = seen.members.get_mut(&id(2)).unwrap();
         member.address = None;
-        let list = answer_mut(member).config.as_mut().unwrap();
+        let list = response_mut(member).config.as_mut().unwrap();
         list.servers.get_mut(&id(2)).unwrap().host = "elsewhere".to_owned();
     });
     let text = "server 2 has no address: its Service is missing";
     assert_eq!(no_address.to_string(), text);
     let no_leader = refusal(|seen| {
-        answer_mut(seen.members.get_mut(&id(1)).unwrap()).mode = Mode::Follower;
+        response_mut(seen.members.get_mut(&id(1)).unwrap()).mode = Mode::Follower;
     });
     assert!(matches!(no_leader, Refusal::NoQuorum(_)));
 }

@@ -8,8 +8,8 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::membership::Role;
+use crate::plan::members::scale::tests::witness::InvariantResult;
 use crate::plan::members::scale::tests::witness::VOTES;
-use crate::plan::members::scale::tests::witness::Verdict;
 use crate::plan::members::scale::tests::witness::holds;
 use crate::plan::members::scale::tests::witness::in_step;
 use crate::plan::members::scale::tests::witness::leading;
@@ -17,7 +17,7 @@ use crate::plan::members::scale::tests::witness::non_voting;
 use crate::plan::members::scale::tests::witness::runs;
 
 /// A reconfiguration, with the servers that are in sync.
-pub(crate) struct Change<'a> {
+pub(crate) struct ReconfigCheck<'a> {
     leader: ServerId,
     list: &'a Membership,
     join: &'a Roles,
@@ -29,7 +29,7 @@ pub(crate) struct Change<'a> {
     joiners: BTreeSet<ServerId>,
 }
 
-impl<'a> Change<'a> {
+impl<'a> ReconfigCheck<'a> {
     pub(crate) fn new(
         seen: &'a Observed,
         join: &'a Roles,
@@ -53,7 +53,7 @@ impl<'a> Change<'a> {
         })
     }
 
-    pub(crate) fn check(&self, seen: &Observed, wanted: &Roles, version: u64) -> Verdict {
+    pub(crate) fn check(&self, seen: &Observed, wanted: &Roles, version: u64) -> InvariantResult {
         holds(self.list.version == Some(version), "the version is stated")?;
         self.leads_to(wanted)?;
         self.keeps_majorities(seen)?;
@@ -68,7 +68,7 @@ impl<'a> Change<'a> {
     }
 
     /// Checks that the change moves towards the goal. An observer may leave to rejoin as a voter.
-    fn leads_to(&self, wanted: &Roles) -> Verdict {
+    fn leads_to(&self, wanted: &Roles) -> InvariantResult {
         holds(!self.touched.is_empty(), "a change changes something")?;
         let have = |id: &ServerId| self.list.servers.get(id).map(|line| line.role);
         let towards = |(id, role): (&ServerId, &Role)| {
@@ -91,7 +91,7 @@ impl<'a> Change<'a> {
         })
     }
 
-    fn keeps_majorities(&self, seen: &Observed) -> Verdict {
+    fn keeps_majorities(&self, seen: &Observed) -> InvariantResult {
         let votes = |(id, role): (&ServerId, &Role)| (*role == Role::Participant).then_some(*id);
         let new: BTreeSet<ServerId> = self.join.iter().filter_map(votes).collect();
         let stay: BTreeSet<ServerId> = &self.voters - &self.touched;

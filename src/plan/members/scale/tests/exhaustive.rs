@@ -9,10 +9,10 @@ use crate::plan::members::scale::Goal;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::pairs;
-use crate::plan::members::scale::tests::plan::End;
-use crate::plan::members::scale::tests::plan::Plan;
-use crate::plan::members::scale::tests::plan::arrive;
-use crate::plan::members::scale::tests::plan::arrived;
+use crate::plan::members::scale::tests::plan::RunOutcome;
+use crate::plan::members::scale::tests::plan::TestDriver;
+use crate::plan::members::scale::tests::plan::assert_goal_reached;
+use crate::plan::members::scale::tests::plan::run_to_goal;
 use crate::plan::members::scale::tests::sizes;
 use crate::plan::members::scale::tests::without_data;
 use crate::plan::members::scale::tests::world::World;
@@ -44,37 +44,37 @@ impl Case {
 
     /// Asserts the expected outcome when no server recovers.
     fn check(&self, mut world: World) {
-        let mut plan = Plan::new(self.to, &world);
+        let mut plan = TestDriver::new(self.to, &world);
         let end = plan.drive(&mut world);
         let same = self.from.roles() == self.to.roles();
         let wanted = |id: &ServerId| self.to.roles().contains_key(id);
         match (self.leader, end) {
-            (None, End::Stuck(reason)) if same => {
+            (None, RunOutcome::Stuck(reason)) if same => {
                 assert_eq!(reason, Reason::Quorum(Unverified::NoLeader));
             }
-            (None, End::Refused(Refusal::NoQuorum(Unverified::NoLeader))) if !same => {}
-            (Some(_), End::Done) if same => assert!(plan.steps.is_empty()),
-            (Some(_), End::Refused(Refusal::Unsynced { missing, .. })) => {
+            (None, RunOutcome::Refused(Refusal::NoQuorum(Unverified::NoLeader))) if !same => {}
+            (Some(_), RunOutcome::Done) if same => assert!(plan.steps.is_empty()),
+            (Some(_), RunOutcome::Refused(Refusal::Unsynced { missing, .. })) => {
                 assert_eq!(missing, self.missing());
             }
-            (Some(_), End::Stuck(Reason::Unsynced(late, _))) => {
+            (Some(_), RunOutcome::Stuck(Reason::Unsynced(late, _))) => {
                 assert!(self.down.contains(&late) && wanted(&late));
             }
-            (Some(_), End::Done) => assert!(!self.down.iter().any(wanted)),
+            (Some(_), RunOutcome::Done) => assert!(!self.down.iter().any(wanted)),
             (_, end) => panic!("{end:?}: {plan:#?}\n{world:#?}"),
         }
-        self.goes_on(plan, world);
+        self.check_recovery(plan, world);
     }
 
     /// Asserts that a refusal changed nothing, and that the goal is reached after all servers
     /// recover. A run that had not started then duplicates another case, so one in seven is enough.
-    fn goes_on(&self, mut plan: Plan, mut world: World) {
+    fn check_recovery(&self, mut plan: TestDriver, mut world: World) {
         let refuses = self.leader.is_none() || !self.missing().is_empty();
         let idle = refuses || self.from.roles() == self.to.roles();
         assert_eq!(plan.steps.is_empty(), idle);
         if !idle || self.number.is_multiple_of(7) {
             world.recover();
-            plan.arrive(&mut world);
+            plan.run_to_goal(&mut world);
         }
     }
 }
@@ -98,7 +98,7 @@ pub(crate) fn leaders(from: Goal, down: &BTreeSet<ServerId>) -> Vec<Option<Serve
 }
 
 /// Calls `each` for every small ensemble, set of down servers, and leader.
-fn beginnings(mut each: impl FnMut(Goal, &BTreeSet<ServerId>, Option<ServerId>)) {
+fn for_each_initial_state(mut each: impl FnMut(Goal, &BTreeSet<ServerId>, Option<ServerId>)) {
     for from in sizes(5, 2) {
         let all: Vec<ServerId> = from.roles().into_keys().collect();
         for down in subsets(&all) {
@@ -112,10 +112,10 @@ fn beginnings(mut each: impl FnMut(Goal, &BTreeSet<ServerId>, Option<ServerId>))
 #[test]
 fn every_ensemble_with_every_server_down_comes_to_every_goal() {
     let mut number = 0;
-    beginnings(|from, down, leader| {
+    for_each_initial_state(|from, down, leader| {
         let mut world = World::new(from, leader.unwrap_or(id(1)));
         world.crash(down.iter().copied());
-        world.pass();
+        world.tick();
         for to in sizes(5, 2) {
             let case = Case {
                 from,
@@ -143,7 +143,7 @@ fn every_plan_is_foretold() {
             let world = World::new(from, leader);
             let next = |seen: &_, run: &_| crate::plan::members::scale::next(&to, seen, run);
             let foretold = simulate::plan(world.seen.clone(), Run::default(), next);
-            let steps = arrive(to, &mut world.clone()).steps;
+            let steps = run_to_goal(to, &mut world.clone()).steps;
             assert_eq!(foretold, Ok(simulate::Plan { steps, waits: None }));
             cases += 1;
         }
@@ -156,11 +156,11 @@ fn every_plan_is_foretold() {
 fn kept_disks_wait() {
     for size in sizes(3, 1) {
         let mut world = World::new(goal(3, 1), id(1));
-        arrive(size, &mut world);
+        run_to_goal(size, &mut world);
         assert_eq!(world.seen.disks.len(), 4);
-        arrive(without_data(size), &mut world);
+        run_to_goal(without_data(size), &mut world);
         assert_eq!(world.seen.disks.len(), size.roles().len());
-        arrive(goal(3, 1), &mut world);
-        arrived(&world, goal(3, 1));
+        run_to_goal(goal(3, 1), &mut world);
+        assert_goal_reached(&world, goal(3, 1));
     }
 }

@@ -6,10 +6,10 @@ use crate::plan::members::scale::Goal;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::pairs;
-use crate::plan::members::scale::tests::plan::End;
-use crate::plan::members::scale::tests::plan::Plan;
-use crate::plan::members::scale::tests::plan::arrive;
-use crate::plan::members::scale::tests::plan::arrived;
+use crate::plan::members::scale::tests::plan::RunOutcome;
+use crate::plan::members::scale::tests::plan::TestDriver;
+use crate::plan::members::scale::tests::plan::assert_goal_reached;
+use crate::plan::members::scale::tests::plan::run_to_goal;
 use crate::plan::members::scale::tests::without_data;
 use crate::plan::members::scale::tests::world::World;
 use crate::plan::step::Next;
@@ -21,14 +21,14 @@ fn last(size: Goal) -> ServerId {
 }
 
 /// Calls `look` at every intermediate state of a scale.
-fn every_moment(from: Goal, to: Goal, mut look: impl FnMut(&Plan, &World)) {
+fn every_moment(from: Goal, to: Goal, mut look: impl FnMut(&TestDriver, &World)) {
     let mut world = World::new(from, last(from));
-    let mut plan = Plan::new(to, &world);
+    let mut plan = TestDriver::new(to, &world);
     loop {
         look(&plan, &world);
-        match plan.turn(&mut world) {
+        match plan.advance(&mut world) {
             None => {}
-            Some(end) => return assert_eq!(end, End::Done),
+            Some(end) => return assert_eq!(end, RunOutcome::Done),
         }
     }
 }
@@ -42,8 +42,8 @@ fn cut_off_anywhere_it_goes_on_or_back() {
             _ => without_data(to),
         };
         every_moment(from, to, |_, world| {
-            arrive(to, &mut world.clone());
-            arrive(from, &mut world.clone());
+            run_to_goal(to, &mut world.clone());
+            run_to_goal(from, &mut world.clone());
             cases += 2;
         });
     }
@@ -73,7 +73,7 @@ fn others_change_the_list_meanwhile() {
     println!("{cases} lists changed by others");
 }
 
-fn changed_meanwhile(mut plan: Plan, mut world: World, removed: Option<ServerId>) {
+fn changed_meanwhile(mut plan: TestDriver, mut world: World, removed: Option<ServerId>) {
     let next = plan.decide(&world);
     let leads = world.seen.leader().map(|(leader, _)| leader.id);
     let others = world.list.voters().any(|(id, _)| Some(id) != removed);
@@ -88,7 +88,7 @@ fn changed_meanwhile(mut plan: Plan, mut world: World, removed: Option<ServerId>
             "{plan:#?}"
         );
     }
-    plan.arrive(&mut world);
+    plan.run_to_goal(&mut world);
 }
 
 /// A desired server is recreated. A surplus one is not.
@@ -99,8 +99,8 @@ fn a_stateful_set_is_deleted_by_hand() {
         every_moment(from, to, |plan, world| {
             for lost in world.seen.members.keys() {
                 let (mut plan, mut world) = (plan.clone(), world.clone());
-                world.lose(*lost);
-                world.pass();
+                world.delete_stateful_set(*lost);
+                world.tick();
                 cases += 1;
                 after_a_loss(&mut plan, &mut world);
             }
@@ -109,17 +109,19 @@ fn a_stateful_set_is_deleted_by_hand() {
     println!("{cases} StatefulSets deleted by hand");
 }
 
-fn after_a_loss(plan: &mut Plan, world: &mut World) {
+fn after_a_loss(plan: &mut TestDriver, world: &mut World) {
     let begun = !plan.steps.is_empty();
     match plan.drive(world) {
-        End::Done => {}
-        End::Refused(refusal) => assert!(!begun && refusal.may_pass(), "{refusal}: {plan:#?}"),
-        End::Stuck(Reason::Quorum(_)) => {
+        RunOutcome::Done => {}
+        RunOutcome::Refused(refusal) => {
+            assert!(!begun && refusal.is_transient(), "{refusal}: {plan:#?}")
+        }
+        RunOutcome::Stuck(Reason::Quorum(_)) => {
             let wanted = |id| plan.goal.roles().contains_key(&id);
             let lost = world.list.voters().any(|(id, _)| !wanted(id));
             assert!(lost && world.up().len() * 2 <= world.list.voters().count());
         }
-        end @ End::Stuck(_) => panic!("{end:?}: {plan:#?}\n{world:#?}"),
+        end @ RunOutcome::Stuck(_) => panic!("{end:?}: {plan:#?}\n{world:#?}"),
     }
 }
 
@@ -134,15 +136,15 @@ fn a_joiner_crashes_before_it_is_on_the_list() {
     let grows = |(from, to): &(Goal, Goal)| !joiners(*from, *to).is_empty();
     for (from, to) in pairs(5, 2).filter(grows) {
         let mut world = World::new(from, last(from));
-        let mut plan = Plan::new(to, &world);
+        let mut plan = TestDriver::new(to, &world);
         plan.until(&mut world, |step| matches!(step, Step::Start { .. }));
         let crashed = joiners(from, to)[0];
         world.crash([crashed]);
         let end = plan.drive(&mut world);
-        assert!(matches!(end, End::Stuck(Reason::Joining(late, _)) if late == crashed));
+        assert!(matches!(end, RunOutcome::Stuck(Reason::Joining(late, _)) if late == crashed));
         assert!(!world.list.servers.contains_key(&crashed));
         world.recover();
-        plan.arrive(&mut world);
+        plan.run_to_goal(&mut world);
     }
 }
 
@@ -152,28 +154,28 @@ fn a_joiner_crashes_after_it_is_on_the_list() {
     for (from, to) in pairs(5, 2).filter(grows) {
         let crashed = joiners(from, to)[0];
         let mut world = World::new(from, last(from));
-        let mut plan = Plan::new(to, &world);
+        let mut plan = TestDriver::new(to, &world);
         while !world.list.servers.contains_key(&crashed) {
-            assert_eq!(plan.turn(&mut world), None);
+            assert_eq!(plan.advance(&mut world), None);
         }
         world.crash([crashed]);
         let end = plan.drive(&mut world);
-        assert!(matches!(end, End::Stuck(_)), "{end:?}");
+        assert!(matches!(end, RunOutcome::Stuck(_)), "{end:?}");
         let back = arrive_back(from, world.clone());
         assert!(back || to.roles()[&crashed] == Role::Participant);
         world.recover();
-        plan.arrive(&mut world);
+        plan.run_to_goal(&mut world);
     }
 }
 
 /// Scales back to `from`, and returns whether that succeeded before the joining server recovered.
 fn arrive_back(from: Goal, mut world: World) -> bool {
-    let mut plan = Plan::new(from, &world);
+    let mut plan = TestDriver::new(from, &world);
     let end = plan.drive(&mut world);
-    if end != End::Done {
+    if end != RunOutcome::Done {
         world.recover();
-        plan.arrive(&mut world);
+        plan.run_to_goal(&mut world);
     }
-    arrived(&world, from);
-    end == End::Done
+    assert_goal_reached(&world, from);
+    end == RunOutcome::Done
 }

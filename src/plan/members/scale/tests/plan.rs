@@ -7,8 +7,8 @@ use crate::ensemble::observed::Fact;
 use crate::plan::members::scale::Goal;
 use crate::plan::members::scale::next;
 use crate::plan::members::scale::tests::id;
-use crate::plan::members::scale::tests::witness::Verdict;
-use crate::plan::members::scale::tests::witness::Witness;
+use crate::plan::members::scale::tests::witness::InvariantChecker;
+use crate::plan::members::scale::tests::witness::InvariantResult;
 use crate::plan::members::scale::tests::witness::covers;
 use crate::plan::members::scale::tests::witness::is_intended;
 use crate::plan::members::scale::tests::witness::present;
@@ -23,7 +23,7 @@ use crate::plan::step::Step;
 const TURNS: usize = 400;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum End {
+pub(crate) enum RunOutcome {
     Done,
     Refused(Refusal),
     /// The run waits without making progress.
@@ -31,26 +31,26 @@ pub(crate) enum End {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Plan {
+pub(crate) struct TestDriver {
     pub(crate) goal: Goal,
     pub(crate) run: Run,
     pub(crate) steps: Vec<Step>,
     began: i64,
-    witness: Witness,
+    witness: InvariantChecker,
     turns: usize,
     /// The number of consecutive waits without progress, limited by `patience`.
     waits: usize,
     patience: usize,
 }
 
-impl Plan {
+impl TestDriver {
     pub(crate) fn new(goal: Goal, world: &World) -> Self {
         Self {
             goal,
             run: Run::default(),
             steps: Vec::new(),
             began: world.clock,
-            witness: Witness::new(goal),
+            witness: InvariantChecker::new(goal),
             turns: 0,
             waits: 0,
             patience: if world.dice.is_some() { 40 } else { 5 },
@@ -87,7 +87,7 @@ impl Plan {
     }
 
     #[track_caller]
-    fn holds(&self, world: &World, step: &Step, verdict: Verdict) {
+    fn holds(&self, world: &World, step: &Step, verdict: InvariantResult) {
         if let Err(rule) = verdict {
             let Self { goal, steps, .. } = self;
             panic!("{rule}: {step:?}\nto {goal:?} after {steps:#?}\n{world:#?}");
@@ -106,7 +106,7 @@ impl Plan {
     /// Performs one step or waits once. Asserts that a sufficient disruption budget stays
     /// sufficient.
     #[track_caller]
-    pub(crate) fn turn(&mut self, world: &mut World) -> Option<End> {
+    pub(crate) fn advance(&mut self, world: &mut World) -> Option<RunOutcome> {
         self.turns += 1;
         assert!(self.turns < TURNS, "no end: {self:#?}\n{world:#?}");
         let covered = |world: &World| covers(&world.seen, present(&world.seen).len());
@@ -115,11 +115,13 @@ impl Plan {
             Next::Done => {
                 let served = self.steps.is_empty() || self.witness.is_served(&world.seen);
                 assert!(served, "done before all serve: {self:#?}\n{world:#?}");
-                return Some(End::Done);
+                return Some(RunOutcome::Done);
             }
-            Next::Refuse(refusal) => return Some(End::Refused(refusal)),
-            Next::Wait(reason) if self.patience <= self.waits => return Some(End::Stuck(reason)),
-            Next::Wait(_) => (self.waits, ()) = (self.waits + 1, world.pass()),
+            Next::Refuse(refusal) => return Some(RunOutcome::Refused(refusal)),
+            Next::Wait(reason) if self.patience <= self.waits => {
+                return Some(RunOutcome::Stuck(reason));
+            }
+            Next::Wait(_) => (self.waits, ()) = (self.waits + 1, world.tick()),
             Next::Do(step) => (self.waits, ()) = (0, self.perform(world, step)),
         }
         assert!(
@@ -130,10 +132,10 @@ impl Plan {
     }
 
     #[track_caller]
-    pub(crate) fn drive(&mut self, world: &mut World) -> End {
+    pub(crate) fn drive(&mut self, world: &mut World) -> RunOutcome {
         self.waits = 0;
         loop {
-            if let Some(end) = self.turn(world) {
+            if let Some(end) = self.advance(world) {
                 return end;
             }
         }
@@ -143,39 +145,39 @@ impl Plan {
     #[track_caller]
     pub(crate) fn until(&mut self, world: &mut World, kind: fn(&Step) -> bool) {
         while !self.steps.last().is_some_and(kind) {
-            assert_eq!(self.turn(world), None, "{self:#?}");
+            assert_eq!(self.advance(world), None, "{self:#?}");
         }
     }
 
     /// Runs until the goal is reached, retrying transient refusals as the command does.
     #[track_caller]
-    pub(crate) fn arrive(&mut self, world: &mut World) {
+    pub(crate) fn run_to_goal(&mut self, world: &mut World) {
         let mut end = self.drive(world);
-        while let End::Refused(refusal) = &end
-            && refusal.may_pass()
+        while let RunOutcome::Refused(refusal) = &end
+            && refusal.is_transient()
             && self.waits < self.patience
         {
             let waits = self.waits + 1;
-            world.pass();
+            world.tick();
             end = self.drive(world);
             self.waits += waits;
         }
-        assert_eq!(end, End::Done, "{self:#?}\n{world:#?}");
-        arrived(world, self.goal);
+        assert_eq!(end, RunOutcome::Done, "{self:#?}\n{world:#?}");
+        assert_goal_reached(world, self.goal);
     }
 }
 
 /// Starts a new run and drives it to the goal.
 #[track_caller]
-pub(crate) fn arrive(goal: Goal, world: &mut World) -> Plan {
-    let mut plan = Plan::new(goal, world);
-    plan.arrive(world);
+pub(crate) fn run_to_goal(goal: Goal, world: &mut World) -> TestDriver {
+    let mut plan = TestDriver::new(goal, world);
+    plan.run_to_goal(world);
     plan
 }
 
 /// Asserts that the model matches the goal and no step remains.
 #[track_caller]
-pub(crate) fn arrived(world: &World, goal: Goal) {
+pub(crate) fn assert_goal_reached(world: &World, goal: Goal) {
     let (seen, wanted) = (&world.seen, goal.roles());
     let is_wanted = |id: &ServerId| wanted.contains_key(id);
     assert_eq!(world.list.roles(), wanted, "the list: {world:#?}");
@@ -192,7 +194,11 @@ pub(crate) fn arrived(world: &World, goal: Goal) {
 }
 
 /// Returns the first decision after `change` is applied.
-pub(crate) fn first(to: Goal, mut world: World, change: impl FnOnce(&mut Observed)) -> Next {
+pub(crate) fn first_decision(
+    to: Goal,
+    mut world: World,
+    change: impl FnOnce(&mut Observed),
+) -> Next {
     change(&mut world.seen);
     next(&to, &world.seen, &Run::default())
 }
@@ -214,13 +220,13 @@ pub(crate) fn waits(next: Next) -> Reason {
 }
 
 /// Returns a run that is about to reconfigure, and its model.
-pub(crate) fn before_the_change(from: Goal, to: Goal) -> (Plan, World) {
+pub(crate) fn before_the_change(from: Goal, to: Goal) -> (TestDriver, World) {
     let mut world = World::new(from, id(1));
-    let mut plan = Plan::new(to, &world);
+    let mut plan = TestDriver::new(to, &world);
     loop {
         match plan.decide(&world) {
             Next::Do(Step::Reconfigure { .. }) => return (plan, world),
-            _ => assert_eq!(plan.turn(&mut world), None),
+            _ => assert_eq!(plan.advance(&mut world), None),
         }
     }
 }

@@ -2,17 +2,17 @@
 
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::fixture::answer_mut;
+use crate::ensemble::observed::fixture::response_mut;
 use crate::plan::members::scale::next;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::ids;
-use crate::plan::members::scale::tests::plan::Plan;
-use crate::plan::members::scale::tests::plan::first;
+use crate::plan::members::scale::tests::plan::TestDriver;
+use crate::plan::members::scale::tests::plan::first_decision;
 use crate::plan::members::scale::tests::plan::refused;
 use crate::plan::members::scale::tests::plan::waits;
 use crate::plan::members::scale::tests::world::World;
@@ -28,8 +28,8 @@ fn world(voters: u8, observers: u8) -> World {
 #[test]
 fn what_may_not_be_seen_is_not_changed() {
     let right = |resource: &str| {
-        let right = Right::new("list", resource);
-        first(goal(5, 0), world(3, 0), |seen| {
+        let right = Permission::new("list", resource);
+        first_decision(goal(5, 0), world(3, 0), |seen| {
             seen.missing_rights = vec![right];
         })
     };
@@ -38,7 +38,7 @@ fn what_may_not_be_seen_is_not_changed() {
         "not everything can be seen; these rights are missing: list poddisruptionbudgets"
     );
     assert!(matches!(right("events"), Next::Do(_)));
-    let intent = |intent| first(goal(5, 0), world(3, 0), |seen| seen.intent = intent);
+    let intent = |intent| first_decision(goal(5, 0), world(3, 0), |seen| seen.intent = intent);
     let garbled = Intent::Unreadable("it is garbled".to_owned());
     let text = refused(intent(garbled)).to_string();
     assert_eq!(text, "its intent cannot be read: it is garbled");
@@ -49,24 +49,24 @@ fn what_may_not_be_seen_is_not_changed() {
 #[test]
 fn without_one_leader_that_tells_its_list_nothing_is_begun() {
     let begun = |change: fn(&mut Observed)| {
-        let refusal = refused(first(goal(5, 0), world(3, 0), change));
-        assert!(refusal.may_pass(), "{refusal}");
+        let refusal = refused(first_decision(goal(5, 0), world(3, 0), change));
+        assert!(refusal.is_transient(), "{refusal}");
         refusal.to_string()
     };
     let no_quorum = "the ensemble has no quorum";
-    let two = begun(|seen| answer_mut(seen.members.get_mut(&id(3)).unwrap()).mode = Mode::Leader);
+    let two = begun(|seen| response_mut(seen.members.get_mut(&id(3)).unwrap()).mode = Mode::Leader);
     let told = format!("{no_quorum}: servers 1 and 3 both claim to be the leader");
     assert_eq!(two, told);
     let none =
-        begun(|seen| answer_mut(seen.members.get_mut(&id(1)).unwrap()).mode = Mode::Follower);
+        begun(|seen| response_mut(seen.members.get_mut(&id(1)).unwrap()).mode = Mode::Follower);
     assert_eq!(none, format!("{no_quorum}: no server leads"));
     let no_config =
         "the leader does not report its configuration: is `conf` in 4lw.commands.whitelist?";
-    let silent = begun(|seen| answer_mut(seen.members.get_mut(&id(1)).unwrap()).config = None);
+    let silent = begun(|seen| response_mut(seen.members.get_mut(&id(1)).unwrap()).config = None);
     assert_eq!(silent, format!("{no_quorum}: {no_config}"));
     let no_version = begun(|seen| {
         for member in seen.members.values_mut() {
-            answer_mut(member).config.as_mut().unwrap().version = None;
+            response_mut(member).config.as_mut().unwrap().version = None;
         }
     });
     assert_eq!(no_version, format!("{no_quorum}: {no_config}"));
@@ -87,8 +87,8 @@ fn the_arithmetic_of_those_that_stay() {
     );
     let leaves = next(&goal(1, 0), &world.seen, &Run::default());
     assert!(matches!(leaves, Next::Do(Step::Intend { .. })));
-    let another_list = first(goal(5, 0), self::world(3, 0), |seen| {
-        let answer = answer_mut(seen.members.get_mut(&id(2)).unwrap());
+    let another_list = first_decision(goal(5, 0), self::world(3, 0), |seen| {
+        let answer = response_mut(seen.members.get_mut(&id(2)).unwrap());
         answer.config.as_mut().unwrap().version = Some(1);
     });
     assert!(
@@ -99,7 +99,7 @@ fn the_arithmetic_of_those_that_stay() {
 #[test]
 fn who_is_superseded_is_told_the_other_goal() {
     let mut world = world(3, 0);
-    let mut plan = Plan::new(goal(5, 0), &world);
+    let mut plan = TestDriver::new(goal(5, 0), &world);
     plan.until(&mut world, |step| matches!(step, Step::Intend { .. }));
     world.intend(goal(3, 2));
     let refusal = refused(plan.decide(&world));
@@ -107,33 +107,33 @@ fn who_is_superseded_is_told_the_other_goal() {
         refusal.to_string(),
         "someone else set the goal to 3 voters and 2 observers while this command was running"
     );
-    assert!(!refusal.may_pass());
+    assert!(!refusal.is_transient());
 }
 
 #[test]
 fn the_seal_comes_first_and_with_a_quorum() {
     let unsealed = |seen: &mut Observed| seen.sealed = Fact::Known(false);
     assert_eq!(
-        first(goal(5, 0), world(3, 0), unsealed),
+        first_decision(goal(5, 0), world(3, 0), unsealed),
         Next::Do(Step::Seal)
     );
     assert_eq!(
-        first(goal(3, 0), world(3, 0), unsealed),
+        first_decision(goal(3, 0), world(3, 0), unsealed),
         Next::Do(Step::Seal)
     );
-    let late = first(goal(3, 0), world(3, 0), |seen| {
+    let late = first_decision(goal(3, 0), world(3, 0), |seen| {
         unsealed(seen);
         seen.members.get_mut(&id(2)).unwrap().probe = Probe::NotServing;
     });
     assert_eq!(waits(late).to_string(), "server 2 is not serving yet");
-    let unknown = first(goal(3, 0), world(3, 0), |seen| seen.sealed = Fact::Unknown);
+    let unknown = first_decision(goal(3, 0), world(3, 0), |seen| seen.sealed = Fact::Unknown);
     assert_eq!(unknown, Next::Done);
 }
 
 #[test]
 fn a_joiner_that_cannot_come_is_told_with_its_cause() {
     let mut world = world(3, 0);
-    let mut plan = Plan::new(goal(5, 0), &world);
+    let mut plan = TestDriver::new(goal(5, 0), &world);
     plan.until(&mut world, |step| matches!(step, Step::Start { .. }));
     let reason = waits(plan.decide(&world)).to_string();
     let late = "server 4 is not in sync with the leader yet";
@@ -147,5 +147,5 @@ fn a_joiner_that_cannot_come_is_told_with_its_cause() {
         text.starts_with("server 4: its pod cannot be created: "),
         "{text}"
     );
-    assert!(refusal.may_pass());
+    assert!(refusal.is_transient());
 }

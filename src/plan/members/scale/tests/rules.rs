@@ -4,13 +4,13 @@ use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Monitor;
-use crate::ensemble::observed::fixture::answer_mut;
+use crate::ensemble::observed::fixture::response_mut;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::ids;
-use crate::plan::members::scale::tests::plan::Plan;
+use crate::plan::members::scale::tests::plan::TestDriver;
 use crate::plan::members::scale::tests::plan::before_the_change;
-use crate::plan::members::scale::tests::plan::first;
+use crate::plan::members::scale::tests::plan::first_decision;
 use crate::plan::members::scale::tests::plan::refused;
 use crate::plan::members::scale::tests::plan::waits;
 use crate::plan::members::scale::tests::world::World;
@@ -23,7 +23,7 @@ fn world(voters: u8, observers: u8) -> World {
 }
 
 fn leader(seen: &mut Observed) -> &mut Monitor {
-    let answer = answer_mut(seen.members.get_mut(&id(1)).unwrap());
+    let answer = response_mut(seen.members.get_mut(&id(1)).unwrap());
     answer.monitor.as_mut().unwrap()
 }
 
@@ -43,19 +43,19 @@ fn the_leader_counts_who_is_in_sync() {
     let text = "the leader has 1 of 2 followers in sync";
     assert_eq!(waits(unsynced).to_string(), text);
     let silent = refused(after(|seen| {
-        answer_mut(seen.members.get_mut(&id(1)).unwrap()).monitor = None;
+        response_mut(seen.members.get_mut(&id(1)).unwrap()).monitor = None;
     }));
     let text = "the leader does not report which servers are in sync: is `mntr` in 4lw.commands.whitelist?";
     assert_eq!(silent.to_string(), text);
-    assert!(silent.may_pass(), "a new leader does so in a moment");
+    assert!(silent.is_transient(), "a new leader does so in a moment");
 }
 
 #[test]
 fn who_joins_follows_by_the_list() {
     let (mut plan, world) = before_the_change(goal(3, 0), goal(4, 1));
-    let mut joiner = |change: fn(&mut crate::ensemble::observed::Answer)| {
+    let mut joiner = |change: fn(&mut crate::ensemble::observed::ProbeResponse)| {
         let mut world = world.clone();
-        change(answer_mut(world.seen.members.get_mut(&id(5)).unwrap()));
+        change(response_mut(world.seen.members.get_mut(&id(5)).unwrap()));
         waits(plan.decide(&world))
     };
     assert_eq!(
@@ -89,7 +89,7 @@ fn an_observer_votes_once_it_is_in_sync() {
 #[test]
 fn a_majority_of_the_old_voters_is_in_sync() {
     let of_another = |seen: &mut Observed, number: u8| {
-        let answer = answer_mut(seen.members.get_mut(&id(number)).unwrap());
+        let answer = response_mut(seen.members.get_mut(&id(number)).unwrap());
         answer.config.as_mut().unwrap().version = Some(1);
     };
     let (mut plan, mut world) = before_the_change(goal(4, 0), goal(1, 0));
@@ -117,8 +117,8 @@ fn what_is_begun_waits_for_who_stays() {
 fn who_leaves_has_time_to_write_the_list_down() {
     let (mut plan, mut world) = before_the_change(goal(5, 0), goal(3, 1));
     plan.until(&mut world, |step| matches!(step, Step::Reconfigure { .. }));
-    world.pass();
-    let mut fresh = Plan::new(goal(3, 1), &world);
+    world.tick();
+    let mut fresh = TestDriver::new(goal(3, 1), &world);
     let told = "giving the servers a few seconds to write the new member list to disk";
     assert_eq!(waits(fresh.decide(&world)).to_string(), told);
     world.clock += 9;
@@ -137,10 +137,10 @@ fn who_leaves_has_time_to_write_the_list_down() {
 #[test]
 fn who_observes_says_so() {
     let mut world = world(3, 0);
-    let mut plan = Plan::new(goal(2, 1), &world);
+    let mut plan = TestDriver::new(goal(2, 1), &world);
     plan.until(&mut world, |step| matches!(step, Step::Reconfigure { .. }));
-    world.pass();
-    let still_follows = answer_mut(world.seen.members.get_mut(&id(3)).unwrap());
+    world.tick();
+    let still_follows = response_mut(world.seen.members.get_mut(&id(3)).unwrap());
     still_follows.mode = Mode::Follower;
     assert_eq!(waits(plan.decide(&world)), Reason::Unsynced(id(3), None));
 }
@@ -148,13 +148,13 @@ fn who_observes_says_so() {
 #[test]
 fn a_write_counts_under_its_list_alone() {
     let mut world = world(5, 0);
-    let mut plan = Plan::new(goal(3, 0), &world);
+    let mut plan = TestDriver::new(goal(3, 0), &world);
     plan.until(&mut world, |step| matches!(step, Step::Barrier { .. }));
     assert!(
         matches!(plan.decide(&world), Next::Do(Step::Stop { servers }) if servers == ids(&[4, 5]))
     );
     world.reconfigure(|_| {});
-    world.pass();
+    world.tick();
     assert_eq!(waits(plan.decide(&world)), Reason::Guard);
     world.clock += 10;
     assert!(matches!(
@@ -167,9 +167,9 @@ fn a_write_counts_under_its_list_alone() {
 #[test]
 fn who_was_told_to_go_goes() {
     let mut world = world(5, 0);
-    let mut plan = Plan::new(goal(3, 0), &world);
+    let mut plan = TestDriver::new(goal(3, 0), &world);
     plan.until(&mut world, |step| matches!(step, Step::Stop { .. }));
-    let mut back = Plan::new(goal(5, 0), &world);
+    let mut back = TestDriver::new(goal(5, 0), &world);
     back.until(&mut world, |step| matches!(step, Step::Intend { .. }));
     let text = "the pods of servers 4 and 5 are stopping";
     assert_eq!(waits(back.decide(&world)).to_string(), text);
@@ -179,7 +179,7 @@ fn who_was_told_to_go_goes() {
         back.decide(&again),
         Next::Do(Step::Stop { servers: ids(&[4]) })
     );
-    world.pass();
+    world.tick();
     let forget = Step::Remove {
         services: ids(&[]),
         disks: ids(&[]),
@@ -189,7 +189,7 @@ fn who_was_told_to_go_goes() {
         "clear the record of the removed servers"
     );
     assert_eq!(back.decide(&world), Next::Do(forget.clone()));
-    let listed = first(goal(3, 0), self::world(3, 0), |seen| {
+    let listed = first_decision(goal(3, 0), self::world(3, 0), |seen| {
         seen.leaving = ids(&[3]);
     });
     assert_eq!(listed, Next::Do(forget));
@@ -198,7 +198,7 @@ fn who_was_told_to_go_goes() {
 #[test]
 fn the_budget_is_made_and_mended() {
     let kept = |kept| {
-        first(goal(3, 1), world(3, 1), |seen| {
+        first_decision(goal(3, 1), world(3, 1), |seen| {
             seen.budget = Fact::Known(kept);
         })
     };
@@ -212,7 +212,7 @@ fn the_budget_is_made_and_mended() {
 #[test]
 fn done_is_what_the_servers_say() {
     let mut world = world(1, 0);
-    let mut plan = Plan::new(goal(1, 1), &world);
+    let mut plan = TestDriver::new(goal(1, 1), &world);
     plan.until(&mut world, |step| matches!(step, Step::Barrier { .. }));
     assert_eq!(plan.decide(&world), Next::Done);
     world.crash([id(2)]);
@@ -225,7 +225,7 @@ fn done_is_what_the_servers_say() {
 #[test]
 fn done_is_what_the_leader_says() {
     let mut world = world(1, 0);
-    let mut plan = Plan::new(goal(2, 0), &world);
+    let mut plan = TestDriver::new(goal(2, 0), &world);
     plan.until(&mut world, |step| matches!(step, Step::Barrier { .. }));
     leader(&mut world.seen).synced_followers = Some(0);
     let text = "the leader has 0 of 1 followers in sync";

@@ -4,9 +4,9 @@ use crate::ensemble::ServerId;
 use crate::plan::members::scale::Goal;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
-use crate::plan::members::scale::tests::plan::Plan;
+use crate::plan::members::scale::tests::plan::TestDriver;
 use crate::plan::members::scale::tests::without_data;
-use crate::plan::members::scale::tests::world::Dice;
+use crate::plan::members::scale::tests::world::Rng;
 use crate::plan::members::scale::tests::world::World;
 
 const CASES: u64 = 2000;
@@ -17,7 +17,7 @@ pub(crate) fn seed() -> u64 {
     seed.and_then(|seed| seed.parse().ok()).unwrap_or(1)
 }
 
-fn any_size(dice: &mut Dice) -> Goal {
+fn any_size(dice: &mut Rng) -> Goal {
     let [voters, observers, data] = [9, 4, 2].map(|sides| dice.roll(sides));
     match goal(voters + 1, observers) {
         size if data == 0 => size,
@@ -25,43 +25,43 @@ fn any_size(dice: &mut Dice) -> Goal {
     }
 }
 
-fn any_server(world: &World, dice: &mut Dice) -> ServerId {
+fn any_server(world: &World, dice: &mut Rng) -> ServerId {
     let members = u8::try_from(world.seen.members.len()).unwrap();
     let chosen = usize::from(dice.roll(members));
     *world.seen.members.keys().nth(chosen).unwrap()
 }
 
 /// Injects a random fault, recovery, or change of goal.
-fn event(plan: &mut Plan, world: &mut World, dice: &mut Dice) {
+fn event(plan: &mut TestDriver, world: &mut World, dice: &mut Rng) {
     let server = any_server(world, dice);
     match dice.roll(24) {
         0 | 1 => world.crash([server]),
         2..5 => world.recover(),
-        5 => world.lose(server),
+        5 => world.delete_stateful_set(server),
         6 => world.reconfigure(|_| {}),
-        7 => *plan = Plan::new(plan.goal, world),
-        8 => *plan = Plan::new(any_size(dice), world),
+        7 => *plan = TestDriver::new(plan.goal, world),
+        8 => *plan = TestDriver::new(any_size(dice), world),
         _ => {}
     }
 }
 
 fn check(seed: u64) {
-    let mut dice = Dice::new(seed);
+    let mut dice = Rng::new(seed);
     let from = any_size(&mut dice);
     let leader = id(dice.roll(from.voters.get()) + 1);
     let mut world = World::new(from, leader);
     world.dice = Some(dice.clone());
-    let mut plan = Plan::new(any_size(&mut dice), &world);
+    let mut plan = TestDriver::new(any_size(&mut dice), &world);
     for _ in 0..dice.roll(40) {
         event(&mut plan, &mut world, &mut dice);
-        if plan.turn(&mut world).is_some() {
-            plan = Plan::new(plan.goal, &world);
-            world.pass();
+        if plan.advance(&mut world).is_some() {
+            plan = TestDriver::new(plan.goal, &world);
+            world.tick();
         }
     }
     world.heal();
-    let mut plan = Plan::new(plan.goal, &world);
-    plan.arrive(&mut world);
+    let mut plan = TestDriver::new(plan.goal, &world);
+    plan.run_to_goal(&mut world);
 }
 
 #[test]

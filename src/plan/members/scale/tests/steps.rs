@@ -4,8 +4,8 @@ use crate::ensemble::ServerId;
 use crate::plan::members::scale::Goal;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
-use crate::plan::members::scale::tests::plan::Plan;
-use crate::plan::members::scale::tests::plan::arrive;
+use crate::plan::members::scale::tests::plan::TestDriver;
+use crate::plan::members::scale::tests::plan::run_to_goal;
 use crate::plan::members::scale::tests::without_data;
 use crate::plan::members::scale::tests::world::World;
 use crate::plan::step::Next;
@@ -16,15 +16,15 @@ use crate::plan::step::Step;
 fn what_takes_away_is_known() {
     let taken = |from: Goal, to: Goal| -> Vec<String> {
         let mut world = World::new(from, id(1));
-        let mut plan = Plan::new(to, &world);
+        let mut plan = TestDriver::new(to, &world);
         let mut taken = Vec::new();
         while plan.decide(&world) != Next::Done {
             if let Next::Do(step) = plan.decide(&world)
-                && step.takes_away(&world.seen)
+                && step.is_destructive(&world.seen)
             {
                 taken.push(step.to_string());
             }
-            assert_eq!(plan.turn(&mut world), None);
+            assert_eq!(plan.advance(&mut world), None);
         }
         taken
     };
@@ -45,7 +45,7 @@ fn what_takes_away_is_known() {
 
 #[track_caller]
 fn plan(from: Goal, leader: ServerId, to: Goal, steps: &[&str]) {
-    let done = arrive(to, &mut World::new(from, leader)).steps;
+    let done = run_to_goal(to, &mut World::new(from, leader)).steps;
     let told: Vec<String> = done.iter().map(ToString::to_string).collect();
     assert_eq!(told, steps);
 }
@@ -111,7 +111,7 @@ fn observers_that_a_majority_needs_leave_first() {
 #[test]
 fn who_is_changed_is_not_asked() {
     let via = |world: &World, to: Goal| {
-        let mut plan = Plan::new(to, world);
+        let mut plan = TestDriver::new(to, world);
         plan.decide(world);
         let mut world = world.clone();
         plan.until(&mut world, |step| matches!(step, Step::Reconfigure { .. }));

@@ -9,18 +9,18 @@ use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Intent;
-use crate::plan::members::scale::GUARD;
 use crate::plan::members::scale::Goal;
+use crate::plan::members::scale::PERSIST_DELAY;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
-use crate::plan::members::scale::tests::plan::End;
-use crate::plan::members::scale::tests::plan::Plan;
-use crate::plan::members::scale::tests::plan::arrive;
-use crate::plan::members::scale::tests::plan::arrived;
+use crate::plan::members::scale::tests::plan::RunOutcome;
+use crate::plan::members::scale::tests::plan::TestDriver;
+use crate::plan::members::scale::tests::plan::assert_goal_reached;
+use crate::plan::members::scale::tests::plan::run_to_goal;
 use crate::plan::members::scale::tests::sampled::seed;
 use crate::plan::members::scale::tests::without_data;
 use crate::plan::members::scale::tests::witness::is_intended;
-use crate::plan::members::scale::tests::world::Dice;
+use crate::plan::members::scale::tests::world::Rng;
 use crate::plan::members::scale::tests::world::World;
 use crate::plan::refusal::Refusal;
 use crate::plan::step::Next;
@@ -49,15 +49,15 @@ impl Pending {
             self.step,
             Step::Intend { .. } | Step::Stop { .. } | Step::Remove { .. }
         );
-        world.clock - self.at < GUARD && (same || !compared)
+        world.clock - self.at < PERSIST_DELAY && (same || !compared)
     }
 }
 
 #[derive(Clone, Debug)]
 struct Runner {
-    plan: Plan,
+    plan: TestDriver,
     pending: Option<Pending>,
-    end: Option<End>,
+    end: Option<RunOutcome>,
     /// The number of transient refusals so far.
     refused: usize,
 }
@@ -65,7 +65,7 @@ struct Runner {
 impl Runner {
     fn new(goal: Goal, world: &World) -> Self {
         Self {
-            plan: Plan::new(goal, world),
+            plan: TestDriver::new(goal, world),
             pending: None,
             end: None,
             refused: 0,
@@ -83,13 +83,13 @@ impl Runner {
         }
         match self.plan.decide(world) {
             Next::Do(step) => self.pending = Some(pending(step, world)),
-            Next::Wait(_) => world.pass(),
-            Next::Refuse(refusal) if refusal.may_pass() && self.refused < 20 => {
+            Next::Wait(_) => world.tick(),
+            Next::Refuse(refusal) if refusal.is_transient() && self.refused < 20 => {
                 self.refused += 1;
-                world.pass();
+                world.tick();
             }
-            Next::Refuse(refusal) => self.end = Some(End::Refused(refusal)),
-            Next::Done => self.end = Some(End::Done),
+            Next::Refuse(refusal) => self.end = Some(RunOutcome::Refused(refusal)),
+            Next::Done => self.end = Some(RunOutcome::Done),
         }
         false
     }
@@ -149,7 +149,7 @@ impl Race {
         let before = self.runners[1 - which].end.clone();
         let did = self.runners[which].turn(&mut self.world);
         let own = is_intended(&self.world.seen, self.runners[which].plan.goal);
-        self.late |= did && before == Some(End::Done) && !own;
+        self.late |= did && before == Some(RunOutcome::Done) && !own;
     }
 
     /// Advances the runs in `order`, and then alternately.
@@ -173,16 +173,17 @@ impl Race {
             (second, first)
         };
         let told = format!("{:#?}", self.runners);
-        assert_eq!(winner.end, Some(End::Done), "{told}");
-        let superseded = |end| matches!(end, &Some(End::Refused(Refusal::Superseded { .. })));
+        assert_eq!(winner.end, Some(RunOutcome::Done), "{told}");
+        let superseded =
+            |end| matches!(end, &Some(RunOutcome::Refused(Refusal::Superseded { .. })));
         assert!(
-            loser.end == Some(End::Done) || superseded(&loser.end),
+            loser.end == Some(RunOutcome::Done) || superseded(&loser.end),
             "{told}"
         );
         if self.late {
-            drop(arrive(winner.plan.goal, &mut self.world));
+            drop(run_to_goal(winner.plan.goal, &mut self.world));
         } else {
-            arrived(&self.world, winner.plan.goal);
+            assert_goal_reached(&self.world, winner.plan.goal);
         }
     }
 }
@@ -227,7 +228,7 @@ fn of_two_at_once_the_later_one_has_its_way() {
 fn of_two_at_once_in_any_order_one_has_its_way() {
     println!("PLAN_SEED={}", seed());
     let mut cases = 0;
-    let mut dice = Dice::new(seed());
+    let mut dice = Rng::new(seed());
     for (from, goals) in races() {
         for _ in 0..CASES {
             let mut race = Race::new(from, goals);
@@ -262,9 +263,9 @@ fn a_goal_that_was_found_is_superseded_too() {
     let (up, down) = (goal(5, 0), goal(1, 0));
     let mut world = World::new(goal(3, 0), id(1));
     world.intend(up);
-    let mut found = Plan::new(up, &world);
+    let mut found = TestDriver::new(up, &world);
     found.decide(&world);
-    Plan::new(down, &world).until(&mut world, |step| matches!(step, Step::Intend { .. }));
+    TestDriver::new(down, &world).until(&mut world, |step| matches!(step, Step::Intend { .. }));
     let superseded = Refusal::Superseded {
         voters: 1,
         observers: 0,

@@ -11,16 +11,16 @@ use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
-use crate::plan::members::scale::GUARD;
 use crate::plan::members::scale::Goal;
-use crate::plan::members::scale::tests::change::Change;
+use crate::plan::members::scale::PERSIST_DELAY;
+use crate::plan::members::scale::tests::change::ReconfigCheck;
 use crate::plan::step::Step;
 
 pub(crate) const VOTES: [Mode; 2] = [Mode::Leader, Mode::Follower];
 
 /// Checks the steps of one run.
 #[derive(Clone, Debug)]
-pub(crate) struct Witness {
+pub(crate) struct InvariantChecker {
     goal: Goal,
     wanted: Roles,
     /// The version under which the run committed a write.
@@ -31,13 +31,13 @@ pub(crate) struct Witness {
 }
 
 /// The error names the violated invariant.
-pub(crate) type Verdict = Result<(), &'static str>;
+pub(crate) type InvariantResult = Result<(), &'static str>;
 
-pub(crate) fn holds(fact: bool, rule: &'static str) -> Verdict {
+pub(crate) fn holds(fact: bool, rule: &'static str) -> InvariantResult {
     if fact { Ok(()) } else { Err(rule) }
 }
 
-impl Witness {
+impl InvariantChecker {
     pub(crate) fn new(goal: Goal) -> Self {
         Self {
             goal,
@@ -62,7 +62,7 @@ impl Witness {
         }
     }
 
-    pub(crate) fn check(&self, seen: &Observed, step: &Step) -> Verdict {
+    pub(crate) fn check(&self, seen: &Observed, step: &Step) -> InvariantResult {
         if !matches!(step, Step::Seal | Step::Intend { .. }) {
             holds(is_intended(seen, self.goal), "what is done is intended")?;
             holds(seen.sealed != Fact::Known(false), "the seal comes first")?;
@@ -70,7 +70,7 @@ impl Witness {
         self.check_but_intent(seen, step)
     }
 
-    pub(crate) fn check_but_intent(&self, seen: &Observed, step: &Step) -> Verdict {
+    pub(crate) fn check_but_intent(&self, seen: &Observed, step: &Step) -> InvariantResult {
         match step {
             Step::Seal => holds(seen.verify().is_ok(), "a seal needs a quorum"),
             Step::Intend { .. } => self.intends(seen),
@@ -83,7 +83,7 @@ impl Witness {
                 leave,
                 version,
                 via,
-            } => Change::new(seen, join, leave, *via)?.check(seen, &self.wanted, *version),
+            } => ReconfigCheck::new(seen, join, leave, *via)?.check(seen, &self.wanted, *version),
             Step::Restate { .. } => Err("scaling restates nothing"),
             Step::Barrier { via } => self.commits(seen, *via),
             Step::Stop { servers } => self.stops(seen, servers),
@@ -92,7 +92,7 @@ impl Witness {
         }
     }
 
-    fn intends(&self, seen: &Observed) -> Verdict {
+    fn intends(&self, seen: &Observed) -> InvariantResult {
         let (_, list) = leading(seen).ok_or("a beginning needs one leader")?;
         let mut stay = list.voters().map(|(id, _)| id).filter(|id| {
             let role = self.wanted.get(id);
@@ -105,7 +105,7 @@ impl Witness {
         )
     }
 
-    fn starts(&self, seen: &Observed, servers: &BTreeSet<ServerId>) -> Verdict {
+    fn starts(&self, seen: &Observed, servers: &BTreeSet<ServerId>) -> InvariantResult {
         let wanted = servers.iter().all(|id| self.wanted.contains_key(id));
         holds(wanted, "only servers of the goal start")?;
         let mut all = present(seen);
@@ -128,13 +128,13 @@ impl Witness {
         leading(seen).is_some_and(|(_, list)| self.all_in_step(seen, list))
     }
 
-    fn commits(&self, seen: &Observed, via: ServerId) -> Verdict {
+    fn commits(&self, seen: &Observed, via: ServerId) -> InvariantResult {
         let (_, list) = leading(seen).ok_or("a write needs one leader")?;
         holds(self.all_in_step(seen, list), "all go by the list before")?;
         holds(in_step(seen, list, via, &VOTES), "who is asked can answer")
     }
 
-    fn stops(&self, seen: &Observed, servers: &BTreeSet<ServerId>) -> Verdict {
+    fn stops(&self, seen: &Observed, servers: &BTreeSet<ServerId>) -> InvariantResult {
         let (_, list) = leading(seen).ok_or("nobody is stopped without a leader")?;
         let listed = |id: &ServerId| list.servers.contains_key(id);
         holds(!servers.iter().any(listed), "no member is stopped")?;
@@ -145,7 +145,7 @@ impl Witness {
         holds(!servers.iter().any(wanted), "nobody wanted is stopped")?;
         let written = self.barrier.is_some() && self.barrier == list.version;
         holds(written, "a write comes before a stop")?;
-        let steady = GUARD <= self.now - self.version.1;
+        let steady = PERSIST_DELAY <= self.now - self.version.1;
         holds(steady, "the new list has time to be written down")?;
         holds(self.all_in_step(seen, list), "all go by the list first")
     }
@@ -155,7 +155,7 @@ impl Witness {
         seen: &Observed,
         services: &BTreeSet<ServerId>,
         disks: &BTreeSet<ServerId>,
-    ) -> Verdict {
+    ) -> InvariantResult {
         let (_, list) = leading(seen).ok_or("nothing is removed without a leader")?;
         let gone: BTreeSet<ServerId> = services | disks;
         let there = present(seen);

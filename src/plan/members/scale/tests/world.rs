@@ -14,7 +14,7 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::fixture;
-use crate::ensemble::observed::fixture::answer_mut;
+use crate::ensemble::observed::fixture::response_mut;
 use crate::plan::members::scale::Goal;
 use crate::plan::simulate;
 use crate::plan::step::Step;
@@ -24,9 +24,9 @@ pub(crate) const WAIT: i64 = 5;
 
 /// A seeded xorshift generator.
 #[derive(Clone, Debug)]
-pub(crate) struct Dice(u64);
+pub(crate) struct Rng(u64);
 
-impl Dice {
+impl Rng {
     pub(crate) fn new(seed: u64) -> Self {
         Self(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1)
     }
@@ -50,7 +50,7 @@ pub(crate) struct World {
     /// The last committed member list.
     pub(crate) list: Membership,
     /// If set, servers sync after a random delay.
-    pub(crate) dice: Option<Dice>,
+    pub(crate) dice: Option<Rng>,
 }
 
 impl World {
@@ -96,12 +96,12 @@ impl World {
         }
         simulate::perform(&mut self.seen, step);
         self.note();
-        self.hush();
+        self.stop_serving();
         true
     }
 
     /// Advances the clock by one wait.
-    pub(crate) fn pass(&mut self) {
+    pub(crate) fn tick(&mut self) {
         self.clock += WAIT;
         let before = self.dice.is_some().then(|| self.seen.members.clone());
         self.settle();
@@ -112,12 +112,12 @@ impl World {
                 }
             }
         }
-        self.hush();
+        self.stop_serving();
     }
 
     pub(crate) fn crash(&mut self, servers: impl IntoIterator<Item = ServerId>) {
         self.down.extend(servers);
-        self.hush();
+        self.stop_serving();
     }
 
     /// Brings all crashed servers back.
@@ -127,7 +127,7 @@ impl World {
     }
 
     /// Simulates the manual deletion of a StatefulSet.
-    pub(crate) fn lose(&mut self, id: ServerId) {
+    pub(crate) fn delete_stateful_set(&mut self, id: ServerId) {
         if let Some(member) = self.seen.members.get_mut(&id) {
             (member.workload, member.probe) = (None, Probe::NotAsked);
         }
@@ -194,7 +194,7 @@ impl World {
                 self.seen.members.insert(id, member);
             }
         }
-        self.hush();
+        self.stop_serving();
     }
 
     fn hold(&mut self) -> BTreeMap<ServerId, Member> {
@@ -221,7 +221,7 @@ impl World {
     }
 
     /// Stops down servers from serving, and all servers if there is no majority.
-    fn hush(&mut self) {
+    fn stop_serving(&mut self) {
         let alone = !self.has_majority();
         for (id, member) in &mut self.seen.members {
             if (alone || self.down.contains(id)) && member.answer().is_some() {
@@ -248,7 +248,7 @@ fn list(seen: &Observed, size: Goal) -> Membership {
 fn lead(seen: &mut Observed, list: &Membership, leader: ServerId) {
     let mut one = fixture::ensemble(1, 1);
     let mut member = one.members.pop_first().map(|(_, member)| member).unwrap();
-    let answer = answer_mut(&mut member);
+    let answer = response_mut(&mut member);
     (answer.mode, answer.config) = (Mode::Leader, Some(list.clone()));
     for other in seen.members.values_mut() {
         if let Probe::Answered(answer) = &mut other.probe

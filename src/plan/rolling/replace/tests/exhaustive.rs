@@ -4,20 +4,20 @@
 use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
-use crate::plan::members::scale::tests::plan::End;
+use crate::plan::members::scale::tests::plan::RunOutcome;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::replace::Goal;
-use crate::plan::rolling::tests::cases::Beginning;
-use crate::plan::rolling::tests::cases::beginnings;
-use crate::plan::rolling::tests::order::Order;
-use crate::plan::rolling::tests::order::remade;
-use crate::plan::rolling::tests::plan::Plan;
+use crate::plan::rolling::tests::cases::InitialState;
+use crate::plan::rolling::tests::cases::for_each_initial_state;
+use crate::plan::rolling::tests::order::Request;
+use crate::plan::rolling::tests::order::recreated;
+use crate::plan::rolling::tests::plan::TestDriver;
 use crate::plan::rolling::tests::world::World;
 use crate::plan::step::Reason;
 
 /// A starting state, and the server to replace.
 struct Case<'a> {
-    start: &'a Beginning,
+    start: &'a InitialState,
     goal: Goal,
     /// Whether the disk predates the replacement.
     marked: bool,
@@ -45,17 +45,17 @@ impl Case<'_> {
         let mut world = self.start.world();
         let Goal { id, .. } = self.goal;
         world.servers.get_mut(&id).unwrap().disk.marked = self.marked;
-        world.show();
+        world.observe();
         let before = world.servers.clone();
-        let mut plan = Plan::new(Order::Replace(self.goal), &world);
+        let mut plan = TestDriver::new(Request::Replace(self.goal), &world);
         match plan.drive(&mut world) {
-            End::Refused(Refusal::NoQuorum(_)) => assert_eq!(self.start.leader, None),
-            End::Refused(Refusal::NoMajority { id: of, synced, .. }) => {
+            RunOutcome::Refused(Refusal::NoQuorum(_)) => assert_eq!(self.start.leader, None),
+            RunOutcome::Refused(Refusal::NoMajority { id: of, synced, .. }) => {
                 assert_eq!((of, synced), (id, self.others()));
                 assert!(self.others() < self.start.size.voters.quorum());
             }
-            End::Stuck(Reason::Joining(late, _)) => assert!(late == id && self.is_down()),
-            End::Done => assert!(!self.is_down()),
+            RunOutcome::Stuck(Reason::Joining(late, _)) => assert!(late == id && self.is_down()),
+            RunOutcome::Done => assert!(!self.is_down()),
             end => panic!("{end:?}: {plan:#?}\n{world:#?}"),
         }
         let reached =
@@ -65,15 +65,15 @@ impl Case<'_> {
         } else {
             BTreeSet::new()
         };
-        assert_eq!(remade(&before, &world), gone, "{plan:#?}");
-        self.goes_on(plan, world);
+        assert_eq!(recreated(&before, &world), gone, "{plan:#?}");
+        self.check_recovery(plan, world);
     }
 
     /// Asserts that the run finishes after all servers recover, if the others can form a majority.
-    fn goes_on(&self, mut plan: Plan, mut world: World) {
+    fn check_recovery(&self, mut plan: TestDriver, mut world: World) {
         if self.start.number.is_multiple_of(7) && 3 <= self.start.size.voters.get() {
             world.recover();
-            plan.arrive(&mut world);
+            plan.run_to_goal(&mut world);
             let uid = world.servers[&self.goal.id].disk.uid;
             assert_eq!(uid, 1 + u8::from(self.is_emptied()), "{plan:#?}");
         }
@@ -82,7 +82,7 @@ impl Case<'_> {
 
 /// Outdated pods are irrelevant here, so their count selects the kind of disk: old, new, or
 /// protected.
-fn kind(start: &Beginning) -> Option<usize> {
+fn kind(start: &InitialState) -> Option<usize> {
     let first = start.all().into_iter().take(start.old.len());
     let kind = start.old.len();
     (kind < 3 && start.old.iter().copied().eq(first)).then_some(kind)
@@ -91,7 +91,7 @@ fn kind(start: &Beginning) -> Option<usize> {
 #[test]
 fn each_server_is_replaced() {
     let (mut number, mut cases) = (0, 0);
-    beginnings(7, 1, |start| {
+    for_each_initial_state(7, 1, |start| {
         let Some(kind) = kind(start) else { return };
         for id in start.all() {
             number += 1;

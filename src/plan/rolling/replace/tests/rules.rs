@@ -2,12 +2,12 @@
 //! syncing disks.
 
 use crate::ensemble::Observed;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::fixture::answer_mut;
+use crate::ensemble::observed::fixture::response_mut;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::ids;
@@ -15,8 +15,8 @@ use crate::plan::members::scale::tests::plan::refused;
 use crate::plan::members::scale::tests::plan::waits;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::tests::order::replacement;
-use crate::plan::rolling::tests::plan::Plan;
-use crate::plan::rolling::tests::plan::first;
+use crate::plan::rolling::tests::plan::TestDriver;
+use crate::plan::rolling::tests::plan::first_decision;
 use crate::plan::rolling::tests::rules::leader;
 use crate::plan::rolling::tests::world::World;
 use crate::plan::step::Next;
@@ -34,7 +34,7 @@ fn empty(number: u8, force: bool) -> Next {
 
 /// Returns the first decision for replacing server 3, after `change` is applied.
 fn after(world: &World, change: impl FnOnce(&mut Observed)) -> Next {
-    first(&replacement(id(3)), world, change)
+    first_decision(&replacement(id(3)), world, change)
 }
 
 fn pod(seen: &mut Observed, number: u8) -> &mut Pod {
@@ -45,10 +45,10 @@ fn pod(seen: &mut Observed, number: u8) -> &mut Pod {
 #[test]
 fn what_may_not_be_seen_is_not_replaced() {
     let unseen = after(&world(3, 0), |seen| {
-        seen.missing_rights = vec![Right::new("list", "pods")];
+        seen.missing_rights = vec![Permission::new("list", "pods")];
     });
     assert!(matches!(refused(unseen), Refusal::Unseen(_)));
-    let nobody = refused(first(&replacement(id(9)), &world(3, 0), |_| {}));
+    let nobody = refused(first_decision(&replacement(id(9)), &world(3, 0), |_| {}));
     assert_eq!(nobody.to_string(), "it has no server 9");
     let no_set = after(&world(3, 0), |seen| {
         seen.members.get_mut(&id(3)).unwrap().workload = None;
@@ -75,7 +75,7 @@ fn the_others_are_a_majority() {
     world.crash(ids(&[4, 5]));
     let refusal = refused(after(&world, |_| {}));
     assert_eq!(refusal.to_string(), text);
-    assert!(refusal.may_pass());
+    assert!(refusal.is_transient());
     world.recover();
     world.crash([id(4)]);
     assert_eq!(after(&world, |_| {}), empty(3, false));
@@ -90,7 +90,7 @@ fn who_is_about_to_go_is_no_part_of_a_majority() {
     let refusal = refused(after(&world, ends));
     let text = "without server 3 no majority remains: the pod of server 5 is stopping";
     assert_eq!(refusal.to_string(), text);
-    assert!(refusal.may_pass());
+    assert!(refusal.is_transient());
     world.recover();
     assert_eq!(after(&world, ends), empty(3, false));
     let own = |seen: &mut Observed| pod(seen, 3).deleting = true;
@@ -101,12 +101,12 @@ fn who_is_about_to_go_is_no_part_of_a_majority() {
 fn who_cannot_be_asked_must_not_be_counted() {
     let mut world = world(3, 1);
     world.mute.extend(ids(&[3, 4]));
-    world.show();
+    world.observe();
     let text = "server 3 cannot be asked, but the leader counts it as in sync: its node's kubelet does not answer, but the server runs";
     assert_eq!(refused(after(&world, |_| {})).to_string(), text);
     let uncounted = after(&world, |seen| leader(seen).synced_followers = Some(1));
     assert_eq!(uncounted, empty(3, false));
-    let observer = first(&replacement(id(4)), &world, |_| {});
+    let observer = first_decision(&replacement(id(4)), &world, |_| {});
     assert_eq!(observer, empty(4, false));
 }
 
@@ -168,22 +168,22 @@ fn a_disk_that_is_being_filled_is_left_alone() {
 fn nothing_is_emptied_twice() {
     let mut world = world(3, 0);
     world.pace.ending = 1;
-    let mut plan = Plan::new(replacement(id(3)), &world);
-    assert_eq!(plan.turn(&mut world), None);
+    let mut plan = TestDriver::new(replacement(id(3)), &world);
+    assert_eq!(plan.advance(&mut world), None);
     assert_eq!(
         waits(plan.decide(&world)).to_string(),
         "the pods of server 3 are stopping"
     );
-    world.pass();
+    world.tick();
     world.crash(ids(&[1, 2]));
     assert!(matches!(plan.decide(&world), Next::Wait(_)));
     world.recover();
-    world.pass();
+    world.tick();
     pod(&mut world.seen, 3).waiting = Some(("ImagePullBackOff".to_owned(), "not found".to_owned()));
     world.seen.members.get_mut(&id(3)).unwrap().probe = Probe::NotAsked;
     assert!(matches!(refused(plan.decide(&world)), Refusal::Stuck(_)));
     world.rest();
-    plan.arrive(&mut world);
+    plan.run_to_goal(&mut world);
 }
 
 /// Only the replaced server has to be serving.
@@ -195,7 +195,7 @@ fn done_is_what_the_server_says() {
     assert_eq!(after(&world, |_| {}), Next::Done);
     let late = after(&world, |seen| {
         let member = seen.members.get_mut(&id(3)).unwrap();
-        let answer = answer_mut(member);
+        let answer = response_mut(member);
         answer.config.as_mut().unwrap().version = Some(1);
     });
     let text = "server 3 is not in sync with the leader yet";

@@ -4,15 +4,15 @@
 use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
-use crate::plan::members::scale::tests::plan::End;
+use crate::plan::members::scale::tests::plan::RunOutcome;
 use crate::plan::refusal::Refusal;
-use crate::plan::rolling::restart::Whom;
-use crate::plan::rolling::tests::cases::Beginning;
-use crate::plan::rolling::tests::cases::beginnings;
-use crate::plan::rolling::tests::order::Order;
-use crate::plan::rolling::tests::order::once;
-use crate::plan::rolling::tests::order::remade;
-use crate::plan::rolling::tests::plan::Plan;
+use crate::plan::rolling::restart::Targets;
+use crate::plan::rolling::tests::cases::InitialState;
+use crate::plan::rolling::tests::cases::for_each_initial_state;
+use crate::plan::rolling::tests::order::Request;
+use crate::plan::rolling::tests::order::assert_recreated_at_most_once;
+use crate::plan::rolling::tests::order::recreated;
+use crate::plan::rolling::tests::plan::TestDriver;
 use crate::plan::rolling::tests::world::Servers;
 use crate::plan::rolling::tests::world::World;
 use crate::plan::step::Reason;
@@ -20,25 +20,25 @@ use crate::plan::step::Step;
 
 /// A starting state, and the servers to restart.
 struct Case<'a> {
-    start: &'a Beginning,
-    whom: Whom,
+    start: &'a InitialState,
+    whom: Targets,
     chosen: BTreeSet<ServerId>,
 }
 
 impl Case<'_> {
     /// Returns whether any target is serving initially.
     fn serves(&self) -> bool {
-        let Beginning { leader, down, .. } = self.start;
+        let InitialState { leader, down, .. } = self.start;
         leader.is_some() && !self.chosen.is_subset(down)
     }
 
     /// Returns the down servers that are not targets.
-    fn beside(&self) -> BTreeSet<ServerId> {
+    fn down_non_targets(&self) -> BTreeSet<ServerId> {
         &self.start.down - &self.chosen
     }
 
     fn is_refused(&self) -> bool {
-        self.serves() && !self.beside().is_empty()
+        self.serves() && !self.down_non_targets().is_empty()
     }
 
     /// Returns the targets due for a new pod: the outdated ones of an interrupted restart, or else
@@ -59,7 +59,7 @@ impl Case<'_> {
 
     /// Returns the servers that get a new pod when no server recovers.
     fn reached(&self) -> BTreeSet<ServerId> {
-        let Beginning { leader, down, .. } = self.start;
+        let InitialState { leader, down, .. } = self.start;
         match leader {
             _ if self.is_refused() => BTreeSet::new(),
             Some(_) if !down.is_empty() => &self.due() & down,
@@ -68,8 +68,8 @@ impl Case<'_> {
     }
 
     /// Returns the server that the run waits for when no server recovers.
-    fn late(&self) -> Option<ServerId> {
-        let Beginning { leader, down, .. } = self.start;
+    fn awaited(&self) -> Option<ServerId> {
+        let InitialState { leader, down, .. } = self.start;
         match leader {
             None => self.chosen.first().copied(),
             Some(_) => (&self.chosen & down).first().copied(),
@@ -80,38 +80,38 @@ impl Case<'_> {
     fn check(&self) {
         let mut world = self.start.world();
         let before = world.servers.clone();
-        let mut plan = Plan::new(Order::Restart(self.whom.clone()), &world);
-        match (plan.drive(&mut world), self.late()) {
-            (End::Refused(Refusal::Beside { missing, .. }), _) => {
+        let mut plan = TestDriver::new(Request::Restart(self.whom.clone()), &world);
+        match (plan.drive(&mut world), self.awaited()) {
+            (RunOutcome::Refused(Refusal::Beside { missing, .. }), _) => {
                 assert!(self.is_refused() && plan.steps.is_empty());
-                assert_eq!(missing, self.beside());
+                assert_eq!(missing, self.down_non_targets());
             }
-            (End::Stuck(Reason::Unsynced(id, _)), Some(late)) => assert_eq!(id, late),
-            (End::Done, None) => {}
+            (RunOutcome::Stuck(Reason::Unsynced(id, _)), Some(late)) => assert_eq!(id, late),
+            (RunOutcome::Done, None) => {}
             (end, _) => panic!("{end:?}: {plan:#?}\n{before:#?}"),
         }
-        assert_eq!(remade(&before, &world), self.reached(), "{plan:#?}");
+        assert_eq!(recreated(&before, &world), self.reached(), "{plan:#?}");
         let steps = plan.steps.iter();
         let marks = steps.filter(|step| matches!(step, Step::Mark { .. }));
         assert_eq!(marks.count(), usize::from(self.is_marked()), "{plan:#?}");
-        self.goes_on(plan, world, &before);
+        self.check_recovery(plan, world, &before);
     }
 
     /// Asserts that the run finishes after all servers recover. Samples one case in seven.
-    fn goes_on(&self, mut plan: Plan, mut world: World, before: &Servers) {
+    fn check_recovery(&self, mut plan: TestDriver, mut world: World, before: &Servers) {
         if self.start.number.is_multiple_of(7) {
             world.recover();
-            plan.arrive(&mut world);
-            once(before, &world);
-            assert_eq!(remade(before, &world), self.due(), "{plan:#?}");
+            plan.run_to_goal(&mut world);
+            assert_recreated_at_most_once(before, &world);
+            assert_eq!(recreated(before, &world), self.due(), "{plan:#?}");
         }
     }
 }
 
-fn check(start: &Beginning, whom: Whom) {
+fn check(start: &InitialState, whom: Targets) {
     let chosen = match &whom {
-        Whom::All => start.all(),
-        Whom::These(ids) => ids.clone(),
+        Targets::All => start.all(),
+        Targets::These(ids) => ids.clone(),
     };
     let case = Case {
         start,
@@ -124,8 +124,8 @@ fn check(start: &Beginning, whom: Whom) {
 #[test]
 fn all_are_restarted() {
     let mut cases = 0;
-    beginnings(4, 71, |start| {
-        check(start, Whom::All);
+    for_each_initial_state(4, 71, |start| {
+        check(start, Targets::All);
         cases += 1;
     });
     println!("{cases} restarts of all");
@@ -134,10 +134,10 @@ fn all_are_restarted() {
 #[test]
 fn some_are_restarted() {
     let mut cases = 0;
-    beginnings(4, 89, |start| {
-        let some = start.some();
+    for_each_initial_state(4, 89, |start| {
+        let some = start.subset();
         if !some.is_empty() {
-            check(start, Whom::These(some));
+            check(start, Targets::These(some));
             cases += 1;
         }
     });

@@ -3,20 +3,20 @@
 use crate::ensemble::Member;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
-use crate::ensemble::observed::fixture::answer_mut;
+use crate::ensemble::observed::fixture::response_mut;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::ids;
-use crate::plan::members::scale::tests::plan::End;
+use crate::plan::members::scale::tests::plan::RunOutcome;
 use crate::plan::members::scale::tests::plan::refused;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::tests::order::restart;
 use crate::plan::rolling::tests::order::restart_of;
-use crate::plan::rolling::tests::plan::Plan;
-use crate::plan::rolling::tests::plan::first;
+use crate::plan::rolling::tests::plan::TestDriver;
+use crate::plan::rolling::tests::plan::first_decision;
 use crate::plan::rolling::tests::world::World;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
@@ -32,8 +32,9 @@ fn mark(numbers: &[u8]) -> Next {
 
 #[test]
 fn what_may_not_be_seen_is_not_restarted() {
-    let refusal = |change: fn(&mut Observed)| refused(first(&restart(), &world(3, 0), change));
-    let unseen = refusal(|seen| seen.missing_rights = vec![Right::new("list", "pods")]);
+    let refusal =
+        |change: fn(&mut Observed)| refused(first_decision(&restart(), &world(3, 0), change));
+    let unseen = refusal(|seen| seen.missing_rights = vec![Permission::new("list", "pods")]);
     assert!(matches!(unseen, Refusal::Unseen(_)));
     let by_hand = refusal(|seen| seen.intent = Intent::Absent);
     assert!(matches!(by_hand, Refusal::Unreadable(_)));
@@ -41,20 +42,24 @@ fn what_may_not_be_seen_is_not_restarted() {
 
 #[test]
 fn only_servers_that_are_there_are_restarted() {
-    let refusal = refused(first(&restart_of(&[2, 5, 7]), &world(3, 1), |_| {}));
+    let refusal = refused(first_decision(
+        &restart_of(&[2, 5, 7]),
+        &world(3, 1),
+        |_| {},
+    ));
     assert_eq!(refusal.to_string(), "it has no servers 5 and 7");
-    let gone = first(&restart_of(&[2]), &world(3, 0), |seen| {
+    let gone = first_decision(&restart_of(&[2]), &world(3, 0), |seen| {
         seen.members.get_mut(&id(2)).unwrap().workload = None;
     });
     assert_eq!(refused(gone).to_string(), "it has no server 2");
-    let none = first(&restart(), &world(3, 0), |seen| seen.members.clear());
+    let none = first_decision(&restart(), &world(3, 0), |seen| seen.members.clear());
     assert_eq!(refused(none), Refusal::NoServer(ids(&[])));
 }
 
 /// A member can have an id but no StatefulSet.
 #[test]
 fn all_are_those_that_have_a_stateful_set() {
-    let next = first(&restart(), &world(3, 0), |seen| {
+    let next = first_decision(&restart(), &world(3, 0), |seen| {
         let stray = Member::new(id(9));
         seen.members.insert(id(9), stray);
     });
@@ -64,9 +69,9 @@ fn all_are_those_that_have_a_stateful_set() {
 #[test]
 fn nothing_begins_while_members_change() {
     let text = "a membership change is not finished";
-    let leaving = first(&restart(), &world(3, 0), |seen| seen.leaving = ids(&[4]));
+    let leaving = first_decision(&restart(), &world(3, 0), |seen| seen.leaving = ids(&[4]));
     assert_eq!(refused(leaving).to_string(), text);
-    let grows = first(&restart(), &world(3, 0), |seen| {
+    let grows = first_decision(&restart(), &world(3, 0), |seen| {
         if let Intent::Known(intent) = &mut seen.intent {
             intent.observers = 1;
         }
@@ -76,8 +81,8 @@ fn nothing_begins_while_members_change() {
 
 #[test]
 fn nothing_begins_without_one_leader() {
-    let two = first(&restart(), &world(3, 0), |seen| {
-        answer_mut(seen.members.get_mut(&id(3)).unwrap()).mode = Mode::Leader;
+    let two = first_decision(&restart(), &world(3, 0), |seen| {
+        response_mut(seen.members.get_mut(&id(3)).unwrap()).mode = Mode::Leader;
     });
     let text = "the ensemble has no quorum: servers 1 and 3 both claim to be the leader";
     assert_eq!(refused(two).to_string(), text);
@@ -85,7 +90,7 @@ fn nothing_begins_without_one_leader() {
 
 #[test]
 fn nothing_begins_while_an_address_is_another() {
-    let moved = first(&restart(), &world(3, 0), |seen| {
+    let moved = first_decision(&restart(), &world(3, 0), |seen| {
         seen.members.get_mut(&id(2)).unwrap().address = Some("10.9.9.9".to_owned());
     });
     let text = "the member list has a different address for server 2 than its Service";
@@ -96,46 +101,64 @@ fn nothing_begins_while_an_address_is_another() {
 fn who_serves_does_not_go_beside_one_that_does_not() {
     let mut world = world(5, 1);
     world.crash(ids(&[2, 6]));
-    let beside = refused(first(&restart_of(&[1, 2]), &world, |_| {}));
+    let beside = refused(first_decision(&restart_of(&[1, 2]), &world, |_| {}));
     assert_eq!(
         beside.to_string(),
         "server 6 is not in sync, so no other server may be taken down: 4 of 5 voters are in sync, a majority is 3, 1 more may be lost"
     );
-    assert!(beside.may_pass());
-    assert_eq!(first(&restart_of(&[2]), &world, |_| {}), mark(&[2]));
-    assert_eq!(first(&restart_of(&[2, 6]), &world, |_| {}), mark(&[2, 6]));
+    assert!(beside.is_transient());
+    assert_eq!(
+        first_decision(&restart_of(&[2]), &world, |_| {}),
+        mark(&[2])
+    );
+    assert_eq!(
+        first_decision(&restart_of(&[2, 6]), &world, |_| {}),
+        mark(&[2, 6])
+    );
 }
 
 #[test]
 fn the_seal_comes_first_and_with_a_quorum() {
     let unsealed = |seen: &mut Observed| seen.sealed = Fact::Known(false);
     let world = world(3, 0);
-    assert_eq!(first(&restart(), &world, unsealed), Next::Do(Step::Seal));
+    assert_eq!(
+        first_decision(&restart(), &world, unsealed),
+        Next::Do(Step::Seal)
+    );
     let unknown = |seen: &mut Observed| seen.sealed = Fact::Unknown;
-    assert_eq!(first(&restart(), &world, unknown), mark(&[1, 2, 3]));
+    assert_eq!(
+        first_decision(&restart(), &world, unknown),
+        mark(&[1, 2, 3])
+    );
     let mut down = world.clone();
     down.crash(ids(&[1, 2, 3]));
-    assert_eq!(first(&restart(), &down, unsealed), mark(&[1, 2, 3]));
+    assert_eq!(
+        first_decision(&restart(), &down, unsealed),
+        mark(&[1, 2, 3])
+    );
 }
 
 /// An interrupted restart is resumed, regardless of the servers that are not targets.
 #[test]
 fn who_is_old_is_not_marked() {
-    let begun = World::begun(goal(3, 0), Some(id(1)), &ids(&[]), &ids(&[3]));
-    let next = first(&restart(), &begun, |_| {});
+    let begun = World::with_state(goal(3, 0), Some(id(1)), &ids(&[]), &ids(&[3]));
+    let next = first_decision(&restart(), &begun, |_| {});
     assert!(matches!(next, Next::Do(Step::Restart { server, .. }) if server == id(3)));
-    assert_eq!(first(&restart_of(&[1, 2]), &begun, |_| {}), mark(&[1, 2]));
+    assert_eq!(
+        first_decision(&restart_of(&[1, 2]), &begun, |_| {}),
+        mark(&[1, 2])
+    );
 }
 
 /// Once the restart has begun, the failure of another server causes a wait instead of a refusal.
 #[test]
 fn what_has_begun_is_not_refused() {
     let mut world = world(5, 0);
-    let mut plan = Plan::new(restart_of(&[1, 2]), &world);
-    assert_eq!(plan.turn(&mut world), None);
+    let mut plan = TestDriver::new(restart_of(&[1, 2]), &world);
+    assert_eq!(plan.advance(&mut world), None);
     world.crash([id(5)]);
     let end = plan.drive(&mut world);
-    assert!(matches!(end, End::Stuck(_)), "{end:?}");
+    assert!(matches!(end, RunOutcome::Stuck(_)), "{end:?}");
     world.recover();
-    plan.arrive(&mut world);
+    plan.run_to_goal(&mut world);
 }

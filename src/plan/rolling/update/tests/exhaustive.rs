@@ -6,13 +6,13 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Intent;
-use crate::plan::members::scale::tests::plan::End;
-use crate::plan::rolling::tests::cases::Beginning;
-use crate::plan::rolling::tests::cases::beginnings;
-use crate::plan::rolling::tests::order::Order;
-use crate::plan::rolling::tests::order::once;
-use crate::plan::rolling::tests::order::remade;
-use crate::plan::rolling::tests::plan::Plan;
+use crate::plan::members::scale::tests::plan::RunOutcome;
+use crate::plan::rolling::tests::cases::InitialState;
+use crate::plan::rolling::tests::cases::for_each_initial_state;
+use crate::plan::rolling::tests::order::Request;
+use crate::plan::rolling::tests::order::assert_recreated_at_most_once;
+use crate::plan::rolling::tests::order::recreated;
+use crate::plan::rolling::tests::plan::TestDriver;
 use crate::plan::rolling::tests::world::NEWER;
 use crate::plan::rolling::tests::world::Servers;
 use crate::plan::rolling::tests::world::World;
@@ -21,7 +21,7 @@ use crate::plan::step::Step;
 
 /// A starting state, and the desired state.
 struct Case<'a> {
-    start: &'a Beginning,
+    start: &'a InitialState,
     /// Whether the intent changes.
     intent: bool,
     /// The servers whose templates differ.
@@ -29,11 +29,11 @@ struct Case<'a> {
 }
 
 impl Case<'_> {
-    fn new(start: &Beginning) -> Case<'_> {
+    fn new(start: &InitialState) -> Case<'_> {
         let templates = match start.number % 3 {
             0 => BTreeSet::new(),
             1 => start.all(),
-            _ => start.some(),
+            _ => start.subset(),
         };
         Case {
             start,
@@ -48,7 +48,7 @@ impl Case<'_> {
         let mut world = self.start.world();
         for (id, server) in &mut world.servers {
             if !self.templates.contains(id) {
-                server.has(NEWER);
+                server.set_image(NEWER);
             }
         }
         if !self.intent {
@@ -59,7 +59,7 @@ impl Case<'_> {
         if number.is_multiple_of(5) {
             world.small = self.start.all();
         }
-        world.show();
+        world.observe();
         world
     }
 
@@ -78,7 +78,7 @@ impl Case<'_> {
 
     /// Returns the server that the run waits for when no server recovers, unless there is nothing
     /// to do.
-    fn late(&self, steps: &[Step]) -> Option<ServerId> {
+    fn awaited(&self, steps: &[Step]) -> Option<ServerId> {
         let idle = steps.is_empty() && self.due().is_empty();
         match self.start.leader {
             _ if idle => None,
@@ -91,23 +91,23 @@ impl Case<'_> {
     fn check(&self) {
         let mut world = self.world();
         let before = world.servers.clone();
-        let mut plan = Plan::new(Order::Update(desired(&world)), &world);
-        match (plan.drive(&mut world), self.late(&plan.steps)) {
-            (End::Stuck(Reason::Unsynced(id, _)), Some(late)) => assert_eq!(id, late),
-            (End::Done, None) => {}
+        let mut plan = TestDriver::new(Request::Update(desired(&world)), &world);
+        match (plan.drive(&mut world), self.awaited(&plan.steps)) {
+            (RunOutcome::Stuck(Reason::Unsynced(id, _)), Some(late)) => assert_eq!(id, late),
+            (RunOutcome::Done, None) => {}
             (end, _) => panic!("{end:?}: {plan:#?}\n{before:#?}"),
         }
-        assert_eq!(remade(&before, &world), self.reached(), "{plan:#?}");
-        self.goes_on(plan, world, &before);
+        assert_eq!(recreated(&before, &world), self.reached(), "{plan:#?}");
+        self.check_recovery(plan, world, &before);
     }
 
     /// Asserts that the run finishes after all servers recover. Samples one case in seven.
-    fn goes_on(&self, mut plan: Plan, mut world: World, before: &Servers) {
+    fn check_recovery(&self, mut plan: TestDriver, mut world: World, before: &Servers) {
         if self.start.number.is_multiple_of(7) {
             world.recover();
-            plan.arrive(&mut world);
-            once(before, &world);
-            assert_eq!(remade(before, &world), self.due(), "{plan:#?}");
+            plan.run_to_goal(&mut world);
+            assert_recreated_at_most_once(before, &world);
+            assert_eq!(recreated(before, &world), self.due(), "{plan:#?}");
         }
     }
 }
@@ -123,7 +123,7 @@ fn desired(world: &World) -> Box<Ensemble> {
 #[test]
 fn every_update_comes_to_its_end() {
     let mut cases = 0;
-    beginnings(4, 97, |start| {
+    for_each_initial_state(4, 97, |start| {
         Case::new(start).check();
         cases += 1;
     });

@@ -3,24 +3,24 @@
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
-use crate::ensemble::Right;
+use crate::ensemble::Permission;
+use crate::ensemble::observed::EditScope;
+use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::Fact;
-use crate::ensemble::observed::Foreign;
 use crate::ensemble::observed::Intent;
-use crate::ensemble::observed::Part;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::ids;
-use crate::plan::members::scale::tests::plan::End;
+use crate::plan::members::scale::tests::plan::RunOutcome;
 use crate::plan::members::scale::tests::plan::refused;
 use crate::plan::members::scale::tests::plan::waits;
 use crate::plan::refusal::Refusal;
-use crate::plan::rolling::tests::order::Order;
-use crate::plan::rolling::tests::order::remade;
+use crate::plan::rolling::tests::order::Request;
+use crate::plan::rolling::tests::order::recreated;
 use crate::plan::rolling::tests::order::update_to;
-use crate::plan::rolling::tests::plan::Plan;
-use crate::plan::rolling::tests::plan::arrive;
-use crate::plan::rolling::tests::plan::first;
+use crate::plan::rolling::tests::plan::TestDriver;
+use crate::plan::rolling::tests::plan::first_decision;
+use crate::plan::rolling::tests::plan::run_to_goal;
 use crate::plan::rolling::tests::world::IMAGE;
 use crate::plan::rolling::tests::world::NEWER;
 use crate::plan::rolling::tests::world::World;
@@ -36,8 +36,8 @@ fn world() -> World {
 }
 
 /// Requests a NetworkPolicy change, which affects no pod template.
-fn policy(world: &World) -> Order {
-    Order::Update(Box::new(Ensemble {
+fn policy(world: &World) -> Request {
+    Request::Update(Box::new(Ensemble {
         network_policy: true,
         ..world.intent().clone()
     }))
@@ -48,7 +48,7 @@ fn each_step_comes_once_and_in_its_order() {
     let mut world = world();
     world.seen.sealed = Fact::Known(false);
     world.small = ids(&[1, 2, 3]);
-    let plan = arrive(&update_to(NEWER, &world), &mut world);
+    let plan = run_to_goal(&update_to(NEWER, &world), &mut world);
     let told: Vec<String> = plan.steps.iter().map(ToString::to_string).collect();
     assert_eq!(
         told,
@@ -68,9 +68,9 @@ fn each_step_comes_once_and_in_its_order() {
 fn what_needs_no_restart_restarts_nobody() {
     let mut world = world();
     let before = world.servers.clone();
-    let plan = arrive(&policy(&world), &mut world);
+    let plan = run_to_goal(&policy(&world), &mut world);
     assert_eq!(plan.steps.len(), 2, "{plan:#?}");
-    assert_eq!(remade(&before, &world), ids(&[]));
+    assert_eq!(recreated(&before, &world), ids(&[]));
 }
 
 #[test]
@@ -98,11 +98,11 @@ fn what_somebody_else_put_into_a_template_is_not_rolled_out() {
 fn whom_an_update_leaves_as_it_is() {
     let world = world();
     let mut seen = world.seen.clone();
-    seen.foreign = vec![Foreign {
+    seen.foreign = vec![ExternalEdit {
         object: "statefulset.apps/zk-server-2".to_owned(),
         server: Some(id(2)),
         field: "spec.template.spec.nodeSelector".to_owned(),
-        part: Part::Pod,
+        part: EditScope::Pod,
         by: "kubectl-patch".to_owned(),
         since: None,
     }];
@@ -121,13 +121,13 @@ fn whom_an_update_leaves_as_it_is() {
 fn what_is_so_is_done() {
     let world = world();
     let same = update_to(IMAGE, &world);
-    assert_eq!(first(&same, &world, |_| {}), Next::Done);
+    assert_eq!(first_decision(&same, &world, |_| {}), Next::Done);
     let mut down = world.clone();
     down.crash(ids(&[1, 2, 3]));
-    assert_eq!(first(&same, &down, |_| {}), Next::Done);
+    assert_eq!(first_decision(&same, &down, |_| {}), Next::Done);
     let mut scaling = world.clone();
     scaling.seen.leaving = ids(&[4]);
-    assert_eq!(first(&same, &scaling, |_| {}), Next::Done);
+    assert_eq!(first_decision(&same, &scaling, |_| {}), Next::Done);
 }
 
 /// External edits are reverted even without a quorum. The update completes once all servers are
@@ -141,9 +141,9 @@ fn objects_need_no_quorum() {
     }));
     let order = update_to(IMAGE, &world);
     world.crash(ids(&[2]));
-    let mut plan = Plan::new(order, &world);
+    let mut plan = TestDriver::new(order, &world);
     let end = plan.drive(&mut world);
-    assert!(matches!(end, End::Stuck(_)), "{end:?}");
+    assert!(matches!(end, RunOutcome::Stuck(_)), "{end:?}");
     assert!(matches!(plan.steps[..], [Step::Apply { .. }]));
 }
 
@@ -152,19 +152,22 @@ fn what_changes_the_intent_or_restarts_begins_like_a_restart() {
     let changing = |seen: &mut Observed| seen.leaving = ids(&[4]);
     let world = world();
     for order in [policy(&world), update_to(NEWER, &world)] {
-        let refusal = refused(first(&order, &world, changing));
+        let refusal = refused(first_decision(&order, &world, changing));
         assert_eq!(refusal, Refusal::Scaling);
     }
-    let cut_off = World::begun(goal(3, 0), Some(id(1)), &ids(&[]), &ids(&[2]));
+    let cut_off = World::with_state(goal(3, 0), Some(id(1)), &ids(&[]), &ids(&[2]));
     let same = update_to(IMAGE, &cut_off);
-    assert_eq!(refused(first(&same, &cut_off, changing)), Refusal::Scaling);
+    assert_eq!(
+        refused(first_decision(&same, &cut_off, changing)),
+        Refusal::Scaling
+    );
 }
 
 #[test]
 fn what_may_not_be_seen_is_not_updated() {
     let world = world();
-    let unseen = first(&update_to(NEWER, &world), &world, |seen| {
-        seen.missing_rights = vec![Right::new("list", "pods")];
+    let unseen = first_decision(&update_to(NEWER, &world), &world, |seen| {
+        seen.missing_rights = vec![Permission::new("list", "pods")];
     });
     assert!(matches!(refused(unseen), Refusal::Unseen(_)));
 }
@@ -173,8 +176,8 @@ fn what_may_not_be_seen_is_not_updated() {
 #[test]
 fn who_is_overtaken_is_told() {
     let mut world = world();
-    let mut plan = Plan::new(update_to(NEWER, &world), &world);
-    assert_eq!(plan.turn(&mut world), None);
+    let mut plan = TestDriver::new(update_to(NEWER, &world), &world);
+    assert_eq!(plan.advance(&mut world), None);
     assert!(matches!(plan.steps[..], [Step::WriteIntent { .. }]));
     let mut theirs = world.intent().clone();
     "zookeeper:3.9.6".clone_into(&mut theirs.image);
@@ -182,7 +185,7 @@ fn who_is_overtaken_is_told() {
     let refusal = refused(plan.decide(&world));
     let text = "someone else changed the ensemble's intent while this command was running";
     assert_eq!(refusal.to_string(), text);
-    assert!(!refusal.may_pass());
+    assert!(!refusal.is_transient());
 }
 
 /// An intent that is already as desired needs no write. Any other intent comes from a concurrent
@@ -204,25 +207,25 @@ fn who_is_overtaken_before_the_first_step_is_told() {
 fn what_was_done_is_remembered() {
     let mut world = world();
     world.small = ids(&[2]);
-    let mut plan = Plan::new(update_to(NEWER, &world), &world);
+    let mut plan = TestDriver::new(update_to(NEWER, &world), &world);
     let mut kinds = Vec::new();
     while plan.steps.len() < 3 {
-        assert_eq!(plan.turn(&mut world), None);
+        assert_eq!(plan.advance(&mut world), None);
         kinds.push(plan.steps.len());
     }
     assert_eq!(kinds, [1, 2, 3]);
     world.pace.late = 2;
     let changes: &Changes = &plan.changes;
     assert!(!changes.intent.is_empty() && !changes.objects.is_empty());
-    plan.arrive(&mut world);
+    plan.run_to_goal(&mut world);
 }
 
 #[test]
 fn done_is_what_the_servers_say() {
     let mut world = world();
-    let mut plan = Plan::new(policy(&world), &world);
+    let mut plan = TestDriver::new(policy(&world), &world);
     while plan.steps.len() < 2 {
-        assert_eq!(plan.turn(&mut world), None);
+        assert_eq!(plan.advance(&mut world), None);
     }
     world.crash([id(3)]);
     let text = "server 3 is not in sync under the ensemble's member list: it is running and looking for a quorum";
