@@ -2,12 +2,12 @@
 
 mod arguments;
 mod complete;
+mod completion_scripts;
 mod examples;
-mod globals;
+mod global_flags;
 mod help;
-mod mistake;
-mod scripts;
-mod trace;
+mod logging;
+mod usage_error;
 
 use std::ffi::OsString;
 
@@ -18,8 +18,8 @@ pub(crate) use crate::cli::arguments::Stop;
 use crate::cli::complete::CompletionRequest;
 use crate::cli::help::options;
 use crate::cli::help::with_help;
-use crate::cli::trace::init_logging;
-pub use crate::cli::trace::traced;
+use crate::cli::logging::init_logging;
+pub use crate::cli::logging::traced;
 use crate::cluster::Cluster;
 use crate::cluster::Connection;
 use crate::cluster::Env;
@@ -30,7 +30,7 @@ use crate::engine::Context;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::common::DryRun;
+use crate::flags::dry_run::DryRun;
 use crate::ui::Ui;
 use crate::ui::UiOptions;
 use crate::verbs::ALL;
@@ -46,7 +46,7 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> Exit {
     if let Some(question) = CompletionRequest::parse(&arguments) {
         return question.respond(connect_without_prompts);
     }
-    let cli = match Cli::read(globals::normalize_bool_flags(arguments)) {
+    let cli = match Cli::read(global_flags::normalize_bool_flags(arguments)) {
         Ok(cli) => cli,
         Err(stop) => return stop.show(&Ui::new(UiOptions::default())),
     };
@@ -146,7 +146,7 @@ impl Cli {
                 let reach = async || reach(globals.connection()).await;
                 return version::run(ui, &args, reach).await;
             }
-            Command::Completion(args) => return scripts::run(ui, args),
+            Command::Completion(args) => return completion_scripts::run(ui, args),
             Command::Backup(args) if args.offline().is_some() => {
                 let namespace = || namespace(&globals.connection(), &Env::from_process());
                 return backup::offline(ui, &args, namespace).await;

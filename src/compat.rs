@@ -3,15 +3,15 @@
 
 use crate::cluster::Cluster;
 use crate::cluster::Fault;
-use crate::cluster::change::announce::Fence;
-use crate::cluster::change::remove::OwnedObject;
+use crate::cluster::change::announcement::Fence;
+use crate::cluster::change::delete::OwnedObject;
 use crate::cluster::change::restore::HelperPodState;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Announcement;
-use crate::ensemble::observed::answer::Probe;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::observed::probe::Probe;
 
 #[doc(hidden)]
 impl Cluster {

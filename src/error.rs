@@ -16,9 +16,9 @@
 use std::process::ExitCode;
 
 use crate::cluster::Fault;
-use crate::cluster::fault::denied::Denied;
+use crate::cluster::fault::forbidden::Denied;
 use crate::poll::Ended;
-use crate::rights::verb::VerbSpec;
+use crate::rights::verb_spec::VerbSpec;
 use crate::ui::FormatError;
 use crate::ui::PromptError;
 use crate::ui::RenderError;

@@ -2,7 +2,7 @@
 //!
 //! The cluster itself is the only state: every verb *looks*, *decides*, *acts*, and looks again. Interrupt it anywhere and
 //! run it again. The modules are floors; each depends only on those below, and says at its head what it must not know
-//! (`tests/floors` holds them to it):
+//! (`tests/layers` holds them to it):
 //!
 //! | floor | module | what it is |
 //! |---|---|---|
@@ -24,9 +24,9 @@
 //! the start script (`manifest/files/start.sh`), which decides on each server's own disk whether it founds, continues or
 //! joins.
 //!
-//! Reading order: `ensemble::intent`, `manifest`, `ensemble::observed`, `plan::create::begin`, `plan::create::founding`,
+//! Reading order: `ensemble::intent`, `manifest`, `ensemble::observed`, `plan::create::preconditions`, `plan::create::bootstrap`,
 //! then `verbs::create`; for membership changes `plan::step`, `plan::members::scale`, for restarts `plan::rolling`, then
-//! `plan::simulate`, `engine::drive`, `engine::perform`; for concurrent commands `plan::turn`, `engine::turn`. To add a
+//! `plan::simulate`, `engine::driver`, `engine::executor`; for concurrent commands `plan::conflict`, `engine::lease`. To add a
 //! verb: CONTRIBUTING.md.
 
 pub mod backup;

@@ -3,7 +3,7 @@
 //! The step defines the condition to wait for. No progress is stored between rounds, so rerunning a
 //! command resumes where it stopped.
 
-mod ended;
+mod cancellation;
 
 use std::cell::Cell;
 use std::cell::RefCell;
@@ -16,8 +16,8 @@ use futures::future::join;
 use futures::stream::BoxStream;
 use tokio::time::Instant;
 
-pub use crate::poll::ended::Ended;
-pub use crate::poll::ended::signal;
+pub use crate::poll::cancellation::Ended;
+pub use crate::poll::cancellation::signal;
 
 /// The initial polling interval, a trade-off between API server load and responsiveness.
 const INITIAL_INTERVAL: Duration = Duration::from_millis(150);

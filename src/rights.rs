@@ -2,8 +2,8 @@
 //! `rbac` and `docs/rbac.md` are generated from those declarations, and the CLI tests check each
 //! verb against them.
 
-pub mod need;
-pub mod verb;
+pub mod requirement;
+pub mod verb_spec;
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -25,7 +25,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::Size;
 use crate::ensemble::intent::roles::MAX_OBSERVERS;
 use crate::ensemble::intent::roles::roles;
-use crate::rights::verb::VerbSpec;
+use crate::rights::verb_spec::VerbSpec;
 
 /// RBAC's API group.
 const GROUP: &str = "rbac.authorization.k8s.io";
@@ -295,6 +295,10 @@ fn subject(holder: &Holder) -> Subject {
 // Released names.
 #[doc(hidden)]
 pub use self::RbacObjects as Rights;
+#[doc(hidden)]
+pub use self::requirement as need;
+#[doc(hidden)]
+pub use self::verb_spec as verb;
 
 #[cfg(test)]
 mod tests;

@@ -18,8 +18,8 @@ use crate::backup::manifest;
 use crate::backup::temp_file::TempFile;
 use crate::view::backup::BackupView;
 use crate::view::backup::Source;
-use crate::zookeeper::copy::exact;
-use crate::zookeeper::copy::exact::History;
+use crate::zookeeper::snapshot::point_in_time;
+use crate::zookeeper::snapshot::point_in_time::History;
 
 /// The number of leading bytes that is certain to contain the manifest, which is the first entry.
 /// Larger than one zstd block.
@@ -88,7 +88,7 @@ pub(crate) fn replay(
 ) -> Result<Backup, ReadError> {
     let file = TempFile::new_in(folder)?;
     let (exact, output) =
-        checksum::write_hashed(file, |output| exact::replay(tree, history, output))?;
+        checksum::write_hashed(file, |output| point_in_time::replay(tree, history, output))?;
     let (file, snapshot) = output.into_file(format!("snapshot.{:x}", exact.zxid));
     Ok(Backup {
         manifest: BackupView::new(source, &exact, digest, snapshot),

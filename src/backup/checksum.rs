@@ -10,7 +10,7 @@ use std::thread;
 use ring::digest;
 use ring::digest::SHA256;
 
-use crate::ensemble::text::hex;
+use crate::ensemble::formatting::hex;
 use crate::view::backup::FileView;
 
 /// The capacity of a pipe.

@@ -14,16 +14,16 @@ use crate::backup::error::ReadError;
 use crate::backup::flaw::Flaw;
 use crate::backup::format::Format;
 use crate::backup::layout::DataDir;
-use crate::backup::logs::Continuity;
-use crate::backup::logs::Logs;
-use crate::backup::strays;
+use crate::backup::stray_files;
 use crate::backup::temp_file::TempFile;
+use crate::backup::txn_logs::Continuity;
+use crate::backup::txn_logs::Logs;
 use crate::view::backup::Source;
-use crate::zookeeper::copy::file::Digest;
-use crate::zookeeper::copy::file::Reader;
-use crate::zookeeper::copy::file::write_initial_tree;
-use crate::zookeeper::copy::transaction::follows;
-use crate::zookeeper::copy::tree::Part;
+use crate::zookeeper::snapshot::file_format::Digest;
+use crate::zookeeper::snapshot::file_format::Reader;
+use crate::zookeeper::snapshot::file_format::write_initial_tree;
+use crate::zookeeper::snapshot::transaction::follows;
+use crate::zookeeper::snapshot::tree_records::Part;
 
 /// The same limit as the server's (`FileSnap.deserialize`).
 const MAX_SNAPSHOTS: usize = 100;
@@ -79,7 +79,7 @@ pub(super) fn load(
         return Err(no_snapshot(dir, base.skipped));
     }
     let current_epoch = current_epoch(container, dir)?;
-    let strays = strays::flaws(container, dir, continuity.last)?;
+    let strays = stray_files::flaws(container, dir, continuity.last)?;
     let diagnosis = Diagnosis {
         current_epoch,
         largest_transaction: continuity.largest,

@@ -8,8 +8,8 @@ use crate::backup::format::Format;
 use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::zookeeper::copy::file::BadSnapshot;
-use crate::zookeeper::copy::log::BadLog;
+use crate::zookeeper::snapshot::file_format::BadSnapshot;
+use crate::zookeeper::snapshot::txn_log::BadLog;
 
 /// The number of files that a message lists.
 pub(super) const LISTED: usize = 10;

@@ -1,6 +1,6 @@
 //! Signs that readable data may be incomplete.
 
-use crate::zookeeper::copy::log::Ending;
+use crate::zookeeper::snapshot::txn_log::Ending;
 
 /// The number of flaws that a message lists.
 const LISTED: usize = 3;

@@ -10,16 +10,16 @@ use serde_json::Value;
 use crate::backup::container::entry::MAX_MANIFEST;
 use crate::backup::error::ReadError;
 use crate::backup::flaw::Flaw;
-use crate::ensemble::text::hex;
-use crate::ui::format::value;
+use crate::ensemble::formatting::hex;
+use crate::ui::format::serialize;
 use crate::view::API_VERSION;
 use crate::view::backup::BackupView;
 use crate::view::backup::FileView;
 use crate::view::backup::KIND;
 use crate::view::backup::Subtree;
-use crate::zookeeper::copy::contents::Contents;
-use crate::zookeeper::copy::file::Digest;
-use crate::zookeeper::copy::tree::Part;
+use crate::zookeeper::snapshot::file_format::Digest;
+use crate::zookeeper::snapshot::statistics::Contents;
+use crate::zookeeper::snapshot::tree_records::Part;
 
 const CHECKSUM: &str = "checksum";
 
@@ -31,7 +31,7 @@ pub(super) fn render(manifest: &BackupView) -> io::Result<String> {
     let mut document = serde_json::to_value(manifest)?;
     // A reader sees the numbers as they are parsed from the text.
     document[CHECKSUM] = checksum(serde_json::from_str(&document.to_string())?).into();
-    value::json(&document).map_err(io::Error::other)
+    serialize::json(&document).map_err(io::Error::other)
 }
 
 pub(super) fn parse(input: impl Read) -> Result<BackupView, ReadError> {

@@ -14,13 +14,13 @@ pub(crate) mod error;
 pub(crate) mod flaw;
 pub(crate) mod format;
 mod layout;
-mod logs;
 mod manifest;
 pub(crate) mod reader;
 mod snappy;
 pub(crate) mod source;
-mod strays;
+mod stray_files;
 pub(crate) mod temp_file;
+mod txn_logs;
 
 #[doc(hidden)]
 pub use crate::backup::reader::read_tree;

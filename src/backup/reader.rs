@@ -21,17 +21,17 @@ use crate::backup::manifest;
 use crate::backup::manifest::Tally;
 use crate::backup::source::BackupSource;
 use crate::backup::source::spool;
-use crate::ensemble::text::abridged;
+use crate::ensemble::formatting::abridged;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Ui;
 use crate::view::backup::BackupView;
 use crate::view::backup::Source;
-use crate::zookeeper::copy::contents::Contents;
-use crate::zookeeper::copy::exact::TransactionTail;
-use crate::zookeeper::copy::file::Digest;
-use crate::zookeeper::copy::file::Reader;
-use crate::zookeeper::copy::tree::Part;
+use crate::zookeeper::snapshot::file_format::Digest;
+use crate::zookeeper::snapshot::file_format::Reader;
+use crate::zookeeper::snapshot::point_in_time::TransactionTail;
+use crate::zookeeper::snapshot::statistics::Contents;
+use crate::zookeeper::snapshot::tree_records::Part;
 
 /// The number of archives that may be wrapped around the one with the data.
 const MAX_WRAPPERS: usize = 2;

@@ -25,7 +25,7 @@ use crate::flags::backup::S3EndpointFlags;
 use crate::flags::file;
 use crate::ui::Progress;
 use crate::ui::Ui;
-use crate::ui::format::age::size;
+use crate::ui::format::units::size;
 
 /// A file or folder to read ZooKeeper data from.
 pub(crate) struct BackupSource {

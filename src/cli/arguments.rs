@@ -7,9 +7,9 @@ use clap::FromArgMatches as _;
 use clap::Parser;
 use clap::error::ErrorKind;
 
-use crate::cli::globals::Globals;
+use crate::cli::global_flags::Globals;
 use crate::cli::help::with_help;
-use crate::cli::mistake::usage_error;
+use crate::cli::usage_error::usage_error;
 use crate::error::Error;
 use crate::verbs::Command;
 

@@ -5,7 +5,7 @@ use clap::ArgAction;
 use clap::Command;
 
 use crate::cli::examples::paragraph;
-use crate::rights::verb::Group;
+use crate::rights::verb_spec::Group;
 use crate::verbs;
 
 /// The headings of the verb list, in order.

@@ -23,8 +23,8 @@ pub use crate::cluster::access::resolve::namespace;
 pub use crate::cluster::access::warnings::Warnings;
 pub use crate::cluster::fault::Fault;
 pub use crate::cluster::server::dial::Dial;
-pub(crate) use crate::cluster::server::patience::ProbeTimeout;
 pub(crate) use crate::cluster::server::port_forward::PortForward;
+pub(crate) use crate::cluster::server::probe_timeout::ProbeTimeout;
 pub use crate::cluster::server::stream::Unreachable;
 
 use std::fmt::Debug;
@@ -40,8 +40,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use crate::cluster::server::asking::ProbeOptions;
 use crate::cluster::server::multiplexing::Multiplexing;
+use crate::cluster::server::probe_options::ProbeOptions;
 
 /// A statically typed, namespaced Kubernetes resource.
 pub(crate) trait Object:

@@ -6,8 +6,8 @@ use crate::ensemble::Ensemble;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::identity;
-use crate::plan::create::begin::Begin;
-use crate::plan::create::begin::Identity;
+use crate::plan::create::preconditions::Begin;
+use crate::plan::create::preconditions::Identity;
 
 /// Returns the identity Secret to create, or `None` if the existing one is reused.
 pub(crate) fn identity_to_create(

@@ -1,25 +1,27 @@
 //! Logic shared by the verbs: finding the target ensemble, acquiring the change lease, driving a
 //! plan, and waiting for a quorum.
 
-pub(crate) mod address;
-pub(crate) mod ask;
-pub(crate) mod by_hand;
-pub(crate) mod drive;
+pub(crate) mod cluster_defaults;
+pub(crate) mod diagnostics;
+pub(crate) mod driver;
+pub(crate) mod executor;
+pub(crate) mod four_letter;
 pub(crate) mod identity;
-pub(crate) mod inspect;
-pub(crate) mod log;
-pub mod manifests;
-pub(crate) mod outcome;
+pub(crate) mod label_check;
+pub(crate) mod lease;
+pub mod manifest_output;
 pub(crate) mod output_file;
-pub(crate) mod perform;
-pub mod quorum;
-pub(crate) mod refused;
-pub(crate) mod relabelled;
-pub(crate) mod rolling;
+pub(crate) mod plan_output;
+pub mod quorum_wait;
+pub(crate) mod refusal_hints;
+pub(crate) mod retry;
+pub(crate) mod rolling_restart;
+pub(crate) mod server_log;
+pub(crate) mod service_address;
 pub(crate) mod session;
-pub(crate) mod stuck;
+pub(crate) mod startup_failure;
 pub(crate) mod target;
-pub(crate) mod turn;
+pub(crate) mod unmanaged;
 
 use crate::cluster::Cluster;
 use crate::ui::Ui;
@@ -45,3 +47,9 @@ impl Context<'_> {
         format!("{command} -n {}", self.cluster.namespace)
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::manifest_output as manifests;
+#[doc(hidden)]
+pub use self::quorum_wait as quorum;

@@ -15,11 +15,11 @@ use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::elsewhere::describe_standalone;
+use crate::ensemble::observed::external_members::describe_standalone;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::zookeeper::error::SessionError;
-use crate::zookeeper::four_letter::ask::query_word;
+use crate::zookeeper::four_letter::query::query_word;
 use crate::zookeeper::four_letter::srvr::Srvr;
 use crate::zookeeper::four_letter::word::Word;
 

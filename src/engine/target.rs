@@ -1,27 +1,25 @@
 //! Finds the ensemble that a verb targets, with the same errors for all verbs.
 
-pub(crate) mod defaults;
-
 use futures::join;
 
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::server::asking::Depth;
-use crate::cluster::server::asking::ProbeOptions;
+use crate::cluster::server::probe_options::Depth;
+use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::by_hand;
-use crate::engine::inspect::with_diagnostics;
+use crate::engine::diagnostics::with_diagnostics;
+use crate::engine::unmanaged;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
-use crate::ensemble::right::listed;
-use crate::ensemble::right::sorted_unique;
-use crate::ensemble::text::servers;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::permission::listed;
+use crate::ensemble::permission::sorted_unique;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::refusal::Refusal;
-use crate::plan::run::observation_refusal;
-use crate::rights::verb::VerbSpec;
+use crate::plan::run_state::observation_refusal;
+use crate::rights::verb_spec::VerbSpec;
 use crate::ui::nearest;
 
 /// Observes an ensemble that the plugin manages.
@@ -44,7 +42,7 @@ pub(crate) async fn require_managed(
                 .observe_third_party(name, ProbeOptions::default())
                 .await?
             {
-                Some(seen) => by_hand::change_error(context, &seen, verb),
+                Some(seen) => unmanaged::change_error(context, &seen, verb),
                 None => not_found(context, name).await,
             },
         );
@@ -62,7 +60,7 @@ pub(crate) async fn require_managed(
     if seen.is_managed() {
         Ok(seen)
     } else {
-        Err(unless_deleted(context, name, by_hand::change_error(context, &seen, verb)).await)
+        Err(unless_deleted(context, name, unmanaged::change_error(context, &seen, verb)).await)
     }
 }
 

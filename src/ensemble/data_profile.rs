@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
-use crate::ensemble::text::count;
+use crate::ensemble::formatting::count;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct DataProfile {

@@ -1,22 +1,21 @@
 //! The intent: the validated desired state of an ensemble. It is the only input of `manifest`, and
 //! is stored as `ensemble.json` in the ensemble's ConfigMap.
 
-mod advice;
 pub(crate) mod defaults;
+pub(crate) mod harmful_settings;
 pub mod heap;
 pub mod image;
 pub(crate) mod jvm_flags;
 pub mod labels;
 pub mod name;
-pub(crate) mod operability;
 pub mod placement;
 pub mod pod_template;
 pub mod quantity;
 pub mod roles;
 pub mod service;
 pub mod setting;
-pub(crate) mod setting_names;
-pub mod size;
+pub mod voter_count;
+mod warnings;
 
 use std::collections::BTreeMap;
 
@@ -323,6 +322,10 @@ impl Ensemble {
         heap::check(&self.jvm_flags, self.heap_mebibytes(), self.heap_limit())
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::voter_count as size;
 
 #[cfg(test)]
 mod tests;

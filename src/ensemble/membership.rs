@@ -1,6 +1,6 @@
 //! Parses and formats the member list, which is ZooKeeper's dynamic configuration.
 
-pub mod votes;
+pub mod hierarchical_quorum;
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::ensemble::ServerId;
-use crate::ensemble::membership::votes::Votes;
+use crate::ensemble::membership::hierarchical_quorum::Votes;
 use crate::ensemble::zxid::parse_hex;
 
 /// The wildcard host that a server may use for itself in its own configuration. Peers cannot
@@ -292,6 +292,9 @@ fn port(text: &str) -> Option<u16> {
     text.parse().ok().filter(|_| plain)
 }
 
+// Released names.
+#[doc(hidden)]
+pub use self::hierarchical_quorum as votes;
+
 #[cfg(test)]
-#[path = "membership_tests.rs"]
 mod tests;

@@ -3,41 +3,56 @@
 //!
 //! [`Ensemble`] is the desired state, and [`Observed`] the actual state.
 
-pub mod addresses;
-pub mod change;
+pub mod address_drift;
+pub mod announcement;
 pub mod chroot;
 pub mod connect_string;
 pub(crate) mod data_profile;
-pub mod difference;
-pub mod existing;
-mod fact;
-pub(crate) mod input;
+pub mod diff;
+pub mod existing_objects;
+pub mod formatting;
 pub mod intent;
+pub(crate) mod java_properties;
+pub(crate) mod max_buffer;
 pub mod membership;
-pub mod mode;
 pub mod observed;
-mod peer_service;
-pub(crate) mod properties;
-pub mod right;
+pub mod permission;
 pub mod server_id;
+pub mod server_mode;
 pub(crate) mod shell;
-pub mod text;
+pub(crate) mod text_input;
 pub mod version;
 pub mod zxid;
 
+pub(crate) use crate::ensemble::observed::peer_service::PeerService;
 pub(crate) use chroot::Chroot;
 pub use connect_string::Address;
 pub(crate) use connect_string::ConnectString;
 pub use intent::Ensemble;
 pub(crate) use intent::name::EnsembleName;
 pub(crate) use intent::quantity::Quantity;
-pub use intent::size::Size;
+pub use intent::voter_count::Size;
 pub(crate) use membership::Membership;
-pub use mode::Mode;
 pub(crate) use observed::Member;
 pub(crate) use observed::Observed;
-pub(crate) use peer_service::PeerService;
-pub(crate) use right::Permission;
+pub(crate) use permission::Permission;
 pub(crate) use server_id::ServerId;
+pub use server_mode::Mode;
 pub use version::Version;
 pub use zxid::Zxid;
+
+// Released names.
+#[doc(hidden)]
+pub use self::address_drift as addresses;
+#[doc(hidden)]
+pub use self::announcement as change;
+#[doc(hidden)]
+pub use self::diff as difference;
+#[doc(hidden)]
+pub use self::existing_objects as existing;
+#[doc(hidden)]
+pub use self::formatting as text;
+#[doc(hidden)]
+pub use self::permission as right;
+#[doc(hidden)]
+pub use self::server_mode as mode;

@@ -1,19 +1,21 @@
 //! The observed state: Kubernetes objects and probe responses, joined per server. It is the only
 //! input of `plan` and `health`.
 
-pub mod answer;
-pub mod backups;
-pub(crate) mod elsewhere;
-pub mod foreign;
+pub mod backup_schedule;
+pub mod change_state;
+pub(crate) mod disks;
+pub mod drift;
+pub(crate) mod external_members;
+pub(crate) mod fact;
 pub mod identity;
 pub mod inspection;
-pub mod maker;
+pub mod lifecycle;
+pub(crate) mod peer_service;
 mod pod;
+pub mod probe;
 pub mod quorum;
-pub(crate) mod rescue;
-pub mod route;
-pub mod stage;
-pub mod standing;
+pub mod service_routing;
+pub mod third_party;
 pub mod tls;
 pub mod trouble;
 
@@ -25,27 +27,27 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::PeerService;
 use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Announcement;
-pub(crate) use crate::ensemble::fact::Fact;
-pub(crate) use crate::ensemble::observed::answer::Monitor;
-pub(crate) use crate::ensemble::observed::answer::Probe;
-pub use crate::ensemble::observed::answer::ProbeResponse;
-use crate::ensemble::observed::backups::Backups;
-use crate::ensemble::observed::backups::LastBackup;
-pub use crate::ensemble::observed::foreign::EditScope;
-pub(crate) use crate::ensemble::observed::foreign::ExternalEdit;
-pub(crate) use crate::ensemble::observed::foreign::Relabelled;
-pub(crate) use crate::ensemble::observed::foreign::StrayPod;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::observed::backup_schedule::Backups;
+use crate::ensemble::observed::backup_schedule::LastBackup;
+pub(crate) use crate::ensemble::observed::disks::Claim;
+pub use crate::ensemble::observed::drift::EditScope;
+pub(crate) use crate::ensemble::observed::drift::ExternalEdit;
+pub(crate) use crate::ensemble::observed::drift::Relabelled;
+pub(crate) use crate::ensemble::observed::drift::StrayPod;
+pub(crate) use crate::ensemble::observed::fact::Fact;
 use crate::ensemble::observed::identity::Identity;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Volumes;
 use crate::ensemble::observed::inspection::Znodes;
-pub(crate) use crate::ensemble::observed::maker::ManagedBy;
 pub use crate::ensemble::observed::pod::ContainerExit;
 pub use crate::ensemble::observed::pod::FailingContainer;
 pub use crate::ensemble::observed::pod::Pod;
-pub(crate) use crate::ensemble::observed::rescue::Claim;
-pub(crate) use crate::ensemble::observed::route::Route;
+pub(crate) use crate::ensemble::observed::probe::Monitor;
+pub(crate) use crate::ensemble::observed::probe::Probe;
+pub use crate::ensemble::observed::probe::ProbeResponse;
+pub(crate) use crate::ensemble::observed::service_routing::Route;
+pub(crate) use crate::ensemble::observed::third_party::ManagedBy;
 
 /// The observed state of one ensemble.
 #[derive(Clone, Debug)]
@@ -261,3 +263,17 @@ pub use self::EditScope as Part;
 pub use self::FailingContainer as Other;
 #[doc(hidden)]
 pub use self::ProbeResponse as Answer;
+#[doc(hidden)]
+pub use self::backup_schedule as backups;
+#[doc(hidden)]
+pub use self::change_state as standing;
+#[doc(hidden)]
+pub use self::drift as foreign;
+#[doc(hidden)]
+pub use self::lifecycle as stage;
+#[doc(hidden)]
+pub use self::probe as answer;
+#[doc(hidden)]
+pub use self::service_routing as route;
+#[doc(hidden)]
+pub use self::third_party as maker;

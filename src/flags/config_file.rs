@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use crate::ensemble::intent::setting;
-use crate::ensemble::properties;
+use crate::ensemble::java_properties;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file;
@@ -28,7 +28,7 @@ pub(crate) fn read(path: &Path) -> Result<BTreeMap<String, String>, Error> {
 /// Parses a Java properties file, or returns a message for each line that cannot be used.
 fn parse_settings(text: &str) -> Result<BTreeMap<String, String>, Vec<String>> {
     let (mut found, mut wrong) = (BTreeMap::<String, (String, usize)>::new(), Vec::new());
-    for (number, line) in properties::logical_lines(text) {
+    for (number, line) in java_properties::logical_lines(text) {
         if line.trim().is_empty() {
             continue;
         }
@@ -61,7 +61,7 @@ fn parse_settings(text: &str) -> Result<BTreeMap<String, String>, Vec<String>> {
 }
 
 fn parse_line(line: &str) -> Result<(String, String), String> {
-    let (key, value) = properties::entry(line)?;
+    let (key, value) = java_properties::entry(line)?;
     // ZooKeeper trims both.
     let (key, value) = (key.trim(), value.as_deref().map(str::trim));
     setting::check_characters(key, value.unwrap_or_default())?;

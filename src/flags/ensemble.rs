@@ -11,12 +11,12 @@ use crate::ensemble::intent::defaults::OmittedFlags;
 use crate::ensemble::intent::roles::MAX_OBSERVERS;
 use crate::error::Error;
 use crate::error::Kind;
-pub use crate::flags::changeable::UpdateFlags;
 use crate::flags::parse::User;
 use crate::flags::parse::check_release;
 use crate::flags::parse::object_name;
 use crate::flags::parse::user;
 pub(crate) use crate::flags::unset::Unset;
+pub use crate::flags::update::UpdateFlags;
 
 /// The desired ensemble. The defaults are [`Ensemble::new`]'s.
 #[derive(Args, Debug, Default, PartialEq)]

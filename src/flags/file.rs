@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io;
 use std::path::Path;
 
-use crate::ensemble::input;
+use crate::ensemble::text_input;
 use crate::error::Error;
 use crate::error::Kind;
 
@@ -26,12 +26,12 @@ pub(crate) fn display_name(path: &Path) -> String {
 /// Fails if the file cannot be read, is too large, or is not text.
 pub(super) fn read_text(path: &Path) -> Result<String, Error> {
     let bytes = if is_standard_input(path) {
-        input::read_at_most(io::stdin(), MAX_SIZE_MIB)
+        text_input::read_at_most(io::stdin(), MAX_SIZE_MIB)
     } else {
-        File::open(path).and_then(|file| input::read_at_most(file, MAX_SIZE_MIB))
+        File::open(path).and_then(|file| text_input::read_at_most(file, MAX_SIZE_MIB))
     };
     bytes
-        .and_then(|bytes| input::decode(&bytes))
+        .and_then(|bytes| text_input::decode(&bytes))
         .map_err(|error| {
             Error::new(Kind::Usage, format!("cannot read {}", display_name(path))).caused_by(error)
         })

@@ -5,19 +5,19 @@ use std::collections::BTreeMap;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::Storage;
+use crate::ensemble::intent::harmful_settings;
 use crate::ensemble::intent::jvm_flags;
-use crate::ensemble::intent::operability;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::setting;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::changeable::UpdateFlags;
 use crate::flags::config_file;
 use crate::flags::file;
 use crate::flags::parse::Edit;
 use crate::flags::parse::check_image;
 use crate::flags::pod_template;
 use crate::flags::unset::Unset;
+use crate::flags::update::UpdateFlags;
 
 impl UpdateFlags {
     /// Applies the flags to `have` and validates the result.
@@ -80,7 +80,7 @@ impl UpdateFlags {
         check_image(&desired.image)?;
         desired.validate().map_err(usage_error)?;
         // A value that an earlier version accepted must not block an unrelated change.
-        operability::check(&before, &desired).map_err(usage_error)?;
+        harmful_settings::check(&before, &desired).map_err(usage_error)?;
         if sets {
             setting::check_consistency(&desired.config, &desired.jvm_flags).map_err(usage_error)?;
         }

@@ -11,11 +11,11 @@ use crate::ensemble::intent::pod_template;
 use crate::ensemble::intent::pod_template::InvalidTemplate;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::pod_template::SERVER;
-use crate::ensemble::intent::setting_names::RESERVED_PORTS;
+use crate::ensemble::intent::setting::keys::RESERVED_PORTS;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file;
-use crate::manifest::additions;
+use crate::manifest::pod_overrides;
 use crate::manifest::yaml;
 
 /// The fields whose values are maps of quantities.
@@ -76,7 +76,7 @@ pub(super) fn read(path: &Path) -> Result<PodTemplate, Error> {
         }
     }
     let template = PodTemplate::new(template).map_err(|why| unusable(why.to_string()))?;
-    additions::check(&template).map_err(unusable)?;
+    pod_overrides::check(&template).map_err(unusable)?;
     Ok(template)
 }
 

@@ -3,10 +3,10 @@
 use std::fmt;
 
 use crate::ensemble::Observed;
+use crate::ensemble::max_buffer;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::inspection::Znode;
-use crate::ensemble::observed::trouble::max_buffer;
-use crate::health::limits::update_command;
+use crate::health::resource_limits::update_command;
 
 /// The assumed bytes per child in a list that could not be measured. Corresponds to a long name.
 const ASSUMED_NAME: u64 = 50;

@@ -4,10 +4,10 @@
 //! test.
 
 pub mod checks;
+pub mod evaluation;
 pub mod finding;
-mod limits;
 mod max_buffer;
-pub mod review;
+mod resource_limits;
 pub mod rule;
 pub mod verdict;
 
@@ -41,3 +41,7 @@ pub(crate) fn assess(seen: &Observed) -> Health {
     }
     Health { summary, findings }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::evaluation as review;

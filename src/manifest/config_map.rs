@@ -9,10 +9,10 @@ use ring::digest;
 use ring::digest::SHA256;
 
 use crate::ensemble::Ensemble;
+use crate::ensemble::formatting::hex;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::setting;
-use crate::ensemble::properties;
-use crate::ensemble::text::hex;
+use crate::ensemble::java_properties;
 
 /// The key of the intent.
 pub(crate) const INTENT: &str = "ensemble.json";
@@ -85,7 +85,7 @@ pub fn seal(ensemble: &Ensemble) -> ConfigMap {
 fn zoo_cfg(ensemble: &Ensemble) -> String {
     let mut text = String::new();
     for (key, value) in setting::effective(&ensemble.config) {
-        let _ = writeln!(text, "{key}={}", properties::escape(&value));
+        let _ = writeln!(text, "{key}={}", java_properties::escape(&value));
     }
     text
 }

@@ -9,8 +9,8 @@ use k8s_openapi::api::core::v1::SecretKeySelector;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::manifest::addresses;
+use crate::manifest::env_escape::escape_expansion;
 use crate::manifest::identity;
-use crate::manifest::literal::escape_expansion;
 
 /// Builds a server's environment. `founders` are the ids in the bootstrap member list.
 pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) -> Vec<EnvVar> {

@@ -1,19 +1,19 @@
 //! Builds Kubernetes objects from the intent. This layer is pure.
 
-pub(crate) mod additions;
 pub mod addresses;
 pub(crate) mod backup_job;
 pub mod config_map;
+mod env_escape;
 mod environment;
-pub mod first_pod;
-pub mod guard;
 pub mod identity;
-mod literal;
 pub mod pod;
+pub(crate) mod pod_overrides;
+pub mod policies;
 pub mod restore;
 pub mod scheduling;
 pub mod services;
 pub mod stateful_set;
+pub mod stateful_set_pod;
 pub(crate) mod yaml;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
@@ -67,8 +67,8 @@ pub fn build(ensemble: &Ensemble) -> Objects {
     };
     Objects {
         intent: config_map::intent(ensemble, None),
-        budget: guard::budget(ensemble, servers.len()),
-        network_policy: guard::network_policy(ensemble),
+        budget: policies::budget(ensemble, servers.len()),
+        network_policy: policies::network_policy(ensemble),
         services: servers
             .iter()
             .flat_map(own)
@@ -78,3 +78,9 @@ pub fn build(ensemble: &Ensemble) -> Objects {
         config,
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::policies as guard;
+#[doc(hidden)]
+pub use self::stateful_set_pod as first_pod;

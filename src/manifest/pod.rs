@@ -27,9 +27,9 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::pod_template::SERVER;
-use crate::manifest::additions;
 use crate::manifest::addresses;
 use crate::manifest::environment;
+use crate::manifest::pod_overrides;
 use crate::manifest::scheduling;
 use crate::manifest::services;
 
@@ -67,7 +67,7 @@ pub(crate) fn pod_labels(ensemble: &Ensemble, id: ServerId) -> labels::Labels {
 pub fn template(ensemble: &Ensemble, role: &ServerParams<'_>) -> PodTemplateSpec {
     let own = base_template(ensemble, role);
     match &ensemble.pod_template {
-        Some(more) => additions::merge(own, &container_name(role.id), more),
+        Some(more) => pod_overrides::merge(own, &container_name(role.id), more),
         None => own,
     }
 }
@@ -124,7 +124,7 @@ pub(super) fn helper_metadata(ensemble: &Ensemble) -> ObjectMeta {
         spec: None,
     };
     let template = match &ensemble.pod_template {
-        Some(more) => additions::merge(own, SERVER, more),
+        Some(more) => pod_overrides::merge(own, SERVER, more),
         None => own,
     };
     let mut metadata = template.metadata.unwrap_or_default();

@@ -14,9 +14,9 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::manifest;
-use crate::manifest::first_pod;
 use crate::manifest::pod::DATA;
 use crate::manifest::pod::helper_metadata;
+use crate::manifest::stateful_set_pod;
 
 const FILL_SCRIPT: &str = include_str!("files/fill.sh");
 const READ_SCRIPT: &str = include_str!("files/read.sh");
@@ -84,7 +84,7 @@ pub fn claim(ensemble: &Ensemble, uuid: &str) -> Option<PersistentVolumeClaim> {
 
 /// Builds the first server's claim without the restore annotation.
 pub(crate) fn empty_claim(ensemble: &Ensemble) -> Option<PersistentVolumeClaim> {
-    first_pod::disk(manifest::build(ensemble).stateful_sets.first()?)
+    stateful_set_pod::disk(manifest::build(ensemble).stateful_sets.first()?)
 }
 
 /// Builds the helper pod that fills the first disk.
@@ -148,7 +148,7 @@ fn helper_pod(
             restart_policy: Some("Never".to_owned()),
             termination_grace_period_seconds: Some(1),
             topology_spread_constraints: None,
-            volumes: Some(vec![first_pod::volume(disk)]),
+            volumes: Some(vec![stateful_set_pod::volume(disk)]),
             ..server
         }),
         status: None,

@@ -4,16 +4,24 @@
 //! planners. `conflict` resolves concurrent changes, and `simulate` provides the simulated ensemble
 //! for `--dry-run`.
 
+pub mod conflict;
 pub mod create;
-pub mod disks;
-pub(crate) mod fit;
-pub(crate) mod look;
+pub mod disk_loss;
 pub mod members;
+pub(crate) mod observation;
 pub mod refusal;
+pub mod restore;
 pub mod rolling;
-pub mod run;
-pub mod seed;
+pub mod run_state;
 pub mod simulate;
 pub mod step;
-pub(crate) mod survivor;
-pub mod turn;
+
+// Released names.
+#[doc(hidden)]
+pub use self::conflict as turn;
+#[doc(hidden)]
+pub use self::disk_loss as disks;
+#[doc(hidden)]
+pub use self::restore as seed;
+#[doc(hidden)]
+pub use self::run_state as run;

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
-use crate::ensemble::intent::size::quorum;
+use crate::ensemble::formatting::format_member_counts;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::observed::quorum::Unverified;
-use crate::ensemble::right::listed;
-use crate::ensemble::text::format_member_counts;
-use crate::ensemble::text::servers;
+use crate::ensemble::permission::listed;
 
 /// A reason for refusing a change.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

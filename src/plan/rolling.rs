@@ -6,7 +6,7 @@
 
 pub mod replace;
 pub mod restart;
-mod silent;
+mod unresponsive;
 pub mod update;
 
 use std::collections::BTreeSet;
@@ -15,16 +15,16 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::intent::size;
+use crate::ensemble::intent::voter_count;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::quorum::Unverified;
-use crate::plan::disks;
-use crate::plan::look::voters;
-use crate::plan::look::wait_for_server;
+use crate::plan::disk_loss;
 use crate::plan::members::addresses;
+use crate::plan::observation::voters;
+use crate::plan::observation::wait_for_server;
 use crate::plan::refusal::Refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
@@ -58,7 +58,7 @@ impl Rollout<'_> {
         if self.seen.is_scaling() {
             return Some(Next::Refuse(Refusal::Scaling));
         }
-        if let Some(refusal) = disks::change_refusal(self.seen, &self.targets) {
+        if let Some(refusal) = disk_loss::change_refusal(self.seen, &self.targets) {
             return Some(Next::Refuse(refusal));
         }
         if !self.targets.iter().any(|id| self.serves(*id)) {
@@ -119,7 +119,7 @@ impl Rollout<'_> {
         if old.is_empty() {
             return None;
         }
-        if let Some(refusal) = disks::change_refusal(self.seen, &old) {
+        if let Some(refusal) = disk_loss::change_refusal(self.seen, &old) {
             return Some(Next::Refuse(refusal));
         }
         Some(
@@ -228,7 +228,7 @@ impl Rollout<'_> {
         if let Some(id) = self.unready(old) {
             return Next::Wait(Reason::Unready(id));
         }
-        let going = disks::affected_voters(self.seen);
+        let going = disk_loss::affected_voters(self.seen);
         let urgent = |id: &ServerId| (!going.contains(id), !self.is_stuck_unready(*id));
         let next = old
             .iter()
@@ -247,7 +247,7 @@ impl Rollout<'_> {
     fn check_ephemeral_majority(&self, id: ServerId) -> Option<Next> {
         let all = voters(self.seen);
         let (voters, synced) = (all.len(), all.len().saturating_sub(1));
-        let lost = self.is_ephemeral() && all.contains(&id) && synced < size::quorum(voters);
+        let lost = self.is_ephemeral() && all.contains(&id) && synced < voter_count::quorum(voters);
         lost.then_some(Next::Refuse(Refusal::NoMajority { id, voters, synced }))
     }
 
@@ -309,7 +309,7 @@ pub(crate) fn has_quorum_without(seen: &Observed, id: ServerId) -> bool {
         .leader()
         .and_then(|(_, leader)| leader.voting_followers());
     let counted = followers.is_some_and(|count| count < others.len() as u64);
-    size::quorum(all.len()) <= others.len() && (counted || !all.contains(&id))
+    voter_count::quorum(all.len()) <= others.len() && (counted || !all.contains(&id))
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! A simulated ensemble in which every step succeeds. `--dry-run` runs the real planners against
 //! it.
 
-mod alone;
+mod steady_state;
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Membership;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::intent::size::Size;
+use crate::ensemble::intent::voter_count::Size;
 use crate::ensemble::membership::ServerLine;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
@@ -17,9 +17,9 @@ use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
 use crate::plan::members::scale::PERSIST_DELAY;
 use crate::plan::refusal::Refusal;
-use crate::plan::run::Run;
-pub use crate::plan::simulate::alone::settle;
-use crate::plan::simulate::alone::settle_by;
+use crate::plan::run_state::Run;
+pub use crate::plan::simulate::steady_state::settle;
+use crate::plan::simulate::steady_state::settle_by;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;

@@ -1,6 +1,6 @@
 //! The planners' output: steps to perform and reasons to wait.
 
-mod words;
+mod display;
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -12,10 +12,10 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::roles::Roles;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::quorum::Unverified;
-use crate::ensemble::text::servers;
 use crate::plan::refusal::Refusal;
 
 /// A planner's decision, made from a fresh observation after each step.

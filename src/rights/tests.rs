@@ -2,8 +2,8 @@
 
 use super::*;
 
-use crate::rights::need::Need;
-use crate::rights::need::REMOVE_FROM_ENDPOINTS;
+use crate::rights::requirement::Need;
+use crate::rights::requirement::REMOVE_FROM_ENDPOINTS;
 use crate::verbs::ALL;
 
 fn grant(names: &[&str], holder: Option<Holder>) -> Grant {

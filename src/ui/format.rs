@@ -2,18 +2,18 @@
 //!
 //! Go templates are not supported, since they require Go.
 
-pub mod age;
 pub(crate) mod custom_columns;
+pub(crate) mod json_stream;
 pub(crate) mod jsonpath;
+pub(crate) mod jsonpath_error;
 pub(crate) mod jsonpath_query;
-pub(crate) mod nearest;
-pub(crate) mod quotes;
-pub(crate) mod reason;
+pub(crate) mod jsonpath_quotes;
 pub mod render;
+pub mod serialize;
 pub(crate) mod sort_by;
-pub(crate) mod stream;
+pub(crate) mod spelling;
 pub mod table;
-pub mod value;
+pub mod units;
 pub mod wrap;
 pub(crate) mod yaml;
 
@@ -25,7 +25,7 @@ use crate::ui::format::custom_columns::ColumnsError;
 use crate::ui::format::custom_columns::CustomColumns;
 use crate::ui::format::jsonpath::JsonPathError;
 use crate::ui::format::jsonpath::Template;
-use crate::ui::format::nearest::nearest;
+use crate::ui::format::spelling::nearest;
 
 /// The names of all supported formats.
 const ALLOWED: &str =
@@ -159,6 +159,12 @@ impl FromStr for Format {
         }
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::serialize as value;
+#[doc(hidden)]
+pub use self::units as age;
 
 #[cfg(test)]
 mod tests {

@@ -9,16 +9,16 @@ pub mod terminal;
 
 pub(crate) use format::Format;
 pub(crate) use format::FormatError;
-pub(crate) use format::nearest::nearest;
 pub(crate) use format::render::TextOptions;
 pub(crate) use format::render::View;
 pub(crate) use format::render::render;
+pub(crate) use format::serialize::RenderError;
 pub(crate) use format::sort_by::SortBy;
 pub(crate) use format::sort_by::SortError;
+pub(crate) use format::spelling::nearest;
 pub use format::table::Cell;
 pub(crate) use format::table::Table;
 pub(crate) use format::table::Tone;
-pub(crate) use format::value::RenderError;
 pub(crate) use terminal::PromptError;
 pub use terminal::Ui;
 pub(crate) use terminal::UiError;

@@ -4,9 +4,9 @@ pub(crate) mod capture;
 pub(crate) mod color;
 pub(crate) mod console;
 pub mod escape;
+pub(crate) mod messages;
 pub mod progress;
 pub(crate) mod screen;
-pub(crate) mod voice;
 
 use std::error::Error;
 use std::io;
@@ -117,7 +117,7 @@ impl Ui {
         whose: &str,
         text: &str,
     ) -> Result<(), UiError> {
-        let whose = voice::colored_prefix(number, whose, self.stdout_color());
+        let whose = messages::colored_prefix(number, whose, self.stdout_color());
         self.data(&format!("{whose}{}\n", escape::text(text)))
     }
 
@@ -152,8 +152,8 @@ impl Ui {
 
     /// Prints an error and its causes in kubectl's style, followed by the hints.
     pub fn error(&self, error: &dyn Error, hints: &[String]) {
-        let chain = voice::error_chain(error);
-        let own = voice::has_standard_prefix(&chain);
+        let chain = messages::error_chain(error);
+        let own = messages::has_standard_prefix(&chain);
         self.print_message(if own { "" } else { "error:" }, &chain);
         for hint in hints {
             self.hint(hint);
@@ -239,10 +239,10 @@ impl Ui {
     }
 
     fn print_message(&self, label: &str, text: &str) {
-        let plain = voice::label(label, false);
+        let plain = messages::label(label, false);
         let line = self.format_message(&plain, text).replacen(
             label,
-            voice::label(label, self.stderr_color()).trim_end(),
+            messages::label(label, self.stderr_color()).trim_end(),
             1,
         );
         let mut screen = self.screen();

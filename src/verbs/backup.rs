@@ -3,13 +3,13 @@
 
 mod args;
 mod diff;
-mod log;
-mod name;
+mod file_name;
 mod offline;
 mod output;
 mod prune;
 mod schedule;
 mod show;
+mod txn_log;
 mod verb;
 
 use jiff::Timestamp;
@@ -19,11 +19,11 @@ use crate::backup::capture::require_leaders_digest;
 use crate::backup::source::BackupSource;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::observed::backups::LastBackup;
+use crate::ensemble::observed::backup_schedule::LastBackup;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::ui::format::age::size;
+use crate::ui::format::units::size;
 pub(crate) use crate::verbs::backup::args::BackupArgs;
 pub(crate) use crate::verbs::backup::offline::offline;
 use crate::verbs::backup::output::BackupDestination;

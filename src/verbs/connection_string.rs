@@ -1,11 +1,11 @@
 //! `connection-string`: prints an ensemble's client addresses in the format that the client
 //! software expects.
 
-mod addresses;
 mod chroot;
+mod endpoint_session;
 mod external;
-mod others;
-mod reached;
+mod in_cluster;
+mod third_party;
 mod verify;
 
 use std::time::Duration;
@@ -26,17 +26,17 @@ use crate::error::Kind;
 use crate::flags::parse;
 use crate::flags::parse::dns_name;
 use crate::flags::parse::duration;
-use crate::rights::need::PORT_FORWARD;
-use crate::rights::need::required;
-use crate::rights::verb::Group;
-use crate::rights::verb::VerbSpec;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::required;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
-use crate::ui::format::value;
+use crate::ui::format::serialize;
 use crate::ui::render;
 use crate::view::connection::Connection;
+use crate::view::connection::client_formats;
+use crate::view::connection::client_formats::Software;
 use crate::view::connection::objects;
-use crate::view::connection::software;
-use crate::view::connection::software::Software;
 
 /// Examples and required permissions of `connection-string`.
 pub const VERB: VerbSpec = VerbSpec {
@@ -175,9 +175,9 @@ pub async fn run(context: &Context<'_>, args: ConnectionStringArgs) -> Result<Ex
     let found = if args.external {
         external::find(context, &args).await?
     } else if args.servers {
-        addresses::resolve_servers(context, &args).await?
+        in_cluster::resolve_servers(context, &args).await?
     } else {
-        addresses::resolve_client_service(context, &args).await?
+        in_cluster::resolve_client_service(context, &args).await?
     };
     let (text, notes) = text(context, &args, &found.string)?;
     if args.create_chroot {
@@ -239,14 +239,14 @@ fn text(
     let object = |kind| {
         let object = objects::object(kind, &view, string);
         match args.output {
-            Format::Json => value::json(&object),
-            _ => value::yaml(&object),
+            Format::Json => serialize::json(&object),
+            _ => serialize::yaml(&object),
         }
     };
     let text = match args.form.map(ClientFormat::software) {
         None => render(&view, &args.output, true, context.ui.table_style())?,
         Some(Ok(software)) => {
-            let rendered = software::render(software, string)
+            let rendered = client_formats::render(software, string)
                 .map_err(|misfit| Error::new(Kind::Refused, misfit.to_string()))?;
             return Ok((rendered.text, rendered.notes));
         }

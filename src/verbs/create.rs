@@ -1,16 +1,16 @@
 //! `create`: creates an ensemble, or completes a partial one, until its servers report a quorum.
 
-mod admitted;
-mod again;
-pub(crate) mod before;
-pub(crate) mod begin;
-pub mod discard;
+mod admission;
+mod apply;
+mod client_dry_run;
+pub mod discard_data;
 pub(crate) mod finish;
-mod made;
-mod make;
 pub(crate) mod options;
-mod print;
-mod restored;
+pub(crate) mod preflight;
+pub(crate) mod reserve_name;
+mod restore_checks;
+mod resume;
+mod summary;
 mod verb;
 
 use std::path::Path;
@@ -19,14 +19,14 @@ use std::time::Duration;
 
 use clap::Args;
 
-use crate::cluster::change::making::ApplyOptions;
+use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
-use crate::engine::address::client_address;
-use crate::engine::manifests;
-use crate::engine::quorum;
-use crate::engine::target::defaults::with_cluster_defaults;
-use crate::engine::turn::ChangeLease;
+use crate::engine::cluster_defaults::with_cluster_defaults;
+use crate::engine::lease::ChangeLease;
+use crate::engine::manifest_output;
+use crate::engine::quorum_wait;
+use crate::engine::service_address::client_address;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::connect_string::CLIENT_PORT;
@@ -35,21 +35,21 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::BackupReadFlags;
-use crate::flags::common::DryRun;
+use crate::flags::dry_run::DryRun;
 use crate::flags::ensemble::EnsembleFlags;
 use crate::flags::parse::duration;
 use crate::health;
 use crate::ui::Format;
 use crate::ui::Ui;
 use crate::ui::render;
-use crate::verbs::create::again::require_sealed_and_idle;
-use crate::verbs::create::begin::reserve;
+use crate::verbs::create::apply::apply_objects;
+pub use crate::verbs::create::client_dry_run::print;
 use crate::verbs::create::finish::add_missing_members;
 use crate::verbs::create::finish::exit_without_waiting;
-use crate::verbs::create::make::apply_objects;
 use crate::verbs::create::options::CreateOptions;
-pub use crate::verbs::create::print::print;
-use crate::verbs::create::restored::require_restored_uuid;
+use crate::verbs::create::reserve_name::reserve;
+use crate::verbs::create::restore_checks::require_restored_uuid;
+use crate::verbs::create::resume::require_sealed_and_idle;
 pub use crate::verbs::create::verb::VERB;
 use crate::view::status::EnsembleStatus;
 
@@ -120,7 +120,7 @@ impl CreateArgs {
             no_wait,
             timeout,
         } = self;
-        manifests::check(&output)?;
+        manifest_output::check(&output)?;
         if with_identity && dry_run != DryRun::Client {
             return Err(Error::new(
                 Kind::Usage,
@@ -250,7 +250,7 @@ async fn finish(
     taken: &ChangeLease<'_>,
 ) -> Result<Exit, Error> {
     let ensemble = &found.ensemble;
-    let seen = quorum::wait(context, taken, &ensemble.name, since, options.timeout).await?;
+    let seen = quorum_wait::wait(context, taken, &ensemble.name, since, options.timeout).await?;
     if !taken.is_held_in(&seen) {
         require_restored_uuid(context, &ensemble.name, options).await?;
     }
@@ -268,3 +268,7 @@ async fn finish(
     }
     Ok(Exit::Success)
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::discard_data as discard;

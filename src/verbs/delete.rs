@@ -1,6 +1,6 @@
 //! `delete`: deletes the objects with the ensemble's labels. Retains the data by default.
 
-mod removal;
+mod stages;
 mod verb;
 
 use std::collections::BTreeSet;
@@ -8,32 +8,32 @@ use std::time::Duration;
 
 use clap::Args;
 
-use crate::cluster::change::announce::FenceScope;
-use crate::cluster::change::remove::OwnedObject;
-use crate::cluster::server::asking::ProbeOptions;
+use crate::cluster::change::announcement::FenceScope;
+use crate::cluster::change::delete::OwnedObject;
+use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::by_hand;
-use crate::engine::quorum;
-use crate::engine::refused::Attempt;
-use crate::engine::refused::refusal_error;
-use crate::engine::relabelled;
+use crate::engine::label_check;
+use crate::engine::lease;
+use crate::engine::quorum_wait;
+use crate::engine::refusal_hints::Attempt;
+use crate::engine::refusal_hints::refusal_error;
 use crate::engine::target::missing_permissions_hint;
 use crate::engine::target::not_found;
 use crate::engine::target::unless_deleted;
-use crate::engine::turn;
+use crate::engine::unmanaged;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
-use crate::ensemble::change::ChangeGoal;
-use crate::ensemble::change::Operation;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Probe;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::common::DryRun;
+use crate::flags::dry_run::DryRun;
 use crate::flags::parse;
 use crate::flags::parse::duration;
-use crate::plan::disks;
+use crate::plan::disk_loss;
 pub use crate::verbs::delete::verb::VERB;
 
 /// Delete an ensemble; its disks and identity are kept unless --delete-data is given
@@ -73,11 +73,13 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
         .observe(name, ProbeOptions::default())
         .await?;
     let things = context.cluster.owned_objects(name).await?;
-    relabelled::refuse_relabelled(context, name, "delete").await?;
+    label_check::refuse_relabelled(context, name, "delete").await?;
     let goes = |thing: &OwnedObject| args.delete_data || !thing.is_data();
     let seen = match (seen, things.iter().any(goes)) {
         (Some(seen), _) if !seen.is_managed() && things.is_empty() => {
-            return Err(unless_deleted(context, name, by_hand::delete_error(context, &seen)).await);
+            return Err(
+                unless_deleted(context, name, unmanaged::delete_error(context, &seen)).await,
+            );
         }
         (_, false) => return Err(nothing_to_delete(context, name, &things).await),
         (seen, true) => seen,
@@ -91,7 +93,7 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
     };
     let attempt = Attempt::deletion();
     if let Some(seen) = &seen {
-        turn::check_conflict(context, seen, &aim, &attempt).await?;
+        lease::check_conflict(context, seen, &aim, &attempt).await?;
         require_data_retained(context, seen, args.delete_data, &attempt).await?;
     }
     let has_schedule = seen.as_ref().is_some_and(Observed::has_backup_schedule);
@@ -131,9 +133,9 @@ async fn delete(
     attempt: &Attempt<'_>,
 ) -> Result<(), Error> {
     let Some(seen) = seen.filter(Observed::is_managed) else {
-        return removal::run(context, args, None, &BTreeSet::new()).await;
+        return stages::run(context, args, None, &BTreeSet::new()).await;
     };
-    let taken = turn::acquire(context, &seen.name, aim, FenceScope::Disks, attempt).await?;
+    let taken = lease::acquire(context, &seen.name, aim, FenceScope::Disks, attempt).await?;
     taken.mark_begun();
     let work = async {
         let now = context
@@ -145,7 +147,7 @@ async fn delete(
         }
         seal_retained_disks(context, now.as_ref(), args.delete_data).await?;
         let going = now.map(|now| now.losing_disks()).unwrap_or_default();
-        removal::run(context, args, Some(&taken), &going).await
+        stages::run(context, args, Some(&taken), &going).await
     };
     taken.abandon_on_error(Box::pin(work)).await
 }
@@ -157,7 +159,7 @@ async fn require_data_retained(
     delete_data: bool,
     attempt: &Attempt<'_>,
 ) -> Result<(), Error> {
-    match disks::retention_refusal(seen) {
+    match disk_loss::retention_refusal(seen) {
         Some(refusal) if !delete_data => Err(refusal_error(context, seen, &refusal, attempt).await),
         _ => Ok(()),
     }
@@ -201,7 +203,7 @@ async fn nothing_to_delete(
             .cluster
             .observe_third_party(name, ProbeOptions::default());
         return match other.await {
-            Ok(Some(seen)) => by_hand::change_error(context, &seen, "delete"),
+            Ok(Some(seen)) => unmanaged::change_error(context, &seen, "delete"),
             _ => not_found(context, name).await,
         };
     }
@@ -296,7 +298,7 @@ async fn seal_retained_disks(
 ) -> Result<(), Error> {
     match seen {
         Some(seen) if !delete_data && (seen.leader().is_some() || seen.sealed.is(&true)) => {
-            quorum::seal(context, seen).await.map(drop)
+            quorum_wait::seal(context, seen).await.map(drop)
         }
         _ => Ok(()),
     }

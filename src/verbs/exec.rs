@@ -8,28 +8,28 @@ use serde_json::Value;
 
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
-use crate::engine::ask::FourLetterClient;
+use crate::engine::four_letter::FourLetterClient;
 use crate::engine::target::not_found_for_verb;
 use crate::engine::target::servers_with_pods;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::text;
+use crate::ensemble::formatting;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::parse;
-use crate::rights::need::DISCOVER_UNMANAGED;
-use crate::rights::need::PORT_FORWARD;
-use crate::rights::need::WHY_PROBE;
-use crate::rights::need::required;
-use crate::rights::verb::Group;
-use crate::rights::verb::VerbSpec;
+use crate::rights::requirement::DISCOVER_UNMANAGED;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::WHY_PROBE;
+use crate::rights::requirement::required;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
-use crate::ui::format::value;
-use crate::view::answers::AnswerList;
-use crate::view::answers::AnswerView;
-use crate::view::answers::Said;
+use crate::ui::format::serialize;
+use crate::view::exec::AnswerList;
+use crate::view::exec::AnswerView;
+use crate::view::exec::Said;
 use crate::zookeeper::four_letter::parse_json;
 use crate::zookeeper::four_letter::word::Word;
 
@@ -137,7 +137,7 @@ fn confirm(context: &Context<'_>, args: &ExecArgs, servers: &[ServerId]) -> Resu
     let question = format!(
         "Reset statistics ({}) of {} of ensemble {} in namespace {}, context {}?",
         resets.join(", "),
-        text::servers(servers.iter().copied()),
+        formatting::servers(servers.iter().copied()),
         args.name,
         context.cluster.namespace,
         context.cluster.context
@@ -220,8 +220,8 @@ fn show_parsed(context: &Context<'_>, args: &ExecArgs, replies: &[Reply]) -> Res
     };
     let view = AnswerList::new(&args.name, replies.iter().map(item).collect());
     let text = match args.output {
-        Format::Yaml => value::yaml(&view)?,
-        _ => value::json(&view)?,
+        Format::Yaml => serialize::yaml(&view)?,
+        _ => serialize::json(&view)?,
     };
     Ok(context.ui.data(&text)?)
 }

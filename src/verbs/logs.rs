@@ -1,8 +1,8 @@
 //! `logs`: prints the servers' logs, merged by time.
 
 mod line;
-mod merged;
-mod source;
+mod merge;
+mod server_stream;
 
 use std::cell::RefCell;
 use std::time::Duration;
@@ -16,7 +16,7 @@ use crate::cluster::Fault;
 use crate::cluster::observe::logs::LogOptions;
 use crate::cluster::observe::logs::Since;
 use crate::engine::Context;
-use crate::engine::log::Level;
+use crate::engine::server_log::Level;
 use crate::engine::target::not_found_for_verb;
 use crate::engine::target::servers_with_pods;
 use crate::ensemble::EnsembleName;
@@ -27,15 +27,15 @@ use crate::flags::parse;
 use crate::flags::parse::count;
 use crate::flags::parse::duration;
 use crate::poll;
-use crate::rights::need::DISCOVER_UNMANAGED;
-use crate::rights::need::required;
-use crate::rights::verb::Group;
-use crate::rights::verb::VerbSpec;
+use crate::rights::requirement::DISCOVER_UNMANAGED;
+use crate::rights::requirement::required;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
-use crate::ui::format::value;
+use crate::ui::format::serialize;
 use crate::verbs::logs::line::Line;
-use crate::verbs::logs::merged::LogMerger;
-use crate::verbs::logs::source::ServerLog;
+use crate::verbs::logs::merge::LogMerger;
+use crate::verbs::logs::server_stream::ServerLog;
 use crate::view::log::LogLine;
 
 /// With `--follow`, how long a line is held back in case another server has an older one.
@@ -167,7 +167,7 @@ fn show(context: &Context<'_>, args: &LogsArgs, line: &Line, of_many: bool) -> R
     if matches!(args.output, Format::Json) {
         let level = line.level.map(Level::as_str);
         let view = LogLine::new(*server, line.time.to_string(), level, text);
-        context.ui.data(&value::json_line(&view)?)?;
+        context.ui.data(&serialize::json_line(&view)?)?;
         return Ok(());
     }
     let whose = if of_many {

@@ -32,13 +32,13 @@ use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::ensemble::EnsembleFlags;
-use crate::rights::verb::Group;
-use crate::rights::verb::VerbSpec;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::VerbSpec;
 use crate::verbs::clone::CloneSource;
 use crate::verbs::create::options::CreateOptions;
+use crate::verbs::restore::full::PreparedSnapshot;
 use crate::verbs::restore::in_place::InPlaceRestore;
 use crate::verbs::restore::in_place::Others;
-use crate::verbs::restore::whole::PreparedSnapshot;
 
 /// What can be done.
 #[derive(Subcommand, Debug)]
@@ -130,7 +130,7 @@ async fn create_copy(
     timeout: Duration,
 ) -> Result<Exit, Error> {
     let data = PreparedSnapshot::from_capture(context.ui, of.backup, of.allow_inexact)?;
-    let (ensemble, uuid) = Box::pin(restore::for_create::restore_first_disk(
+    let (ensemble, uuid) = Box::pin(restore::new_ensemble::restore_first_disk(
         context, name, data, desired, timeout,
     ))
     .await?;
@@ -183,11 +183,16 @@ impl Command {
     async fn dispatch(self, context: &Context<'_>, elsewhere: &Context<'_>) -> Result<Exit, Error> {
         match self {
             Self::Create(args) => {
-                Box::pin(create::run(context, *args, restore::for_create::from_file)).await
+                Box::pin(create::run(
+                    context,
+                    *args,
+                    restore::new_ensemble::from_file,
+                ))
+                .await
             }
             Self::Status(args) => status::run(context, args).await,
             Self::Check(args) => {
-                Box::pin(check::run(context, *args, create::before::run_checks)).await
+                Box::pin(check::run(context, *args, create::preflight::run_checks)).await
             }
             Self::Exec(args) => exec::run(context, args).await,
             Self::Logs(args) => Box::pin(logs::run(context, *args)).await,

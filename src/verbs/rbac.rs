@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::cluster::Fault;
 use crate::cluster::fault::config_error::BadConfig;
-use crate::engine::manifests;
+use crate::engine::manifest_output;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels::is_object_name;
 use crate::error::Error;
@@ -18,9 +18,9 @@ use crate::rights;
 use crate::rights::Grant;
 use crate::rights::Holder;
 use crate::rights::RbacObjects;
-use crate::rights::verb::Group;
-use crate::rights::verb::STEP_FORMATS;
-use crate::rights::verb::VerbSpec;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::STEP_FORMATS;
+use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::ui::Ui;
 use crate::ui::nearest;
@@ -90,7 +90,7 @@ pub fn run(
     all: &[&'static VerbSpec],
     namespace: impl FnOnce() -> Result<String, BadConfig>,
 ) -> Result<Exit, Error> {
-    manifests::check(&args.output)?;
+    manifest_output::check(&args.output)?;
     let mut verbs = args.verbs;
     let holder = parse_subject(&args.holder, &mut verbs)?;
     let verbs = resolve_verbs(&verbs, all)?;
@@ -106,7 +106,7 @@ pub fn run(
         ensemble: args.ensemble,
         name,
     };
-    ui.data(&manifests::render_documents(
+    ui.data(&manifest_output::render_documents(
         &documents(&grant)?,
         &args.output,
     )?)?;

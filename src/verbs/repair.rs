@@ -4,45 +4,45 @@ use std::time::Duration;
 
 use clap::Args;
 
-use crate::cluster::change::announce::FenceScope;
-use crate::cluster::change::making::ApplyOptions;
+use crate::cluster::change::announcement::FenceScope;
+use crate::cluster::change::apply::options::ApplyOptions;
 use crate::engine::Context;
-use crate::engine::drive::Drive;
-use crate::engine::drive::DriveResult;
-use crate::engine::drive::is_idle;
-use crate::engine::outcome::print_dry_run;
-use crate::engine::outcome::print_result;
-use crate::engine::outcome::require_complete_plan;
-use crate::engine::refused::Attempt;
+use crate::engine::driver::Drive;
+use crate::engine::driver::DriveResult;
+use crate::engine::driver::is_idle;
+use crate::engine::plan_output::print_dry_run;
+use crate::engine::plan_output::print_result;
+use crate::engine::plan_output::require_complete_plan;
+use crate::engine::refusal_hints::Attempt;
 use crate::engine::target::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::ChangeGoal;
-use crate::ensemble::change::Operation;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::backup::ReplaceDataFlags;
-use crate::flags::common::DryRun;
+use crate::flags::dry_run::DryRun;
 use crate::flags::parse;
 use crate::flags::parse::duration;
 use crate::plan::members::addresses;
-use crate::rights::need::BUDGETS;
-use crate::rights::need::DISKS;
-use crate::rights::need::PORT_FORWARD;
-use crate::rights::need::STATEFUL_SETS;
-use crate::rights::need::WHY_ACQUIRE_LEASE;
-use crate::rights::need::WHY_FENCE;
-use crate::rights::need::WHY_PROBE;
-use crate::rights::need::WHY_READ_LEASE;
-use crate::rights::need::required;
-use crate::rights::verb;
-use crate::rights::verb::Group;
-use crate::rights::verb::STEP_FORMATS;
+use crate::rights::requirement::BUDGETS;
+use crate::rights::requirement::DISKS;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::STATEFUL_SETS;
+use crate::rights::requirement::WHY_ACQUIRE_LEASE;
+use crate::rights::requirement::WHY_FENCE;
+use crate::rights::requirement::WHY_PROBE;
+use crate::rights::requirement::WHY_READ_LEASE;
+use crate::rights::requirement::required;
+use crate::rights::verb_spec;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::STEP_FORMATS;
 use crate::ui::Format;
 
 /// Examples and required permissions of `repair`.
-pub const VERB: verb::VerbSpec = verb::VerbSpec {
+pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
     name: "repair",
     group: Group::Change,
     place: 5,

@@ -5,51 +5,51 @@ use std::cell::Cell;
 
 use clap::Args;
 
-use crate::cluster::change::announce::FenceScope;
-use crate::cluster::change::making::ApplyOptions;
+use crate::cluster::change::announcement::FenceScope;
+use crate::cluster::change::apply::options::ApplyOptions;
 use crate::engine::Context;
-use crate::engine::drive::Drive;
-use crate::engine::drive::DriveResult;
-use crate::engine::outcome::print_result;
-use crate::engine::quorum;
-use crate::engine::refused::Attempt;
-use crate::engine::refused::RUN_AGAIN;
-use crate::engine::rolling::RollingFlags;
+use crate::engine::driver::Drive;
+use crate::engine::driver::DriveResult;
+use crate::engine::lease::ChangeLease;
+use crate::engine::plan_output::print_result;
+use crate::engine::quorum_wait;
+use crate::engine::refusal_hints::Attempt;
+use crate::engine::refusal_hints::RUN_AGAIN;
+use crate::engine::retry::LastTransientFault;
+use crate::engine::rolling_restart::RollingFlags;
 use crate::engine::target::require_managed;
-use crate::engine::turn::ChangeLease;
-use crate::engine::turn::passing::LastTransientFault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::ChangeGoal;
-use crate::ensemble::change::Operation;
-use crate::ensemble::text::join;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::formatting::join;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::parse;
 use crate::plan::rolling::replace;
 use crate::plan::rolling::replace::Goal;
-use crate::plan::run::Run;
+use crate::plan::run_state::Run;
 use crate::plan::step::Step;
 use crate::poll;
-use crate::rights::need::BUDGETS;
-use crate::rights::need::DISKS;
-use crate::rights::need::PORT_FORWARD;
-use crate::rights::need::REMOVE_FROM_ENDPOINTS;
-use crate::rights::need::STATEFUL_SETS;
-use crate::rights::need::WHY_ACQUIRE_LEASE;
-use crate::rights::need::WHY_PROBE;
-use crate::rights::need::WHY_READ_LEASE;
-use crate::rights::need::optional;
-use crate::rights::need::required;
-use crate::rights::verb;
-use crate::rights::verb::Group;
-use crate::rights::verb::STEP_FORMATS;
+use crate::rights::requirement::BUDGETS;
+use crate::rights::requirement::DISKS;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::REMOVE_FROM_ENDPOINTS;
+use crate::rights::requirement::STATEFUL_SETS;
+use crate::rights::requirement::WHY_ACQUIRE_LEASE;
+use crate::rights::requirement::WHY_PROBE;
+use crate::rights::requirement::WHY_READ_LEASE;
+use crate::rights::requirement::optional;
+use crate::rights::requirement::required;
+use crate::rights::verb_spec;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::STEP_FORMATS;
 
 /// Examples and required permissions of `replace`.
-pub const VERB: verb::VerbSpec = verb::VerbSpec {
+pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
     name: "replace",
     group: Group::Change,
     place: 4,
@@ -216,7 +216,11 @@ async fn finish(
     // and delete it.
     let passing = LastTransientFault::default();
     let marked = poll::within(args.how.timeout, || async {
-        passing.record(quorum::seal_and_mark(context, &driven.seen).await.map(Some))
+        passing.record(
+            quorum_wait::seal_and_mark(context, &driven.seen)
+                .await
+                .map(Some),
+        )
     });
     driven.seen = marked
         .await

@@ -4,19 +4,19 @@
 //! For a new ensemble, it leaves the data on the first server's disk as `delete` would have, and
 //! `create` continues from there.
 
-mod before;
-mod discard;
-mod disk;
-mod fill;
-mod fit;
-pub(crate) mod for_create;
+mod discard_old_data;
+mod existing_znodes;
+pub(crate) mod full;
+mod helper_pod;
 pub(crate) mod in_place;
+pub(crate) mod new_ensemble;
+mod preflight;
+mod requirements;
 mod seeding;
 mod subtree;
-mod survivors;
-mod there;
-mod top;
-pub(crate) mod whole;
+mod surviving_disks;
+mod volume_claim;
+mod znode_counts;
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -24,10 +24,10 @@ use std::time::Duration;
 use clap::Args;
 
 use crate::backup::source::BackupSource;
-use crate::cluster::change::remove::Kind as Of;
-use crate::cluster::server::asking::ProbeOptions;
+use crate::cluster::change::delete::Kind as Of;
+use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::target::defaults::with_cluster_defaults;
+use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::ensemble::Chroot;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -42,19 +42,19 @@ use crate::flags::backup::BackupReadFlags;
 use crate::flags::backup::ReplaceDataFlags;
 use crate::flags::parse;
 use crate::flags::parse::duration;
-use crate::plan::fit::Setting;
-use crate::rights::need::BUDGETS;
-use crate::rights::need::DISKS;
-use crate::rights::need::NETWORK_POLICIES;
-use crate::rights::need::PORT_FORWARD;
-use crate::rights::need::STATEFUL_SETS;
-use crate::rights::need::required;
-use crate::rights::verb::Group;
-use crate::rights::verb::VerbSpec;
-use crate::verbs::restore::fit::ExplicitSettings;
+use crate::plan::restore::sizing::Setting;
+use crate::rights::requirement::BUDGETS;
+use crate::rights::requirement::DISKS;
+use crate::rights::requirement::NETWORK_POLICIES;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::STATEFUL_SETS;
+use crate::rights::requirement::required;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::VerbSpec;
+use crate::verbs::restore::full::PreparedSnapshot;
 use crate::verbs::restore::in_place::InPlaceRestore;
 use crate::verbs::restore::in_place::Others;
-use crate::verbs::restore::whole::PreparedSnapshot;
+use crate::verbs::restore::requirements::ExplicitSettings;
 
 const CHECKS_NAME: &str = "whether the name is free";
 const SENDS: &str = "sends the data over a port-forward";
@@ -175,7 +175,7 @@ pub(crate) async fn run(
         others,
     };
     if args.discard {
-        return Box::pin(discard::run(context, &args.name)).await;
+        return Box::pin(discard_old_data::run(context, &args.name)).await;
     }
     let Some(from) = &args.from else {
         return Box::pin(in_place.undo()).await;
@@ -211,14 +211,14 @@ pub(crate) async fn run(
         unpacked.stored_settings(context.ui, &args.name)?
     };
     let explicit = ExplicitSettings(args.storage.iter().map(|_| Setting::Storage).collect());
-    let ensemble = fit::adapt_settings(
+    let ensemble = requirements::adapt_settings(
         context.ui,
         &unpacked.profile,
         &apply_flags(&args, former),
         &explicit,
     )?;
     // Only a warning, because no server starts before `create`.
-    if let Err(missing) = fit::require_references(context, &ensemble).await {
+    if let Err(missing) = requirements::require_references(context, &ensemble).await {
         context.ui.warning(&missing.message);
     }
     let omitted = OmittedFlags {

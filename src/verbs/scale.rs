@@ -7,38 +7,38 @@ use std::time::Duration;
 use clap::Args;
 
 use crate::cluster::Fault;
-use crate::cluster::change::announce::FenceScope;
-use crate::cluster::change::making::ApplyOptions;
+use crate::cluster::change::announcement::FenceScope;
+use crate::cluster::change::apply::options::ApplyOptions;
 use crate::engine::Context;
-use crate::engine::drive::Drive;
-use crate::engine::drive::DriveResult;
-use crate::engine::drive::is_idle;
-use crate::engine::outcome::print_dry_run;
-use crate::engine::outcome::print_result;
-use crate::engine::outcome::require_complete_plan;
-use crate::engine::quorum;
-use crate::engine::refused::Attempt;
-use crate::engine::refused::create;
+use crate::engine::driver::Drive;
+use crate::engine::driver::DriveResult;
+use crate::engine::driver::is_idle;
+use crate::engine::lease::ChangeLease;
+use crate::engine::plan_output::print_dry_run;
+use crate::engine::plan_output::print_result;
+use crate::engine::plan_output::require_complete_plan;
+use crate::engine::quorum_wait;
+use crate::engine::refusal_hints::Attempt;
+use crate::engine::refusal_hints::create;
 use crate::engine::target::require_managed;
-use crate::engine::turn::ChangeLease;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Size;
-use crate::ensemble::change::ChangeGoal;
-use crate::ensemble::change::Operation;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::formatting::format_member_counts;
 use crate::ensemble::intent::roles::MAX_OBSERVERS;
-use crate::ensemble::text::format_member_counts;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::common::DryRun;
+use crate::flags::dry_run::DryRun;
 use crate::flags::parse;
 use crate::flags::parse::duration;
-use crate::plan::create::begin;
+use crate::plan::create::preconditions;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
-use crate::plan::run::Run;
+use crate::plan::run_state::Run;
 use crate::plan::simulate::Plan;
 use crate::plan::step::Step;
 use crate::ui::Format;
@@ -174,7 +174,7 @@ async fn check_name_conflicts(
         .cluster
         .preflight(&seen.name, |_| wished.clone())
         .await?;
-    match begin::object_conflict(&wished, &preflight.existing) {
+    match preconditions::object_conflict(&wished, &preflight.existing) {
         Some(found) => Err(create::conflicting_objects_error(
             context, "scale", &wished, found,
         )),
@@ -274,7 +274,7 @@ async fn finish(
     taken: &ChangeLease<'_>,
     mut driven: DriveResult,
 ) -> Result<Exit, Error> {
-    driven.seen = quorum::seal(context, &driven.seen).await?;
+    driven.seen = quorum_wait::seal(context, &driven.seen).await?;
     taken.release_and_update(&mut driven.seen).await?;
     let size = format_member_counts(goal.voters.get().into(), goal.observers.into());
     print_result(context, &args.output, &driven, &format!("scaled: {size}"))?;

@@ -2,10 +2,10 @@
 //! time.
 
 mod args;
-mod ending;
-pub(crate) mod release;
+mod desired_state;
+mod finalize;
 mod verb;
-mod wished;
+pub(crate) mod version_check;
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -14,47 +14,47 @@ use ring::digest::SHA256;
 use ring::digest::digest;
 
 use crate::cluster::Fault;
-use crate::cluster::change::announce::FenceScope;
+use crate::cluster::change::announcement::FenceScope;
+use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::Compared;
-use crate::cluster::change::making::ApplyOptions;
 use crate::engine::Context;
-use crate::engine::drive::Drive;
-use crate::engine::drive::DriveResult;
-use crate::engine::drive::is_idle;
-use crate::engine::outcome::print_result;
-use crate::engine::quorum;
-use crate::engine::refused::Attempt;
-use crate::engine::refused::RUN_AGAIN;
-use crate::engine::rolling::warn_of_drift;
-use crate::engine::rolling::warn_of_outage;
+use crate::engine::driver::Drive;
+use crate::engine::driver::DriveResult;
+use crate::engine::driver::is_idle;
+use crate::engine::lease::ChangeLease;
+use crate::engine::lease::preempted_error;
+use crate::engine::plan_output::print_result;
+use crate::engine::quorum_wait;
+use crate::engine::refusal_hints::Attempt;
+use crate::engine::refusal_hints::RUN_AGAIN;
+use crate::engine::rolling_restart::warn_of_drift;
+use crate::engine::rolling_restart::warn_of_outage;
 use crate::engine::target::require_managed;
-use crate::engine::turn::ChangeLease;
-use crate::engine::turn::preempted_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::ChangeGoal;
-use crate::ensemble::change::Operation;
-use crate::ensemble::text::hex;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::formatting::hex;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::merge::disk_size;
-use crate::health::checks::foreign::removed::REMOVED_FIELD;
+use crate::health::checks::drift::removed_fields::REMOVED_FIELD;
 use crate::plan::rolling::update;
 use crate::plan::rolling::update::Changes;
-use crate::plan::run::Run;
+use crate::plan::run_state::Run;
 pub(crate) use crate::verbs::update::args::UpdateArgs;
+pub(crate) use crate::verbs::update::desired_state::desired_ensemble;
 pub use crate::verbs::update::verb::VERB;
-pub(crate) use crate::verbs::update::wished::desired_ensemble;
 
 /// Applies the update. Stops at the first server that does not come back.
 pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "update").await?;
     let desired = desired_ensemble(context, &args, &first).await?;
-    release::check(context, &first, &desired)?;
+    version_check::check(context, &first, &desired)?;
     advise(context, &first, &desired);
     if !args.force_conflicts {
         // The update restores removed fields, so they need no warning.
@@ -111,7 +111,7 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         let fresh = recompute_changes(context, &args, &changes, &desired).await?;
         changes.replace(fresh);
         let mut driven = drive.run(&taken).await?;
-        ending::record_completion(context, &args, &desired, &mut driven.seen).await?;
+        finalize::record_completion(context, &args, &desired, &mut driven.seen).await?;
         finish(context, &args, &desired, &taken, driven).await
     };
     taken.abandon_on_error(Box::pin(work)).await
@@ -269,7 +269,7 @@ async fn finish(
     taken: &ChangeLease<'_>,
     mut driven: DriveResult,
 ) -> Result<Exit, Error> {
-    driven.seen = quorum::seal(context, &driven.seen).await?;
+    driven.seen = quorum_wait::seal(context, &driven.seen).await?;
     for gone in remove_old_configs(context, desired, taken).await? {
         context
             .ui

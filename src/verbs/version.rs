@@ -8,10 +8,10 @@ use crate::cluster::access::client::platform;
 use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::rights::verb::Group;
-use crate::rights::verb::VerbSpec;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Ui;
-use crate::ui::format::value;
+use crate::ui::format::serialize;
 use crate::view::version::ClientVersion;
 use crate::view::version::VersionView;
 
@@ -74,8 +74,8 @@ pub async fn run(
     let failed = server.map(|server| view.server_version = server).err();
     ui.data(&match args.output {
         None => view.lines(),
-        Some(VersionFormat::Json) => value::json(&view)?,
-        Some(VersionFormat::Yaml) => value::yaml(&view)?,
+        Some(VersionFormat::Json) => serialize::json(&view)?,
+        Some(VersionFormat::Yaml) => serialize::yaml(&view)?,
     })?;
     failed.map_or(Ok(Exit::Success), Err)
 }

@@ -7,11 +7,11 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::ensemble::Observed;
-use crate::ui::format::age::age;
-use crate::ui::format::age::size;
+use crate::ui::format::units::age;
+use crate::ui::format::units::size;
 use crate::view::API_VERSION;
-use crate::zookeeper::copy::contents::Contents;
-use crate::zookeeper::copy::exact::SnapshotSummary;
+use crate::zookeeper::snapshot::point_in_time::SnapshotSummary;
+use crate::zookeeper::snapshot::statistics::Contents;
 
 /// The `kind` of a backup manifest.
 pub const KIND: &str = "Backup";

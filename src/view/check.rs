@@ -7,11 +7,11 @@ use serde::Serialize;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::health::checks::figures::measurement;
+use crate::health::checks::measurements::measurement;
 use crate::health::checks::servers::SERVER_DOWN;
+use crate::health::evaluation::Outcome;
+use crate::health::evaluation::Reviewed;
 use crate::health::finding::Finding;
-use crate::health::review::Outcome;
-use crate::health::review::Reviewed;
 use crate::health::verdict::Summary;
 use crate::health::verdict::Verdict;
 use crate::ui::Cell;

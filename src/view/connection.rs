@@ -1,9 +1,9 @@
 //! The output of `connection-string`: the addresses that clients connect to.
 
-pub mod files;
+pub mod client_formats;
+pub mod config_files;
 pub mod objects;
 pub mod shell;
-pub mod software;
 mod yaml;
 
 use schemars::JsonSchema;
@@ -17,7 +17,7 @@ use crate::ui::Table;
 use crate::ui::TextOptions;
 use crate::ui::View;
 use crate::view::API_VERSION;
-use crate::view::server::optional_cell;
+use crate::view::server_status::optional_cell;
 
 /// A connection string and its components.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
@@ -120,3 +120,9 @@ impl View for Connection {
         format!("{}\n", self.connection_string)
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::client_formats as software;
+#[doc(hidden)]
+pub use self::config_files as files;

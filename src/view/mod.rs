@@ -1,17 +1,17 @@
 //! The stable, versioned output types (`apiVersion: kubectl-zk/v1`) behind tables, JSON and YAML.
 //! Fields may be added, but never removed or changed in meaning.
 
-pub mod answers;
 pub mod backup;
+pub(crate) mod backup_contents;
 pub mod check;
-pub(crate) mod clean;
 pub mod connection;
-pub(crate) mod contents;
 pub mod diff;
+pub mod exec;
 pub mod log;
 pub mod preflight;
+pub(crate) mod redact;
 pub mod schema;
-pub mod server;
+pub mod server_status;
 pub mod status;
 pub mod status_list;
 pub mod steps;
@@ -19,3 +19,9 @@ pub mod version;
 
 /// The version of every view.
 pub const API_VERSION: &str = "kubectl-zk/v1";
+
+// Released names.
+#[doc(hidden)]
+pub use self::exec as answers;
+#[doc(hidden)]
+pub use self::server_status as server;

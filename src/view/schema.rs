@@ -6,12 +6,12 @@ use schemars::generate::SchemaSettings;
 use schemars::transform::RecursiveTransform;
 use serde_json::Value;
 
-use crate::view::answers::AnswerList;
 use crate::view::backup::BackupView;
+use crate::view::backup_contents::ContentsView;
 use crate::view::check::CheckView;
 use crate::view::connection::Connection;
-use crate::view::contents::ContentsView;
 use crate::view::diff::DiffView;
+use crate::view::exec::AnswerList;
 use crate::view::log::LogLine;
 use crate::view::preflight::PreflightView;
 use crate::view::status::EnsembleStatus;

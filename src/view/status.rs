@@ -20,7 +20,7 @@ use crate::view::API_VERSION;
 use crate::view::backup::LastBackupView;
 use crate::view::log::RecentWarnings;
 use crate::view::log::finding_details;
-use crate::view::server::ServerStatus;
+use crate::view::server_status::ServerStatus;
 
 /// The columns without `-o wide`.
 const HEADERS: [&str; 9] = [

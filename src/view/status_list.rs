@@ -8,9 +8,9 @@ use crate::ui::Cell;
 use crate::ui::Table;
 use crate::ui::TextOptions;
 use crate::ui::View;
-use crate::ui::format::age;
+use crate::ui::format::units;
 use crate::view::API_VERSION;
-use crate::view::server::optional_cell;
+use crate::view::server_status::optional_cell;
 use crate::view::status::EnsembleStatus;
 
 /// The status of several ensembles.
@@ -88,7 +88,7 @@ impl EnsembleList {
                 Cell::new(format!("{}/{}", item.ready, expected_ready(item))),
                 optional_cell(item.leader.map(|id| id.to_string())),
                 optional_cell(item.version.clone()),
-                Cell::new(age::age(item.age_seconds.map(SignedDuration::from_secs))),
+                Cell::new(units::age(item.age_seconds.map(SignedDuration::from_secs))),
             ];
             let made_by = others.then(|| Cell::new(made_by_label(item)));
             table.row(

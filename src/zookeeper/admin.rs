@@ -221,5 +221,4 @@ fn excerpt(page: &[u8]) -> String {
 }
 
 #[cfg(test)]
-#[path = "admin_tests.rs"]
 mod tests;

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::time::Duration;
 
-use crate::zookeeper::wire::Malformed;
+use crate::zookeeper::jute::Malformed;
 
 macro_rules! codes {
     ($($name:ident = $number:literal, $meaning:literal;)*) => {

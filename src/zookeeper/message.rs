@@ -1,6 +1,6 @@
 //! Encodes the requests and decodes the replies of the client protocol.
 
-pub mod batch;
+pub mod multi;
 pub mod record;
 pub mod reply;
 
@@ -9,9 +9,9 @@ use std::collections::BTreeMap;
 use crate::ensemble::ServerId;
 use crate::ensemble::membership::Membership;
 use crate::ensemble::membership::ServerLine;
+use crate::zookeeper::jute::Encoder;
 use crate::zookeeper::message::record::Acl;
 use crate::zookeeper::message::record::Credentials;
-use crate::zookeeper::wire::Encoder;
 
 /// The xid that a server's watch events carry.
 pub(crate) const WATCH_XID: i32 = -1;
@@ -300,6 +300,8 @@ impl Connect<'_> {
 // Released names.
 #[doc(hidden)]
 pub use self::MembershipChange as Change;
+#[doc(hidden)]
+pub use self::multi as batch;
 
 #[cfg(test)]
 mod tests;

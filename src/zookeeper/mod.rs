@@ -13,11 +13,17 @@
 //! The caller chooses the server, opens the stream and acts on the response.
 
 pub mod admin;
-pub mod copy;
+pub(crate) mod election_log;
 pub mod error;
 pub mod four_letter;
 pub mod http;
+pub mod jute;
 pub mod message;
 pub mod session;
-pub(crate) mod vote;
-pub mod wire;
+pub mod snapshot;
+
+// Released names.
+#[doc(hidden)]
+pub use self::jute as wire;
+#[doc(hidden)]
+pub use self::snapshot as copy;

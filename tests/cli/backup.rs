@@ -1,13 +1,14 @@
 //! `backup`: the content of the file, and the errors when no backup can be taken.
 
-mod admin;
-mod damage;
-pub(crate) mod disks;
+mod admin_server;
+mod corruption;
+pub(crate) mod disk_archives;
 mod fuzzed;
-mod offline;
+mod inspect;
 mod overwriting;
 mod reader;
 pub(crate) mod samples;
+pub(crate) mod schedule;
 
 use std::collections::BTreeMap;
 use std::io::Read as _;
@@ -15,10 +16,10 @@ use std::path::PathBuf;
 
 use flate2::read::GzDecoder;
 use kubectl_zk::error::Exit;
-use kubectl_zk::zookeeper::copy::file::Digest;
-use kubectl_zk::zookeeper::copy::file::Reader;
-use kubectl_zk::zookeeper::copy::tree::Part;
-use kubectl_zk::zookeeper::wire::Encoder;
+use kubectl_zk::zookeeper::jute::Encoder;
+use kubectl_zk::zookeeper::snapshot::file_format::Digest;
+use kubectl_zk::zookeeper::snapshot::file_format::Reader;
+use kubectl_zk::zookeeper::snapshot::tree_records::Part;
 use serde_json::Value;
 use simd_adler32::Adler32;
 
@@ -93,7 +94,7 @@ async fn to_standard_output() {
 async fn without_a_leader_there_is_none() {
     let world = World::with_zk().await;
     world.servers.change("zk-server-2-0", |server| {
-        server.behaviour = Behaviour::Electing(99)
+        server.behaviour = Behaviour::Electing(99);
     });
     let path = place("without-a-leader.tgz");
     let outcome = world.zk(&format!("backup zk -o {}", path.display())).await;

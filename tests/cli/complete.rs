@@ -1,5 +1,6 @@
 //! Shell completion through kubectl's protocol, against the fake cluster.
 
+pub(crate) mod credential_plugins;
 mod rolling;
 
 use std::ffi::OsString;

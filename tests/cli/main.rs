@@ -4,37 +4,35 @@
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by it")]
 
-mod alone;
-mod away;
+mod api_outage;
 mod backup;
 mod bad_input;
-mod by_hand;
 mod check;
 mod clone;
 mod complete;
+mod completion_install;
 mod connection_string;
+mod control_characters;
 mod create;
 mod delete;
 mod exec;
 mod fake;
-mod findings;
+mod finding_ids;
+mod generated_pages;
 mod help;
-mod hostile;
-mod inputs;
-mod link;
+mod input_parsing;
 mod logs;
-mod others;
-mod pages;
+mod manual_ensemble;
 mod preflight;
-mod process;
 mod rbac;
 mod report;
 mod restore;
 mod rolling;
 mod scale;
-mod schedule;
 mod schemas;
 mod search;
 mod secrets;
 mod status;
+mod subprocess;
+mod third_party;
 mod version;

@@ -1,12 +1,12 @@
 //! `restore` to a new ensemble: the objects that it creates and leaves, and its refusals.
 
-mod create;
-mod fit;
+mod create_from;
+mod damaged_disks;
+mod data_limits;
 mod in_place;
-mod overtaken;
-mod quorum;
+mod preempted;
+mod repair_quorum;
 mod subtree;
-mod survivors;
 
 use std::path::PathBuf;
 

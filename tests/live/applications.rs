@@ -13,10 +13,10 @@ use crate::applications::application::Kind;
 use crate::applications::application::PATRONI;
 use crate::applications::application::SOLR;
 use crate::applications::journal::Journal;
-use crate::ensemble::Ensemble;
-use crate::namespace::Namespace;
-use crate::run::PATIENCE;
-use crate::run::poll_until;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::PATIENCE;
+use crate::harness::subprocess::poll_until;
 
 /// Kafka creates its chroot.
 #[test]

@@ -7,16 +7,16 @@ use std::fs::File;
 use std::path::Path;
 
 use flate2::read::GzDecoder;
-use kubectl_zk::zookeeper::copy::file::Reader;
-use kubectl_zk::zookeeper::copy::node::StoredZnode;
-use kubectl_zk::zookeeper::copy::tree::Part;
+use kubectl_zk::zookeeper::snapshot::file_format::Reader;
+use kubectl_zk::zookeeper::snapshot::tree_records::Part;
+use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
 use serde_json::Value;
 
-use crate::causes::run_hint;
-use crate::ensemble::Written;
-use crate::failures::DataCheck;
-use crate::namespace::Namespace;
-use crate::namespace::PATIENT;
+use crate::create_failures::run_hint;
+use crate::harness::ensemble::Written;
+use crate::harness::failure_log::DataCheck;
+use crate::harness::namespace::Namespace;
+use crate::harness::namespace::PATIENT;
 use crate::transcripts::lines_below;
 
 /// The number of backups to take under load.

@@ -6,12 +6,12 @@ use std::path::Path;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use crate::bed;
-use crate::namespace::Namespace;
-use crate::run::poll_until;
-use crate::run::run;
-use crate::terminal::Shell;
-use crate::terminal::Terminal;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::poll_until;
+use crate::harness::subprocess::run;
+use crate::harness::terminal::Shell;
+use crate::harness::terminal::Terminal;
+use crate::harness::testbed;
 
 const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
@@ -20,7 +20,7 @@ pub(crate) fn installed() -> tempfile::TempDir {
     let dir = tempfile::tempdir().unwrap();
     let plugin = dir.path().join("kubectl-zk");
     std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_kubectl-zk"), plugin).unwrap();
-    let mut install = bed::admin(env!("CARGO_BIN_EXE_kubectl-zk"));
+    let mut install = testbed::admin(env!("CARGO_BIN_EXE_kubectl-zk"));
     install
         .args(["completion", "install", "--dir"])
         .arg(dir.path());
@@ -33,7 +33,7 @@ pub(crate) fn installed() -> tempfile::TempDir {
 
 /// Every kubectl on the machine: the first path to each file.
 fn kubectls() -> Vec<PathBuf> {
-    let paths = std::env::split_paths(bed::path()).map(|dir| dir.join("kubectl"));
+    let paths = std::env::split_paths(testbed::path()).map(|dir| dir.join("kubectl"));
     let mut all = BTreeMap::new();
     for path in paths {
         if let Ok(file) = std::fs::canonicalize(&path) {
@@ -45,9 +45,9 @@ fn kubectls() -> Vec<PathBuf> {
 
 /// Returns kubectl's completions after `kubectl zk`. The last word may be empty.
 fn offered(kubectl: &Path, dir: &Path, line: &str) -> String {
-    let mut command = bed::admin(&kubectl.display().to_string());
+    let mut command = testbed::admin(&kubectl.display().to_string());
     command
-        .env("PATH", format!("{}:{}", dir.display(), bed::path()))
+        .env("PATH", format!("{}:{}", dir.display(), testbed::path()))
         .args(["__complete", "zk"])
         .args(line.split(' '));
     run(command, None).ok()

@@ -11,10 +11,10 @@ use std::process::Stdio;
 
 use serde_json::Value;
 
-use crate::bed;
-use crate::ensemble::Ensemble;
-use crate::namespace::Namespace;
-use crate::run::killed_after;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::killed_after;
+use crate::harness::testbed;
 
 const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/live/connect.py");
 
@@ -29,7 +29,7 @@ impl Ensemble<'_> {
     /// Starts connecting to these of its Services from a network of the test bed: `in` or `lagging`.
     #[track_caller]
     pub(crate) fn start_connecting(&self, network: &'static str, services: &[&str]) -> Connections {
-        let mut python = killed_after("1800", &bed::on_host(network, Path::new("python3")));
+        let mut python = killed_after("1800", &testbed::on_host(network, Path::new("python3")));
         python.arg(SCRIPT);
         for service in services {
             let name = format!("{}-{service}", self.name);

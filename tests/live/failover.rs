@@ -1,7 +1,7 @@
 //! Leader failover under a client that knows all servers.
 
-use crate::ensemble::Ensemble;
-use crate::run::await_until;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::subprocess::await_until;
 
 #[track_caller]
 pub(crate) fn nothing_acknowledged_is_lost_when_the_leaders_pod_is_deleted(zk: &Ensemble<'_>) {

@@ -3,13 +3,13 @@
 
 use serde_json::Value;
 
-use crate::bed;
-use crate::causes::run_hint;
-use crate::ensemble::Ensemble;
-use crate::namespace::Namespace;
-use crate::run::await_some;
-use crate::run::await_until;
-use crate::run::run_with_open_stdin;
+use crate::create_failures::run_hint;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::await_some;
+use crate::harness::subprocess::await_until;
+use crate::harness::subprocess::run_with_open_stdin;
+use crate::harness::testbed;
 
 /// A breakage caused with kubectl.
 struct Trouble<'a> {
@@ -401,7 +401,7 @@ fn fits_80_columns(zk: &Ensemble<'_>) {
         zk.namespace.name
     );
     let terminal = format!("script -qec 'stty rows 50 cols 80; {status}' /dev/null");
-    let shown = run_with_open_stdin(bed::shell(&terminal), "").ok();
+    let shown = run_with_open_stdin(testbed::shell(&terminal), "").ok();
     assert!(shown.contains(" · context "), "no terminal: {shown}");
     assert!(shown.lines().all(|it| it.chars().count() <= 80), "{shown}");
 }

@@ -6,12 +6,12 @@ use std::path::Path;
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::bed;
 use crate::completion::pressed;
-use crate::namespace::Namespace;
-use crate::run::run;
-use crate::shop::KrewIndex;
-use crate::terminal::Shell;
+use crate::harness::krew_index::KrewIndex;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::run;
+use crate::harness::terminal::Shell;
+use crate::harness::testbed;
 
 #[test]
 fn packed_twice_it_is_the_same_and_krews_own_rules_are_kept() {
@@ -43,7 +43,7 @@ fn packed_twice_it_is_the_same_and_krews_own_rules_are_kept() {
 }
 
 fn command_listing(archive: &Path) -> Command {
-    let mut tar = bed::admin("tar");
+    let mut tar = testbed::admin("tar");
     tar.args(["--list", "--file"]).arg(archive);
     tar
 }

@@ -2,20 +2,20 @@
 
 use serde_json::Value;
 
-use crate::bed;
-use crate::causes::run_hint;
-use crate::ensemble::Ensemble;
-use crate::namespace::Namespace;
-use crate::run::Running;
-use crate::run::await_some;
-use crate::run::await_until;
+use crate::create_failures::run_hint;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::Running;
+use crate::harness::subprocess::await_some;
+use crate::harness::subprocess::await_until;
+use crate::harness::testbed;
 
 /// `check` warns while the session lives. After the command that it prints, the session can end and the server starts again.
 #[test]
 fn check_warns_in_time_and_its_command_cures_it() {
     let namespace = Namespace::new("large-session");
     let zk = namespace.create("zk", &["--replicas", "1"]);
-    let mut writer = bed::writer();
+    let mut writer = testbed::writer();
     writer.args(["hold", "9000", "250", "--path", "/eph", "--servers"]);
     writer.arg(format!("{}:2181", zk.address(1)));
     let session = Running::start(writer);

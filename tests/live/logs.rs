@@ -2,9 +2,9 @@
 
 use std::fs;
 
-use crate::namespace::Namespace;
-use crate::run::Running;
-use crate::run::await_until;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::Running;
+use crate::harness::subprocess::await_until;
 
 /// What a server writes once, when it starts.
 const BEGINS: &str = "binding to port";
@@ -15,7 +15,7 @@ fn followed_across_restarts() {
     namespace.create("zk", &["--replicas", "1"]);
     let file = tempfile::NamedTempFile::new().unwrap();
     let mut follow = namespace.zk_command(
-        crate::bed::kubeconfig(),
+        crate::harness::testbed::kubeconfig(),
         &["logs", "zk", "-f", "--grep", BEGINS],
     );
     follow.stdout(file.reopen().unwrap());

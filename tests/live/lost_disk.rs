@@ -1,11 +1,11 @@
 //! A server whose disk is lost joins the others; it never votes with no data.
 
-use crate::ensemble::Ensemble;
-use crate::ensemble::Written;
-use crate::failures::DataCheck;
-use crate::namespace::Namespace;
-use crate::run::await_until;
-use crate::run::stays;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::ensemble::Written;
+use crate::harness::failure_log::DataCheck;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::await_until;
+use crate::harness::subprocess::stays;
 
 /// Wipes the disk of a running server.
 const WIPE: &str = "rm -rf /data/version-2 /data/conf /data/ensemble /data/myid; pkill -KILL java";

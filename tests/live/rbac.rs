@@ -4,15 +4,15 @@
 //!
 //! All verbs share one ensemble, as permissions do not depend on it.
 
-use kubectl_zk::rights::need::IfDenied;
-use kubectl_zk::rights::need::Need;
-use kubectl_zk::rights::verb::VerbSpec;
+use kubectl_zk::rights::requirement::IfDenied;
+use kubectl_zk::rights::requirement::Need;
+use kubectl_zk::rights::verb_spec::VerbSpec;
 use kubectl_zk::verbs::ALL;
 use serde_json::Value;
 use serde_json::json;
 
-use crate::ensemble::create;
-use crate::namespace::Namespace;
+use crate::harness::ensemble::create;
+use crate::harness::namespace::Namespace;
 
 const ONE: [&str; 3] = ["--replicas", "1", "--network-policy"];
 

@@ -4,13 +4,13 @@
 use serde_json::Value;
 use serde_json::json;
 
-use crate::ensemble::Ensemble;
-use crate::namespace::Namespace;
-use crate::run::await_some;
-use crate::run::await_until;
-use crate::scaling::findings;
-use crate::scaling::is_late;
-use crate::scaling::is_late_service_restart;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::namespace::Namespace;
+use crate::harness::scaling::findings;
+use crate::harness::scaling::is_late;
+use crate::harness::scaling::is_late_service_restart;
+use crate::harness::subprocess::await_some;
+use crate::harness::subprocess::await_until;
 
 /// What `create zk --dry-run=client --with-identity -o yaml` printed, of three small servers.
 const B31775B: &str = include_str!("releases/b31775b.yaml");

@@ -1,12 +1,12 @@
 //! `replace` under writers: a damaged disk, a healthy server, and refusals.
 
-use crate::ensemble::Ensemble;
+use crate::concurrent_changes::two_replacements;
 use crate::failover::nothing_acknowledged_is_lost_when_the_leaders_pod_is_deleted;
-use crate::joining::a_follower_that_accepted_a_later_epoch;
-use crate::namespace::Namespace;
-use crate::run::await_some;
-use crate::run::await_until;
-use crate::two_hands::two_replacements;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::await_some;
+use crate::harness::subprocess::await_until;
+use crate::join_failures::a_follower_that_accepted_a_later_epoch;
 
 /// `ZooKeeper` refuses an epoch that is older than its last transaction.
 const DAMAGE: &str = "echo 0 >/data/version-2/currentEpoch; pkill -KILL java";

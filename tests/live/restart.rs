@@ -1,8 +1,8 @@
 //! `restart` under writers: all servers, one server, a server that is down, and refusals.
 
-use crate::ensemble::Ensemble;
-use crate::namespace::Namespace;
-use crate::run::await_until;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::await_until;
 
 #[test]
 fn all_and_one_and_one_that_is_down() {

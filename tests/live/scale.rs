@@ -2,8 +2,8 @@
 //! member lists no longer name their servers, which elsewhere causes a crash loop with "My id 4 not
 //! in the peer list".
 
-use crate::ensemble::Ensemble;
-use crate::namespace::Namespace;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::namespace::Namespace;
 
 #[test]
 fn up_and_down_through_all_sizes() {

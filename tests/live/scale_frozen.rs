@@ -2,9 +2,9 @@
 
 use std::time::Instant;
 
-use crate::ensemble::Ensemble;
-use crate::namespace::Namespace;
-use crate::run::await_until;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::await_until;
 
 /// A server whose JVM is stopped until this is dropped. Its port still accepts, so it is not
 /// restarted.

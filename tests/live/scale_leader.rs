@@ -2,9 +2,9 @@
 
 use std::ops::RangeInclusive;
 
-use crate::ensemble::Ensemble;
-use crate::namespace::Namespace;
-use crate::run::await_until;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::await_until;
 
 #[test]
 fn the_leader_leaves() {

@@ -1,6 +1,6 @@
 //! Observers are added, promoted, demoted and removed.
 
-use crate::namespace::Namespace;
+use crate::harness::namespace::Namespace;
 
 #[test]
 fn observers_come_vote_and_go() {

@@ -5,10 +5,10 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use crate::deletes::a_pod_gone;
-use crate::deletes::all_gone;
-use crate::namespace::Namespace;
-use crate::words::every_word_side_by_side;
+use crate::delete::a_pod_gone;
+use crate::delete::all_gone;
+use crate::four_letter_words::every_word_side_by_side;
+use crate::harness::namespace::Namespace;
 
 /// All words except those that reset statistics. The AdminServer answers those that the whitelist
 /// lacks.

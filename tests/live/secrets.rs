@@ -8,8 +8,8 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use flate2::read::GzDecoder;
 
-use crate::ensemble::create;
-use crate::namespace::Namespace;
+use crate::harness::ensemble::create;
+use crate::harness::namespace::Namespace;
 
 #[test]
 fn no_verb_tells_the_password() {

@@ -8,12 +8,12 @@ mod release;
 use std::fs;
 use std::time::Duration;
 
-use crate::bed;
-use crate::namespace::Namespace;
-use crate::run::Run;
-use crate::run::command_within;
-use crate::run::poll_until;
-use crate::run::run_with_open_stdin;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::Run;
+use crate::harness::subprocess::command_within;
+use crate::harness::subprocess::poll_until;
+use crate::harness::subprocess::run_with_open_stdin;
+use crate::harness::testbed;
 use crate::transcripts::compare::is_same;
 use crate::transcripts::page::Piece;
 use crate::transcripts::page::ROOT;
@@ -183,9 +183,9 @@ fn typed(namespace: &Namespace, command: &str) -> Run {
     // Long enough for a rolling restart on a busy machine.
     let mut terminal = command_within("900", "script");
     terminal
-        .env("PATH", format!("{}:{}", plugin.display(), bed::path()))
+        .env("PATH", format!("{}:{}", plugin.display(), testbed::path()))
         .env("HOME", "/nonexistent")
-        .env("KUBECONFIG", bed::kubeconfig())
+        .env("KUBECONFIG", testbed::kubeconfig())
         .env("TERM", "dumb")
         .env("SHELL", "/bin/sh")
         .env("SCRATCH", scratch.path())

@@ -1,8 +1,8 @@
 //! `update` under writers: upgrade and downgrade, memory, a setting, larger disks, changes without
 //! a restart, `--undo` and `diff`.
 
-use crate::ensemble::Ensemble;
-use crate::namespace::Namespace;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::namespace::Namespace;
 
 /// A pod template with a volume that an init container fills, and a variable.
 const ADDITIONS: &str = "

@@ -14,7 +14,7 @@ use rustls::pki_types::pem::PemObject as _;
 use rustls::server::WebPkiClientVerifier;
 use tempfile::TempDir;
 
-use crate::v1::AlsoV1;
+use crate::x509_v1::AlsoV1;
 
 /// The names of a server's certificate, and who signs it.
 const SERVERS: [(&str, &str, &str); 3] = [

@@ -10,7 +10,7 @@ use tokio::task::JoinSet;
 use tokio_rustls::TlsAcceptor;
 
 use crate::certificates::certificates;
-use crate::proxy;
+use crate::proxy_servers;
 use crate::recorder::Recorder;
 use crate::recorder::serve;
 
@@ -84,8 +84,8 @@ async fn talk<S: AsyncRead + AsyncWrite + Unpin>(
     book: &Arc<Recorder>,
 ) {
     match name {
-        "socks" => proxy::socks(stream, name, book).await,
-        "proxy" | "tls-proxy" => proxy::http(stream, name, book).await,
+        "socks" => proxy_servers::socks(stream, name, book).await,
+        "proxy" | "tls-proxy" => proxy_servers::http(stream, name, book).await,
         _ => serve(stream, title, book).await,
     }
 }

@@ -11,26 +11,26 @@
 mod case;
 mod certificates;
 mod loopback;
-mod proxy;
+mod normalize;
+mod proxy_servers;
 mod recorder;
 mod run;
-mod said;
-mod v1;
+mod x509_v1;
 
-mod answers;
+mod credential_plugins;
+mod credentials;
+mod empty_fields;
 mod flags;
 mod kubeconfigs;
-mod plugins;
-mod proxies;
-mod users;
-mod variants;
+mod proxy_selection;
+mod responses;
 
 use crate::run::assert_outcomes;
 use crate::run::assert_same_outcomes;
 
 #[test]
 fn answers() {
-    assert_outcomes(&answers::cases());
+    assert_outcomes(&responses::cases());
 }
 
 #[test]
@@ -45,25 +45,25 @@ fn kubeconfigs() {
 
 #[test]
 fn variants() {
-    assert_same_outcomes(&variants::cases());
+    assert_same_outcomes(&empty_fields::cases());
 }
 
 #[test]
 fn plugins() {
-    assert_outcomes(&plugins::cases());
+    assert_outcomes(&credential_plugins::cases());
 }
 
 #[test]
 fn proxies() {
-    assert_outcomes(&proxies::cases());
+    assert_outcomes(&proxy_selection::cases());
 }
 
 #[test]
 fn users() {
-    assert_outcomes(&users::cases());
+    assert_outcomes(&credentials::cases());
 }
 
 #[test]
 fn v1_certificates() {
-    assert_outcomes(&users::v1_cases());
+    assert_outcomes(&credentials::v1_cases());
 }

@@ -20,9 +20,9 @@ use tokio::runtime::Runtime;
 use crate::case::Case;
 use crate::certificates::certificates;
 use crate::loopback::Loopback;
+use crate::normalize::error;
+use crate::normalize::plugin_line;
 use crate::recorder::Recorder;
-use crate::said::error;
-use crate::said::plugin_line;
 
 /// Asserts the expected outcome of both programs, with the flags before and after the verb. Reports
 /// all mismatches together.

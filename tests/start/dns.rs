@@ -2,13 +2,13 @@
 
 use std::fs;
 
-use crate::file::OF_THREE;
-use crate::file::WITH_A_FOURTH;
-use crate::file::asked;
-use crate::file::dns;
-use crate::file::lines;
-use crate::file::pod;
-use crate::file::three;
+use crate::address_file::OF_THREE;
+use crate::address_file::WITH_A_FOURTH;
+use crate::address_file::asked;
+use crate::address_file::dns;
+use crate::address_file::lines;
+use crate::address_file::pod;
+use crate::address_file::three;
 use crate::pod::Pod;
 
 /// Fakes a DNS that resolves only these names.

@@ -9,10 +9,10 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering;
 
-use crate::claims::unshare;
+use crate::disk_ownership::unshare;
 use crate::pod::Pod;
 use crate::pod::RUNS;
-use crate::running::eventually;
+use crate::script_process::eventually;
 
 const LIST: &str = "server.1=10.96.0.1:2888:3888:participant;0.0.0.0:2181
 server.2=10.96.0.2:2888:3888:participant;0.0.0.0:2181

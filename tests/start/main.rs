@@ -4,19 +4,19 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by it")]
 
+mod address_file;
 mod addresses;
-mod alone;
-mod claims;
+mod defaults;
+mod disk_ownership;
 mod dns;
 mod environment;
-mod file;
-mod fill;
 mod full_disk;
-mod killed;
-mod lists;
+mod member_lists;
 mod pod;
-mod running;
+mod restore_scripts;
+mod script_process;
 mod settings;
+mod sigkill;
+mod sigterm;
 mod standalone;
-mod swap;
-mod terminated;
+mod swap_script;

@@ -10,8 +10,8 @@ use std::process::Command;
 
 use tempfile::TempDir;
 
-use crate::running::End;
-use crate::running::Running;
+use crate::script_process::End;
+use crate::script_process::Running;
 
 /// The script under test.
 pub(crate) const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/manifest/files/start.sh");

@@ -1,6 +1,6 @@
 //! Without a server ID, the script runs a standalone server on a disk that belongs to no ensemble.
 
-use crate::alone::plain;
+use crate::defaults::plain;
 use crate::pod::Pod;
 
 /// A container without a server ID.

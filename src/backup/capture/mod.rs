@@ -1,9 +1,9 @@
 //! Captures an ensemble's data and builds its manifest. The data comes from the leader through the
 //! observer protocol, from an AdminServer as a fallback, or from a server's disk.
 
-mod admin;
-mod leader;
-mod receive;
+mod admin_server;
+mod find_leader;
+mod observer;
 
 use std::path::Path;
 use std::time::Duration;
@@ -13,11 +13,11 @@ use serde_json::Value;
 
 use crate::backup::archive;
 use crate::backup::archive::Backup;
-use crate::backup::capture::leader::Leader;
-use crate::backup::capture::leader::find_leader;
-use crate::backup::capture::receive::ReceiveError;
-use crate::backup::capture::receive::ReceivedData;
-use crate::backup::capture::receive::receive;
+use crate::backup::capture::find_leader::Leader;
+use crate::backup::capture::find_leader::find_leader;
+use crate::backup::capture::observer::ReceiveError;
+use crate::backup::capture::observer::ReceivedData;
+use crate::backup::capture::observer::receive;
 use crate::backup::error::ReadError;
 use crate::backup::reader::Dataset;
 use crate::backup::reader::Form;
@@ -33,7 +33,7 @@ use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
-use crate::rights::verb::VerbSpec;
+use crate::rights::verb_spec::VerbSpec;
 use crate::view::backup::Source;
 
 /// The maximum number of attempts when the leader changes during a capture.
@@ -128,9 +128,10 @@ impl BackupCapture<'_> {
                 let (cluster, pod) = (context.cluster, &leader.pod);
                 let port = Box::pin(cluster.admin_port_of(&cluster.namespace, pod)).await;
                 let server = server.with_admin_port(port);
-                let snapshot = admin::snapshot(context, self.name, server, self.folder).await;
+                let snapshot =
+                    admin_server::snapshot(context, self.name, server, self.folder).await;
                 let neither =
-                    |also| admin::fallback_error(&leader, server.admin_port(), &why, also);
+                    |also| admin_server::fallback_error(&leader, server.admin_port(), &why, also);
                 let received = snapshot.map_err(neither)?;
                 return Ok((leader, received));
             }

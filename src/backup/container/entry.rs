@@ -9,8 +9,8 @@ use crate::backup::error::LISTED;
 use crate::backup::error::ReadError;
 use crate::backup::format;
 use crate::backup::format::Format;
-use crate::ui::format::age::size;
-use crate::zookeeper::copy::log;
+use crate::ui::format::units::size;
+use crate::zookeeper::snapshot::txn_log;
 
 pub(crate) const MANIFEST: &str = "manifest.json";
 
@@ -100,7 +100,7 @@ impl Entry {
             path,
             location,
             format: Format::of(head),
-            first_zxid: log::first_zxid(head),
+            first_zxid: txn_log::first_zxid(head),
         }
     }
 

@@ -11,7 +11,7 @@ use crate::cluster::Connection;
 use crate::cluster::Env;
 use crate::cluster::access::kubeconfig;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::server::asking::ProbeOptions;
+use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Member;

@@ -6,7 +6,7 @@ use clap::ValueHint;
 use crate::cli::complete::candidates::Candidate;
 use crate::cli::complete::candidates::CandidateKind;
 use crate::ensemble::Size;
-use crate::rights::verb::VerbSpec;
+use crate::rights::verb_spec::VerbSpec;
 use crate::verbs;
 use crate::verbs::ALL;
 use crate::zookeeper::four_letter::word::Word;

@@ -27,18 +27,18 @@ use base64::prelude::BASE64_STANDARD;
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
 
+use crate::cluster::access::config_file;
 use crate::cluster::access::env::Env;
-use crate::cluster::access::file;
 use crate::cluster::access::flags::Connection;
 use crate::cluster::access::kubeconfig::Chosen;
 use crate::cluster::access::proxy;
 use crate::cluster::access::resolve;
-use crate::cluster::access::send::REQUEST_TIMEOUT;
-use crate::cluster::access::send::Sender;
+use crate::cluster::access::sender::REQUEST_TIMEOUT;
+use crate::cluster::access::sender::Sender;
 use crate::cluster::access::settings::Settings;
 use crate::cluster::access::tls;
-use crate::cluster::access::token::Login;
-use crate::cluster::access::token::login;
+use crate::cluster::access::token_refresh::Login;
+use crate::cluster::access::token_refresh::login;
 use crate::cluster::access::validate;
 use crate::cluster::access::warnings::Warnings;
 use crate::cluster::fault::Fault;
@@ -228,7 +228,7 @@ fn authority(settings: &Settings) -> Result<Option<Vec<Vec<u8>>>, BadConfig> {
         ),
         (_, Some(path)) if !path.is_empty() => (
             PathBuf::from(path),
-            file::bytes(path).map_err(|error| error.to_string()),
+            config_file::bytes(path).map_err(|error| error.to_string()),
         ),
         _ => return Ok(None),
     };

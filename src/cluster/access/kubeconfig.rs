@@ -13,8 +13,8 @@ use kube::config::Cluster;
 use kube::config::Context;
 use kube::config::Kubeconfig;
 
+use crate::cluster::access::config_file;
 use crate::cluster::access::env::Env;
-use crate::cluster::access::file;
 use crate::cluster::access::flags::Connection;
 use crate::cluster::access::go_yaml;
 use crate::cluster::fault::config_error::BadConfig;
@@ -112,7 +112,7 @@ fn read(path: &Path) -> Result<Option<Kubeconfig>, BadConfig> {
         why,
     };
     // The file is read only once, because it may be a pipe.
-    let text = file::text(path).map_err(|error| unreadable(error.to_string()))?;
+    let text = config_file::text(path).map_err(|error| unreadable(error.to_string()))?;
     // An error must refer to the lines of the original text.
     let mut read = match go_yaml::normalize(&text).map(|normalized| parse(&normalized)) {
         Some(Ok(read)) => read,

@@ -10,8 +10,8 @@ use kube::config::Kubeconfig;
 use secrecy::ExposeSecret;
 use secrecy::SecretString;
 
+use crate::cluster::access::config_file;
 use crate::cluster::access::env::Env;
-use crate::cluster::access::file;
 use crate::cluster::access::flags::Connection;
 use crate::cluster::access::in_cluster;
 use crate::cluster::access::kubeconfig;
@@ -98,7 +98,7 @@ fn read_token(user: &mut AuthInfo) -> Result<(), BadConfig> {
     let Some(path) = user.token_file.clone().map(PathBuf::from) else {
         return Ok(());
     };
-    match file::bytes(&path).and_then(|bytes| std::io::read_to_string(&*bytes)) {
+    match config_file::bytes(&path).and_then(|bytes| std::io::read_to_string(&*bytes)) {
         Ok(read) if read.trim().is_empty() => {
             let path = path.display();
             return Err(BadConfig::Refused(format!("tokenFile {path} is empty")));

@@ -2,7 +2,7 @@
 //! constant. Each part has a deadline and is retried.
 
 pub(crate) mod address;
-mod provider;
+mod credential_provider;
 mod settings;
 mod transport;
 
@@ -27,7 +27,7 @@ use object_store::path::Path;
 
 use crate::cluster::access::env::Env;
 use crate::cluster::bucket::address::Address;
-use crate::cluster::bucket::provider::Provider;
+use crate::cluster::bucket::credential_provider::Provider;
 use crate::cluster::bucket::settings::Settings;
 use crate::cluster::bucket::transport::Transport;
 

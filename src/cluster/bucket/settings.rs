@@ -9,10 +9,10 @@ use http::Uri;
 use object_store::aws::AmazonS3Builder;
 use object_store::aws::AmazonS3ConfigKey;
 
+use crate::cluster::access::config_file;
 use crate::cluster::access::env::Env;
-use crate::cluster::access::file;
-use crate::cluster::bucket::provider::Provider;
-use crate::cluster::bucket::provider::is_true;
+use crate::cluster::bucket::credential_provider::Provider;
+use crate::cluster::bucket::credential_provider::is_true;
 
 /// The credential settings of a profile. The environment variables have the same names in upper
 /// case.
@@ -228,7 +228,7 @@ fn profile(env: &Env) -> Result<Profile, String> {
         let Some(path) = env.os(variable).map(PathBuf::from).or(usual) else {
             return Ok(None);
         };
-        match file::text(&path) {
+        match config_file::text(&path) {
             Err(why) if why.kind() == ErrorKind::FileTooLarge => {
                 Err(format!("cannot read {}: {why}", path.display()))
             }

@@ -1,7 +1,9 @@
 //! Creates an ensemble's objects by server-side apply in dependency order, and its create-once
 //! objects by POST.
 
-mod late;
+pub mod options;
+pub(crate) mod request;
+mod rollback;
 
 use k8s_openapi::api::core::v1::ConfigMap;
 use k8s_openapi::api::core::v1::Secret;
@@ -13,10 +15,10 @@ use kube::api::PostParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
-use crate::cluster::change::addresses::create_at_former_address;
-use crate::cluster::change::making::AppliedObject;
-use crate::cluster::change::making::ApplyOptions;
-use crate::cluster::change::making::ApplyResult;
+use crate::cluster::change::apply::options::AppliedObject;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::apply::options::ApplyResult;
+use crate::cluster::change::service_addresses::create_at_former_address;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
 use crate::cluster::observe::facts::Versions;

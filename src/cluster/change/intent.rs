@@ -17,7 +17,7 @@ use crate::cluster::observe::facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Announcement;
+use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::labels;
 use crate::manifest::config_map;
 use crate::manifest::identity;

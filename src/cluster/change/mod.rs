@@ -1,21 +1,33 @@
 //! Creates, updates and deletes an ensemble's objects.
 
-pub(crate) mod addresses;
 pub(crate) mod admission;
-pub mod announce;
-pub(crate) mod applied;
+pub mod announcement;
 pub mod apply;
+pub(crate) mod backup_schedule;
 pub mod compare;
-pub mod disks;
+pub mod delete;
+pub mod disk_annotations;
+pub(crate) mod field_ownership;
 pub mod intent;
-pub mod making;
-pub mod objects;
 pub(crate) mod pods;
 pub mod reconfigure;
-pub mod remove;
+mod relabel;
+pub mod reset_backoff;
 pub mod restore;
-pub mod retry;
-pub(crate) mod schedule;
 pub mod servers;
-pub(crate) mod take_back;
-mod unapplied;
+pub(crate) mod service_addresses;
+pub mod update;
+
+// Released names.
+#[doc(hidden)]
+pub use self::announcement as announce;
+#[doc(hidden)]
+pub use self::delete as remove;
+#[doc(hidden)]
+pub use self::disk_annotations as disks;
+#[doc(hidden)]
+pub use self::reset_backoff as retry;
+#[doc(hidden)]
+pub use self::update as objects;
+#[doc(hidden)]
+pub use crate::cluster::change::apply::options as making;

@@ -1,7 +1,7 @@
 //! Manages the claim and the helper pod with which a backup is restored before its ensemble exists.
 
-mod filler;
-pub(crate) mod site;
+mod helper_pod_state;
+pub(crate) mod in_place;
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::PersistentVolumeClaimSpec;
@@ -16,14 +16,14 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::cluster::Cluster;
-pub(crate) use crate::cluster::change::restore::filler::HelperPodState;
-use crate::cluster::change::restore::filler::state_of;
+pub(crate) use crate::cluster::change::restore::helper_pod_state::HelperPodState;
+use crate::cluster::change::restore::helper_pod_state::state_of;
 use crate::cluster::fault::Fault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Operation;
+use crate::ensemble::announcement::Operation;
 use crate::ensemble::intent::labels;
 use crate::manifest::restore::claim;
 use crate::manifest::restore::pod_name;

@@ -9,9 +9,9 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
-use crate::cluster::change::making::ApplyOptions;
-use crate::cluster::change::remove::Kind;
-use crate::cluster::change::remove::OwnedObject;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::delete::Kind;
+use crate::cluster::change::delete::OwnedObject;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::facts;
 use crate::ensemble::Ensemble;
@@ -19,7 +19,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::manifest;
 use crate::manifest::Objects;
-use crate::manifest::guard;
+use crate::manifest::policies;
 
 impl Cluster {
     /// Sets the disruption budget so that all but one of `servers` must stay available.
@@ -29,7 +29,7 @@ impl Cluster {
         servers: usize,
         making: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
-        let budget = guard::budget(ensemble, servers);
+        let budget = policies::budget(ensemble, servers);
         self.apply_one(&budget, making).await?;
         Ok(())
     }

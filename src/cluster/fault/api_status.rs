@@ -5,7 +5,7 @@ use kube::core::response::StatusDetails;
 
 use crate::cluster::fault::Fault;
 use crate::cluster::fault::Owner;
-use crate::cluster::fault::denied::Denied;
+use crate::cluster::fault::forbidden::Denied;
 
 pub(crate) fn fault(status: Status) -> Fault {
     let Status {

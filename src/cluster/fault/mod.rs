@@ -6,7 +6,7 @@
 pub mod api_status;
 pub mod config_error;
 pub mod connection;
-pub mod denied;
+pub mod forbidden;
 pub mod from_kube;
 pub mod hints;
 pub mod plugin_error;
@@ -15,7 +15,7 @@ use std::fmt;
 use std::time::Duration;
 
 use crate::cluster::fault::config_error::BadConfig;
-use crate::cluster::fault::denied::Denied;
+use crate::cluster::fault::forbidden::Denied;
 use crate::cluster::fault::plugin_error::BadCredentials;
 
 /// A failed API request.
@@ -258,3 +258,7 @@ fn in_parentheses(reason: &str) -> String {
         reason => format!(" ({reason})"),
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::forbidden as denied;

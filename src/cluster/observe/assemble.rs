@@ -7,21 +7,21 @@ use std::time::SystemTime;
 
 use k8s_openapi::api::core::v1::ConfigMap;
 
-use crate::cluster::observe::by_hand;
+use crate::cluster::observe::drift;
+use crate::cluster::observe::drift::budget_misses_pods;
 use crate::cluster::observe::facts;
-use crate::cluster::observe::foreign;
-use crate::cluster::observe::foreign::budget_misses_pods;
-use crate::cluster::observe::kept::Metadata;
-use crate::cluster::observe::kept::Summary;
 use crate::cluster::observe::lists::ObjectLists;
+use crate::cluster::observe::manual_ensembles;
 use crate::cluster::observe::relabelled;
-use crate::cluster::observe::routes;
+use crate::cluster::observe::service_routes;
+use crate::cluster::observe::summary::Metadata;
+use crate::cluster::observe::summary::Summary;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Announcement;
+use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
 use crate::ensemble::observed::Fact;
@@ -42,7 +42,7 @@ pub(crate) fn ensemble_names(listed: &ObjectLists) -> BTreeSet<(String, String)>
     });
     let ours = sets.chain(pods).chain(intents.map(|map| &map.meta));
     let known = ours.filter_map(|about| Some((about.namespace.clone(), about.instance.clone()?)));
-    known.chain(by_hand::names(listed)).collect()
+    known.chain(manual_ensembles::names(listed)).collect()
 }
 
 /// Builds the observation of one ensemble.
@@ -85,7 +85,7 @@ pub(crate) fn assemble_ensemble(
             }),
         updating: named(name.intent()).flatten().is_some_and(is_updating),
         services: ids_of(&listed.services, &of_it),
-        routes: routes::for_ensemble(listed, &of_it),
+        routes: service_routes::for_ensemble(listed, &of_it),
         config_maps: maps.as_ref().map_or(Fact::Unknown, |maps| {
             Fact::Known(maps.iter().map(|map| map.meta.name.clone()).collect())
         }),
@@ -104,8 +104,8 @@ pub(crate) fn assemble_ensemble(
         volumes: None,
         zones: Fact::Unknown,
         barriers: Fact::Unknown,
-        foreign: foreign::external_edits(listed, &of_it),
-        strangers: foreign::unexpected_pods(listed, &name, &of_it),
+        foreign: drift::external_edits(listed, &of_it),
+        strangers: drift::unexpected_pods(listed, &name, &of_it),
         relabelled: relabelled::objects_of(listed, &of_it),
         disks: ids_of(&listed.claims, &of_it),
         remembered: listed
@@ -173,12 +173,12 @@ fn add_objects(seen: &mut Observed, listed: &ObjectLists, of_it: &dyn Fn(&Metada
 
 /// Adds a member for each peer Service of a manually created ensemble.
 fn add_manual_members(seen: &mut Observed, listed: &ObjectLists) {
-    let found: Vec<_> = by_hand::services(seen, listed).collect();
+    let found: Vec<_> = manual_ensembles::services(seen, listed).collect();
     for (id, service) in found {
         record_creation_time(seen, &service.meta);
         let member = member(seen, id);
         member.address.clone_from(&service.fact.address);
-        member.peer_service = Some(by_hand::peer(service, listed));
+        member.peer_service = Some(manual_ensembles::peer(service, listed));
     }
 }
 
@@ -193,7 +193,7 @@ fn add_pods(
         let id = if of_it(&pod.meta) {
             pod.meta.server
         } else {
-            by_hand::server(seen, pod)
+            manual_ensembles::server(seen, pod)
         };
         let Some(id) = id else {
             continue;

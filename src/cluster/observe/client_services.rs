@@ -1,6 +1,6 @@
 //! Finds the Services that clients use, their client ports, and the pods behind them.
 
-mod others;
+mod third_party;
 
 use std::collections::BTreeMap;
 

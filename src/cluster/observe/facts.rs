@@ -1,10 +1,10 @@
 //! Extracts facts about a server from Kubernetes objects, without further requests.
 
-pub(crate) mod applied;
+pub(crate) mod apply_preview;
 pub(crate) mod containers;
-pub(crate) mod foreign;
-pub(crate) mod undeclared;
-pub(crate) mod workload;
+pub(crate) mod managed_fields;
+pub(crate) mod server_detection;
+pub(crate) mod stateful_set;
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,5 @@
 //! Lists the Kubernetes objects and events of ensembles, with pagination.
 
-pub mod documents;
-
 use std::fmt::Debug;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
@@ -18,9 +16,9 @@ use kube::api::ObjectList;
 use serde::de::DeserializeOwned;
 
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::kept;
-use crate::cluster::observe::kept::Fact;
-use crate::cluster::observe::kept::Summary;
+use crate::cluster::observe::summary;
+use crate::cluster::observe::summary::Fact;
+use crate::cluster::observe::summary::Summary;
 use crate::ensemble::Permission;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Workload;
@@ -57,13 +55,13 @@ impl Default for Scope {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ObjectLists {
     /// All pods with the convention's label.
-    pub pods: Vec<Summary<kept::Pod>>,
+    pub pods: Vec<Summary<summary::Pod>>,
     pub config_maps: Option<Vec<Summary<ConfigMap>>>,
     pub stateful_sets: Vec<Summary<Workload>>,
-    pub claims: Vec<Summary<kept::Claim>>,
+    pub claims: Vec<Summary<summary::Claim>>,
     /// Includes unmanaged Services when searching for manually created ensembles.
-    pub services: Vec<Summary<kept::Service>>,
-    pub budgets: Option<Vec<Summary<kept::Budget>>>,
+    pub services: Vec<Summary<summary::Service>>,
+    pub budgets: Option<Vec<Summary<summary::Budget>>>,
     /// The missing permissions, such as `list statefulsets.apps`.
     pub missing_rights: Vec<Permission>,
 }
@@ -71,7 +69,7 @@ pub(crate) struct ObjectLists {
 impl Scope {
     /// Lists the pods. They come first, so that servers can be probed while the rest is fetched. A
     /// missing permission is an error here, since nothing can be observed without pods.
-    pub(crate) async fn pods(&self, client: &Client) -> Result<Vec<Summary<kept::Pod>>, Fault> {
+    pub(crate) async fn pods(&self, client: &Client) -> Result<Vec<Summary<summary::Pod>>, Fault> {
         let convention = format!("{}={}", labels::NAME, labels::POD);
         list_summaries(&self.api(client), &self.labelled(&convention)).await
     }
@@ -279,3 +277,7 @@ pub(crate) fn time_of(event: &Event) -> Option<jiff::Timestamp> {
     let last = event.last_timestamp.as_ref().map(|time| time.0);
     last.or(event.event_time.as_ref().map(|time| time.0))
 }
+
+// Released names.
+#[doc(hidden)]
+pub use crate::cluster::observe::object_dump as documents;

@@ -1,26 +1,30 @@
 //! Observes ensembles: joins Kubernetes objects and server responses, per server, into
 //! [`Observed`].
 
-pub mod again;
+pub(crate) mod access_review;
 pub(crate) mod assemble;
-pub(crate) mod by_ensemble;
-pub(crate) mod by_hand;
-pub(crate) mod causes;
 pub mod client_services;
+pub(crate) mod diagnosis;
+pub(crate) mod drift;
+pub(crate) mod evictions;
 pub(crate) mod facts;
-pub(crate) mod foreign;
-pub(crate) mod hidden;
-pub(crate) mod kept;
+pub(crate) mod identity;
+pub(crate) mod inventory;
 pub mod lists;
 pub mod logs;
-pub(crate) mod names;
-pub(crate) mod news;
-pub(crate) mod others;
+pub(crate) mod manual_ensembles;
+pub mod object_dump;
+pub(crate) mod partition;
 pub mod pods_only;
+pub mod poller;
 pub mod preflight;
 pub(crate) mod probe_all;
 pub(crate) mod relabelled;
-pub(crate) mod routes;
+pub(crate) mod service_routes;
+pub(crate) mod stalled_leader;
+pub(crate) mod summary;
+pub(crate) mod third_party;
+pub(crate) mod watch;
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -35,21 +39,21 @@ use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::assemble::assemble_ensemble;
 use crate::cluster::observe::assemble::ensemble_names;
-use crate::cluster::observe::by_ensemble::Partitions;
-use crate::cluster::observe::kept::Pod;
-use crate::cluster::observe::kept::Summary;
 use crate::cluster::observe::lists::CHUNK;
 use crate::cluster::observe::lists::ObjectLists;
 use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::partition::Partitions;
 use crate::cluster::observe::probe_all::probe_all;
 use crate::cluster::observe::relabelled::with_original_labels;
-use crate::cluster::server::asking::ProbeOptions;
+use crate::cluster::observe::summary::Pod;
+use crate::cluster::observe::summary::Summary;
 use crate::cluster::server::probe;
+use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::right::sorted_unique;
+use crate::ensemble::permission::sorted_unique;
 
 /// The delay before probing again after seeing two leaders. A hand-off takes about 150 ms.
 const LEADER_RECHECK_DELAY: Duration = Duration::from_millis(400);
@@ -283,3 +287,7 @@ fn missing_permissions(probes: &BTreeMap<String, Probe>) -> Vec<Permission> {
     };
     sorted_unique(probes.values().filter_map(right))
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::poller as again;

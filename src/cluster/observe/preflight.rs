@@ -1,7 +1,7 @@
 //! Finds the existing objects with names that an ensemble would use, and determines who owns them.
 
+pub mod network_policies;
 mod openshift;
-pub mod policies;
 mod quotas;
 
 use std::collections::BTreeMap;
@@ -27,10 +27,10 @@ use crate::cluster::observe::lists;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
-use crate::ensemble::existing::ConflictingObject;
-use crate::ensemble::existing::Existing;
-use crate::ensemble::existing::Identity;
-use crate::ensemble::existing::RetainedDisk;
+use crate::ensemble::existing_objects::ConflictingObject;
+use crate::ensemble::existing_objects::Existing;
+use crate::ensemble::existing_objects::Identity;
+use crate::ensemble::existing_objects::RetainedDisk;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
 use crate::manifest;
@@ -297,3 +297,7 @@ fn retained_disk(claim: &PersistentVolumeClaim) -> RetainedDisk {
         restoring: has(labels::RESTORING) && !has(labels::FOUNDED),
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::network_policies as policies;

@@ -8,11 +8,11 @@ use futures::stream::FuturesUnordered;
 use tokio::time::Instant;
 
 use crate::cluster::Dial;
-use crate::cluster::observe::kept::Pod;
-use crate::cluster::observe::kept::Summary;
-use crate::cluster::server::asking::Depth;
-use crate::cluster::server::asking::ProbeOptions;
+use crate::cluster::observe::summary::Pod;
+use crate::cluster::observe::summary::Summary;
 use crate::cluster::server::probe;
+use crate::cluster::server::probe_options::Depth;
+use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::observed::Probe;
 
 /// The maximum number of concurrent probes. Each costs the API server one to three forwarded ports,

@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
-use crate::cluster::observe::kept::Metadata;
-use crate::cluster::observe::kept::Summary;
 use crate::cluster::observe::lists::ObjectLists;
+use crate::cluster::observe::summary::Metadata;
+use crate::cluster::observe::summary::Summary;
 use crate::ensemble::observed::Relabelled;
 
 /// The suffixes that follow an ensemble's name in its object names.

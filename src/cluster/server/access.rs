@@ -14,7 +14,7 @@ use crate::cluster::server::stream::Unreachable;
 use crate::cluster::server::tls;
 use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::observed::Pod;
-use crate::ensemble::observed::maker::ADMIN_PORT;
+use crate::ensemble::observed::third_party::ADMIN_PORT;
 use crate::ensemble::observed::tls::Tls;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::session::ConnectOptions;

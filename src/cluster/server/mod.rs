@@ -2,15 +2,21 @@
 
 pub(crate) mod access;
 pub(crate) mod admin_report;
-pub mod asking;
-pub(crate) mod channels;
+pub(crate) mod connection_limit;
 pub mod dial;
-mod disk;
+mod disk_usage;
 pub mod multiplexing;
-pub mod patience;
 pub mod port_forward;
 pub mod probe;
+pub mod probe_options;
+pub mod probe_timeout;
 pub mod stream;
 pub(crate) mod tcp;
 pub(crate) mod tls;
-pub(crate) mod used_up;
+pub(crate) mod websocket_channels;
+
+// Released names.
+#[doc(hidden)]
+pub use self::probe_options as asking;
+#[doc(hidden)]
+pub use self::probe_timeout as patience;

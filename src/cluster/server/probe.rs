@@ -1,34 +1,34 @@
 //! Probes one server for its state. Failures are returned as values, within the timeout.
 
 mod config;
-mod fallback;
-mod heard;
+mod proxy_fallback;
+mod responses;
 
 use std::time::Duration;
 
 use crate::cluster::Dial;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
-use crate::cluster::server::asking::Depth;
+use crate::cluster::server::connection_limit::check_connection_limit;
 use crate::cluster::server::probe::config::Config;
-use crate::cluster::server::probe::heard::from_mntr;
-use crate::cluster::server::probe::heard::from_srvr;
+use crate::cluster::server::probe::responses::from_mntr;
+use crate::cluster::server::probe::responses::from_srvr;
+use crate::cluster::server::probe_options::Depth;
 use crate::cluster::server::stream::Stream;
-use crate::cluster::server::used_up::check_connection_limit;
 use crate::ensemble::Mode;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::ProbeResponse;
 use crate::zookeeper::admin::command;
-use crate::zookeeper::four_letter::ask::QueryError;
-use crate::zookeeper::four_letter::ask::begin_query;
-use crate::zookeeper::four_letter::ask::finish_query;
-use crate::zookeeper::four_letter::ask::query_until;
-use crate::zookeeper::four_letter::ask::query_word;
 use crate::zookeeper::four_letter::conf::Conf;
 use crate::zookeeper::four_letter::mntr;
 use crate::zookeeper::four_letter::mntr::Mntr;
-use crate::zookeeper::four_letter::small::Dirs;
+use crate::zookeeper::four_letter::query::QueryError;
+use crate::zookeeper::four_letter::query::begin_query;
+use crate::zookeeper::four_letter::query::finish_query;
+use crate::zookeeper::four_letter::query::query_until;
+use crate::zookeeper::four_letter::query::query_word;
+use crate::zookeeper::four_letter::short_responses::Dirs;
 use crate::zookeeper::four_letter::srvr::Srvr;
 use crate::zookeeper::four_letter::word::Word;
 
@@ -185,9 +185,12 @@ impl Prober<'_> {
         patience: Option<Duration>,
     ) -> Result<(Srvr, Option<Box<dyn Stream>>), Probe> {
         let deadline = self.0.deadline();
-        let (answer, spare) = match Box::pin(fallback::srvr(&self.0, stream, patience)).await {
+        let (answer, spare) = match Box::pin(proxy_fallback::srvr(&self.0, stream, patience)).await
+        {
             (Err(closed), _) if is_closed(&closed) => (
-                Box::pin(fallback::srvr(&self.0, spare, patience)).await.0,
+                Box::pin(proxy_fallback::srvr(&self.0, spare, patience))
+                    .await
+                    .0,
                 None,
             ),
             (answer, is_shared) => (answer, is_shared.then_some(spare)),
@@ -195,7 +198,7 @@ impl Prober<'_> {
         let answer = match answer {
             Err(closed) if is_closed(&closed) => {
                 let alone = query_word(self.dial().await?, Word::Srvr, deadline).await;
-                fallback::detect_lost_stream(&self.0, &closed, &alone);
+                proxy_fallback::detect_lost_stream(&self.0, &closed, &alone);
                 alone
             }
             answer => answer,
@@ -251,7 +254,7 @@ impl Prober<'_> {
             (Err(why), deadline) if why != QueryError::NotWhitelisted => match self.dial().await {
                 Ok(stream) => {
                     let alone = query_word(stream, Word::Conf, deadline).await;
-                    fallback::detect_lost_stream(&self.0, &why, &alone);
+                    proxy_fallback::detect_lost_stream(&self.0, &why, &alone);
                     alone
                 }
                 Err(_) => Err(why),
@@ -303,7 +306,7 @@ impl Prober<'_> {
                     .query_dedicated(word, enough)
                     .await
                     .ok_or(QueryError::Empty);
-                fallback::detect_lost_stream(&self.0, &silence, &alone);
+                proxy_fallback::detect_lost_stream(&self.0, &silence, &alone);
                 alone.ok()
             }
             said => said.ok(),
@@ -324,7 +327,7 @@ impl Prober<'_> {
     /// disabled, from `dirs`.
     async fn disk(&self, admin: Option<Box<dyn Stream>>) -> Option<u64> {
         let dirs = if let Ok(told) = command(admin?, "dirs", self.stream_timeout()).await {
-            heard::from_admin(&told)
+            responses::from_admin(&told)
         } else {
             let said = self.query_dedicated(Word::Dirs, |_| false);
             let said = tokio::time::timeout(self.stream_timeout(), said)
@@ -332,7 +335,7 @@ impl Prober<'_> {
                 .ok()??;
             Dirs::parse(&String::from_utf8_lossy(&said))
         };
-        heard::from_dirs(&dirs)
+        responses::from_dirs(&dirs)
     }
 }
 

@@ -7,7 +7,7 @@ use tokio::io::AsyncRead;
 use tokio::io::AsyncWrite;
 
 use crate::cluster::fault::Fault;
-use crate::cluster::fault::denied::Denied;
+use crate::cluster::fault::forbidden::Denied;
 
 /// A bidirectional byte stream.
 pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send {}

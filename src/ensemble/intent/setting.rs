@@ -1,17 +1,19 @@
 //! Validates `zoo.cfg` settings, and rejects keys that are fixed for data safety or look misspelt.
 
+pub(crate) mod keys;
+
 use std::collections::BTreeMap;
 
-use crate::ensemble::intent::setting_names::BOOLEAN_KEYS;
-use crate::ensemble::intent::setting_names::DEFAULTS;
-use crate::ensemble::intent::setting_names::FIXED;
-use crate::ensemble::intent::setting_names::KNOWN;
-use crate::ensemble::intent::setting_names::NUMERIC_KEYS;
-use crate::ensemble::intent::setting_names::PORT_KEYS;
-use crate::ensemble::intent::setting_names::PREREQUISITES;
-use crate::ensemble::intent::setting_names::PROVIDER_PREFIXES;
-use crate::ensemble::intent::setting_names::RESERVED_PORTS;
-use crate::ensemble::intent::setting_names::SYSTEM_PROPERTIES;
+use crate::ensemble::intent::setting::keys::BOOLEAN_KEYS;
+use crate::ensemble::intent::setting::keys::DEFAULTS;
+use crate::ensemble::intent::setting::keys::FIXED;
+use crate::ensemble::intent::setting::keys::KNOWN;
+use crate::ensemble::intent::setting::keys::NUMERIC_KEYS;
+use crate::ensemble::intent::setting::keys::PORT_KEYS;
+use crate::ensemble::intent::setting::keys::PREREQUISITES;
+use crate::ensemble::intent::setting::keys::PROVIDER_PREFIXES;
+use crate::ensemble::intent::setting::keys::RESERVED_PORTS;
+use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
 use strsim::osa_distance;
 
 /// An error from validating a setting. The message suggests an alternative.

@@ -7,12 +7,12 @@ use crate::ensemble::Membership;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::intent::size;
+use crate::ensemble::formatting::join;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::intent::voter_count;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::ProbeResponse;
-use crate::ensemble::text::join;
-use crate::ensemble::text::servers;
 use crate::ensemble::zxid;
 
 /// The reason why the quorum could not be verified.
@@ -147,7 +147,7 @@ impl Observed {
             (None, None) => self.members.keys().copied().collect(),
         };
         let voting = all.iter().filter_map(|id| self.members.get(id));
-        size::quorum(all.len()) <= voting.filter(|it| counts(it)).count()
+        voter_count::quorum(all.len()) <= voting.filter(|it| counts(it)).count()
     }
 
     /// Returns a server's probe response if it is serving.

@@ -2,15 +2,14 @@
 //! transient.
 
 pub(crate) mod admission;
+mod election;
 pub(crate) mod exception;
-mod image;
-mod looking;
-pub(crate) mod max_buffer;
+mod image_pull;
+pub(crate) mod messages;
 mod pending;
 mod pod;
-pub(crate) mod said;
-mod silent;
 pub(crate) mod transient;
+mod unresponsive;
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -18,7 +17,7 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
-use crate::ensemble::observed::trouble::said::DataLoadError;
+use crate::ensemble::observed::trouble::messages::DataLoadError;
 
 /// Seconds for which a pod may normally lack a node or a container. The scheduler also reports
 /// "unschedulable" briefly while it waits for a volume or for another pod to terminate.
@@ -189,7 +188,7 @@ impl Member {
         let why = pod.unschedulable.as_deref().unwrap_or_default();
         match self
             .replace_command(seen)
-            .filter(|_| said::is_volume_affinity_conflict(why))
+            .filter(|_| messages::is_volume_affinity_conflict(why))
         {
             Some(replace) => Trouble {
                 what: format!(
@@ -274,7 +273,7 @@ impl Observed {
     /// Returns the command that lets the servers of a managed ensemble read a record of `length`
     /// bytes.
     fn raise_max_buffer_command(&self, length: u32) -> Option<String> {
-        let flag = max_buffer::update_flag(&self.ensemble()?.jvm_flags, length);
+        let flag = crate::ensemble::max_buffer::update_flag(&self.ensemble()?.jvm_flags, length);
         Some(format!("kubectl zk update {} {flag}", self.name))
     }
 }

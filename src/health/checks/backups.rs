@@ -2,7 +2,7 @@
 
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
-use crate::ensemble::observed::backups::DAY;
+use crate::ensemble::observed::backup_schedule::DAY;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -62,8 +62,8 @@ fn late_backup(seen: &Observed) -> Vec<Case> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ensemble::observed::backups::Backups;
-    use crate::ensemble::observed::backups::max_schedule_interval;
+    use crate::ensemble::observed::backup_schedule::Backups;
+    use crate::ensemble::observed::backup_schedule::max_schedule_interval;
     use crate::ensemble::observed::fixture;
     use crate::health::checks::tests::finding_lines;
 

@@ -1,17 +1,15 @@
 //! Rules that compare the reported member lists with each other and with the existing servers.
 
-pub(super) mod stall;
-
 use std::collections::BTreeSet;
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::addresses::address_repair_command;
+use crate::ensemble::address_drift::address_repair_command;
+use crate::ensemble::formatting::join;
 use crate::ensemble::membership::WILDCARD_HOST;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::elsewhere::describe_standalone;
-use crate::ensemble::text::join;
+use crate::ensemble::observed::external_members::describe_standalone;
 use crate::health::checks::scaling;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;

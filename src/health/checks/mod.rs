@@ -1,29 +1,30 @@
 //! The registry of health rules. Each rule is declared next to its check, a function from an
 //! observation to cases.
 
-mod addresses;
-pub(crate) mod admins;
+pub(crate) mod admin_server;
 mod backups;
-mod budget;
-mod by_hand;
 mod capacity;
-pub(crate) mod figures;
-pub(crate) mod foreign;
-mod hands;
+mod disruption_budget;
+pub(crate) mod drift;
 mod identity;
-mod kubernetes;
-mod leftovers;
+mod infrastructure;
 mod load;
+mod manual_ensemble;
+pub(crate) mod measurements;
 mod membership;
-pub(crate) mod objects;
-mod others;
+mod peer_discovery;
+mod pending_changes;
+pub(crate) mod required_objects;
+mod retained_disks;
 mod scaling;
 pub(crate) mod servers;
 mod settings;
-mod surroundings;
+pub(crate) mod stalled_leader;
 #[cfg(test)]
 mod tests;
+mod third_party;
 mod volumes;
+mod workloads;
 pub(super) mod znodes;
 
 use crate::health::rule::Group;
@@ -37,11 +38,11 @@ pub const GROUPS: &[Group] = &[
         is_of_hand_made: false,
         rules: &[
             membership::TWO_LEADERS,
-            membership::stall::LEADER_STALLED,
+            crate::health::checks::stalled_leader::LEADER_STALLED,
             membership::CONFIG_DIFFERS,
             membership::NOT_A_MEMBER,
             membership::MEMBER_WITHOUT_POD,
-            others::lists::MEMBER_ELSEWHERE,
+            third_party::member_list::MEMBER_ELSEWHERE,
             membership::NO_ADDRESS,
             membership::SIZE,
             scaling::UNFINISHED_SCALE,
@@ -55,9 +56,9 @@ pub const GROUPS: &[Group] = &[
         rules: &[
             servers::SERVER_DOWN,
             servers::NOT_READY,
-            others::NO_SERVICE,
-            others::lists::NEEDS_SASL,
-            others::lists::GUESSED_MEMBERS,
+            third_party::NO_SERVICE,
+            third_party::member_list::NEEDS_SASL,
+            third_party::member_list::GUESSED_MEMBERS,
             servers::READ_ONLY,
             servers::BEHIND,
             servers::UNSYNCED,
@@ -66,8 +67,8 @@ pub const GROUPS: &[Group] = &[
             servers::RESTARTED,
             servers::EVICTED,
             servers::MIXED_VERSIONS,
-            by_hand::MEMBERS_UNKNOWN,
-            by_hand::SYNC_UNKNOWN,
+            manual_ensemble::MEMBERS_UNKNOWN,
+            manual_ensemble::SYNC_UNKNOWN,
         ],
     },
     Group {
@@ -75,26 +76,26 @@ pub const GROUPS: &[Group] = &[
         is_of_status: true,
         is_of_hand_made: false,
         rules: &[
-            hands::DISK_GOING,
+            pending_changes::DISK_GOING,
             volumes::LOST_DISKS,
             volumes::UNMARKED_DISK,
-            hands::CHANGE_UNDER_WAY,
-            hands::CHANGE_LEFT,
-            hands::NO_INTENT,
-            objects::BAD_INTENT,
-            objects::CLIENT_SERVICE,
-            objects::SERVER_SERVICE,
-            objects::NO_STATEFUL_SET,
-            objects::NO_CONFIG,
-            foreign::config::OTHER_CONFIG,
+            pending_changes::CHANGE_UNDER_WAY,
+            pending_changes::CHANGE_LEFT,
+            pending_changes::NO_INTENT,
+            required_objects::BAD_INTENT,
+            required_objects::CLIENT_SERVICE,
+            required_objects::SERVER_SERVICE,
+            required_objects::NO_STATEFUL_SET,
+            required_objects::NO_CONFIG,
+            drift::config::OTHER_CONFIG,
             identity::NO_IDENTITY,
             identity::OTHER_IDENTITY,
             identity::NEW_IDENTITY,
-            addresses::STALE_ADDRESSES,
-            foreign::image::IMAGE_DIFFERS,
-            foreign::FOREIGN_FIELD,
-            foreign::removed::REMOVED_FIELD,
-            foreign::RELABELLED,
+            peer_discovery::STALE_ADDRESSES,
+            drift::image::IMAGE_DIFFERS,
+            drift::FOREIGN_FIELD,
+            drift::removed_fields::REMOVED_FIELD,
+            drift::RELABELLED,
         ],
     },
     Group {
@@ -102,20 +103,20 @@ pub const GROUPS: &[Group] = &[
         is_of_status: true,
         is_of_hand_made: false,
         rules: &[
-            kubernetes::UNSEALED,
-            kubernetes::UNMADE,
-            kubernetes::SCALED,
-            kubernetes::UNFINISHED_UPDATE,
-            kubernetes::OLD_TEMPLATE,
-            addresses::SERVICE_LINKS,
-            kubernetes::CO_LOCATED,
-            leftovers::KEPT_DISKS,
-            budget::NO_BUDGET,
-            budget::LOW_BUDGET,
-            budget::HIGH_BUDGET,
+            workloads::UNSEALED,
+            workloads::UNMADE,
+            workloads::SCALED,
+            workloads::UNFINISHED_UPDATE,
+            workloads::OLD_TEMPLATE,
+            peer_discovery::SERVICE_LINKS,
+            workloads::CO_LOCATED,
+            retained_disks::KEPT_DISKS,
+            disruption_budget::NO_BUDGET,
+            disruption_budget::LOW_BUDGET,
+            disruption_budget::HIGH_BUDGET,
             backups::LATE_BACKUP,
-            foreign::STRANGER,
-            kubernetes::RIGHTS,
+            drift::STRANGER,
+            workloads::RIGHTS,
         ],
     },
     Group {
@@ -123,9 +124,9 @@ pub const GROUPS: &[Group] = &[
         is_of_status: true,
         is_of_hand_made: true,
         rules: &[
-            by_hand::SHARED_SERVICE,
-            by_hand::NO_ELECTION_PORT,
-            by_hand::BY_HAND,
+            manual_ensemble::SHARED_SERVICE,
+            manual_ensemble::NO_ELECTION_PORT,
+            manual_ensemble::BY_HAND,
         ],
     },
     Group {
@@ -139,9 +140,9 @@ pub const GROUPS: &[Group] = &[
             capacity::WAITING_REQUESTS,
             capacity::SLOW_WRITES,
             capacity::RECENT_ELECTION,
-            admins::CROWDED_ADDRESS,
-            admins::DIFFERENT_DIGESTS,
-            admins::CLOCK_SKEW,
+            admin_server::CROWDED_ADDRESS,
+            admin_server::DIFFERENT_DIGESTS,
+            admin_server::CLOCK_SKEW,
             znodes::LARGE_ZNODE,
             znodes::OPEN_ZNODES,
             settings::KNOWN_DEFECTS,
@@ -162,9 +163,9 @@ pub const GROUPS: &[Group] = &[
             load::OLD_SNAPSHOT,
             load::LARGE_SESSION,
             load::SILENT_SESSION,
-            surroundings::ONE_ZONE,
-            surroundings::BLOCKED_PEERS,
-            surroundings::NO_PROBE,
+            infrastructure::ONE_ZONE,
+            infrastructure::BLOCKED_PEERS,
+            infrastructure::NO_PROBE,
         ],
     },
     Group {
@@ -172,14 +173,14 @@ pub const GROUPS: &[Group] = &[
         is_of_status: false,
         is_of_hand_made: false,
         rules: &[
-            others::UNSAFE_DRAIN,
-            others::BLOCKED_DRAIN,
-            others::UNSAFE_ROLLOUT,
-            others::NEXT_ID_TAKEN,
-            others::ANONYMOUS_LOGIN,
-            others::SKIP_ACL,
-            others::EXPOSED_ADMIN,
-            others::lists::WILDCARD_ADDRESS,
+            third_party::UNSAFE_DRAIN,
+            third_party::BLOCKED_DRAIN,
+            third_party::UNSAFE_ROLLOUT,
+            third_party::NEXT_ID_TAKEN,
+            third_party::ANONYMOUS_LOGIN,
+            third_party::SKIP_ACL,
+            third_party::EXPOSED_ADMIN,
+            third_party::member_list::WILDCARD_ADDRESS,
         ],
     },
 ];

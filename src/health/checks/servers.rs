@@ -7,14 +7,14 @@ use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::Version;
+use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
+use crate::ensemble::observed::lifecycle::Stage;
 use crate::ensemble::observed::quorum::Unverified;
-use crate::ensemble::observed::stage::Stage;
-use crate::ensemble::text::servers;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
-use crate::health::limits;
+use crate::health::resource_limits;
 use crate::health::rule::Case;
 use crate::health::rule::Rule;
 use crate::health::rule::Source;
@@ -46,9 +46,9 @@ fn not_serving(seen: &Observed) -> Vec<Case> {
         } else {
             Severity::Warning
         };
-        let limit = limits::low_limit_clause(member, seen).unwrap_or_default();
+        let limit = resource_limits::low_limit_clause(member, seen).unwrap_or_default();
         let what = format!("server {}: {}{limit}", member.id, trouble.what);
-        let raise = limits::raise_command(member, &trouble, seen);
+        let raise = resource_limits::raise_command(member, &trouble, seen);
         let fix = raise.or_else(|| Some(in_namespace(seen, &trouble.fix?)));
         // The stalled leader prevents the server from joining, so its own fix would not help.
         let fix = fix.filter(|_| !(seen.stalled && member.stage() == Stage::Looking));
@@ -266,7 +266,7 @@ fn restarted(seen: &Observed) -> Vec<Case> {
             end.code,
             end.why()
         );
-        let fix = limits::oom_fix(pod, seen).filter(|_| end.is_out_of_memory());
+        let fix = resource_limits::oom_fix(pod, seen).filter(|_| end.is_out_of_memory());
         let fix = fix.unwrap_or_else(|| in_namespace(seen, &pod.crash_logs_command()));
         Some(Case::new(what).about([member.id]).with_fix(fix))
     });

@@ -1,16 +1,16 @@
 //! Tests that every rule detects its condition and finds nothing in a healthy ensemble.
 
-mod by_hand;
-mod screens;
+mod manual_ensemble;
 mod servers;
+mod terminal_width;
 
 use crate::ensemble::Member;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
-use crate::ensemble::change::Announcement;
-use crate::ensemble::change::ChangeGoal;
-use crate::ensemble::change::Operation;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
@@ -29,7 +29,7 @@ fn line(finding: &Finding) -> String {
 
 /// Returns the findings of one rule as lines.
 pub(super) fn finding_lines(rule: &Rule, seen: &Observed) -> Vec<String> {
-    screens::fits_80_columns(seen);
+    terminal_width::fits_80_columns(seen);
     rule.findings(seen).iter().map(line).collect()
 }
 
@@ -38,7 +38,7 @@ fn findings_after(change: impl Fn(&mut Observed)) -> Vec<String> {
     let mut seen = fixture::ensemble(3, 3);
     seen.sealed = Fact::Known(true);
     change(&mut seen);
-    screens::fits_80_columns(&seen);
+    terminal_width::fits_80_columns(&seen);
     assess(&seen).findings.iter().map(line).collect()
 }
 

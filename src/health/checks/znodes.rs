@@ -1,11 +1,11 @@
 //! Rules for oversized and world-writable znodes. Only `check` runs them.
 
 use crate::ensemble::Observed;
+use crate::ensemble::formatting::count;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::inspection::Unseen;
 use crate::ensemble::observed::inspection::Znode;
 use crate::ensemble::observed::inspection::Znodes;
-use crate::ensemble::text::count;
 use crate::health::checks::capacity::high_usage_percent;
 use crate::health::finding::Severity;
 use crate::health::max_buffer::MaxBuffer;

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::ensemble::Permission;
-use crate::ensemble::change::Announcement;
-use crate::ensemble::change::ChangeGoal;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::observed::Monitor;
 use crate::ensemble::observed::fixture;
 

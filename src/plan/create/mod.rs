@@ -1,5 +1,13 @@
 //! Planners for creating an ensemble.
 
-pub mod begin;
-pub mod founding;
-pub mod room;
+pub mod bootstrap;
+pub mod preconditions;
+pub mod scheduling;
+
+// Released names.
+#[doc(hidden)]
+pub use self::bootstrap as founding;
+#[doc(hidden)]
+pub use self::preconditions as begin;
+#[doc(hidden)]
+pub use self::scheduling as room;

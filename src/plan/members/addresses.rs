@@ -10,15 +10,15 @@ use crate::ensemble::Member;
 use crate::ensemble::Membership;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-pub use crate::ensemble::addresses::drifted;
-use crate::ensemble::addresses::drifted_sole_voter;
-use crate::ensemble::addresses::is_same_host;
+pub use crate::ensemble::address_drift::drifted;
+use crate::ensemble::address_drift::drifted_sole_voter;
+use crate::ensemble::address_drift::is_same_host;
 use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::observed::quorum::Unverified;
-use crate::plan::disks;
+use crate::plan::disk_loss;
 use crate::plan::refusal::Refusal;
-use crate::plan::run::Run;
-use crate::plan::run::observation_refusal;
+use crate::plan::run_state::Run;
+use crate::plan::run_state::observation_refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
@@ -39,8 +39,8 @@ pub fn next(seen: &Observed, run: &Run) -> Next {
         return Next::Refuse(Refusal::Alone(id));
     }
     // This repair deletes nothing, so a server that is losing its disk may get a new address.
-    let (going, first) = (disks::affected_voters(seen), !run.changed);
-    if let Some(refusal) = disks::change_refusal(seen, &going).filter(|_| first) {
+    let (going, first) = (disk_loss::affected_voters(seen), !run.changed);
+    if let Some(refusal) = disk_loss::change_refusal(seen, &going).filter(|_| first) {
         return Next::Refuse(refusal);
     }
     let silent: BTreeSet<ServerId> = lagging_voters(seen, config).collect();

@@ -1,5 +1,5 @@
 //! Planners that change the member list.
 
 pub mod addresses;
-pub(crate) mod change;
+pub(crate) mod reconfig;
 pub mod scale;

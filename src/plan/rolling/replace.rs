@@ -8,17 +8,17 @@ use std::collections::BTreeSet;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Operation;
-use crate::ensemble::intent::size;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::intent::voter_count;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
-use crate::plan::disks;
-use crate::plan::look::voters;
-use crate::plan::look::wait_for_server;
+use crate::plan::disk_loss;
+use crate::plan::observation::voters;
+use crate::plan::observation::wait_for_server;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::synced_voters;
-use crate::plan::run::Run;
-use crate::plan::run::observation_refusal;
+use crate::plan::run_state::Run;
+use crate::plan::run_state::observation_refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
@@ -91,22 +91,22 @@ fn check_preconditions(id: ServerId, seen: &Observed) -> Option<Next> {
         .copied()
         .filter(|it| is_terminating(seen, *it))
         .collect();
-    if synced < size::quorum(voters) {
+    if synced < voter_count::quorum(voters) {
         return refuse(Refusal::NoMajority { id, voters, synced });
     }
-    let going: BTreeSet<ServerId> = disks::affected_voters(seen)
+    let going: BTreeSet<ServerId> = disk_loss::affected_voters(seen)
         .intersection(&others)
         .copied()
         .collect();
     let lasting = synced - going.len();
-    if lasting < size::quorum(voters) {
+    if lasting < voter_count::quorum(voters) {
         return refuse(Refusal::DisksGo {
             going,
             voters,
             lasting,
         });
     }
-    if synced - ending.len() < size::quorum(voters) {
+    if synced - ending.len() < voter_count::quorum(voters) {
         return refuse(Refusal::Ending { id, ending });
     }
     let Some(followers) = leader.voting_followers() else {

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::change::Operation;
+use crate::ensemble::announcement::Operation;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
-use crate::plan::run::Run;
-use crate::plan::run::observation_refusal;
+use crate::plan::run_state::Run;
+use crate::plan::run_state::observation_refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 

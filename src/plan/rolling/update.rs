@@ -9,8 +9,8 @@ use crate::ensemble::ServerId;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::Rollout;
 use crate::plan::rolling::restart::Targets;
-use crate::plan::run::Run;
-use crate::plan::run::observation_refusal;
+use crate::plan::run_state::Run;
+use crate::plan::run_state::observation_refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 

@@ -8,7 +8,7 @@ use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
-use crate::plan::rolling::tests::world::World;
+use crate::plan::rolling::tests::model::World;
 
 #[test]
 fn without_a_quorum_nobody_knows_what_comes_after() {

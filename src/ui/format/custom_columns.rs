@@ -5,11 +5,11 @@ use std::str::FromStr;
 
 use serde_json::Value;
 
+use crate::ui::format::jsonpath_error::Reason;
 use crate::ui::format::jsonpath_query::Query;
-use crate::ui::format::reason::Reason;
+use crate::ui::format::serialize;
 use crate::ui::format::table::Cell;
 use crate::ui::format::table::Table;
-use crate::ui::format::value;
 
 /// A parsed column specification.
 #[derive(Clone, Debug)]
@@ -124,7 +124,7 @@ fn cell(path: &Query, row: &Value) -> Cell {
         .find(row)
         .into_iter()
         .filter(|value| !value.is_null())
-        .map(value::plain)
+        .map(serialize::plain)
         .collect();
     Cell::new(texts.join(","))
 }

@@ -9,10 +9,10 @@ use std::str::FromStr;
 
 use serde_json::Value;
 
+use crate::ui::format::jsonpath_error::Reason;
 use crate::ui::format::jsonpath_query::Query;
-use crate::ui::format::quotes;
-use crate::ui::format::reason::Reason;
-use crate::ui::format::value;
+use crate::ui::format::jsonpath_quotes;
+use crate::ui::format::serialize;
 
 /// A parsed template.
 #[derive(Clone, Debug)]
@@ -75,7 +75,7 @@ fn fill(pieces: &[Piece], current: &Value, filled: &mut String) {
             Piece::Text(text) => filled.push_str(text),
             Piece::Path(path) => {
                 let found = path.find(current).into_iter();
-                let values: Vec<String> = found.map(value::plain).collect();
+                let values: Vec<String> = found.map(serialize::plain).collect();
                 filled.push_str(&values.join(" "));
             }
             Piece::Range(path, inside) => {
@@ -100,7 +100,7 @@ fn pieces(rest: &mut &str, in_range: bool) -> Result<Vec<Piece>, Reason> {
             *rest = after;
             break;
         };
-        let inside = quotes::until(after, '}').ok_or(Reason::UnclosedAction)?;
+        let inside = jsonpath_quotes::until(after, '}').ok_or(Reason::UnclosedAction)?;
         *rest = &after[inside.len() + 1..];
         match action(inside)? {
             Action::Pieces(read) => pieces.extend(read),
@@ -123,7 +123,7 @@ fn action(inside: &str) -> Result<Action, Reason> {
         return Ok(Action::Range(Query::parse(path)?));
     }
     if inside.starts_with(['"', '\'']) {
-        let text = quotes::unquote(inside)?;
+        let text = jsonpath_quotes::unquote(inside)?;
         return Ok(Action::Pieces(vec![Piece::Text(text)]));
     }
     Ok(Action::Pieces(vec![Piece::Path(Query::parse(inside)?)]))

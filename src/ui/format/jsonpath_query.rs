@@ -3,8 +3,8 @@
 use serde_json::Value;
 use serde_json_path::JsonPath;
 
-use crate::ui::format::quotes;
-use crate::ui::format::reason::Reason;
+use crate::ui::format::jsonpath_error::Reason;
+use crate::ui::format::jsonpath_quotes;
 
 const OPERATORS: [&str; 6] = ["==", "!=", "<=", ">=", "<", ">"];
 
@@ -97,7 +97,7 @@ fn field(rest: &str) -> (String, &str) {
 
 /// Translates a bracketed filter or comma-separated selectors.
 fn brackets(rest: &str) -> Result<(Vec<String>, &str), Reason> {
-    let inside = quotes::until(rest, ']').ok_or(Reason::UnterminatedArray)?;
+    let inside = jsonpath_quotes::until(rest, ']').ok_or(Reason::UnterminatedArray)?;
     let after = &rest[inside.len() + 1..];
     let condition = inside
         .strip_prefix("?(")
@@ -111,7 +111,7 @@ fn brackets(rest: &str) -> Result<(Vec<String>, &str), Reason> {
 
 fn selectors(mut inside: &str) -> Result<Vec<String>, Reason> {
     let mut segments = Vec::new();
-    while let Some(first) = quotes::until(inside, ',') {
+    while let Some(first) = jsonpath_quotes::until(inside, ',') {
         segments.extend(selector(first.trim())?);
         inside = &inside[first.len() + 1..];
     }
@@ -122,7 +122,7 @@ fn selectors(mut inside: &str) -> Result<Vec<String>, Reason> {
 /// Translates an index, a slice, `*`, or a quoted field or path such as `['metadata.name']`.
 fn selector(text: &str) -> Result<Vec<String>, Reason> {
     let is_slice = !text.is_empty() && text.chars().all(|c| "0123456789-:".contains(c));
-    if let Some(path) = quotes::inside(text) {
+    if let Some(path) = jsonpath_quotes::inside(text) {
         translate("", &format!(".{path}"))
     } else if is_slice || text == "*" {
         Ok(vec![format!("[{text}]")])
@@ -135,7 +135,7 @@ fn selector(text: &str) -> Result<Vec<String>, Reason> {
 /// the existence tests added with `&&`.
 fn filter(condition: &str) -> Result<String, Reason> {
     let is_operator = |c: char| "!<>=~".contains(c);
-    let Some(start) = quotes::find_outside(condition, is_operator) else {
+    let Some(start) = jsonpath_quotes::find_outside(condition, is_operator) else {
         return filter_path(condition);
     };
     let (left, rest) = condition.split_at(start);
@@ -158,7 +158,7 @@ fn filter(condition: &str) -> Result<String, Reason> {
 fn operand(text: &str) -> Result<String, Reason> {
     match text.chars().next() {
         Some('@' | '.' | '$' | '[') => filter_path(text),
-        Some('"' | '\'') => Ok(Value::from(quotes::unquote(text)?).to_string()),
+        Some('"' | '\'') => Ok(Value::from(jsonpath_quotes::unquote(text)?).to_string()),
         _ if text == "true" || text == "false" => Ok(text.to_owned()),
         _ => match text.parse::<f64>() {
             Ok(number) if number.is_finite() => Ok(text.trim_start_matches('+').to_owned()),

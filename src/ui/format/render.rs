@@ -3,11 +3,11 @@
 use serde::Serialize;
 
 use crate::ui::format::Format;
+use crate::ui::format::serialize::RenderError;
+use crate::ui::format::serialize::json;
+use crate::ui::format::serialize::yaml;
 use crate::ui::format::table::Table;
 use crate::ui::format::table::TableStyle;
-use crate::ui::format::value::RenderError;
-use crate::ui::format::value::json;
-use crate::ui::format::value::yaml;
 use crate::ui::terminal::escape;
 
 /// Options for human-readable output.

@@ -7,9 +7,9 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::ui::format::custom_columns::relaxed;
+use crate::ui::format::jsonpath_error::Reason;
 use crate::ui::format::jsonpath_query::Query;
-use crate::ui::format::reason::Reason;
-use crate::ui::format::value::RenderError;
+use crate::ui::format::serialize::RenderError;
 
 /// The path of the field to sort by.
 #[derive(Clone, Debug)]

@@ -18,12 +18,12 @@ use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::rights::verb::VerbSpec;
+use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Ui;
 use crate::ui::terminal::escape;
 use crate::verbs::backup::args::SourceArgs;
-use crate::zookeeper::copy::tree::Part;
 use crate::zookeeper::message::record::Acl;
+use crate::zookeeper::snapshot::tree_records::Part;
 
 /// The member list, which is ignored because a restored ensemble has its own.
 const CONFIG_ZNODE: &str = "/zookeeper/config";

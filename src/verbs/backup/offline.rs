@@ -10,17 +10,17 @@ use crate::error::Kind;
 use crate::flags::file::is_standard_input;
 use crate::flags::parse;
 use crate::ui::Ui;
-use crate::ui::format::age::size;
+use crate::ui::format::units::size;
 use crate::verbs::backup::args::BackupArgs;
 use crate::verbs::backup::args::BackupCommand;
 use crate::verbs::backup::args::SourceArgs;
 use crate::verbs::backup::diff::diff;
-use crate::verbs::backup::log::TxnLog;
 use crate::verbs::backup::schedule;
 use crate::verbs::backup::show::show;
+use crate::verbs::backup::txn_log::TxnLog;
 use crate::verbs::backup::verb::VERB;
-use crate::zookeeper::copy::contents::Contents;
-use crate::zookeeper::copy::profiler::Profiler;
+use crate::zookeeper::snapshot::profiler::Profiler;
+use crate::zookeeper::snapshot::statistics::Contents;
 
 /// Runs an offline subcommand. `namespace` is called only if the subcommand needs one.
 pub(crate) async fn offline(

@@ -27,9 +27,9 @@ use crate::poll::signal;
 use crate::ui::Progress;
 use crate::ui::Ui;
 use crate::ui::UiError;
-use crate::ui::format::age::size;
+use crate::ui::format::units::size;
 use crate::verbs::backup::args::BackupArgs;
-use crate::verbs::backup::name;
+use crate::verbs::backup::file_name;
 use crate::view::backup::BackupView;
 
 pub(super) struct BackupDestination<'a> {
@@ -90,8 +90,11 @@ impl<'a> BackupDestination<'a> {
         let promised = (!is_folder).then(|| Compression::from_path(named));
         let compression = args.compression.or(promised).unwrap_or_default();
         let end = if args.is_last { "-before-restore" } else { "" };
-        let [name, second_name] = [name::stem(ensemble, now), name::shared_stem(ensemble, now)]
-            .map(|stem| is_folder.then(|| format!("{stem}{end}.{}", compression.extension())));
+        let [name, second_name] = [
+            file_name::stem(ensemble, now),
+            file_name::shared_stem(ensemble, now),
+        ]
+        .map(|stem| is_folder.then(|| format!("{stem}{end}.{}", compression.extension())));
         let (path, way) = match address {
             Some(address) => bucket_sink(address, second_name.clone(), args).await?,
             None => local_sink(

@@ -17,7 +17,7 @@ use crate::error::Kind;
 use crate::poll::signal;
 use crate::ui::Ui;
 use crate::verbs::backup::args::RetentionFlags;
-use crate::verbs::backup::name::is_generated;
+use crate::verbs::backup::file_name::is_generated;
 use crate::verbs::backup::output::BackupDestination;
 use crate::verbs::backup::output::Sink;
 use crate::view::backup::BackupView;

@@ -7,9 +7,9 @@ use clap::ValueEnum as _;
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::cluster::change::schedule::ScheduleObject;
+use crate::cluster::change::backup_schedule::ScheduleObject;
 use crate::engine::Context;
-use crate::engine::manifests;
+use crate::engine::manifest_output;
 use crate::engine::target::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -18,14 +18,14 @@ use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::common::DryRun;
+use crate::flags::dry_run::DryRun;
 use crate::flags::parse;
 use crate::manifest::backup_job::Schedule;
 use crate::manifest::backup_job::Store;
 use crate::rights::Grant;
 use crate::rights::Holder;
 use crate::rights::RbacObjects;
-use crate::rights::verb::VerbSpec;
+use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::ui::Ui;
 use crate::verbs::backup::args::BackupArgs;
@@ -91,7 +91,7 @@ pub(super) fn print(
     let format = args.output.as_ref().unwrap_or(&Format::Yaml);
     parse::check_image(schedule.image)?;
     let documents = documents(&schedule, &Ensemble::new(args.name.clone()), verb)?;
-    Ok(ui.data(&manifests::render_documents(&documents, format)?)?)
+    Ok(ui.data(&manifest_output::render_documents(&documents, format)?)?)
 }
 
 async fn apply_schedule(
@@ -105,9 +105,10 @@ async fn apply_schedule(
     let settings = settings(context, name, dry_run == DryRun::Client).await?;
     let documents = documents(schedule, &settings, verb)?;
     let print = || {
-        Ok(context
-            .ui
-            .data(&manifests::render_documents(&documents, &Format::Yaml)?)?)
+        Ok(context.ui.data(&manifest_output::render_documents(
+            &documents,
+            &Format::Yaml,
+        )?)?)
     };
     if dry_run == DryRun::Client {
         return print();

@@ -10,18 +10,18 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Format;
 use crate::ui::Ui;
-use crate::ui::format::stream;
-use crate::ui::format::value;
+use crate::ui::format::json_stream;
+use crate::ui::format::serialize;
 use crate::ui::render;
 use crate::ui::terminal::escape;
 use crate::verbs::backup::args::ShowArgs;
 use crate::view::backup::BackupView;
-use crate::view::contents::ContentsView;
-use crate::view::contents::NodeView;
-use crate::view::contents::SubtreeSizes;
-use crate::zookeeper::copy::node::StoredZnode;
-use crate::zookeeper::copy::tree::Part;
+use crate::view::backup_contents::ContentsView;
+use crate::view::backup_contents::NodeView;
+use crate::view::backup_contents::SubtreeSizes;
 use crate::zookeeper::message::record::Acl;
+use crate::zookeeper::snapshot::tree_records::Part;
+use crate::zookeeper::snapshot::znode::StoredZnode;
 
 /// Longer child lists are printed in chunks of this size.
 const PAGE: usize = 10_000;
@@ -55,7 +55,7 @@ pub(super) fn show(ui: &Ui, file: &BackupSource, args: &ShowArgs) -> Result<(), 
 fn print(ui: &Ui, mut view: ContentsView, format: &Format) -> Result<(), Error> {
     let is_long = PAGE < view.children.len();
     match format {
-        Format::Json => stream::json(ui, &view)?,
+        Format::Json => json_stream::json(ui, &view)?,
         Format::Table | Format::Wide if is_long => {
             if matches!(format, Format::Wide) {
                 ui.data(&view.heading(ui.table_style().width))?;
@@ -68,11 +68,11 @@ fn print(ui: &Ui, mut view: ContentsView, format: &Format) -> Result<(), Error> 
         )?,
         Format::Yaml if is_long => {
             let children = std::mem::take(&mut view.children);
-            let frame = value::yaml(&view)?;
+            let frame = serialize::yaml(&view)?;
             let (before, after) = frame.split_once("\nchildren: []\n").unwrap_or((&frame, ""));
             ui.data(&format!("{before}\nchildren:\n"))?;
             for page in children.chunks(PAGE) {
-                ui.data(&value::yaml(&page)?)?;
+                ui.data(&serialize::yaml(&page)?)?;
             }
             ui.data(after)?;
         }

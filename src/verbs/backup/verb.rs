@@ -1,11 +1,11 @@
 //! Examples and required permissions of `backup`.
 
-use crate::rights::need::DISCOVER_UNMANAGED;
-use crate::rights::need::PORT_FORWARD;
-use crate::rights::need::optional;
-use crate::rights::need::required;
-use crate::rights::verb::Group;
-use crate::rights::verb::VerbSpec;
+use crate::rights::requirement::DISCOVER_UNMANAGED;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::optional;
+use crate::rights::requirement::required;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::VerbSpec;
 
 /// Examples and required permissions of `backup`.
 pub const VERB: VerbSpec = VerbSpec {

@@ -12,7 +12,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;
-use crate::verbs::connection_string::addresses;
+use crate::verbs::connection_string::in_cluster;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::CreateMode;
@@ -28,7 +28,7 @@ pub(crate) async fn create(
     let seen = if let Some(seen) = &found.seen {
         seen
     } else {
-        looked = addresses::observe(context, args).await?;
+        looked = in_cluster::observe(context, args).await?;
         &looked
     };
     let chroot = &found.string.chroot;

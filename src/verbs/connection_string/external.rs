@@ -7,7 +7,7 @@ use crate::cluster::Fault;
 use crate::cluster::observe::client_services::ClientService;
 use crate::cluster::observe::client_services::Exposure;
 use crate::engine::Context;
-use crate::engine::address::validated_address;
+use crate::engine::service_address::validated_address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::connect_string::Route;
@@ -18,7 +18,7 @@ use crate::ui::Line;
 use crate::ui::Progress;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;
-use crate::verbs::connection_string::addresses;
+use crate::verbs::connection_string::in_cluster;
 
 enum ExternalAddress {
     /// Hosts and their port.
@@ -35,8 +35,8 @@ pub(crate) async fn find(
     args: &ConnectionStringArgs,
 ) -> Result<Resolved, Error> {
     let name = &args.name;
-    let service = addresses::client_service(context, name).await?;
-    let port = addresses::port_of(context, name, &service)?;
+    let service = in_cluster::client_service(context, name).await?;
+    let port = in_cluster::port_of(context, name, &service)?;
     let seen = match external_address(context, &service, port).await? {
         ExternalAddress::Pending(_) if args.wait => {
             wait(context, args, &service.name, port).await?
@@ -60,7 +60,7 @@ pub(crate) async fn find(
             server: None,
         });
     }
-    Ok(addresses::resolved(args, routes, vec![service], None))
+    Ok(in_cluster::resolved(args, routes, vec![service], None))
 }
 
 async fn wait(

@@ -21,8 +21,8 @@ use crate::ui::Line;
 use crate::ui::Progress;
 use crate::verbs::connection_string::ConnectionStringArgs;
 use crate::verbs::connection_string::Resolved;
-use crate::verbs::connection_string::others;
-use crate::verbs::connection_string::reached;
+use crate::verbs::connection_string::endpoint_session;
+use crate::verbs::connection_string::third_party;
 
 /// The result of one attempt to reach an address: the route, and why it failed if it did.
 struct Check {
@@ -182,7 +182,7 @@ async fn check_by_port_forward(
         Err(fault) if args.wait && fault.is_transient() => return none(fault.to_string()),
         Err(fault) => return Err(fault.into()),
     };
-    endpoints.retain(|endpoint| others::is_route_pod(found, route, &endpoint.pod));
+    endpoints.retain(|endpoint| third_party::is_route_pod(found, route, &endpoint.pod));
     endpoints.retain(|endpoint| endpoint.ready || route.server.is_some());
     if endpoints.is_empty() {
         return none("no pod is ready behind it".to_owned());
@@ -190,7 +190,11 @@ async fn check_by_port_forward(
     let checks = endpoints.iter().map(|endpoint| {
         let address = address.clone();
         async move {
-            let opened = Box::pin(reached::open_at_endpoint(context.cluster, endpoint)).await;
+            let opened = Box::pin(endpoint_session::open_at_endpoint(
+                context.cluster,
+                endpoint,
+            ))
+            .await;
             Check {
                 address,
                 via: format!("by port-forward to pod {}", endpoint.pod),

@@ -3,22 +3,22 @@
 
 use std::time::Duration;
 
-use crate::cluster::change::making::ApplyOptions;
+use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
-use crate::engine::drive::Drive;
-use crate::engine::quorum;
-use crate::engine::refused::Attempt;
-use crate::engine::turn::ChangeLease;
+use crate::engine::driver::Drive;
+use crate::engine::lease::ChangeLease;
+use crate::engine::quorum_wait;
+use crate::engine::refusal_hints::Attempt;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
-use crate::ensemble::change::ChangeGoal;
-use crate::ensemble::change::Operation;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
-use crate::plan::run::Run;
+use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::ui::Format;
 
@@ -60,7 +60,7 @@ pub(crate) async fn add_missing_members(
         return Ok(seen);
     }
     let driven = drive.run(taken).await?;
-    quorum::seal(context, &driven.seen).await
+    quorum_wait::seal(context, &driven.seen).await
 }
 
 /// Exits without waiting for the quorum. A rerun continues the bootstrap.

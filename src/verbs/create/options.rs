@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::ensemble::intent::defaults::OmittedFlags;
-use crate::flags::common::DryRun;
+use crate::flags::dry_run::DryRun;
 use crate::ui::Format;
 
 /// The options that are not part of the intent.

@@ -2,7 +2,7 @@
 
 use k8s_openapi::jiff::Timestamp;
 
-use crate::engine::log::Level;
+use crate::engine::server_log::Level;
 use crate::ensemble::ServerId;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

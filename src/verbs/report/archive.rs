@@ -9,8 +9,8 @@ use serde_json::Value;
 use tar::Builder;
 use tar::Header;
 
-use crate::ui::format::value;
-use crate::view::clean;
+use crate::ui::format::serialize;
+use crate::view::redact;
 
 pub(super) struct Archive {
     builder: Builder<GzEncoder<Vec<u8>>>,
@@ -30,18 +30,18 @@ impl Archive {
     }
 
     pub(super) fn text(&mut self, path: &str, text: &str) -> io::Result<()> {
-        self.add(path, &clean::text(text))
+        self.add(path, &redact::text(text))
     }
 
     /// Adds an object as YAML.
     pub(super) fn yaml(&mut self, path: &str, object: &impl Serialize) -> io::Result<()> {
-        let text = value::yaml(&redacted(object)?).map_err(io::Error::other)?;
+        let text = serialize::yaml(&redacted(object)?).map_err(io::Error::other)?;
         self.add(path, &text)
     }
 
     /// Adds an object as JSON.
     pub(super) fn json(&mut self, path: &str, object: &impl Serialize) -> io::Result<()> {
-        let text = value::json(&redacted(object)?).map_err(io::Error::other)?;
+        let text = serialize::json(&redacted(object)?).map_err(io::Error::other)?;
         self.add(path, &text)
     }
 
@@ -61,6 +61,6 @@ impl Archive {
 
 fn redacted(object: &impl Serialize) -> io::Result<Value> {
     let mut object = serde_json::to_value(object)?;
-    clean::object(&mut object);
+    redact::object(&mut object);
     Ok(object)
 }

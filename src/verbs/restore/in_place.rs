@@ -6,36 +6,36 @@ use std::time::Duration;
 
 use futures::future::LocalBoxFuture;
 
-use crate::cluster::change::announce::FenceScope;
+use crate::cluster::change::announcement::FenceScope;
 use crate::engine::Context;
-use crate::engine::refused::Attempt;
-use crate::engine::refused::RUN_AGAIN;
+use crate::engine::lease;
+use crate::engine::lease::ChangeLease;
+use crate::engine::refusal_hints::Attempt;
+use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::engine::target::require_managed;
-use crate::engine::turn;
-use crate::engine::turn::ChangeLease;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
-use crate::ensemble::change::Announcement;
-use crate::ensemble::change::ChangeGoal;
-use crate::ensemble::change::Operation;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::ReplaceDataFlags;
-use crate::plan::fit::Severity;
-use crate::plan::seed;
-use crate::plan::seed::Data;
-use crate::plan::seed::Refusal;
-use crate::plan::seed::resumable_uuid;
-use crate::rights::need::Need;
-use crate::verbs::restore::before;
-use crate::verbs::restore::fill::DiskHelper;
-use crate::verbs::restore::fill::Ownership;
-use crate::verbs::restore::fit;
+use crate::plan::restore;
+use crate::plan::restore::Data;
+use crate::plan::restore::Refusal;
+use crate::plan::restore::resumable_uuid;
+use crate::plan::restore::sizing::Severity;
+use crate::rights::requirement::Need;
+use crate::verbs::restore::full::PreparedSnapshot;
+use crate::verbs::restore::helper_pod::DiskHelper;
+use crate::verbs::restore::helper_pod::Ownership;
+use crate::verbs::restore::preflight;
+use crate::verbs::restore::requirements;
 use crate::verbs::restore::seeding::Seeding;
 use crate::verbs::restore::seeding::hand_over_to_create;
-use crate::verbs::restore::whole::PreparedSnapshot;
 
 /// The cleanup timeout. It is short because the user who interrupted the command is waiting.
 const CLEANUP_TIMEOUT: Duration = Duration::from_secs(3);
@@ -105,7 +105,7 @@ impl InPlaceRestore<'_> {
             );
             return self.start_with_new_data(uuid).await;
         }
-        turn::check_conflict(context, &seen, &aim, &attempt).await?;
+        lease::check_conflict(context, &seen, &aim, &attempt).await?;
         // Prompt even when resuming, because the servers may have served clients since.
         let seeded = seen
             .change
@@ -116,15 +116,15 @@ impl InPlaceRestore<'_> {
         if seeded.is_none() {
             self.prepare(&aim, &seen, backup.as_ref(), what).await?;
         } else {
-            before::check_refusal(context, seed::unreachable_refusal(&seen), &seen, what)?;
-            let cost = before::resume_warning(self.backs_up(&seen));
+            preflight::check_refusal(context, restore::unreachable_refusal(&seen), &seen, what)?;
+            let cost = preflight::resume_warning(self.backs_up(&seen));
             self.confirm_and_back_up(&aim, &seen, &cost).await?;
         }
-        let taken = turn::acquire(context, self.name, &aim, FenceScope::All, &attempt).await?;
+        let taken = lease::acquire(context, self.name, &aim, FenceScope::All, &attempt).await?;
         let work = async {
             let now = require_managed(context, self.name, what).await?;
             if seeded.is_none() {
-                before::check_refusal(context, seed::refusal(&aim, &now), &now, what)?;
+                preflight::check_refusal(context, restore::refusal(&aim, &now), &now, what)?;
             }
             let is_other = seeded.is_some() && taken.change().seeded != seeded;
             if is_other || seen.leader().is_none() && now.leader().is_some() {
@@ -215,13 +215,14 @@ impl InPlaceRestore<'_> {
         what: &str,
     ) -> Result<(), Error> {
         let (context, folder) = (self.context, &self.flags.save_to);
-        before::check_refusal(context, seed::refusal(aim, seen), seen, what)?;
+        preflight::check_refusal(context, restore::refusal(aim, seen), seen, what)?;
         if let Some(backup) = backup {
             let data = &backup.profile;
-            let fits = fit::require_settings(context, data, intent(seen)?, Severity::Unusable);
+            let fits =
+                requirements::require_settings(context, data, intent(seen)?, Severity::Unusable);
             fits.map_err(|it| it.hint("or restore under another name: a new ensemble gets the settings that its data needs"))?;
-            Box::pin(fit::require_free_space(context, data, seen)).await?;
-            fit::warn_of_applications(context.ui, data);
+            Box::pin(requirements::require_free_space(context, data, seen)).await?;
+            requirements::warn_of_applications(context.ui, data);
         } else if let Some(update) = seen.max_buffer_fix().filter(|_| aim.servers.is_empty()) {
             let text = format!(
                 "cannot repair ensemble {}: its data is larger than jute.maxbuffer allows, and not damaged",
@@ -229,13 +230,13 @@ impl InPlaceRestore<'_> {
             );
             return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&update)));
         }
-        fit::require_references(context, intent(seen)?).await?;
-        before::check_can_finish(context, intent(seen)?, self.others.needs, folder).await?;
+        requirements::require_references(context, intent(seen)?).await?;
+        preflight::check_can_finish(context, intent(seen)?, self.others.needs, folder).await?;
         let cost = match backup {
             Some(it) => {
-                before::restore_warning(context, seen, &it.manifest, self.backs_up(seen)).await
+                preflight::restore_warning(context, seen, &it.manifest, self.backs_up(seen)).await
             }
-            None => before::repair_warning(context, seen, aim).await,
+            None => preflight::repair_warning(context, seen, aim).await,
         };
         self.confirm_and_back_up(aim, seen, &cost).await
     }
@@ -251,7 +252,7 @@ impl InPlaceRestore<'_> {
         cost: &str,
     ) -> Result<(), Error> {
         let (context, folder) = (self.context, &self.flags.save_to);
-        before::confirm_by_name(context, seen, cost, self.flags.confirm.as_deref())?;
+        preflight::confirm_by_name(context, seen, cost, self.flags.confirm.as_deref())?;
         if self.backs_up(seen) {
             let taken =
                 (self.others.back_up)(context, self.name, folder.clone(), self.timeout).await;

@@ -4,26 +4,26 @@ use std::path::Path;
 use std::time::Duration;
 
 use crate::cluster::Fault;
-use crate::cluster::change::making::ApplyOptions;
-use crate::cluster::change::restore::site::RestoreObjects;
-use crate::cluster::server::asking::ProbeOptions;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::restore::in_place::RestoreObjects;
+use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::identity::new_uuid;
-use crate::engine::turn::ChangeLease;
-use crate::ensemble::change::Announcement;
-use crate::ensemble::change::ChangeGoal;
-use crate::ensemble::change::Operation;
-use crate::ensemble::change::Seeded;
-use crate::ensemble::text::servers;
+use crate::engine::lease::ChangeLease;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::announcement::Seeded;
+use crate::ensemble::formatting::servers;
 use crate::error::Error;
-use crate::plan::seed;
-use crate::plan::seed::Data;
-use crate::plan::seed::Next;
+use crate::plan::restore;
+use crate::plan::restore::Data;
+use crate::plan::restore::Next;
 use crate::poll;
 use crate::poll::Ended;
-use crate::verbs::restore::fill::DiskHelper;
-use crate::verbs::restore::survivors::manual_choice_error;
-use crate::verbs::restore::survivors::newest_survivor;
-use crate::verbs::restore::whole::PreparedSnapshot;
+use crate::verbs::restore::full::PreparedSnapshot;
+use crate::verbs::restore::helper_pod::DiskHelper;
+use crate::verbs::restore::surviving_disks::manual_choice_error;
+use crate::verbs::restore::surviving_disks::newest_survivor;
 
 /// The delay before repeating an unchanged step.
 const RETRY_DELAY: Duration = Duration::from_millis(500);
@@ -70,7 +70,7 @@ impl Seeding<'_> {
         loop {
             let found = context.cluster.restore_objects(&ensemble.name).await?;
             self.helper.check_ownership().await?;
-            let next = seed::next(&self.lease.change(), &found.restore_state(), &self.data);
+            let next = restore::next(&self.lease.change(), &found.restore_state(), &self.data);
             if last.replace(next.clone()).as_ref() == Some(&next) {
                 tokio::time::sleep(RETRY_DELAY).await;
             } else {

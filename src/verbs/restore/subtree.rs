@@ -10,31 +10,31 @@ use crate::engine::session;
 use crate::engine::target::not_found_for_verb;
 use crate::ensemble::Chroot;
 use crate::ensemble::data_profile::DataProfile;
+use crate::ensemble::formatting;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::shell;
-use crate::ensemble::text;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::plan::fit::Severity;
+use crate::plan::restore::sizing::Severity;
 use crate::poll;
 use crate::ui::Progress;
 use crate::verbs::restore::RestoreArgs;
 use crate::verbs::restore::VERB;
-use crate::verbs::restore::fill::with_rerun_hint;
-use crate::verbs::restore::fit;
-use crate::verbs::restore::there::ZnodeScanner;
-use crate::zookeeper::copy::node::parent;
-use crate::zookeeper::copy::profiler::Profiler;
-use crate::zookeeper::copy::subtree::DesiredZnode;
-use crate::zookeeper::copy::subtree::Op;
-use crate::zookeeper::copy::subtree::SubtreeSelector;
-use crate::zookeeper::copy::subtree::ZnodeState;
-use crate::zookeeper::copy::subtree::is_below;
-use crate::zookeeper::copy::subtree::plan_ops;
+use crate::verbs::restore::existing_znodes::ZnodeScanner;
+use crate::verbs::restore::helper_pod::with_rerun_hint;
+use crate::verbs::restore::requirements;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
-use crate::zookeeper::message::batch::Batch;
+use crate::zookeeper::message::multi::Batch;
+use crate::zookeeper::snapshot::profiler::Profiler;
+use crate::zookeeper::snapshot::subtree_restore::DesiredZnode;
+use crate::zookeeper::snapshot::subtree_restore::Op;
+use crate::zookeeper::snapshot::subtree_restore::SubtreeSelector;
+use crate::zookeeper::snapshot::subtree_restore::ZnodeState;
+use crate::zookeeper::snapshot::subtree_restore::is_below;
+use crate::zookeeper::snapshot::subtree_restore::plan_ops;
+use crate::zookeeper::snapshot::znode::parent;
 
 /// The batch size in bytes, unless a single znode is larger. Servers accept at most 1 MiB by
 /// default.
@@ -172,10 +172,10 @@ async fn require_max_buffer(
         return Ok(());
     };
     let data = DataProfile {
-        largest_znode: (largest.size() as u64, text::abridged(largest.path())),
+        largest_znode: (largest.size() as u64, formatting::abridged(largest.path())),
         ..DataProfile::default()
     };
-    fit::require_settings(context, &data, &ensemble, Severity::Unusable)
+    requirements::require_settings(context, &data, &ensemble, Severity::Unusable)
 }
 
 /// Opens a session, as the superuser if the password is readable, because ACLs may exclude everyone
@@ -231,7 +231,7 @@ fn confirm_overwrite(
     }
     let question = format!(
         "Overwrite the data of {} of ensemble {} in namespace {}, context {}, with older data? Access lists stay.",
-        text::count(others, "node"),
+        formatting::count(others, "node"),
         args.name,
         context.cluster.namespace,
         context.cluster.context

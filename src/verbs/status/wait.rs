@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use clap::ValueEnum;
 
-use crate::cluster::observe::again::Decided;
-use crate::cluster::observe::again::Poller;
-use crate::cluster::server::asking::ProbeOptions;
+use crate::cluster::observe::poller::Decided;
+use crate::cluster::observe::poller::Poller;
+use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::quorum::progress_lines;
-use crate::engine::quorum::stage_fingerprint;
+use crate::engine::quorum_wait::progress_lines;
+use crate::engine::quorum_wait::stage_fingerprint;
 use crate::engine::target::not_found;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;

@@ -2,7 +2,7 @@
 
 use clap::Args;
 
-use crate::engine::rolling::RollingFlags;
+use crate::engine::rolling_restart::RollingFlags;
 use crate::ensemble::EnsembleName;
 use crate::flags::ensemble::Unset;
 use crate::flags::ensemble::UpdateFlags;

@@ -1,17 +1,17 @@
 //! Examples and required permissions of `update`.
 
-use crate::rights::need::BUDGETS;
-use crate::rights::need::DISKS;
-use crate::rights::need::NETWORK_POLICIES;
-use crate::rights::need::PORT_FORWARD;
-use crate::rights::need::REMOVE_FROM_ENDPOINTS;
-use crate::rights::need::STATEFUL_SETS;
-use crate::rights::need::WHY_PROBE;
-use crate::rights::need::optional;
-use crate::rights::need::required;
-use crate::rights::verb::Group;
-use crate::rights::verb::STEP_FORMATS;
-use crate::rights::verb::VerbSpec;
+use crate::rights::requirement::BUDGETS;
+use crate::rights::requirement::DISKS;
+use crate::rights::requirement::NETWORK_POLICIES;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::REMOVE_FROM_ENDPOINTS;
+use crate::rights::requirement::STATEFUL_SETS;
+use crate::rights::requirement::WHY_PROBE;
+use crate::rights::requirement::optional;
+use crate::rights::requirement::required;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::STEP_FORMATS;
+use crate::rights::verb_spec::VerbSpec;
 
 /// Examples and required permissions of `update`. Permissions are listed in request order.
 pub const VERB: VerbSpec = VerbSpec {

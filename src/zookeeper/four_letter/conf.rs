@@ -14,10 +14,10 @@ use crate::ensemble::membership::InvalidMembership;
 use crate::ensemble::membership::Membership;
 use crate::ensemble::membership::ServerLine;
 use crate::ensemble::membership::parse_config;
-use crate::zookeeper::four_letter::lines::Plain;
-use crate::zookeeper::four_letter::lines::number;
-use crate::zookeeper::four_letter::lines::object;
-use crate::zookeeper::four_letter::lines::pairs;
+use crate::zookeeper::four_letter::line_parser::Plain;
+use crate::zookeeper::four_letter::line_parser::number;
+use crate::zookeeper::four_letter::line_parser::object;
+use crate::zookeeper::four_letter::line_parser::pairs;
 
 /// The label that precedes the member list.
 pub(crate) const MEMBERSHIP: &str = "membership:";

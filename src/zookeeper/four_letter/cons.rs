@@ -7,8 +7,8 @@ use serde::Serialize;
 use serde::Serializer;
 use serde_json::Value;
 
-use crate::zookeeper::four_letter::lines::Plain;
-use crate::zookeeper::four_letter::lines::value;
+use crate::zookeeper::four_letter::line_parser::Plain;
+use crate::zookeeper::four_letter::line_parser::value;
 
 /// The response to `cons`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, JsonSchema, Serialize)]

@@ -8,8 +8,8 @@ use serde_json::Value;
 
 use crate::ensemble::Mode;
 
-use crate::zookeeper::four_letter::lines::Plain;
-use crate::zookeeper::four_letter::lines::object;
+use crate::zookeeper::four_letter::line_parser::Plain;
+use crate::zookeeper::four_letter::line_parser::object;
 
 /// The basic metrics of every server.
 const COMMON_KEYS: &[&str] = &[

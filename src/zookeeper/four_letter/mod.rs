@@ -3,13 +3,13 @@
 //! The parsers skip unknown lines and keys, and never panic. A missing line yields `None` rather
 //! than a default, so a truncated response does not look complete.
 
-pub mod ask;
-pub mod complete;
 pub mod conf;
 pub mod cons;
-pub mod lines;
+pub mod line_parser;
 pub mod mntr;
-pub mod small;
+pub mod query;
+pub mod response_end;
+pub mod short_responses;
 pub mod srvr;
 pub mod stat;
 pub mod word;
@@ -21,11 +21,11 @@ use serde_json::Value;
 use crate::zookeeper::four_letter::conf::Conf;
 use crate::zookeeper::four_letter::cons::Cons;
 use crate::zookeeper::four_letter::mntr::Mntr;
-use crate::zookeeper::four_letter::small::Dirs;
-use crate::zookeeper::four_letter::small::Envi;
-use crate::zookeeper::four_letter::small::Isro;
-use crate::zookeeper::four_letter::small::Ruok;
-use crate::zookeeper::four_letter::small::Wchs;
+use crate::zookeeper::four_letter::short_responses::Dirs;
+use crate::zookeeper::four_letter::short_responses::Envi;
+use crate::zookeeper::four_letter::short_responses::Isro;
+use crate::zookeeper::four_letter::short_responses::Ruok;
+use crate::zookeeper::four_letter::short_responses::Wchs;
 use crate::zookeeper::four_letter::srvr::Srvr;
 use crate::zookeeper::four_letter::stat::Stat;
 use crate::zookeeper::four_letter::word::Word;
@@ -66,6 +66,16 @@ pub(crate) fn json_schema(word: Word, generator: &mut SchemaGenerator) -> Schema
         }
     }
 }
+
+// Released names.
+#[doc(hidden)]
+pub use self::line_parser as lines;
+#[doc(hidden)]
+pub use self::query as ask;
+#[doc(hidden)]
+pub use self::response_end as complete;
+#[doc(hidden)]
+pub use self::short_responses as small;
 
 #[cfg(test)]
 mod tests;

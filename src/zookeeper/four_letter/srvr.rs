@@ -6,9 +6,9 @@ use serde::Serialize;
 use crate::ensemble::Mode;
 use crate::ensemble::Version;
 use crate::ensemble::zxid::Zxid;
-use crate::zookeeper::four_letter::lines::after;
-use crate::zookeeper::four_letter::lines::number;
-use crate::zookeeper::four_letter::lines::triple;
+use crate::zookeeper::four_letter::line_parser::after;
+use crate::zookeeper::four_letter::line_parser::number;
+use crate::zookeeper::four_letter::line_parser::triple;
 
 /// The response to `srvr`.
 #[derive(Clone, Debug, Default, PartialEq, JsonSchema, Serialize)]

@@ -3,8 +3,8 @@
 use super::*;
 use crate::ensemble::Mode;
 use crate::ensemble::zxid::Zxid;
-use crate::zookeeper::four_letter::complete::is_complete;
-use crate::zookeeper::four_letter::complete::may_grow;
+use crate::zookeeper::four_letter::response_end::is_complete;
+use crate::zookeeper::four_letter::response_end::may_grow;
 use crate::zookeeper::four_letter::srvr::ProposalSizes;
 use proptest::prelude::*;
 
@@ -25,7 +25,7 @@ macro_rules! answers {
     };
 }
 
-mod complete;
+mod end_detection;
 mod releases;
 
 const WITH_AN_END: [(Word, &[u8]); 36] = answers!(

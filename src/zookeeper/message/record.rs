@@ -4,9 +4,9 @@ use std::fmt;
 
 use serde::Serialize;
 
-use crate::zookeeper::wire::Decoder;
-use crate::zookeeper::wire::Encoder;
-use crate::zookeeper::wire::Malformed;
+use crate::zookeeper::jute::Decoder;
+use crate::zookeeper::jute::Encoder;
+use crate::zookeeper::jute::Malformed;
 
 /// The metadata of a znode (`org.apache.zookeeper.data.Stat`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]

@@ -2,13 +2,13 @@
 //!
 //! Trailing bytes are ignored, because newer servers append fields.
 
+use crate::zookeeper::jute::Decoder;
+use crate::zookeeper::jute::Malformed;
 use crate::zookeeper::message::record::Acl;
 use crate::zookeeper::message::record::Credentials;
 use crate::zookeeper::message::record::SessionPassword;
 use crate::zookeeper::message::record::Stat;
 use crate::zookeeper::message::record::text;
-use crate::zookeeper::wire::Decoder;
-use crate::zookeeper::wire::Malformed;
 
 /// The reply to `Connect`.
 #[derive(Clone, Debug, PartialEq, Eq)]

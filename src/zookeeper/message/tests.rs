@@ -2,12 +2,12 @@
 
 use super::*;
 use crate::zookeeper::error::Code;
+use crate::zookeeper::jute::Decoder;
+use crate::zookeeper::jute::Malformed;
 use crate::zookeeper::message::record::SessionPassword;
 use crate::zookeeper::message::record::Stat;
 use crate::zookeeper::message::reply::Connected;
 use crate::zookeeper::message::reply::Header;
-use crate::zookeeper::wire::Decoder;
-use crate::zookeeper::wire::Malformed;
 use proptest::prelude::*;
 
 /// A recorded reply without its length prefix.

@@ -5,7 +5,7 @@
 //! decides whether a request may be repeated, and must ping at least every third of
 //! [`Session::timeout`].
 
-pub(crate) mod config;
+pub(crate) mod member_list;
 mod operations;
 
 use std::fmt;
@@ -21,6 +21,8 @@ use crate::ensemble::zxid::Zxid;
 use crate::zookeeper::error::BadReply;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
+use crate::zookeeper::jute::Decoder;
+use crate::zookeeper::jute::Malformed;
 use crate::zookeeper::message::AUTH_XID;
 use crate::zookeeper::message::Connect;
 use crate::zookeeper::message::PING_XID;
@@ -29,8 +31,6 @@ use crate::zookeeper::message::WATCH_XID;
 use crate::zookeeper::message::record::Credentials;
 use crate::zookeeper::message::reply::Connected;
 use crate::zookeeper::message::reply::Header;
-use crate::zookeeper::wire::Decoder;
-use crate::zookeeper::wire::Malformed;
 
 /// The reply size limit. `jute.maxbuffer` is 1 MiB by default, and a few MiB in ensembles with huge
 /// znodes. A peer that exceeds this limit is not a ZooKeeper server.

@@ -13,8 +13,8 @@ use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::CreateMode;
 use crate::zookeeper::message::Reconfig;
 use crate::zookeeper::message::Request;
-use crate::zookeeper::message::batch;
-use crate::zookeeper::message::batch::Batch;
+use crate::zookeeper::message::multi;
+use crate::zookeeper::message::multi::Batch;
 use crate::zookeeper::message::record::Acl;
 use crate::zookeeper::message::record::Stat;
 use crate::zookeeper::message::reply;
@@ -125,7 +125,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {
     /// any.
     pub async fn multi(&mut self, batch: &Batch) -> Result<Option<(usize, Code)>, SessionError> {
         let all = Request::Multi(batch.encoded());
-        let refused = self.call(all, batch::refused).await?;
+        let refused = self.call(all, multi::refused).await?;
         Ok(refused.map(|(index, number)| (index, Code::from(number))))
     }
 

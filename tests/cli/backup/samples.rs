@@ -8,12 +8,12 @@ use std::process::Command;
 use kubectl_zk::backup::read_tree;
 use kubectl_zk::error::Error;
 use kubectl_zk::ui::Ui;
-use kubectl_zk::zookeeper::copy::file::Writer;
-use kubectl_zk::zookeeper::copy::node::StatPersisted;
-use kubectl_zk::zookeeper::copy::node::StoredZnode;
-use kubectl_zk::zookeeper::copy::tree::Head;
-use kubectl_zk::zookeeper::copy::tree::Part;
 use kubectl_zk::zookeeper::message::record::Acl;
+use kubectl_zk::zookeeper::snapshot::file_format::Writer;
+use kubectl_zk::zookeeper::snapshot::tree_records::Head;
+use kubectl_zk::zookeeper::snapshot::tree_records::Part;
+use kubectl_zk::zookeeper::snapshot::znode::StatPersisted;
+use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
 use tempfile::NamedTempFile;
 use tempfile::TempDir;
 

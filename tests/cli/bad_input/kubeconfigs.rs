@@ -5,7 +5,7 @@ use std::net::TcpListener;
 
 use tempfile::TempDir;
 
-use crate::process::run;
+use crate::subprocess::run;
 
 /// A kubeconfig with this cluster, user, context and current context.
 fn kubeconfig(cluster: &str, user: &str, context: &str, current: &str) -> String {

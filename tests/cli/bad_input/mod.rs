@@ -1,13 +1,13 @@
 //! Invalid input is rejected with a reason, before any request to the cluster.
 
 mod choices;
-mod connection;
-mod keys;
+mod connection_string;
+mod key_values;
 mod kubeconfigs;
 mod names;
 mod numbers;
 mod output;
-mod words;
+mod unknown_commands;
 
 use std::fmt::Write as _;
 

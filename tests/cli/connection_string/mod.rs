@@ -1,8 +1,8 @@
 //! `connection-string`: the requests that it sends, and that stdout has only the string.
 
 mod chroot;
+mod client_formats;
 mod external;
-mod forms;
 mod servers;
 mod verify;
 

@@ -1,17 +1,17 @@
 //! `create`: the successful cases.
 
 mod addresses;
-mod cut_off;
+mod api_errors;
+mod concurrent;
 mod defaults;
 mod dry_run;
-mod faults;
-mod kept;
-mod mended;
+mod interrupted;
 mod platforms;
-mod refused;
-mod slow;
-mod stuck;
-mod together;
+mod refusals;
+mod rerun_after_fix;
+mod retained_disks;
+mod slow_startup;
+mod startup_failures;
 
 use crate::fake::World;
 use crate::fake::ensemble::Behaviour;

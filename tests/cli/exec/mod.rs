@@ -1,6 +1,6 @@
 //! `exec`: sending four-letter words and printing the responses.
 
-mod silence;
+mod unresponsive;
 
 use crate::fake::World;
 

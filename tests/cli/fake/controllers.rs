@@ -8,7 +8,7 @@ use serde_json::json;
 use crate::fake::ensemble::FakeServers;
 use crate::fake::objects::Key;
 use crate::fake::objects::Store;
-use crate::fake::pace::PodDelays;
+use crate::fake::pod_delays::PodDelays;
 
 /// The state that a new pod ends up in.
 #[derive(Clone, Debug, Default)]

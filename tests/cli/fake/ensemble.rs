@@ -12,23 +12,23 @@ use futures::future::BoxFuture;
 use futures::future::try_join_all;
 use kubectl_zk::cluster::Dial;
 use kubectl_zk::cluster::Unreachable;
-use kubectl_zk::cluster::fault::denied::Denied;
+use kubectl_zk::cluster::fault::forbidden::Denied;
 use kubectl_zk::cluster::server::stream::Stream;
 use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;
 use tokio::io::DuplexStream;
 
-use crate::fake::bell::Notifier;
-use crate::fake::filler;
-use crate::fake::filler::FakeHelperPod;
-use crate::fake::leader;
+use crate::fake::closed_port::ClosedPort;
+use crate::fake::helper_pod;
+use crate::fake::helper_pod::FakeHelperPod;
+use crate::fake::leader_sync;
 use crate::fake::members::Members;
-use crate::fake::nobody::ClosedPort;
+use crate::fake::notifier::Notifier;
 use crate::fake::server::Server;
 use crate::fake::server::Writes;
 use crate::fake::server::id;
+use crate::fake::server_responses;
 use crate::fake::session;
-use crate::fake::texts;
 use crate::fake::tree;
 use crate::fake::tree::Tree;
 
@@ -132,7 +132,7 @@ impl FakeServers {
     /// Sets the behaviour of server `id` of `zk`.
     pub(crate) fn set_behaviour(&self, id: u8, mood: Behaviour) {
         self.change(&format!("zk-server-{id}-0"), |server| {
-            server.behaviour = mood
+            server.behaviour = mood;
         });
     }
 
@@ -224,10 +224,10 @@ impl FakeServers {
         }
         if port == 2888 {
             self.question(&pod, "copy");
-            return leader::serve(&mut stream).await;
+            return leader_sync::serve(&mut stream).await;
         }
         if port == 9000 {
-            filler::serve(&mut stream, &self).await;
+            helper_pod::serve(&mut stream, &self).await;
             return self.0.lock().unwrap().note(format!("{pod} filled"));
         }
         let mut question = vec![0; if port == 8080 { 512 } else { 4 }];
@@ -244,8 +244,8 @@ impl FakeServers {
         let question = String::from_utf8_lossy(&question[..length]).into_owned();
         let drips = self.server(&pod).byte_delay;
         let answer = match port {
-            8080 => texts::admin(&self.question(&pod, "admin"), &question),
-            _ => texts::answer(&self.question(&pod, &question), &question),
+            8080 => server_responses::admin(&self.question(&pod, "admin"), &question),
+            _ => server_responses::answer(&self.question(&pod, &question), &question),
         };
         for part in answer.chunks(drips.map_or(usize::MAX, |_| 1)) {
             // The client may have closed the connection already.
@@ -328,7 +328,7 @@ impl FakeServers {
             Behaviour::KubeletDown => Err(Unreachable::TimedOut),
             _ if port == 8080 && !server.admin => Ok(Box::new(ClosedPort)),
             _ if port == 2888
-                && (!server.leads || server.sends != leader::SnapshotSupport::Stream) =>
+                && (!server.leads || server.sends != leader_sync::SnapshotSupport::Stream) =>
             {
                 Ok(Box::new(ClosedPort))
             }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::Value;
 use serde_json::json;
 
-use crate::fake::asked::ApiRequest;
+use crate::fake::api_request::ApiRequest;
 use crate::fake::objects::Store;
 
 /// A fault to inject into a request.

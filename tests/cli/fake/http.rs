@@ -13,7 +13,7 @@ use http::Request;
 use kube::client::Body;
 use tokio::runtime::Builder;
 
-use crate::fake::api::Api;
+use crate::fake::api_server::Api;
 
 /// Listens until the test process exits, and returns the address.
 pub(crate) fn listen(api: &Api) -> String {

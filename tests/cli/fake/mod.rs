@@ -1,28 +1,28 @@
 //! An in-memory cluster, and helpers that run commands against it.
 
-pub(crate) mod api;
-pub(crate) mod asked;
-pub(crate) mod bell;
-pub(crate) mod by_hand;
+pub(crate) mod api_request;
+pub(crate) mod api_server;
+pub(crate) mod closed_port;
 pub(crate) mod controllers;
+pub(crate) mod deletion;
 pub(crate) mod ensemble;
 pub(crate) mod faults;
-pub(crate) mod filler;
-pub(crate) mod going;
+pub(crate) mod helper_pod;
 #[cfg(unix)]
 pub(crate) mod http;
-pub(crate) mod leader;
-pub(crate) mod meant;
+pub(crate) mod leader_sync;
+pub(crate) mod manual_ensemble;
 pub(crate) mod members;
-pub(crate) mod nobody;
+pub(crate) mod merge_patch;
+pub(crate) mod notifier;
 pub(crate) mod objects;
-pub(crate) mod pace;
-pub(crate) mod patched;
-pub(crate) mod rights;
+pub(crate) mod permissions;
+pub(crate) mod pod_delays;
+pub(crate) mod preconditions;
 pub(crate) mod schema;
 pub(crate) mod server;
+pub(crate) mod server_responses;
 pub(crate) mod session;
-pub(crate) mod texts;
 pub(crate) mod trace;
 pub(crate) mod tree;
 
@@ -40,7 +40,7 @@ use kubectl_zk::ui::Capture;
 use kubectl_zk::ui::Ui;
 use serde_json::Value;
 
-use crate::fake::api::Api;
+use crate::fake::api_server::Api;
 use crate::fake::ensemble::FakeServers;
 
 /// The API server and the servers behind it. Clones share both.

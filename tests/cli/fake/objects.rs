@@ -8,16 +8,16 @@ use k8s_openapi::jiff::Timestamp;
 use serde_json::Value;
 use serde_json::json;
 
-use crate::fake::asked::ApiRequest;
+use crate::fake::api_request::ApiRequest;
 use crate::fake::controllers::Controllers;
 use crate::fake::faults::status;
-use crate::fake::filler::seen;
-use crate::fake::meant::precondition_error;
-use crate::fake::meant::self_subject_review;
-use crate::fake::meant::uid;
-use crate::fake::meant::without_preconditions;
-use crate::fake::patched::merge;
-use crate::fake::patched::take_away;
+use crate::fake::helper_pod::seen;
+use crate::fake::merge_patch::merge;
+use crate::fake::merge_patch::take_away;
+use crate::fake::preconditions::precondition_error;
+use crate::fake::preconditions::self_subject_review;
+use crate::fake::preconditions::uid;
+use crate::fake::preconditions::without_preconditions;
 
 /// Resource, namespace, name.
 pub(crate) type Key = (String, String, String);

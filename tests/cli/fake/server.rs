@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::fake::ensemble::Behaviour;
-use crate::fake::leader::SnapshotSupport;
+use crate::fake::leader_sync::SnapshotSupport;
 
 /// How a server handles writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

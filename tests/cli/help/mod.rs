@@ -1,9 +1,9 @@
 //! The help texts: of the plugin, and of the verbs that touch no ensemble.
 
-mod changing;
-mod looking;
+mod mutating_verbs;
+mod read_only_verbs;
 
-use crate::process::run;
+use crate::subprocess::run;
 
 /// Returns a verb's help, and asserts that `-h`, `--help` and `help VERB` agree.
 fn own(verb: &str) -> String {

@@ -1,17 +1,17 @@
 //! `rbac`: the printed roles and bindings, and that it sends no request.
 
 mod cases;
-mod missing;
+mod missing_permissions;
 mod page;
+mod subjects;
 mod table;
-mod words;
 
 use clap::CommandFactory as _;
 use kubectl_zk::cli::Cli;
 use kubectl_zk::verbs::ALL;
 
 use crate::fake::World;
-use crate::process::run;
+use crate::subprocess::run;
 
 /// Without any kubeconfig.
 #[test]

@@ -2,11 +2,11 @@
 
 use std::fmt::Write as _;
 
-use kubectl_zk::rights::need::IfDenied;
-use kubectl_zk::rights::need::Need;
+use kubectl_zk::rights::requirement::IfDenied;
+use kubectl_zk::rights::requirement::Need;
 use kubectl_zk::verbs::ALL;
 
-use crate::pages::assert_generated;
+use crate::generated_pages::assert_generated;
 
 const HEAD: &str = "\
 # Rights

@@ -6,9 +6,9 @@
 use std::collections::BTreeSet;
 
 use kubectl_zk::error::Exit;
-use kubectl_zk::rights::need::IfDenied;
-use kubectl_zk::rights::need::Need;
-use kubectl_zk::rights::verb::VerbSpec;
+use kubectl_zk::rights::requirement::IfDenied;
+use kubectl_zk::rights::requirement::Need;
+use kubectl_zk::rights::verb_spec::VerbSpec;
 use kubectl_zk::verbs::ALL;
 
 use crate::fake::Outcome;

@@ -1,23 +1,23 @@
 //! `restart`, `update`, `replace` and `diff`: output, order of steps, and resuming.
 
-mod again;
-mod altered;
+mod adverse_conditions;
+mod concurrent;
 mod diff;
 mod endpoints;
-mod intent;
-mod limit;
-mod looks;
-mod others;
-mod refused;
+mod interference;
+mod interrupted;
+mod max_buffer;
+mod missing_intent;
+mod polling_cost;
+mod refusals;
 mod replace;
 mod restart;
 #[cfg(unix)]
 mod signals;
-mod still;
-mod twice;
 mod undo;
-mod unfinished;
+mod unfinished_update;
 mod update;
+mod update_without_restart;
 
 use std::collections::BTreeMap;
 

@@ -4,7 +4,7 @@ use crate::fake::World;
 use crate::fake::controllers::PodOutcome;
 use crate::fake::ensemble::Behaviour;
 use crate::fake::objects::Store;
-use crate::fake::pace::PodDelays;
+use crate::fake::pod_delays::PodDelays;
 use crate::rolling::assert_matches_dry_run;
 use crate::rolling::done;
 use crate::rolling::ensemble;

@@ -4,7 +4,7 @@ use serde_json::json;
 
 use crate::fake::controllers::PodOutcome;
 use crate::fake::ensemble::Behaviour;
-use crate::fake::pace::PodDelays;
+use crate::fake::pod_delays::PodDelays;
 use crate::rolling::assert_matches_dry_run;
 use crate::rolling::done;
 use crate::rolling::ensemble;

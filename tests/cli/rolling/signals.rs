@@ -7,8 +7,8 @@ use std::process::Command;
 use std::process::Stdio;
 
 use crate::fake::http::listen;
-use crate::process::zk;
 use crate::rolling::ensemble;
+use crate::subprocess::zk;
 
 /// Signals a restart. Returns its exit code, and its output from the first wait on.
 fn ended_by(signal: &str, server: &str) -> (Option<i32>, String) {

@@ -1,8 +1,8 @@
 //! `scale`: output, order of steps, and resuming.
 
-mod again;
 mod disks;
-mod refused;
+mod interrupted;
+mod refusals;
 
 use crate::fake::Outcome;
 use crate::fake::World;

@@ -1,12 +1,12 @@
 //! Generates `docs/schemas` from the view types, and validates JSON output against them.
 
-mod changed;
+mod strictness;
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use kubectl_zk::ui::format::value;
+use kubectl_zk::ui::format::serialize;
 use kubectl_zk::view::schema::schemas;
 use serde_json::Value;
 use serde_json::json;
@@ -18,7 +18,7 @@ use crate::fake::ensemble::Behaviour;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
 use crate::fake::schema::schema_errors;
-use crate::pages::assert_generated_dir;
+use crate::generated_pages::assert_generated_dir;
 use crate::scale;
 
 const FOLDER: &str = "docs/schemas";
@@ -39,7 +39,7 @@ fn a_page_for_each_view() {
             readme.contains(&format!("]({file})")),
             "README.md lacks {file}"
         );
-        files.insert(file, value::json(&schema).unwrap());
+        files.insert(file, serialize::json(&schema).unwrap());
     }
     files.insert("README.md".to_owned(), readme);
     assert_generated_dir(FOLDER, &files);

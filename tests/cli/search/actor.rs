@@ -26,11 +26,11 @@ use tokio::runtime::Builder;
 use tokio::runtime::Runtime;
 use tower::BoxError;
 
-use crate::fake::asked::ApiRequest;
+use crate::fake::api_request::ApiRequest;
 use crate::search::data;
-use crate::search::gate::Pass;
-use crate::search::gate::Waiting;
-use crate::search::wire::ModelDialer;
+use crate::search::request_gate::Pass;
+use crate::search::request_gate::Waiting;
+use crate::search::server_connection::ModelDialer;
 use crate::search::world::Shared;
 
 /// A command that sends this many requests counts as non-terminating.

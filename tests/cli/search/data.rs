@@ -3,15 +3,15 @@
 //! The model numbers its writes, and describes a disk by the last write on it. A snapshot keeps that number in a znode. Each
 //! backup starts its own range of numbers, so a number also tells which backup the data descends from.
 
-use kubectl_zk::zookeeper::copy::file::Reader;
-use kubectl_zk::zookeeper::copy::file::Writer;
-use kubectl_zk::zookeeper::copy::node::StatPersisted;
-use kubectl_zk::zookeeper::copy::node::StoredZnode;
-use kubectl_zk::zookeeper::copy::tree::Head;
-use kubectl_zk::zookeeper::copy::tree::Part;
-use kubectl_zk::zookeeper::wire::Encoder;
+use kubectl_zk::zookeeper::jute::Encoder;
+use kubectl_zk::zookeeper::snapshot::file_format::Reader;
+use kubectl_zk::zookeeper::snapshot::file_format::Writer;
+use kubectl_zk::zookeeper::snapshot::tree_records::Head;
+use kubectl_zk::zookeeper::snapshot::tree_records::Part;
+use kubectl_zk::zookeeper::snapshot::znode::StatPersisted;
+use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
 
-use crate::backup::disks::packed;
+use crate::backup::disk_archives::packed;
 
 /// More writes than any run makes.
 const RANGE: u64 = 1_000_000;

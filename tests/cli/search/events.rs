@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::fake::asked::ApiRequest;
+use crate::fake::api_request::ApiRequest;
 
 /// An object, or, with an empty name, all of its kind. The servers are `servers`.
 pub(crate) type ObjectKey = (String, String);

@@ -7,10 +7,10 @@ use std::hash::Hasher as _;
 
 use crate::search::events::Event;
 use crate::search::footprint::Footprint;
+use crate::search::scenarios::Starts;
 use crate::search::schedule::Late;
 use crate::search::schedule::Run;
 use crate::search::schedule::Schedule;
-use crate::search::space::Starts;
 
 /// The extra sampling stride for a late request if the first command continues, or if the request
 /// is one of a similar series.

@@ -3,37 +3,37 @@
 //! are independent of the planners.
 
 mod actor;
-mod answers;
 mod data;
-mod disks;
+mod ensemble_model;
 mod events;
 mod explore;
 mod footprint;
-mod gate;
-mod helper;
-mod knobs;
-mod lists;
-mod report;
+mod helper_connection;
+mod helper_pod;
+mod invariants;
+mod member_list;
+mod model_sync;
+mod request_gate;
+mod response_cache;
+mod runner;
+mod safeguards;
+mod scenarios;
 mod schedule;
-mod space;
-mod ties;
-mod transfer;
-mod wire;
-mod witness;
+mod server_connection;
 mod world;
 
 use std::env;
 
 use crate::search::explore::Explorer;
 use crate::search::explore::Strides;
-use crate::search::report::format_run;
-use crate::search::report::pairs;
-use crate::search::report::print_report;
-use crate::search::report::recovery_pairs;
-use crate::search::report::search;
+use crate::search::runner::format_run;
+use crate::search::runner::pairs;
+use crate::search::runner::print_report;
+use crate::search::runner::recovery_pairs;
+use crate::search::runner::search;
+use crate::search::scenarios::Starts;
 use crate::search::schedule::Run;
 use crate::search::schedule::Schedule;
-use crate::search::space::Starts;
 
 /// A sample that takes a few seconds.
 const FEW: Strides = Strides {

@@ -7,14 +7,14 @@ use std::str::FromStr;
 use crate::search::actor::Actor;
 use crate::search::actor::Ended;
 use crate::search::events::Event;
-use crate::search::gate::Gate;
-use crate::search::knobs::Safeguards;
-use crate::search::space::RECOVERIES;
-use crate::search::space::Starts;
-use crate::search::space::line;
-use crate::search::space::start;
-use crate::search::ties::all;
-use crate::search::witness;
+use crate::search::invariants;
+use crate::search::model_sync::all;
+use crate::search::request_gate::Gate;
+use crate::search::safeguards::Safeguards;
+use crate::search::scenarios::RECOVERIES;
+use crate::search::scenarios::Starts;
+use crate::search::scenarios::line;
+use crate::search::scenarios::start;
 use crate::search::world::Shared;
 
 /// A request of the first command that is delivered late.
@@ -119,7 +119,7 @@ impl Schedule {
             return self.left_alone(world, ended);
         }
         let untrue =
-            |at: usize| witness::false_success(&world.lock(), names[at], ended[at].as_ref());
+            |at: usize| invariants::false_success(&world.lock(), names[at], ended[at].as_ref());
         let mut faults: Vec<String> = (0..2).filter_map(untrue).collect();
         let change = world.lock().change();
         let unfinished = match change["verb"].as_str() {
@@ -153,7 +153,7 @@ impl Schedule {
         }
         if names.contains(&"delete")
             && names.contains(&"quorum")
-            && witness::is_kept_unrecovered(&world.lock())
+            && invariants::is_kept_unrecovered(&world.lock())
         {
             return faults;
         }
@@ -191,7 +191,7 @@ impl Schedule {
         for _ in 0..4 {
             world.disks.tick();
         }
-        witness::faults(&world, self.names(), ended)
+        invariants::faults(&world, self.names(), ended)
     }
 
     fn switched(&self, world: &Shared, actors: &mut [Actor; 2], turns: &mut Vec<usize>) {

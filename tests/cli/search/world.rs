@@ -14,29 +14,29 @@ use std::time::Duration;
 use bytes::Bytes;
 use serde_json::Value;
 
-use crate::fake::asked::ApiRequest;
+use crate::fake::api_request::ApiRequest;
 use crate::fake::objects::Key;
 use crate::fake::objects::Store;
 use crate::fake::session;
 use crate::fake::tree;
 use crate::fake::tree::Tree;
-use crate::search::answers::ResponseCache;
-use crate::search::answers::shape;
-use crate::search::disks::EnsembleModel;
+use crate::search::ensemble_model::EnsembleModel;
 use crate::search::events::Event;
 use crate::search::events::ObjectKey;
 use crate::search::events::all_of_kind;
 use crate::search::events::question;
 use crate::search::events::read_by_containers;
 use crate::search::events::reads;
-use crate::search::gate::Gate;
-use crate::search::gate::Waiting;
-use crate::search::helper::Helper;
-use crate::search::knobs;
-use crate::search::knobs::LeaseFilter;
-use crate::search::knobs::Safeguards;
-use crate::search::ties::HELPER;
-use crate::search::ties::one;
+use crate::search::helper_pod::Helper;
+use crate::search::model_sync::HELPER;
+use crate::search::model_sync::one;
+use crate::search::request_gate::Gate;
+use crate::search::request_gate::Waiting;
+use crate::search::response_cache::ResponseCache;
+use crate::search::response_cache::shape;
+use crate::search::safeguards;
+use crate::search::safeguards::LeaseFilter;
+use crate::search::safeguards::Safeguards;
 
 #[derive(Default)]
 pub(crate) struct World {
@@ -81,7 +81,7 @@ impl Shared {
 }
 
 fn change_in(intent: &Value) -> Value {
-    let text = intent["metadata"]["annotations"][knobs::CHANGE].as_str();
+    let text = intent["metadata"]["annotations"][safeguards::CHANGE].as_str();
     serde_json::from_str(text.unwrap_or_default()).unwrap_or_default()
 }
 
@@ -240,13 +240,13 @@ impl World {
 
     fn answer(&mut self, actor: usize, asked: &mut ApiRequest) -> (u16, Value) {
         if !self.knobs.fence {
-            if knobs::only_marks(asked) {
+            if safeguards::only_marks(asked) {
                 let name = asked.name.clone().unwrap_or_default();
                 if let Some(object) = one(&self.store, &asked.resource, &name) {
                     return (200, object.clone());
                 }
             }
-            knobs::without_version(asked);
+            safeguards::without_version(asked);
         }
         if !self.knobs.slot && asked.resource == "configmaps" && asked.name.as_deref() == Some("zk")
         {
@@ -304,7 +304,10 @@ impl World {
             "default".to_owned(),
             "zk".to_owned(),
         );
-        self.store.objects.get_mut(&key).is_some_and(knobs::aged)
+        self.store
+            .objects
+            .get_mut(&key)
+            .is_some_and(safeguards::aged)
     }
 
     fn intent(&self) -> Value {
@@ -358,7 +361,7 @@ impl World {
         self.disks.shape().hash(&mut hasher);
         let servers = ("servers".to_owned(), String::new(), String::new());
         shapes.insert(servers, hasher.finish());
-        let change = &self.intent()["metadata"]["annotations"][knobs::CHANGE];
+        let change = &self.intent()["metadata"]["annotations"][safeguards::CHANGE];
         self.announced |= !change.is_null();
         shapes
     }

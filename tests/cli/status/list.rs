@@ -13,7 +13,7 @@ async fn several() -> World {
     world.zk("create beta -q --replicas 3").await.succeeded();
     world.add_manual_ensemble_with("old", &json!({"app": "old"}));
     world.servers.change("beta-server-3-0", |server| {
-        server.behaviour = Behaviour::Refuses
+        server.behaviour = Behaviour::Refuses;
     });
     world.api.reset();
     world

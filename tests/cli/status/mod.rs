@@ -1,13 +1,13 @@
 //! `status` of healthy ensembles, in every format.
 
 mod evicted;
-mod hurt;
-mod joining;
+mod join_failures;
 mod list;
-mod narrow;
-mod node;
+mod narrow_terminal;
+mod node_not_ready;
 mod relabelled;
-mod stalled;
+mod stalled_leader;
+mod unhealthy;
 mod wait;
 
 use crate::fake::World;

@@ -1,7 +1,7 @@
 //! An ensemble that another tool has relabelled: its status, and that no verb changes it.
 
 use crate::fake::World;
-use crate::status::hurt::shown;
+use crate::status::unhealthy::shown;
 
 /// Relabels all objects except pods, claims and the Secret.
 async fn relabelled() -> World {

@@ -8,12 +8,12 @@ use std::process::Command;
 use tempfile::TempDir;
 
 use crate::applications::journal::Journal;
-use crate::bed;
-use crate::run::Running;
-use crate::run::await_until;
-use crate::run::command_within;
-use crate::run::killed_after;
-use crate::run::run;
+use crate::harness::subprocess::Running;
+use crate::harness::subprocess::await_until;
+use crate::harness::subprocess::command_within;
+use crate::harness::subprocess::killed_after;
+use crate::harness::subprocess::run;
+use crate::harness::testbed;
 
 const APP: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/testbed/apps/app");
 
@@ -150,7 +150,7 @@ impl Application {
     fn command(&self, verb: &str, seconds: &str) -> Command {
         // Another run may use the same cluster, and so the same loopback address.
         let port = 11_000 + std::process::id() % 400 * 12 + self.kind.ports;
-        let mut command = killed_after(seconds, &bed::on_host("in", Path::new(APP)));
+        let mut command = killed_after(seconds, &testbed::on_host("in", Path::new(APP)));
         command.args([verb, self.kind.name]).arg(self.folder.path());
         command.arg(port.to_string());
         command

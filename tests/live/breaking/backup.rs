@@ -5,13 +5,13 @@ use std::path::Path;
 
 use crate::backup::acknowledged;
 use crate::backup::assert_exact;
-use crate::bed;
-use crate::breaking::control::is_back;
-use crate::ensemble::Written;
-use crate::failures::DataCheck;
-use crate::namespace::Namespace;
-use crate::run::Running;
-use crate::run::await_until;
+use crate::breaking::control_plane::is_back;
+use crate::harness::ensemble::Written;
+use crate::harness::failure_log::DataCheck;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::Running;
+use crate::harness::subprocess::await_until;
+use crate::harness::testbed;
 
 /// The size of each of the 400 znodes.
 const NODE: u64 = 500_000;
@@ -32,7 +32,7 @@ fn the_leader_and_the_api_server_killed_in_the_middle() {
         zk.in_pod(leader, &["pkill", "-KILL", "java"]);
     });
     survives(&namespace, &file, &written, || {
-        bed::control_killed("kube-apiserver");
+        testbed::control_killed("kube-apiserver");
     });
     is_back(&namespace);
     namespace
@@ -65,7 +65,7 @@ fn survives(namespace: &Namespace, file: &Path, written: &Written, fault: impl F
         file.to_str().unwrap(),
     ];
     let before = file.metadata().ok().map(|it| it.len());
-    let backup = Running::start(namespace.zk_command(bed::kubeconfig(), &backup));
+    let backup = Running::start(namespace.zk_command(testbed::kubeconfig(), &backup));
     await_until("data arrives", || NODE < backup.bytes_written());
     backup.signal("-STOP");
     fault();

@@ -1,11 +1,11 @@
 //! `create` waits for a node that joins late, as one of an autoscaler does. The other tests count the nodes, so this one is here.
 
-use crate::bed;
-use crate::ensemble::create;
-use crate::namespace::Namespace;
-use crate::run::Running;
-use crate::run::stays;
-use crate::slow::is_sealed;
+use crate::harness::ensemble::create;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::Running;
+use crate::harness::subprocess::stays;
+use crate::harness::testbed;
+use crate::slow_volumes::is_sealed;
 
 #[test]
 fn a_node_that_appears_after_60_seconds() {
@@ -15,10 +15,10 @@ fn a_node_that_appears_after_60_seconds() {
         "--node-selector=testbed/late=true",
         "--toleration=testbed/late=true:NoSchedule",
     ];
-    let command = namespace.zk_command(bed::kubeconfig(), &create("zk", &flags));
+    let command = namespace.zk_command(testbed::kubeconfig(), &create("zk", &flags));
     let mut creating = Running::start(command);
     stays("create waits", 60, || !creating.is_over());
-    let _node = bed::late_node();
+    let _node = testbed::late_node();
     let created = creating.end().exits_with(0);
     println!("{}", created.stderr);
     created.stderr_contains("its pod cannot be scheduled: 0/3 nodes are available");

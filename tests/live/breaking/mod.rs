@@ -2,7 +2,7 @@
 //! on a separate cluster.
 
 mod backup;
-mod control;
+mod control_plane;
 mod late_node;
 mod nodes;
 mod rolling_nodes;

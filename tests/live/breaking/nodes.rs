@@ -3,16 +3,16 @@
 
 use std::time::Instant;
 
-use crate::bed;
-use crate::breaking::control::all_servers_restarted_while_dns_is_down;
+use crate::breaking::control_plane::all_servers_restarted_while_dns_is_down;
 use crate::breaking::rolling_nodes::a_node_crashes_in_the_middle_of_a_restart;
-use crate::ensemble::APART;
-use crate::ensemble::Ensemble;
-use crate::ensemble::Written;
-use crate::ensemble::create;
-use crate::ensemble::write_to;
-use crate::namespace::Namespace;
-use crate::run::await_until;
+use crate::harness::ensemble::APART;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::ensemble::Written;
+use crate::harness::ensemble::create;
+use crate::harness::ensemble::write_to;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::await_until;
+use crate::harness::testbed;
 
 /// Kubernetes' message for an unreachable node.
 const SILENT: &str = "Kubelet stopped posting node status";
@@ -33,7 +33,7 @@ fn a_node_frozen_cut_off_or_crashed(zk: &Ensemble<'_>, written: &Written) {
     let namespace = zk.namespace;
     let follower = if zk.leader() == 2 { 3 } else { 2 };
     for (fault, mend) in [("freeze", "thaw"), ("partition", "heal"), ("crash", "boot")] {
-        let broken = bed::fault(&zk.node(follower), fault, mend);
+        let broken = testbed::fault(&zk.node(follower), fault, mend);
         told(namespace, zk, follower, fault);
         zk.await_in_sync("2 of 3 voters in sync · survives no further failure");
         if fault == "crash" {
@@ -51,7 +51,7 @@ fn a_node_frozen_cut_off_or_crashed(zk: &Ensemble<'_>, written: &Written) {
 fn the_leaders_node_cut_off(zk: &Ensemble<'_>) -> Written {
     let namespace = zk.namespace;
     let leader = zk.leader();
-    let broken = bed::fault(&zk.node(leader), "partition", "heal");
+    let broken = testbed::fault(&zk.node(leader), "partition", "heal");
     let began = Instant::now();
     await_until("another leads", || {
         let now = zk.status()["leader"].as_u64();
@@ -80,7 +80,7 @@ fn a_kubelet_and_a_container_runtime_frozen(zk: &Ensemble<'_>, written: &Written
     let follower = leader % 3 + 1;
     for daemon in ["kubelet", "containerd"] {
         let node = zk.node(follower);
-        let broken = bed::frozen(&node, daemon);
+        let broken = testbed::frozen(&node, daemon);
         told(namespace, zk, follower, daemon);
         // The server itself runs, as the leader knows.
         zk.await_in_sync("3 of 3 voters in sync · not all could be asked");

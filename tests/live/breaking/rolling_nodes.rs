@@ -1,10 +1,10 @@
 //! A node crashes during a rolling restart, and a node is lost permanently with its local disk.
 
-use crate::bed;
-use crate::ensemble::Ensemble;
-use crate::namespace::Namespace;
-use crate::run::Running;
-use crate::run::await_until;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::Running;
+use crate::harness::subprocess::await_until;
+use crate::harness::testbed;
 
 /// Needs an ensemble with one server per node.
 #[track_caller]
@@ -12,7 +12,7 @@ pub(super) fn a_node_crashes_in_the_middle_of_a_restart(zk: &Ensemble<'_>) {
     let namespace = zk.namespace;
     let writers = zk.start_writers(1..=3);
     let before = zk.uids();
-    let restart = namespace.zk_command(bed::kubeconfig(), &zk.rolling_args("restart"));
+    let restart = namespace.zk_command(testbed::kubeconfig(), &zk.rolling_args("restart"));
     let restart = Running::start(restart);
     await_until("one is restarted", || {
         // For a moment it has no pod.
@@ -20,7 +20,7 @@ pub(super) fn a_node_crashes_in_the_middle_of_a_restart(zk: &Ensemble<'_>) {
         before.iter().any(|(id, uid)| now(*id) != *uid)
     });
     let node = zk.node(zk.leader());
-    let broken = bed::fault(&node, "crash", "boot");
+    let broken = testbed::fault(&node, "crash", "boot");
     writers.await_more();
     drop(broken);
     let ended = restart.end();
@@ -44,7 +44,7 @@ fn a_node_lost_with_the_disk_that_is_bound_to_it() {
     let stay: Vec<u8> = (1..=3).filter(|other| *other != id).collect();
     let writers = zk.start_writers(stay);
     let node = zk.node(id);
-    let broken = bed::fault(&node, "crash", "boot");
+    let broken = testbed::fault(&node, "crash", "boot");
     await_until("the node is not ready", || {
         let path = ".status.conditions[?(@.type==\"Ready\")].status";
         namespace.field("node", &node, path) != "True"

@@ -1,10 +1,10 @@
 //! Nodes are partitioned during `scale`. It reports which server it waits for, and can then
 //! continue or scale back.
 
-use crate::bed;
-use crate::ensemble::Ensemble;
-use crate::namespace::Namespace;
-use crate::run::await_until;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::namespace::Namespace;
+use crate::harness::subprocess::await_until;
+use crate::harness::testbed;
 
 /// Cordons nodes until dropped.
 struct Cordoned<'a>(&'a Namespace, Vec<&'static str>);
@@ -33,7 +33,7 @@ fn the_joiners_node_cut_off() {
     let cordoned = Cordoned::new(&namespace, &["n1", "n2"]);
     let scale = zk.start_scale("--replicas 5 --timeout 30s");
     await_until("a new server is on its node", || zk.node_of(4) == "n3");
-    let broken = bed::fault("n3", "partition", "heal");
+    let broken = testbed::fault("n3", "partition", "heal");
     let ended = scale.end().exits_with(124);
     println!("{}", ended.error());
     let waited = "is not in sync with the leader yet";
@@ -69,7 +69,7 @@ fn the_leaders_node_cut_off() {
     let leader = zk.leader();
     let scale = zk.start_scale("--replicas 5 --timeout 120s");
     await_until("the goal is set", || zk.intent() == (5, 0));
-    let broken = bed::fault(&zk.node_of(leader), "partition", "heal");
+    let broken = testbed::fault(&zk.node_of(leader), "partition", "heal");
     await_until("another leads", || {
         let now = zk.status()["leader"].as_u64();
         now.is_some_and(|now| now != u64::from(leader))

@@ -9,9 +9,9 @@ use crate::backup::acknowledged;
 use crate::backup::assert_exact;
 use crate::backup::assert_restores;
 use crate::backup::has_no_torn_multi;
-use crate::chance::Rng;
-use crate::ensemble::Ensemble;
-use crate::ensemble::Written;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::ensemble::Written;
+use crate::harness::random::Rng;
 
 /// A backup taken under write load.
 pub(crate) struct Backup {

@@ -1,10 +1,10 @@
 //! Injects and reverts faults on servers, nodes and Services.
 
-use crate::bed;
-use crate::chance::Rng;
 use crate::chaos::plan::Fault;
-use crate::ensemble::Ensemble;
-use crate::run::await_until;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::random::Rng;
+use crate::harness::subprocess::await_until;
+use crate::harness::testbed;
 
 /// How many pods are deleted in one round.
 const DELETIONS: usize = 3;
@@ -82,7 +82,7 @@ fn frozen(zk: &Ensemble<'_>, chance: &mut Rng) {
 #[track_caller]
 fn node(fault: &str, mend: &str, chance: &mut Rng) {
     let node = format!("n{}", chance.between(1, 3));
-    let broken = bed::fault(&node, fault, mend);
+    let broken = testbed::fault(&node, fault, mend);
     chance.sleep_between(5, 20);
     drop(broken);
 }

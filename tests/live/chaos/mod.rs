@@ -11,13 +11,13 @@
 //! disks had.
 
 mod backups;
+mod command_runner;
+mod convergence;
+mod delay_proxy;
 mod faults;
-mod hands;
-mod order;
 mod plan;
 mod recovery;
-mod slow;
-mod tally;
+mod statistics;
 
 use std::collections::BTreeSet;
 use std::thread;
@@ -25,9 +25,8 @@ use std::time::Duration;
 use std::time::Instant;
 
 use crate::backup::acknowledged;
-use crate::chance::Rng;
+use crate::chaos::command_runner::CommandRunner;
 use crate::chaos::faults::drift;
-use crate::chaos::hands::CommandRunner;
 use crate::chaos::plan::Fault;
 use crate::chaos::plan::Kind;
 use crate::chaos::plan::Plan;
@@ -35,12 +34,13 @@ use crate::chaos::plan::RECOVERIES;
 use crate::chaos::plan::Verb;
 use crate::chaos::plan::kinds;
 use crate::chaos::plan::voters;
-use crate::chaos::tally::Statistics;
-use crate::ensemble::Ensemble;
-use crate::ensemble::Writing;
-use crate::ensemble::start_writing;
-use crate::namespace::Namespace;
-use crate::run::Running;
+use crate::chaos::statistics::Statistics;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::ensemble::Writing;
+use crate::harness::ensemble::start_writing;
+use crate::harness::namespace::Namespace;
+use crate::harness::random::Rng;
+use crate::harness::subprocess::Running;
 
 /// The default for `MINUTES`.
 const MINUTES: u64 = 5;

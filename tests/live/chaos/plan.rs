@@ -3,7 +3,7 @@
 use std::fmt;
 use std::path::Path;
 
-use crate::chance::Rng;
+use crate::harness::random::Rng;
 
 /// The plugin's verbs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -8,14 +8,14 @@ use std::time::Duration;
 use crate::backup::acknowledged;
 use crate::backup::assert_exact;
 use crate::backup::has_no_torn_multi;
-use crate::chance::Rng;
-use crate::chaos::hands::CommandRunner;
-use crate::ensemble::Ensemble;
-use crate::ensemble::Writing;
-use crate::ensemble::Written;
-use crate::run::Run;
-use crate::run::await_until;
-use crate::run::poll_until;
+use crate::chaos::command_runner::CommandRunner;
+use crate::harness::ensemble::Ensemble;
+use crate::harness::ensemble::Writing;
+use crate::harness::ensemble::Written;
+use crate::harness::random::Rng;
+use crate::harness::subprocess::Run;
+use crate::harness::subprocess::await_until;
+use crate::harness::subprocess::poll_until;
 
 /// For how long a recovery that failed is run again.
 const RETRYING: Duration = Duration::from_secs(420);

@@ -2,7 +2,7 @@
 
 use kubectl_zk::zookeeper::message::CreateMode;
 use kubectl_zk::zookeeper::message::Request;
-use kubectl_zk::zookeeper::message::batch::Batch;
+use kubectl_zk::zookeeper::message::multi::Batch;
 use kubectl_zk::zookeeper::message::record::Acl;
 
 use crate::client::Client;

@@ -4,8 +4,8 @@
 //! addresses, and fails over between them like ZooKeeper's Java client.
 
 mod client;
+mod ephemerals;
 mod fill;
-mod hold;
 mod journal;
 mod run;
 mod verify;
@@ -100,7 +100,7 @@ async fn go(cli: Cli) -> Result<String, String> {
             run::run(work, count, limit).await
         }
         Command::Fill { count, size } => fill::fill(client, &cli.path, count, size).await,
-        Command::Hold { count, length } => hold::hold(client, &cli.path, count, length).await,
+        Command::Hold { count, length } => ephemerals::hold(client, &cli.path, count, length).await,
         Command::Verify { seconds } => {
             let text = std::fs::read_to_string(&cli.journal).map_err(|error| error.to_string())?;
             let reading = verify::verify(client, &cli.path, &text);

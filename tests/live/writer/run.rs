@@ -6,7 +6,7 @@ use kubectl_zk::zookeeper::error::Code;
 use kubectl_zk::zookeeper::error::SessionError;
 use kubectl_zk::zookeeper::message::CreateMode;
 use kubectl_zk::zookeeper::message::Request;
-use kubectl_zk::zookeeper::message::batch::Batch;
+use kubectl_zk::zookeeper::message::multi::Batch;
 use kubectl_zk::zookeeper::message::record::Acl;
 use tokio::signal::unix::SignalKind;
 use tokio::signal::unix::signal;

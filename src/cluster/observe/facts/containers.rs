@@ -8,7 +8,7 @@ use k8s_openapi::api::core::v1::PodSpec;
 use k8s_openapi::api::core::v1::PodStatus;
 use k8s_openapi::api::core::v1::Volume;
 
-use crate::cluster::observe::facts::undeclared;
+use crate::cluster::observe::facts::server_detection;
 use crate::ensemble::Quantity;
 use crate::ensemble::observed::FailingContainer;
 
@@ -49,14 +49,14 @@ pub(crate) fn server(pod: &PodSpec) -> Option<&Container> {
     let ours = containers.find(|container| container.name.starts_with(CONTAINER));
     let first = |is_it: fn(&Container) -> bool| pod.containers.iter().find(|it| is_it(it));
     ours.or_else(|| first(declares_server))
-        .or_else(|| first(undeclared::starts_server))
+        .or_else(|| first(server_detection::starts_server))
         .or_else(|| first(is_named_zookeeper))
         .or(pod.containers.first())
 }
 
 /// Whether a container's ports or command identify it as a server.
 pub(crate) fn is_server(container: &Container) -> bool {
-    declares_server(container) || undeclared::starts_server(container)
+    declares_server(container) || server_detection::starts_server(container)
 }
 
 /// Whether a container declares a client port, with or without TLS.
@@ -138,7 +138,7 @@ pub(crate) fn candidate_ports(container: &Container) -> Vec<u16> {
     // Declaring ports is optional.
     let mut ports = Vec::new();
     if !declares_clients(container) {
-        add_client_ports(&mut ports, undeclared::client_ports(container));
+        add_client_ports(&mut ports, server_detection::client_ports(container));
     }
     add_client_ports(&mut ports, others.chain([CLIENT_PORTS[0]]));
     ports

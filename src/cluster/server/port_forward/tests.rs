@@ -28,8 +28,8 @@ use tokio_tungstenite::tungstenite::handshake::derive_accept_key;
 use tokio_tungstenite::tungstenite::protocol::Role;
 use tower::ServiceExt as _;
 
-use crate::cluster::server::asking::Depth;
 use crate::cluster::server::probe::probe;
+use crate::cluster::server::probe_options::Depth;
 use crate::ensemble::observed::Probe;
 
 const DEADLINE: Duration = Duration::from_secs(3);

@@ -49,7 +49,7 @@ pub(super) async fn read_on_new_stream(server: Access<'_>) -> Option<Config> {
 /// The first byte of a session id is the id of the server that issued it (ZooKeeper:
 /// `SessionTrackerImpl`).
 async fn read(server: Access<'_>, stream: Box<dyn Stream>) -> Option<Config> {
-    let (session, list) = session::config::read(stream, server.deadline()).await?;
+    let (session, list) = session::member_list::read(stream, server.deadline()).await?;
     let [id, ..] = session.to_be_bytes();
     let needs_sasl = matches!(list, Some(Err(Code::SessionClosedRequireSaslAuth)));
     let list = if needs_sasl {

@@ -1,6 +1,6 @@
 //! Searches the tail of a server's log for the exception that keeps it out of the quorum.
 
-use crate::ensemble::observed::trouble::max_buffer;
+use crate::ensemble::max_buffer;
 
 /// Thrown by a follower that has accepted a later epoch than the leader proposes
 /// (`Learner.registerWithLeader`).

@@ -4,7 +4,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::trouble::Trouble;
-use crate::ensemble::observed::trouble::said;
+use crate::ensemble::observed::trouble::messages;
 use crate::ensemble::observed::trouble::transient;
 
 /// How long a provisioner or an autoscaler that reports no problem may take before someone should look at it, in seconds.
@@ -43,7 +43,7 @@ impl Member {
     fn waits_for_volume(&self, pod: &Pod) -> bool {
         let is_pending = self.claim.as_ref().is_some_and(|it| it.phase == "Pending");
         let why = pod.unschedulable.as_deref();
-        is_pending && pod.node.is_none() && why.is_none_or(said::is_waiting_for_binding)
+        is_pending && pod.node.is_none() && why.is_none_or(messages::is_waiting_for_binding)
     }
 
     /// Diagnoses an unbound claim. Provisioners retry after a warning, so only a missing
@@ -92,7 +92,7 @@ impl Pod {
     /// without reporting it, and other pods may free capacity.
     pub(super) fn diagnose_scheduling(&self, now: i64) -> Option<Trouble> {
         let message = self.unschedulable.as_ref()?;
-        let why = said::first_sentence(message);
+        let why = messages::first_sentence(message);
         let makes_room = if self.makes_room {
             " (a node is being prepared for it)"
         } else {

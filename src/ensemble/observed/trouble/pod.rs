@@ -5,7 +5,7 @@ use crate::ensemble::observed::FailingContainer;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::trouble::GRACE_PERIOD_SECS;
 use crate::ensemble::observed::trouble::Trouble;
-use crate::ensemble::observed::trouble::said;
+use crate::ensemble::observed::trouble::messages;
 use crate::ensemble::observed::trouble::transient;
 
 /// The start script's exit code for permanent errors (`EX_CONFIG` in sysexits.h).
@@ -140,7 +140,7 @@ impl Pod {
         }
         let why = end.why();
         let in_vain = match end.code {
-            EX_CONFIG if said::is_service_address_missing(&end.message) => {
+            EX_CONFIG if messages::is_service_address_missing(&end.message) => {
                 SERVICE_PROPAGATION_SECS < self.age(now)
             }
             EX_CONFIG => true,
@@ -216,7 +216,7 @@ impl Pod {
             }));
         }
         // `create` recreates the identity from the disks' annotations.
-        let fix = match said::ensemble_missing_identity(message) {
+        let fix = match messages::ensemble_missing_identity(message) {
             Some(ensemble) => format!("kubectl zk create {ensemble}"),
             None => self.describe_command(),
         };
@@ -230,7 +230,7 @@ impl Pod {
     /// Whether the kubelet last reported the identity Secret as missing.
     pub(crate) fn lacks_identity(&self) -> bool {
         let waiting = self.waiting.as_ref();
-        waiting.is_some_and(|(_, message)| said::ensemble_missing_identity(message).is_some())
+        waiting.is_some_and(|(_, message)| messages::ensemble_missing_identity(message).is_some())
     }
 
     pub(crate) fn never_ran(&self) -> bool {

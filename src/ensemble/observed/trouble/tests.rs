@@ -1,12 +1,12 @@
 //! Tests that each cause is diagnosed from its symptoms.
 
 mod admission;
-mod data;
-mod held;
-mod looking;
+mod election;
+mod finalizers;
+mod lifecycle;
 mod pending;
-mod silent;
-mod stages;
+mod unreadable_data;
+mod unresponsive;
 
 use super::*;
 use crate::ensemble::ServerId;
@@ -14,7 +14,7 @@ use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::fixture;
-use crate::ensemble::observed::stage::Stage;
+use crate::ensemble::observed::lifecycle::Stage;
 use crate::ensemble::observed::trouble::pod::EX_CONFIG;
 
 fn member(pod: Pod) -> Member {

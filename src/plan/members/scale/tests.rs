@@ -2,17 +2,17 @@
 //! and individual rules.
 
 mod addresses;
-mod change;
+mod concurrent;
+pub(crate) mod driver;
 pub(crate) mod exhaustive;
 mod interrupted;
-pub(crate) mod plan;
+pub(crate) mod invariants;
+pub(crate) mod model;
+pub(crate) mod randomized;
+mod reconfig_invariants;
 mod refusals;
 mod rules;
-pub(crate) mod sampled;
 mod steps;
-mod together;
-pub(crate) mod witness;
-pub(crate) mod world;
 
 use super::*;
 

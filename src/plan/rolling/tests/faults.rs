@@ -4,17 +4,17 @@
 use crate::ensemble::ServerId;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
+use crate::plan::rolling::tests::driver::TestDriver;
+use crate::plan::rolling::tests::driver::run_to_goal;
 use crate::plan::rolling::tests::interrupted::assert_no_repeats;
 use crate::plan::rolling::tests::interrupted::every_moment;
 use crate::plan::rolling::tests::interrupted::for_each_scenario;
-use crate::plan::rolling::tests::order::Request;
-use crate::plan::rolling::tests::order::all_requests;
-use crate::plan::rolling::tests::order::assert_recreated_at_most_once;
-use crate::plan::rolling::tests::order::recreated;
-use crate::plan::rolling::tests::plan::TestDriver;
-use crate::plan::rolling::tests::plan::run_to_goal;
-use crate::plan::rolling::tests::world::Delays;
-use crate::plan::rolling::tests::world::World;
+use crate::plan::rolling::tests::model::Delays;
+use crate::plan::rolling::tests::model::World;
+use crate::plan::rolling::tests::request::Request;
+use crate::plan::rolling::tests::request::all_requests;
+use crate::plan::rolling::tests::request::assert_recreated_at_most_once;
+use crate::plan::rolling::tests::request::recreated;
 use crate::plan::step::Step;
 
 fn deletes_pod(step: &Step) -> bool {

@@ -1,21 +1,21 @@
 //! Tests that a new run with no prior state resumes a plan interrupted after any step or wait.
 
 use crate::ensemble::observed::Intent;
+use crate::plan::members::scale::tests::driver::RunOutcome;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
-use crate::plan::members::scale::tests::plan::RunOutcome;
 use crate::plan::members::scale::tests::sizes;
-use crate::plan::rolling::tests::order::Request;
-use crate::plan::rolling::tests::order::all_requests;
-use crate::plan::rolling::tests::order::assert_recreated_at_most_once;
-use crate::plan::rolling::tests::order::recreated;
-use crate::plan::rolling::tests::order::replacement;
-use crate::plan::rolling::tests::order::update_to;
-use crate::plan::rolling::tests::plan::TestDriver;
-use crate::plan::rolling::tests::plan::run_to_goal;
-use crate::plan::rolling::tests::world::Delays;
-use crate::plan::rolling::tests::world::NEWER;
-use crate::plan::rolling::tests::world::World;
+use crate::plan::rolling::tests::driver::TestDriver;
+use crate::plan::rolling::tests::driver::run_to_goal;
+use crate::plan::rolling::tests::model::Delays;
+use crate::plan::rolling::tests::model::NEWER;
+use crate::plan::rolling::tests::model::World;
+use crate::plan::rolling::tests::request::Request;
+use crate::plan::rolling::tests::request::all_requests;
+use crate::plan::rolling::tests::request::assert_recreated_at_most_once;
+use crate::plan::rolling::tests::request::recreated;
+use crate::plan::rolling::tests::request::replacement;
+use crate::plan::rolling::tests::request::update_to;
 
 /// One configuration with no delays, and one with all of them.
 pub(crate) const PACES: [Delays; 2] = [

@@ -2,7 +2,7 @@
 //! three-server ensembles.
 
 use super::*;
-use crate::zookeeper::four_letter::tests::complete::ends;
+use crate::zookeeper::four_letter::tests::end_detection::ends;
 
 macro_rules! said {
     ($($release:literal)*) => {

@@ -11,15 +11,15 @@ use crate::ensemble::observed::quorum::voters;
 use crate::plan::members::addresses::drifted;
 use crate::plan::members::addresses::next;
 use crate::plan::members::scale::Goal;
+use crate::plan::members::scale::tests::driver::refused;
 use crate::plan::members::scale::tests::exhaustive::subsets;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
 use crate::plan::members::scale::tests::ids;
-use crate::plan::members::scale::tests::plan::refused;
+use crate::plan::members::scale::tests::model::World;
 use crate::plan::members::scale::tests::sizes;
-use crate::plan::members::scale::tests::world::World;
 use crate::plan::refusal::Refusal;
-use crate::plan::run::Run;
+use crate::plan::run_state::Run;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 

@@ -3,15 +3,15 @@
 use crate::ensemble::ServerId;
 use crate::ensemble::membership::Role;
 use crate::plan::members::scale::Goal;
+use crate::plan::members::scale::tests::driver::RunOutcome;
+use crate::plan::members::scale::tests::driver::TestDriver;
+use crate::plan::members::scale::tests::driver::assert_goal_reached;
+use crate::plan::members::scale::tests::driver::run_to_goal;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
+use crate::plan::members::scale::tests::model::World;
 use crate::plan::members::scale::tests::pairs;
-use crate::plan::members::scale::tests::plan::RunOutcome;
-use crate::plan::members::scale::tests::plan::TestDriver;
-use crate::plan::members::scale::tests::plan::assert_goal_reached;
-use crate::plan::members::scale::tests::plan::run_to_goal;
 use crate::plan::members::scale::tests::without_data;
-use crate::plan::members::scale::tests::world::World;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;
 use crate::plan::step::Step;
@@ -114,7 +114,7 @@ fn after_a_loss(plan: &mut TestDriver, world: &mut World) {
     match plan.drive(world) {
         RunOutcome::Done => {}
         RunOutcome::Refused(refusal) => {
-            assert!(!begun && refusal.is_transient(), "{refusal}: {plan:#?}")
+            assert!(!begun && refusal.is_transient(), "{refusal}: {plan:#?}");
         }
         RunOutcome::Stuck(Reason::Quorum(_)) => {
             let wanted = |id| plan.goal.roles().contains_key(&id);

@@ -2,12 +2,12 @@
 
 use crate::ensemble::ServerId;
 use crate::plan::members::scale::Goal;
+use crate::plan::members::scale::tests::driver::TestDriver;
+use crate::plan::members::scale::tests::driver::run_to_goal;
 use crate::plan::members::scale::tests::goal;
 use crate::plan::members::scale::tests::id;
-use crate::plan::members::scale::tests::plan::TestDriver;
-use crate::plan::members::scale::tests::plan::run_to_goal;
+use crate::plan::members::scale::tests::model::World;
 use crate::plan::members::scale::tests::without_data;
-use crate::plan::members::scale::tests::world::World;
 use crate::plan::step::Next;
 use crate::plan::step::Step;
 

@@ -4,15 +4,15 @@
 use std::collections::BTreeSet;
 
 use crate::ensemble::ServerId;
-use crate::plan::members::scale::tests::plan::RunOutcome;
+use crate::plan::members::scale::tests::driver::RunOutcome;
 use crate::plan::refusal::Refusal;
 use crate::plan::rolling::replace::Goal;
-use crate::plan::rolling::tests::cases::InitialState;
-use crate::plan::rolling::tests::cases::for_each_initial_state;
-use crate::plan::rolling::tests::order::Request;
-use crate::plan::rolling::tests::order::recreated;
-use crate::plan::rolling::tests::plan::TestDriver;
-use crate::plan::rolling::tests::world::World;
+use crate::plan::rolling::tests::driver::TestDriver;
+use crate::plan::rolling::tests::initial_states::InitialState;
+use crate::plan::rolling::tests::initial_states::for_each_initial_state;
+use crate::plan::rolling::tests::model::World;
+use crate::plan::rolling::tests::request::Request;
+use crate::plan::rolling::tests::request::recreated;
 use crate::plan::step::Reason;
 
 /// A starting state, and the server to replace.

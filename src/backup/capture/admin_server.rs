@@ -1,0 +1,162 @@
+//! Fetches a snapshot from the AdminServer (ZooKeeper 3.9) of a server that accepts no observer.
+//!
+//! The snapshot is exact only if no client writes while it is taken, which its digest shows. Each
+//! snapshot also stays on the server's disk until the next purge, so few are requested.
+
+use std::fs::File;
+use std::io;
+use std::io::Seek as _;
+use std::path::Path;
+use std::time::Duration;
+
+use secrecy::SecretString;
+
+use crate::backup::capture::find_leader::Leader;
+use crate::backup::capture::observer::IDLE_TIMEOUT;
+use crate::backup::capture::observer::ReceiveError;
+use crate::backup::capture::observer::ReceivedData;
+use crate::backup::compression::decompress;
+use crate::cluster::Unreachable;
+use crate::cluster::server::access::Access;
+use crate::engine::Context;
+use crate::ensemble::EnsembleName;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::zookeeper::admin;
+use crate::zookeeper::admin::AdminError;
+use crate::zookeeper::snapshot::file_format::BadSnapshot;
+use crate::zookeeper::snapshot::file_format::Reader;
+use crate::zookeeper::snapshot::point_in_time::TransactionTail;
+use crate::zookeeper::snapshot::tree_records::Part;
+
+/// The maximum number of snapshots to request.
+const TRIES: u32 = 3;
+
+/// The delay between requests. A server refuses a request that immediately follows another.
+const PAUSE: Duration = Duration::from_millis(500);
+
+/// The hint for an unreachable quorum port. A port-forward connects to the pod's loopback address.
+const LISTEN_HINT: &str =
+    "its servers need quorumListenOnAllIPs=true (bitnami's listenOnAllIPs), and no TLS among them";
+
+/// The hint for a closed AdminServer port.
+const ADMIN_PORT_HINT: &str = "if admin.serverPort is another port, name it: --admin-port PORT";
+
+/// The hint for an ensemble in which no server can send its data.
+const COPY_DISK_HINT: &str = "copy the dataDir and dataLogDir of a server; backup --from, create --from and backup diff read such a folder";
+
+#[derive(Debug, thiserror::Error)]
+pub(super) enum AdminSnapshotError {
+    #[error(transparent)]
+    Unreachable(#[from] Unreachable),
+    #[error(transparent)]
+    Admin(#[from] AdminError),
+    #[error(transparent)]
+    Bad(#[from] BadSnapshot),
+    #[error(transparent)]
+    Io(#[from] io::Error),
+}
+
+/// Returns the first exact snapshot, or the last one if none is exact.
+pub(super) async fn snapshot(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    server: Access<'_>,
+    folder: &Path,
+) -> Result<ReceivedData, AdminSnapshotError> {
+    let says = "the server takes no observer: asking its AdminServer for a snapshot";
+    context.ui.status(says);
+    sync(server).await;
+    let password = context.cluster.password(name).await.ok();
+    let mut last = fetch_snapshot(server, password.as_ref(), folder).await?;
+    for _ in 1..TRIES {
+        if last.is_exact == Some(true) {
+            break;
+        }
+        tokio::time::sleep(PAUSE).await;
+        last = fetch_snapshot(server, password.as_ref(), folder)
+            .await
+            .unwrap_or(last);
+    }
+    Ok(last)
+}
+
+/// Makes the server apply all acknowledged writes. A server that refuses the session, as with SASL,
+/// lags by at most its own queue.
+async fn sync(server: Access<'_>) {
+    if let Ok(mut session) = server.session().await {
+        drop(session.sync("/").await);
+        drop(session.close().await);
+    }
+}
+
+async fn fetch_snapshot(
+    server: Access<'_>,
+    password: Option<&SecretString>,
+    folder: &Path,
+) -> Result<ReceivedData, AdminSnapshotError> {
+    let (mut sent, mut tree) = (
+        tempfile::tempfile_in(folder)?,
+        tempfile::tempfile_in(folder)?,
+    );
+    let user = Access::admin_user(password);
+    let began = admin::snapshot(server.admin().await?, &user, IDLE_TIMEOUT, &mut sent).await?;
+    sent.rewind()?;
+    io::copy(&mut decompress(sent).map_err(io::Error::from)?.1, &mut tree)?;
+    let moment = exact_zxid(&mut tree)?;
+    let since = TransactionTail {
+        zxid: moment.unwrap_or(began),
+        ..TransactionTail::default()
+    };
+    let holds = Some(moment.is_some());
+    Ok(ReceivedData {
+        tree,
+        since,
+        is_exact: holds,
+    })
+}
+
+/// Returns the zxid at which the snapshot is exact, if any.
+fn exact_zxid(tree: &mut File) -> Result<Option<i64>, BadSnapshot> {
+    tree.rewind()?;
+    let mut reader = Reader::new(tree)?;
+    while reader.part()? != Part::End {}
+    let is_whole = reader.unlisted().is_none();
+    let digest = reader.digest()?.filter(|it| it.holds && is_whole);
+    Ok(digest.map(|it| it.zxid))
+}
+
+/// Builds the error for when both the observer protocol and the AdminServer failed.
+pub(super) fn fallback_error(
+    leader: &Leader,
+    port: u16,
+    first: &ReceiveError,
+    second: AdminSnapshotError,
+) -> Error {
+    let (id, cause) = (
+        leader.id,
+        format!("{first}; and its AdminServer sends no snapshot"),
+    );
+    let error = Error::new(
+        Kind::Cluster,
+        format!("cannot copy the data of server {id}: {cause}"),
+    );
+    // The container runtime reports a closed port with several lines of internal detail.
+    let is_closed = match &second {
+        AdminSnapshotError::Admin(AdminError::Broken(why)) => {
+            why.kind() == io::ErrorKind::ConnectionRefused
+        }
+        _ => false,
+    };
+    let error = if is_closed {
+        let why = io::Error::other(format!("nothing listens at port {port}"));
+        error.caused_by(why).hint(ADMIN_PORT_HINT)
+    } else {
+        error.caused_by(second)
+    };
+    let listens = (!leader.is_standalone).then_some(LISTEN_HINT);
+    listens
+        .into_iter()
+        .chain([COPY_DISK_HINT])
+        .fold(error, Error::hint)
+}

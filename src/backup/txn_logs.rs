@@ -1,0 +1,188 @@
+//! The transactions that follow a snapshot. The logs are read and checked once, into a temporary file: an archive may hold them
+//! in any order, and a running server may still append to them.
+
+use std::collections::BTreeSet;
+use std::fs::File;
+use std::io;
+use std::io::BufReader;
+use std::io::BufWriter;
+use std::io::Read as _;
+use std::io::Seek as _;
+use std::io::SeekFrom;
+use std::io::Write as _;
+use std::ops::Range;
+
+use crate::backup::container::Container;
+use crate::backup::container::entry::Entry;
+use crate::backup::container::entry::MAX_LOG;
+use crate::backup::error::ReadError;
+use crate::backup::flaw::Flaw;
+use crate::backup::temp_file::TempFile;
+use crate::ui::format::units::size;
+use crate::zookeeper::snapshot::point_in_time::History;
+use crate::zookeeper::snapshot::transaction::Transaction;
+use crate::zookeeper::snapshot::transaction::follows;
+use crate::zookeeper::snapshot::txn_log;
+use crate::zookeeper::snapshot::txn_log::BadLog;
+use crate::zookeeper::snapshot::txn_log::Ending;
+
+/// The number of gaps after which no more are recorded.
+const MAX_GAPS: usize = 100;
+
+pub(super) struct Logs {
+    /// The snapshot's zxid.
+    start: i64,
+    /// Each transaction's length and bytes.
+    spool: File,
+    segments: Vec<Segment>,
+}
+
+/// The transactions of one log.
+struct Segment {
+    name: String,
+    /// The zxid in the log's name.
+    number: i64,
+    bytes: Range<u64>,
+    ending: Ending,
+}
+
+/// The result of checking that the transactions form one sequence.
+#[derive(Default)]
+pub(super) struct Continuity {
+    pub(super) last: i64,
+    /// The server's digest after the last transaction.
+    pub(super) digest: Option<u64>,
+    /// The size of the largest transaction.
+    pub(super) largest: u64,
+    pub(super) flaws: Vec<Flaw>,
+    /// Odd endings of logs before a new epoch. The zxids cannot show whether something is missing there, but the digest can.
+    pub(super) before_new_epoch: Vec<Flaw>,
+    /// The expected zxids that did not occur.
+    pub(super) unseen: BTreeSet<i64>,
+}
+
+impl Logs {
+    /// Reads those of the sorted `logs` that may have transactions after `start`.
+    pub(super) fn read(
+        container: &Container<'_>,
+        logs: &[(i64, &Entry)],
+        start: i64,
+    ) -> Result<Self, ReadError> {
+        let first = logs
+            .iter()
+            .map(|(zxid, _)| *zxid)
+            .rfind(|zxid| *zxid <= start.saturating_add(1));
+        let logs = &logs[logs.partition_point(|(zxid, _)| Some(*zxid) < first)..];
+        let entries: Vec<&Entry> = logs.iter().map(|(_, entry)| *entry).collect();
+        let mut spool = BufWriter::new(TempFile::new()?);
+        let mut position = 0;
+        let mut segments = container.read_all(&entries, |entry, _, content| {
+            let begin = position;
+            let mut content = content.take(MAX_LOG + 1);
+            let mut intact = txn_log::HEAD;
+            let ending = txn_log::read(BufReader::new(&mut content), |transaction, bytes| {
+                intact += txn_log::FRAMING + bytes.len();
+                if start < transaction.zxid {
+                    spool.write_all(&bytes.len().to_ne_bytes())?;
+                    spool.write_all(bytes)?;
+                    position += (size_of::<usize>() + bytes.len()) as u64;
+                }
+                Ok(())
+            });
+            if content.limit() == 0 {
+                return Err(ReadError::Limit(format!(
+                    "it has more than {}, which is the limit",
+                    size(MAX_LOG)
+                )));
+            }
+            let ending = ending.map_err(|why| match why {
+                BadLog::Sum(_) | BadLog::Malformed(..) => ReadError::LogRecord {
+                    why,
+                    intact,
+                    name: entry.path.clone(),
+                },
+                other => other.into(),
+            })?;
+            Ok(Segment {
+                name: entry.path.clone(),
+                number: entry.zxid().unwrap_or(0),
+                bytes: begin..position,
+                ending,
+            })
+        })?;
+        segments.sort_by_key(|it| it.number);
+        let spool = spool.into_inner().map_err(io::Error::from)?.finish()?;
+        Ok(Self {
+            start,
+            spool,
+            segments,
+        })
+    }
+
+    pub(super) fn continuity(&self, expected: BTreeSet<i64>) -> io::Result<Continuity> {
+        let mut result = Continuity {
+            last: self.start,
+            unseen: expected,
+            ..Continuity::default()
+        };
+        let mut odd_endings: Vec<Flaw> = Vec::new();
+        for segment in &self.segments {
+            self.visit_segment(segment, result.last, |it, size| {
+                if it.zxid == result.last + 1 {
+                    odd_endings.clear();
+                } else if follows(result.last, it.zxid) {
+                    result.before_new_epoch.append(&mut odd_endings);
+                } else if result.flaws.len() < MAX_GAPS {
+                    result.flaws.append(&mut odd_endings);
+                    result.flaws.push(Flaw::Gap(result.last, it.zxid));
+                }
+                // A failed transaction has no digest, and changes nothing.
+                if it.digest.is_some() || !it.changes.is_empty() {
+                    result.digest = it.digest;
+                }
+                result.last = it.zxid;
+                result.largest = result.largest.max(size as u64);
+                result.unseen.remove(&it.zxid);
+            })?;
+            if segment.ending != Ending::Complete {
+                odd_endings.push(Flaw::LogEnding(segment.name.clone(), segment.ending));
+            }
+        }
+        result.flaws.append(&mut odd_endings);
+        Ok(result)
+    }
+
+    /// Visits the transactions after `last`, as logs may overlap. Returns the last zxid.
+    fn visit_segment(
+        &self,
+        segment: &Segment,
+        mut last: i64,
+        mut visit: impl FnMut(&Transaction, usize),
+    ) -> io::Result<i64> {
+        let mut spool = BufReader::new(&self.spool);
+        spool.seek(SeekFrom::Start(segment.bytes.start))?;
+        let mut records = spool.take(segment.bytes.end - segment.bytes.start);
+        let mut bytes: Vec<u8> = Vec::new();
+        while 0 < records.limit() {
+            let mut length = [0; size_of::<usize>()];
+            records.read_exact(&mut length)?;
+            bytes.resize(usize::from_ne_bytes(length), 0);
+            records.read_exact(&mut bytes)?;
+            let transaction = Transaction::decode(&bytes).map_err(io::Error::other)?;
+            if last < transaction.zxid {
+                last = transaction.zxid;
+                visit(&transaction, bytes.len());
+            }
+        }
+        Ok(last)
+    }
+}
+
+impl History for Logs {
+    fn visit(&self, visit: &mut dyn FnMut(&Transaction)) -> io::Result<i64> {
+        let mut segments = self.segments.iter();
+        segments.try_fold(self.start, |last, segment| {
+            self.visit_segment(segment, last, |it, _| visit(it))
+        })
+    }
+}

@@ -1,0 +1,204 @@
+//! Sends API requests with a deadline and bounded retries, and collects their warnings.
+//!
+//! Every request of the [`kube::Client`] passes through [`Sender::send`].
+
+use std::error::Error as _;
+use std::future::poll_fn;
+use std::pin::pin;
+use std::sync::Arc;
+use std::time::Duration;
+
+use http::HeaderMap;
+use http::Method;
+use http::Request;
+use http::Response;
+use http::StatusCode;
+use http::header::AUTHORIZATION;
+use http::header::RETRY_AFTER;
+use http::header::UPGRADE;
+use hyper_util::client::legacy::connect::capture_connection;
+use kube::client::Body;
+use tokio::time::Instant;
+use tower::BoxError;
+
+use crate::cluster::access::token_refresh::Login;
+use crate::cluster::access::warnings::Warnings;
+use crate::cluster::fault::Fault;
+use crate::cluster::fault::connection;
+
+/// The default for `--request-timeout`. kubectl has none, and hangs for minutes if packets are
+/// dropped. It is longer than the API server's 10 s timeout for webhooks.
+pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The number of retries of a GET. The backoff adds up to 1.4 s.
+const RETRIES: u32 = 3;
+
+/// The delay before the first retry, doubled each time. client-go waits a constant 1 s, from
+/// `Retry-After`.
+const INITIAL_BACKOFF: Duration = Duration::from_millis(200);
+
+/// Sends requests over one transport.
+#[derive(Clone)]
+pub struct Sender {
+    /// The bare connection pool, without middleware.
+    pub transport: kube::Client,
+    /// Host and port, for errors.
+    pub server: Arc<str>,
+    /// The timeout of a request including its retries, or of a stream until it starts. `None`
+    /// disables it.
+    pub deadline: Option<Duration>,
+    /// Collects the API server's warnings.
+    pub warnings: Warnings,
+    /// The token source, if a credential plugin is used.
+    pub login: Option<Arc<Login>>,
+}
+
+impl Sender {
+    /// Sends one request.
+    ///
+    /// A GET that receives 429, 503 or 504 is retried after `Retry-After` or a short backoff, if
+    /// the deadline allows. Requests with possible side effects (writes, exec) are sent once.
+    /// Errors are of type [`Fault`].
+    pub async fn send(self, request: Request<Body>) -> Result<Response<Body>, BoxError> {
+        let Some(after) = self.deadline else {
+            return Ok(self.send_with_retries(request, None).await?);
+        };
+        let until = Instant::now() + after;
+        match tokio::time::timeout_at(until, self.send_with_retries(request, Some(until))).await {
+            Ok(response) => Ok(response?),
+            Err(_) => Err(Fault::TimedOut {
+                server: self.server.to_string(),
+                after,
+            }
+            .into()),
+        }
+    }
+
+    async fn send_with_retries(
+        &self,
+        request: Request<Body>,
+        until: Option<Instant>,
+    ) -> Result<Response<Body>, Fault> {
+        let spare = clone_for_retry(&request);
+        let mut response = self.send_once(request).await?;
+        let Some(spare) = spare else {
+            return Ok(response);
+        };
+        for attempt in 0..RETRIES {
+            let Some(wait) = retry_delay(&response, attempt) else {
+                break;
+            };
+            if until.is_some_and(|until| until <= Instant::now() + wait) {
+                break;
+            }
+            tokio::time::sleep(wait).await;
+            response = self
+                .send_once(spare.clone().map(|()| Body::empty()))
+                .await?;
+        }
+        Ok(response)
+    }
+
+    async fn send_once(&self, mut request: Request<Body>) -> Result<Response<Body>, Fault> {
+        if let Some(login) = &self.login {
+            request
+                .headers_mut()
+                .insert(AUTHORIZATION, login.header().await?);
+        }
+        let stream = is_stream(&request);
+        let (line, start) = (
+            format!("{} {}", request.method(), request.uri()),
+            Instant::now(),
+        );
+        let sent = if request.headers().contains_key(UPGRADE) {
+            self.upgrade(request).await
+        } else {
+            self.transport.send(request).await
+        };
+        let response = sent.map_err(|error| self.connection_fault(&error))?;
+        let (status, took) = (response.status(), start.elapsed().as_millis());
+        tracing::debug!("{line} {status} in {took} milliseconds");
+        self.warnings.record(response.headers());
+        if stream {
+            Ok(response)
+        } else {
+            self.buffer_body(response).await
+        }
+    }
+
+    /// Sends an upgrade as the last request of its connection. When a kubelet refuses one, the API server passes the answer on
+    /// and hangs up without `Connection: close` (apimachinery, `UpgradeAwareHandler.tryUpgrade`): a next request would be lost.
+    async fn upgrade(&self, mut request: Request<Body>) -> kube::Result<Response<Body>> {
+        let captured = capture_connection(&mut request);
+        let mut sending = pin!(self.transport.send(request));
+        // Poison on every poll: before the connection returns to the pool, and also if hyper
+        // switches to another one.
+        poll_fn(|context| {
+            let sent = sending.as_mut().poll(context);
+            if let Some(connection) = &*captured.connection_metadata() {
+                connection.poison();
+            }
+            sent
+        })
+        .await
+    }
+
+    /// Buffers the response body, so that the deadline covers it too.
+    async fn buffer_body(&self, response: Response<Body>) -> Result<Response<Body>, Fault> {
+        let (head, body) = response.into_parts();
+        let bytes = body
+            .collect_bytes()
+            .await
+            .map_err(|error| self.connection_fault(&error))?;
+        Ok(Response::from_parts(head, Body::from(bytes)))
+    }
+
+    fn connection_fault(&self, error: &kube::Error) -> Fault {
+        // Skip kube's uninformative `ServiceError: …` wrapper.
+        connection::fault(&self.server, error.source().unwrap_or(error))
+    }
+}
+
+/// Returns a copy of the request if it is safe to retry.
+fn clone_for_retry(request: &Request<Body>) -> Option<Request<()>> {
+    if request.method() != Method::GET || request.headers().contains_key(UPGRADE) {
+        return None;
+    }
+    let mut copy = Request::new(());
+    copy.method_mut().clone_from(request.method());
+    copy.uri_mut().clone_from(request.uri());
+    copy.headers_mut().clone_from(request.headers());
+    Some(copy)
+}
+
+/// Returns the delay before a retry, or `None` if the response is final.
+fn retry_delay(response: &Response<Body>, attempt: u32) -> Option<Duration> {
+    match response.status() {
+        StatusCode::TOO_MANY_REQUESTS
+        | StatusCode::SERVICE_UNAVAILABLE
+        | StatusCode::GATEWAY_TIMEOUT => {
+            Some(retry_after(response.headers()).unwrap_or(INITIAL_BACKOFF * 2u32.pow(attempt)))
+        }
+        _ => None,
+    }
+}
+
+fn retry_after(headers: &HeaderMap) -> Option<Duration> {
+    let seconds = headers.get(RETRY_AFTER)?.to_str().ok()?.parse().ok()?;
+    Some(Duration::from_secs(seconds))
+}
+
+/// Whether the response is streamed: a WebSocket, a watch or a log.
+fn is_stream(request: &Request<Body>) -> bool {
+    let query = request.uri().query().unwrap_or_default();
+    let streams = |pair: &str| {
+        matches!(
+            pair,
+            "watch=true" | "watch=1" | "follow=true" | "timestamps=true"
+        )
+    };
+    request.headers().contains_key(UPGRADE) || query.split('&').any(streams)
+}
+
+#[cfg(test)]
+mod tests;

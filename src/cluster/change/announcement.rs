@@ -1,0 +1,222 @@
+//! Stores the announcement of a change, and fences the objects that the change relies on.
+//!
+//! The announcement is an annotation on the intent. It is written by compare-and-set, so only one
+//! of two concurrent writers succeeds.
+
+use std::collections::BTreeMap;
+
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::authentication::v1::SelfSubjectReview;
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Service;
+use kube::Api;
+use kube::ResourceExt as _;
+use kube::api::ListParams;
+use kube::api::Patch;
+use kube::api::PatchParams;
+use kube::api::PostParams;
+use serde_json::Value;
+use serde_json::json;
+
+use crate::cluster::Cluster;
+use crate::cluster::Env;
+use crate::cluster::Object;
+use crate::cluster::access::env;
+use crate::cluster::change::intent::Written;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::assemble;
+use crate::cluster::observe::lists;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::intent::labels;
+
+/// Identifies an announced change, so that requests can be made conditional on it.
+#[derive(Clone, Copy, Debug)]
+pub struct Fence<'a> {
+    /// The ensemble.
+    pub name: &'a EnsembleName,
+    /// The announcement's id.
+    pub id: &'a str,
+}
+
+/// The kinds of objects that a change fences.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum FenceScope {
+    /// Only disks.
+    Disks,
+    /// Disks and StatefulSets.
+    Servers,
+    /// Also Services, configuration and the seal: everything that another command may be about to
+    /// delete.
+    All,
+}
+
+impl Cluster {
+    /// Replaces the announcement `before` by `change`, or clears it if `change` is `None`. Returns
+    /// `Stale` after a concurrent write, and [`Fault::NotFound`] if the intent does not exist.
+    pub(crate) async fn announce(
+        &self,
+        name: &EnsembleName,
+        before: Option<&Announcement>,
+        change: Option<&Announcement>,
+    ) -> Result<Written, Fault> {
+        let now = self.api::<ConfigMap>().get(&name.intent()).await?;
+        if assemble::change(&now).as_ref() == before {
+            self.announce_in(&now, change).await
+        } else {
+            Ok(Written::Stale)
+        }
+    }
+
+    /// Like `announce`, for an intent that was just read.
+    async fn announce_in(
+        &self,
+        now: &ConfigMap,
+        change: Option<&Announcement>,
+    ) -> Result<Written, Fault> {
+        let text = change.map_or(Value::Null, |change| annotation(change).into());
+        let patch = json!({"metadata": {
+            "uid": now.uid(),
+            "resourceVersion": now.resource_version(),
+            "annotations": {labels::CHANGE: text},
+        }});
+        let (params, patch) = (patch_params(), Patch::Merge(patch));
+        let api = self.api::<ConfigMap>();
+        let set = api.patch(&now.name_any(), &params, &patch).await;
+        match set.map_err(Fault::from) {
+            Err(fault) if fault.is_conflict() => Ok(Written::Stale),
+            result => result.map(|_| Written::Done),
+        }
+    }
+
+    /// Replaces or clears our announcement according to `by`. Returns `None` if it is no longer the
+    /// current one, and [`Fault::NotFound`] if the intent does not exist.
+    pub(crate) async fn replace_announced(
+        &self,
+        ours: Fence<'_>,
+        by: impl FnOnce(Announcement) -> Option<Announcement>,
+    ) -> Result<Option<Written>, Fault> {
+        let now = self.api::<ConfigMap>().get(&ours.name.intent()).await?;
+        match assemble::change(&now).filter(|change| change.id == ours.id) {
+            Some(there) => self.announce_in(&now, by(there).as_ref()).await.map(Some),
+            None => Ok(None),
+        }
+    }
+
+    /// Returns the current announcement.
+    ///
+    /// # Errors
+    /// [`Fault::NotFound`] if the intent does not exist.
+    pub async fn announced(&self, name: &EnsembleName) -> Result<Option<Announcement>, Fault> {
+        let now = self.api::<ConfigMap>().get(&name.intent()).await?;
+        Ok(assemble::change(&now))
+    }
+
+    /// Checks that our change is still announced.
+    ///
+    /// # Errors
+    /// [`Fault::Conflict`] if it is not.
+    pub async fn check_fence(&self, held: Fence<'_>) -> Result<(), Fault> {
+        let announced = match self.announced(held.name).await {
+            Err(fault) if fault.is_not_found() => None,
+            announced => announced?,
+        };
+        if announced.is_some_and(|change| change.id == held.id) {
+            Ok(())
+        } else {
+            Err(Fault::Conflict {
+                message: "another change of the ensemble has been announced".to_owned(),
+                owners: Vec::new(),
+            })
+        }
+    }
+
+    /// Checks the fence, if there is one.
+    pub(crate) async fn check_optional_fence(&self, held: Option<Fence<'_>>) -> Result<(), Fault> {
+        match held {
+            Some(held) => self.check_fence(held).await,
+            None => Ok(()),
+        }
+    }
+
+    /// Whether the change is known to be no longer announced. A conflict on a write does not prove
+    /// that, because it may have other causes.
+    pub(crate) async fn has_ended(&self, held: Option<Fence<'_>>) -> bool {
+        self.check_optional_fence(held)
+            .await
+            .is_err_and(|fault| fault.is_stale())
+    }
+
+    /// Annotates every object in scope, so that a delayed request based on an earlier observation
+    /// fails with a conflict. Skips objects that already carry this ID or no longer exist.
+    pub async fn fence(&self, held: Fence<'_>, relied: FenceScope) -> Result<(), Fault> {
+        self.fence_kind::<PersistentVolumeClaim>(held).await?;
+        if FenceScope::Servers <= relied {
+            self.fence_kind::<StatefulSet>(held).await?;
+        }
+        if FenceScope::All <= relied {
+            self.fence_kind::<Service>(held).await?;
+            self.fence_kind::<ConfigMap>(held).await?;
+        }
+        Ok(())
+    }
+
+    async fn fence_kind<K: Object>(&self, held: Fence<'_>) -> Result<(), Fault> {
+        let api = self.api::<K>();
+        let selector = format!(
+            "{}={},{}={}",
+            labels::MANAGED_BY,
+            labels::MANAGER,
+            labels::INSTANCE,
+            held.name
+        );
+        let objects = lists::list(&api, &ListParams::default().labels(&selector)).await?;
+        let is_marked = |object: &K| {
+            object.annotations().get(labels::CHANGE).map(String::as_str) == Some(held.id)
+        };
+        let is_intent = |object: &K| object.name_any() == held.name.intent();
+        for object in objects.iter().filter(|it| !is_marked(it) && !is_intent(it)) {
+            let mark = BTreeMap::from([(labels::CHANGE, held.id)]);
+            let patch = json!({"metadata": {"uid": object.uid(), "annotations": mark}});
+            let (name, params, patch) = (object.name_any(), patch_params(), Patch::Merge(patch));
+            let marked = api.patch(&name, &params, &patch).await;
+            match marked.map_err(Fault::from) {
+                Err(fault) if !fault.is_not_found() && !fault.is_stale() => return Err(fault),
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the user name that the API server reports, which any authenticated user may request
+    /// (`system:basic-user`). Falls back to the local user.
+    pub async fn current_user(&self) -> String {
+        let api: Api<SelfSubjectReview> = Api::all(self.client.clone());
+        let params = PostParams::default();
+        let review = api
+            .create(&params, &SelfSubjectReview::default())
+            .await
+            .ok();
+        let user = review.and_then(|review| review.status?.user_info?.username);
+        user.unwrap_or_else(|| env::local_user(&Env::from_process()))
+    }
+}
+
+/// Serializes an announcement as an annotation value.
+pub fn annotation(change: &Announcement) -> String {
+    serde_json::to_string(change).unwrap_or_default()
+}
+
+fn patch_params() -> PatchParams {
+    PatchParams {
+        field_manager: Some(labels::MANAGER.to_owned()),
+        ..PatchParams::default()
+    }
+}
+
+// Released names.
+#[doc(hidden)]
+pub use self::Fence as Held;
+#[doc(hidden)]
+pub use self::FenceScope as Relied;

@@ -1,0 +1,53 @@
+//! The options and results of applying objects.
+
+use crate::cluster::change::announcement::Fence;
+
+/// Options for creating or applying objects.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct ApplyOptions<'a> {
+    /// Takes over fields that other managers own.
+    pub force: bool,
+    /// Validates on the server without persisting anything.
+    pub dry_run: bool,
+    /// The fence of the current change. Nothing is applied once another change is announced.
+    pub held: Option<Fence<'a>>,
+    /// Whether the fence was just checked.
+    pub(crate) fence_checked: bool,
+}
+
+impl ApplyOptions<'_> {
+    /// Returns the options for the next apply. The fence is checked after each creation, so the
+    /// next check can be skipped.
+    pub(crate) fn after(self, made: &AppliedObject) -> Self {
+        Self {
+            fence_checked: made.change == ApplyResult::Created && self.held.is_some(),
+            ..self
+        }
+    }
+}
+
+/// The effect of an apply.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ApplyResult {
+    /// The object did not exist.
+    Created,
+    /// The object was modified.
+    Configured,
+    /// The object was already as desired.
+    Unchanged,
+}
+
+/// An object and the effect of applying it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AppliedObject {
+    /// `statefulset.apps/zk-server-1`
+    pub object: String,
+    /// The effect of the apply.
+    pub change: ApplyResult,
+}
+
+// Released names.
+#[doc(hidden)]
+pub use self::AppliedObject as Made;
+#[doc(hidden)]
+pub use self::ApplyResult as Change;

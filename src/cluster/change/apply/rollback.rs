@@ -1,0 +1,82 @@
+//! Rolls back an object that was created after its change had ended.
+
+use k8s_openapi::Resource as _;
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
+use kube::ResourceExt as _;
+use kube::api::DeleteParams;
+use kube::api::Preconditions;
+
+use crate::cluster::Cluster;
+use crate::cluster::Object;
+use crate::cluster::change::announcement::Fence;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::assemble;
+use crate::cluster::observe::facts::qualified_name;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::observed::Intent;
+use crate::manifest;
+
+impl Cluster {
+    /// A preempting change has not observed an object that was created after its announcement.
+    /// Tries to delete such an object, unless the ensemble needs it.
+    pub(super) async fn roll_back_if_preempted<K: Object>(
+        &self,
+        object: &K,
+        made: &ObjectMeta,
+        held: Fence<'_>,
+    ) -> Result<(), Fault> {
+        let Err(fault) = self.check_fence(held).await else {
+            return Ok(());
+        };
+        // A server that was created late must not start. If it has already started, its resource
+        // version has changed and the delete fails.
+        let is_server = K::kind(&()) == StatefulSet::KIND;
+        if fault.is_stale()
+            && (is_server
+                || !self
+                    .is_object_needed(held.name, &qualified_name(object))
+                    .await)
+        {
+            let preconditions = Preconditions {
+                uid: made.uid.clone(),
+                resource_version: made.resource_version.clone(),
+            };
+            let params = DeleteParams::background().preconditions(preconditions);
+            drop(self.api::<K>().delete(&object.name_any(), &params).await);
+        }
+        Err(fault)
+    }
+
+    /// Whether the ensemble needs the object: a concurrent run of the same command may have found
+    /// it and finished. Returns true if in doubt.
+    async fn is_object_needed(&self, name: &EnsembleName, object: &str) -> bool {
+        let Ok(map) = self.get::<ConfigMap>(&name.intent()).await else {
+            return true;
+        };
+        let change = map.as_ref().and_then(assemble::change);
+        match assemble::intent(map.as_ref()) {
+            _ if change.is_some_and(|it| it.aim.verb == Operation::Delete) => false,
+            Intent::Known(ensemble) => server_dependencies(&ensemble).iter().any(|it| it == object),
+            Intent::Unreadable(_) => true,
+            Intent::Absent => false,
+        }
+    }
+}
+
+/// Returns the objects that the ensemble's servers depend on.
+fn server_dependencies(ensemble: &Ensemble) -> Vec<String> {
+    let objects = manifest::build(ensemble);
+    let addresses = format!("configmap/{}", ensemble.name.addresses());
+    let mut all = vec![
+        qualified_name(&objects.budget),
+        qualified_name(&objects.config),
+        addresses,
+    ];
+    all.extend(objects.network_policy.iter().map(qualified_name));
+    all.extend(objects.services.iter().map(qualified_name));
+    all
+}

@@ -1,0 +1,193 @@
+//! Manages the objects of a backup schedule and the record of the last backup.
+
+use std::fmt;
+
+use k8s_openapi::api::batch::v1::CronJob;
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Secret;
+use k8s_openapi::api::core::v1::ServiceAccount;
+use k8s_openapi::api::rbac::v1::Role;
+use k8s_openapi::api::rbac::v1::RoleBinding;
+use kube::Api;
+use kube::api::ApiResource;
+use kube::api::DeleteParams;
+use kube::api::DynamicObject;
+use kube::api::Patch;
+use kube::api::PatchParams;
+use kube::api::Preconditions;
+use serde_json::Value;
+use serde_json::json;
+
+use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::facts;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::intent::labels;
+use crate::ensemble::observed::backup_schedule::LastBackup;
+use crate::manifest::backup_job::LAST_BACKUP_KEY;
+use crate::manifest::backup_job::Schedule;
+use crate::manifest::backup_job::Store;
+use crate::rights::Holder;
+use crate::rights::binding_name;
+
+/// An existing object with a name that the backup schedule uses.
+pub(crate) struct ScheduleObject {
+    kind: ApiResource,
+    name: String,
+    uid: Option<String>,
+    /// Whether the object belongs to the schedule.
+    pub(crate) is_ours: bool,
+}
+
+/// Returns the kinds of a schedule's objects in deletion order. The CronJob is last, because it
+/// proves ownership of the Role, which earlier versions did not label.
+fn kinds() -> [ApiResource; 5] {
+    [
+        ApiResource::erase::<RoleBinding>(&()),
+        ApiResource::erase::<Role>(&()),
+        ApiResource::erase::<ServiceAccount>(&()),
+        ApiResource::erase::<ConfigMap>(&()),
+        ApiResource::erase::<CronJob>(&()),
+    ]
+}
+
+impl Cluster {
+    /// Returns the existing objects that have the schedule's names, in deletion order.
+    pub(crate) async fn existing_schedule_objects(
+        &self,
+        ensemble: &EnsembleName,
+    ) -> Result<Vec<ScheduleObject>, Fault> {
+        let (mut all, mut has_job) = (Vec::new(), false);
+        for kind in kinds().into_iter().rev() {
+            let name = self.schedule_object_name(&kind, ensemble);
+            let Some(there) = self.dynamic_api(&kind).get_opt(&name).await? else {
+                continue;
+            };
+            let about = there.metadata;
+            let is_labelled = facts::label(&about, labels::MANAGED_BY) == Some(labels::MANAGER);
+            has_job |= is_labelled && kind.kind == "CronJob";
+            let is_ours = match kind.kind.as_str() {
+                // The intent of an ensemble `zk-backup` has that name, too.
+                "ConfigMap" => facts::is_ours(&about, ensemble),
+                _ => is_labelled || has_job,
+            };
+            all.insert(
+                0,
+                ScheduleObject {
+                    kind,
+                    name,
+                    uid: about.uid,
+                    is_ours,
+                },
+            );
+        }
+        Ok(all)
+    }
+
+    fn schedule_object_name(&self, kind: &ApiResource, ensemble: &EnsembleName) -> String {
+        let (namespace, name) = (self.namespace.clone(), ensemble.backup_job());
+        match kind.kind.as_str() {
+            "RoleBinding" => {
+                binding_name(&name.clone(), &Holder::ServiceAccount { namespace, name })
+            }
+            _ => name,
+        }
+    }
+
+    /// Returns the claim or Secret that the schedule's jobs need, if it is known to be missing.
+    pub(crate) async fn missing_schedule_dependency(
+        &self,
+        schedule: &Schedule<'_>,
+    ) -> Option<String> {
+        let (kind, name) = match schedule.store {
+            Store::Claim(claim) => (ApiResource::erase::<PersistentVolumeClaim>(&()), &**claim),
+            Store::Bucket(_) => (ApiResource::erase::<Secret>(&()), schedule.secret?),
+        };
+        let there = self.dynamic_api(&kind).get_metadata_opt(name).await.ok()?;
+        there.is_none().then(|| format!("{} {name:?}", kind.kind))
+    }
+
+    /// Applies the objects. The last one, the CronJob, gets a dry run first, because only the API
+    /// server can validate its schedule.
+    pub(crate) async fn apply_schedule(&self, documents: &[Value]) -> Result<(), Fault> {
+        let params = PatchParams::apply(labels::MANAGER).force();
+        let tried = documents.last().map(|it| (it, params.clone().dry_run()));
+        let applied = documents.iter().map(|it| (it, params.clone()));
+        for (document, params) in tried.into_iter().chain(applied) {
+            self.apply_schedule_object(document, &params).await?;
+        }
+        Ok(())
+    }
+
+    /// Validates the objects with a server-side dry run.
+    pub(crate) async fn check_schedule(&self, documents: &[Value]) -> Result<(), Fault> {
+        let params = PatchParams::apply(labels::MANAGER).force().dry_run();
+        for document in documents {
+            match self.apply_schedule_object(document, &params).await {
+                // Unless the user may bind any Role, the API server looks for the Role, which a dry run has not stored.
+                Err(fault) if fault.is_not_found() && document["kind"] == "RoleBinding" => {}
+                result => result?,
+            }
+        }
+        Ok(())
+    }
+
+    async fn apply_schedule_object(
+        &self,
+        document: &Value,
+        params: &PatchParams,
+    ) -> Result<(), Fault> {
+        let name = document["metadata"]["name"].as_str().unwrap_or_default();
+        for kind in kinds().iter().filter(|it| document["kind"] == it.kind) {
+            self.dynamic_api(kind)
+                .patch(name, params, &Patch::Apply(document))
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// Deletes an object unless it has been replaced. Deleting the CronJob also deletes its Jobs.
+    pub(crate) async fn delete_schedule_object(
+        &self,
+        object: &ScheduleObject,
+    ) -> Result<(), Fault> {
+        let params = DeleteParams::background().preconditions(Preconditions {
+            uid: object.uid.clone(),
+            resource_version: None,
+        });
+        let removed = self
+            .dynamic_api(&object.kind)
+            .delete(&object.name, &params)
+            .await;
+        match removed.map_err(Fault::from) {
+            Err(fault) if !fault.is_not_found() => Err(fault),
+            _ => Ok(()),
+        }
+    }
+
+    /// Records the last backup for `status`.
+    pub(crate) async fn record_backup(
+        &self,
+        name: &EnsembleName,
+        last: &LastBackup,
+    ) -> Result<(), Fault> {
+        let patch = Patch::Merge(json!({"data": {LAST_BACKUP_KEY: json!(last).to_string()}}));
+        let api = self.api::<ConfigMap>();
+        api.patch(&name.backup_job(), &PatchParams::default(), &patch)
+            .await?;
+        Ok(())
+    }
+
+    fn dynamic_api(&self, kind: &ApiResource) -> Api<DynamicObject> {
+        Api::namespaced_with(self.client.clone(), &self.namespace, kind)
+    }
+}
+
+/// `cronjob.batch/zk-backup`
+impl fmt::Display for ScheduleObject {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let kind = format!("{}.{}", self.kind.kind.to_lowercase(), self.kind.group);
+        write!(f, "{}/{}", kind.trim_end_matches('.'), self.name)
+    }
+}

@@ -1,0 +1,184 @@
+//! Handles changes that server-side apply cannot make: user-defined labels and annotations on the
+//! intent, the seal, the identity Secret and the claims, and the claim templates of StatefulSets.
+//! Only the metadata of the Secret may be read or written here.
+
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Secret;
+use kube::ResourceExt as _;
+use kube::api::Patch;
+use kube::api::PatchParams;
+use kube::core::ObjectMeta;
+use kube::core::Request;
+use serde::de::IgnoredAny;
+use serde_json::Value;
+use serde_json::json;
+
+use crate::cluster::Cluster;
+use crate::cluster::Object;
+use crate::cluster::change::announcement::Fence;
+use crate::cluster::change::delete::ensemble_selector;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::facts;
+use crate::cluster::observe::facts::qualified_name;
+use crate::cluster::observe::lists;
+use crate::ensemble::Ensemble;
+use crate::ensemble::diff::Difference;
+use crate::ensemble::diff::differences;
+use crate::ensemble::intent::labels;
+use crate::ensemble::intent::labels::Labels;
+
+/// An object that is created once and never applied.
+pub(super) struct CreateOnceObject {
+    /// The object in `-o name` format.
+    pub(super) object: String,
+    /// The URL path of the object's collection.
+    path: String,
+    metadata: ObjectMeta,
+}
+
+impl CreateOnceObject {
+    /// Returns the labels and annotations that differ from the desired state.
+    pub(super) fn differences(&self, desired: &Ensemble) -> Vec<Difference> {
+        let both = |it: ObjectMeta| {
+            let (labels, notes) = (
+                it.labels.unwrap_or_default(),
+                it.annotations.unwrap_or_default(),
+            );
+            json!({"metadata": {"labels": labels, "annotations": notes}})
+        };
+        let wished = labels::with_user_metadata(desired, self.metadata.clone());
+        differences(&both(self.metadata.clone()), &both(wished))
+    }
+
+    /// The merge patch (RFC 7386) for exactly this version.
+    fn patch(&self, desired: &Ensemble) -> Value {
+        let (have, want) = (
+            &self.metadata,
+            labels::with_user_metadata(desired, self.metadata.clone()),
+        );
+        json!({"metadata": {
+            "uid": have.uid,
+            "resourceVersion": have.resource_version,
+            "labels": replacement_patch(have.labels.as_ref(), want.labels),
+            "annotations": replacement_patch(have.annotations.as_ref(), want.annotations),
+        }})
+    }
+}
+
+fn replacement_patch(have: Option<&Labels>, want: Option<Labels>) -> Value {
+    let gone = have
+        .into_iter()
+        .flatten()
+        .map(|(key, _)| (key.clone(), None));
+    gone.chain(
+        want.into_iter()
+            .flatten()
+            .map(|(key, value)| (key, Some(value))),
+    )
+    .collect()
+}
+
+impl Cluster {
+    /// Returns the ensemble's existing create-once objects.
+    pub(super) async fn create_once_objects(
+        &self,
+        desired: &Ensemble,
+        with_secret: bool,
+    ) -> Result<Vec<CreateOnceObject>, Fault> {
+        let name = &desired.name;
+        let mut maps: Vec<ConfigMap> = lists::list(&self.api(), &ensemble_selector(name)).await?;
+        maps.retain(|map| [name.intent(), name.seal()].contains(&map.name_any()));
+        let disks: Vec<PersistentVolumeClaim> =
+            lists::list(&self.api(), &ensemble_selector(name)).await?;
+        let mut all: Vec<_> = maps.iter().map(|it| self.as_create_once(it)).collect();
+        all.extend(disks.iter().map(|it| self.as_create_once(it)));
+        if with_secret {
+            let found = self
+                .api::<Secret>()
+                .get_metadata_opt(&name.identity())
+                .await?;
+            let found = found
+                .map(|it| it.metadata)
+                .filter(|it| facts::is_ours(it, name));
+            all.extend(found.map(|metadata| {
+                self.as_create_once(&Secret {
+                    metadata,
+                    ..Secret::default()
+                })
+            }));
+        }
+        Ok(all)
+    }
+
+    fn as_create_once<K: Object>(&self, object: &K) -> CreateOnceObject {
+        CreateOnceObject {
+            object: qualified_name(object),
+            path: K::url_path(&(), Some(&self.namespace)),
+            metadata: object.meta().clone(),
+        }
+    }
+
+    /// Sets the desired labels and annotations on the create-once objects named in `objects`.
+    pub(super) async fn relabel(
+        &self,
+        desired: &Ensemble,
+        objects: &[String],
+        held: Option<Fence<'_>>,
+    ) -> Result<(), Fault> {
+        let params = PatchParams {
+            field_manager: Some(labels::MANAGER.to_owned()),
+            ..PatchParams::default()
+        };
+        let is_due = |it: &CreateOnceObject| {
+            objects.contains(&it.object) && !it.differences(desired).is_empty()
+        };
+        for it in self
+            .create_once_objects(desired, true)
+            .await?
+            .into_iter()
+            .filter(is_due)
+        {
+            self.check_optional_fence(held).await?;
+            let (name, patch) = (
+                it.metadata.name.as_deref().unwrap_or_default(),
+                Patch::Merge(it.patch(desired)),
+            );
+            let request = Request::new(&it.path).patch_metadata(name, &params, &patch);
+            let request = request.map_err(|error| Fault::Answer(error.to_string()))?;
+            self.client.request::<IgnoredAny>(request).await?;
+        }
+        Ok(())
+    }
+}
+
+pub(super) fn storage_request(claim: &PersistentVolumeClaim) -> Option<String> {
+    let resources = claim.spec.as_ref()?.resources.as_ref()?;
+    Some(resources.requests.as_ref()?.get("storage")?.0.clone())
+}
+
+/// Returns the differences in the claim templates, which require recreating the StatefulSet.
+pub(super) fn claim_differences(live: &StatefulSet, wished: &StatefulSet) -> Vec<Difference> {
+    let differs = |field: &str, of: fn(&PersistentVolumeClaim) -> Option<String>| {
+        let value = |set: &StatefulSet| {
+            of(set
+                .spec
+                .as_ref()?
+                .volume_claim_templates
+                .as_ref()?
+                .first()?)
+        };
+        let [have, want] =
+            [live, wished].map(|set| value(set).unwrap_or_else(|| "<none>".to_owned()));
+        let field = format!("spec.volumeClaimTemplates[0].{field}");
+        (have != want).then_some(Difference { field, have, want })
+    };
+    let added = differs("metadata", |it| {
+        labels::user_metadata_record(&it.metadata).cloned()
+    });
+    added
+        .into_iter()
+        .chain(differs("spec.resources.requests.storage", storage_request))
+        .collect()
+}

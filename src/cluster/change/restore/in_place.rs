@@ -1,0 +1,140 @@
+//! Reads and updates the objects of an ensemble that restarts from one disk. Each update is
+//! conditional on the observed resource version.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use k8s_openapi::ByteString;
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Secret;
+use kube::ResourceExt as _;
+use kube::api::Patch;
+use kube::api::PatchParams;
+use kube::api::PostParams;
+use serde_json::json;
+
+use crate::cluster::Cluster;
+use crate::cluster::change::delete::Kind;
+use crate::cluster::change::delete::OwnedObject;
+use crate::cluster::change::delete::ensemble_selector;
+use crate::cluster::change::delete::owned_object;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::facts;
+use crate::cluster::observe::lists;
+use crate::cluster::observe::preflight::known_identity;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::ServerId;
+use crate::ensemble::intent::labels;
+use crate::manifest::identity;
+use crate::manifest::restore::empty_claim;
+use crate::plan::restore::Disk;
+use crate::plan::restore::RestoreState;
+
+/// The objects observed for an in-place restore.
+pub(crate) struct RestoreObjects {
+    pub(crate) sets: Vec<OwnedObject>,
+    pods: Vec<String>,
+    claims: BTreeMap<ServerId, PersistentVolumeClaim>,
+    secret: Option<Secret>,
+}
+
+impl RestoreObjects {
+    /// Returns the input of the restore planner.
+    pub(crate) fn restore_state(&self) -> RestoreState {
+        let disk = |claim: &PersistentVolumeClaim| Disk {
+            uid: claim.uid().unwrap_or_default(),
+            going: claim.metadata.deletion_timestamp.is_some(),
+            lost: claim
+                .status
+                .as_ref()
+                .is_some_and(|it| it.phase.as_deref() == Some("Lost")),
+            founded: claim.annotations().get(labels::FOUNDED).cloned(),
+        };
+        RestoreState {
+            has_sets: !self.sets.is_empty(),
+            pods: self.pods.clone(),
+            disks: self.claims.iter().map(|(id, it)| (*id, disk(it))).collect(),
+            identity: self.secret.as_ref().map(|it| known_identity(it).uuid),
+        }
+    }
+
+    /// The disks of these servers.
+    pub(crate) fn disks(&self, ids: &BTreeSet<ServerId>) -> Vec<OwnedObject> {
+        let claims = ids.iter().filter_map(|id| self.claims.get(id));
+        claims.map(|it| owned_object(it, Kind::Disk)).collect()
+    }
+}
+
+impl Cluster {
+    /// Reads the StatefulSets first, then their pods, then the claims and the Secret that pods use.
+    pub(crate) async fn restore_objects(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<RestoreObjects, Fault> {
+        let sets = self
+            .owned_of_kind::<StatefulSet>(name, Kind::StatefulSet)
+            .await?;
+        let pods = self.remaining_pods(name).await?;
+        let claims: Vec<PersistentVolumeClaim> =
+            lists::list(&self.api(), &ensemble_selector(name)).await?;
+        let claims = claims
+            .into_iter()
+            .filter_map(|it| Some((facts::server_id(&it.metadata)?, it)));
+        // Check the name too, because a copy of a claim has the same labels.
+        let claims = claims
+            .filter(|(id, it)| it.name_any() == name.claim(*id))
+            .collect();
+        Ok(RestoreObjects {
+            sets,
+            pods,
+            claims,
+            secret: self.get(&name.identity()).await?,
+        })
+    }
+
+    /// Creates the first disk.
+    pub(crate) async fn create_first_disk(&self, ensemble: &Ensemble) -> Result<(), Fault> {
+        if let Some(claim) = empty_claim(ensemble) {
+            self.api().create(&PostParams::default(), &claim).await?;
+        }
+        Ok(())
+    }
+
+    /// Marks the first disk with this UUID and server 1 as the only voter, unless the claim has
+    /// changed. The disk may be new, so it also gets the intent, which `create` needs if the
+    /// ensemble is deleted before its servers have started.
+    pub(crate) async fn mark_seeded(
+        &self,
+        found: &RestoreObjects,
+        ensemble: &Ensemble,
+        uuid: &str,
+    ) -> Result<(), Fault> {
+        if let Some(claim) = found.claims.get(&ServerId::any(1)) {
+            let intent = serde_json::to_string(ensemble);
+            let intent = intent.map_err(|error| Fault::Answer(error.to_string()))?;
+            let marks = json!({labels::FOUNDED: uuid, labels::VOTERS: "1", labels::INTENT: intent});
+            self.annotate(claim, &marks).await?;
+        }
+        Ok(())
+    }
+
+    /// Sets the UUID in the identity Secret, and keeps the password.
+    pub(crate) async fn set_identity_uuid(
+        &self,
+        found: &RestoreObjects,
+        uuid: &str,
+    ) -> Result<(), Fault> {
+        if let Some(secret) = &found.secret {
+            let patch = Patch::Merge(json!({
+                "metadata": {"uid": secret.uid(), "resourceVersion": secret.resource_version()},
+                "data": {identity::ENSEMBLE: ByteString(uuid.into())},
+            }));
+            self.api::<Secret>()
+                .patch(&secret.name_any(), &PatchParams::default(), &patch)
+                .await?;
+        }
+        Ok(())
+    }
+}

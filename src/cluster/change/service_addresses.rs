@@ -1,0 +1,151 @@
+//! Records the cluster IPs of an ensemble's Services in a ConfigMap that servers read at startup,
+//! and recreates a Service with its former IP.
+
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::Service;
+use kube::ResourceExt;
+
+use crate::cluster::Cluster;
+use crate::cluster::change::apply::options::AppliedObject;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::apply::options::ApplyResult;
+use crate::cluster::change::delete::ensemble_selector;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::facts;
+use crate::cluster::observe::facts::qualified_name;
+use crate::cluster::observe::lists;
+use crate::cluster::observe::preflight::belongs_to_other_ensemble;
+use crate::ensemble::Ensemble;
+use crate::ensemble::intent::labels::user_metadata_record;
+use crate::manifest::addresses;
+use crate::manifest::addresses::Addresses;
+
+/// The live and the desired addresses ConfigMap.
+pub(crate) struct AddressFile {
+    /// The live ConfigMap.
+    pub live: Option<ConfigMap>,
+    /// The ConfigMap derived from the Services, or `None` if none has an address.
+    pub desired: Option<ConfigMap>,
+}
+
+impl AddressFile {
+    /// Returns the expected result of an apply, or `None` if no Service has an address.
+    fn change(&self) -> Option<ApplyResult> {
+        let wanted = self.desired.as_ref()?;
+        Some(match &self.live {
+            None => ApplyResult::Created,
+            Some(there) if is_same(there, wanted) => ApplyResult::Unchanged,
+            Some(_) => ApplyResult::Configured,
+        })
+    }
+
+    /// Returns the recorded addresses of Services that no longer exist.
+    pub(crate) fn former(&self) -> Addresses {
+        let [mut there, now] = [&self.live, &self.desired]
+            .map(|it| it.as_ref().map(addresses::read).unwrap_or_default());
+        there.retain(|id, _| !now.contains_key(id));
+        there
+    }
+}
+
+impl Cluster {
+    /// Reads the addresses ConfigMap and the Services. Fails if the ConfigMap belongs to another
+    /// ensemble.
+    pub(crate) async fn address_file(&self, ensemble: &Ensemble) -> Result<AddressFile, Fault> {
+        // Read the ConfigMap first, so that an update is never based on an older list of Services.
+        let there = self.get(&ensemble.name.addresses()).await?;
+        self.address_file_from(ensemble, there).await
+    }
+
+    /// Like `address_file`, for a ConfigMap that was just read.
+    pub(super) async fn address_file_from(
+        &self,
+        ensemble: &Ensemble,
+        there: Option<ConfigMap>,
+    ) -> Result<AddressFile, Fault> {
+        let name = &ensemble.name;
+        if there
+            .as_ref()
+            .is_some_and(|there| belongs_to_other_ensemble(there, name))
+        {
+            let map = name.addresses();
+            let why = format!(
+                "ConfigMap {map}, which the addresses of ensemble {name} are kept in, is not its own"
+            );
+            return Err(Fault::Answer(why));
+        }
+        let services: Vec<Service> = lists::list(&self.api(), &ensemble_selector(name)).await?;
+        let address = |service: &Service| {
+            let (prefix, id) = facts::peer_service(service)?;
+            let host = facts::cluster_ip(service)?;
+            (prefix == name.as_str()).then_some((id, host))
+        };
+        let have: Addresses = services.iter().filter_map(address).collect();
+        let wanted =
+            (!have.is_empty()).then(|| addresses::config_map(ensemble, &self.namespace, &have));
+        Ok(AddressFile {
+            live: there,
+            desired: wanted,
+        })
+    }
+
+    /// Updates the addresses ConfigMap if it is out of date, overwriting external edits. A
+    /// concurrent write causes a conflict.
+    pub(crate) async fn write_addresses(
+        &self,
+        ensemble: &Ensemble,
+        making: ApplyOptions<'_>,
+    ) -> Result<Option<AppliedObject>, Fault> {
+        let written = self.address_file(ensemble).await?;
+        let Some((mut change, mut wanted)) = written.change().zip(written.desired) else {
+            return Ok(None);
+        };
+        if change != ApplyResult::Unchanged {
+            let there = written.live.as_ref();
+            wanted.metadata.uid = there.and_then(ResourceExt::uid);
+            wanted.metadata.resource_version = there.and_then(ResourceExt::resource_version);
+            let making = ApplyOptions {
+                force: true,
+                ..making
+            };
+            let (_, created) = self.apply_one(&wanted, making).await?;
+            change = if created {
+                ApplyResult::Created
+            } else {
+                ApplyResult::Configured
+            };
+        }
+        let object = qualified_name(&wanted);
+        Ok(Some(AppliedObject { object, change }))
+    }
+}
+
+/// Whether the live ConfigMap has the desired addresses, labels and user-added metadata.
+pub(crate) fn is_same(there: &ConfigMap, wanted: &ConfigMap) -> bool {
+    let text = |map: &ConfigMap| map.data.as_ref()?.get(addresses::ADDRESSES).cloned();
+    let (have, want) = (there.metadata.labels.as_ref(), &wanted.metadata.labels);
+    let mut labels = want.iter().flatten();
+    let labelled = labels.all(|(key, value)| have.and_then(|all| all.get(key)) == Some(value));
+    labelled
+        && user_metadata_record(&there.metadata) == user_metadata_record(&wanted.metadata)
+        && text(there) == text(wanted)
+}
+
+/// Creates a Service through `make`. A recreated Service gets its former cluster IP, which the
+/// member list contains, if that is still free.
+pub(crate) async fn create_at_former_address<T>(
+    service: &Service,
+    former: &Addresses,
+    make: impl AsyncFn(&Service) -> Result<T, Fault>,
+) -> Result<T, Fault> {
+    let id = facts::peer_service(service).map(|(_, id)| id);
+    let Some(host) = id.and_then(|id| former.get(&id)) else {
+        return make(service).await;
+    };
+    let mut placed = service.clone();
+    placed.spec.get_or_insert_default().cluster_ip = Some(host.clone());
+    match make(&placed).await {
+        Err(Fault::Invalid(_)) => make(service).await,
+        result => result,
+    }
+}

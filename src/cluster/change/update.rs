@@ -1,0 +1,284 @@
+//! Updates an ensemble's objects and disks to their desired state.
+
+use std::collections::BTreeSet;
+
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::Service;
+use k8s_openapi::api::networking::v1::NetworkPolicy;
+use kube::ResourceExt as _;
+use kube::api::DeleteParams;
+use kube::api::Patch;
+use kube::api::PatchParams;
+use kube::api::Preconditions;
+use serde_json::json;
+
+use crate::cluster::Cluster;
+use crate::cluster::change::announcement::Fence;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::delete::Kind;
+use crate::cluster::change::relabel::claim_differences;
+use crate::cluster::change::relabel::storage_request;
+use crate::cluster::change::service_addresses::create_at_former_address;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::facts;
+use crate::cluster::observe::facts::qualified_name;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Quantity;
+use crate::ensemble::ServerId;
+use crate::manifest;
+use crate::manifest::config_map;
+
+/// Whether a StatefulSet can be applied.
+enum SetState {
+    Present,
+    /// The old StatefulSet is being deleted.
+    Deleting,
+    Absent,
+}
+
+/// The outcome of updating objects.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum UpdateOutcome {
+    /// All objects are as desired.
+    All,
+    /// These objects are still being deleted, and must then be recreated.
+    Deleting(Vec<String>),
+}
+
+impl Cluster {
+    /// Updates the named objects to the desired state. Stops at the first error, without rollback.
+    pub(crate) async fn apply_changed(
+        &self,
+        desired: &Ensemble,
+        objects: &[String],
+        making: ApplyOptions<'_>,
+    ) -> Result<UpdateOutcome, Fault> {
+        let wanted = |described: String| objects.contains(&described);
+        let mut changed = manifest::build(desired);
+        if wanted(qualified_name(&changed.budget)) {
+            self.apply_to_live_version(&changed.budget, making).await?;
+        }
+        match &changed.network_policy {
+            Some(policy) if wanted(qualified_name(policy)) => {
+                self.apply_to_live_version(policy, making).await?;
+            }
+            Some(_) => {}
+            None => self.remove_policy(&desired.name, objects, making).await?,
+        }
+        let former = self.address_file(desired).await?.former();
+        for service in changed
+            .services
+            .iter()
+            .filter(|it| wanted(qualified_name(*it)))
+        {
+            let make = async |service: &Service| self.apply_to_live_version(service, making).await;
+            create_at_former_address(service, &former, make).await?;
+        }
+        if wanted(qualified_name(&changed.config)) {
+            self.apply_to_live_version(&changed.config, making).await?;
+        }
+        self.write_addresses(desired, making).await?;
+        Box::pin(self.relabel(desired, objects, making.held)).await?;
+        changed
+            .stateful_sets
+            .retain(|set| wanted(qualified_name(set)));
+        let (mut going, mut gone) = (Vec::new(), BTreeSet::new());
+        for set in &changed.stateful_sets {
+            match self.prepare_stateful_set(set, making).await? {
+                SetState::Present => {}
+                SetState::Deleting => going.push(qualified_name(set)),
+                SetState::Absent => gone.extend(facts::server_id(&set.metadata)),
+            }
+        }
+        if !going.is_empty() {
+            return Ok(UpdateOutcome::Deleting(going));
+        }
+        for set in &changed.stateful_sets {
+            self.apply_to_live_version(set, making).await?;
+            let id = facts::server_id(&set.metadata).filter(|id| gone.contains(id));
+            self.preserve_restart_marks(&desired.name, &id.into_iter().collect())
+                .await?;
+        }
+        Ok(UpdateOutcome::All)
+    }
+
+    /// Returns the servers whose disks are smaller than `size`. Fails if a dry run shows that their
+    /// StorageClass does not allow expansion.
+    pub(crate) async fn undersized_disks(
+        &self,
+        desired: &Ensemble,
+        size: &Quantity,
+    ) -> Result<BTreeSet<ServerId>, Fault> {
+        let mut small = BTreeSet::new();
+        for (id, claim) in self.claims(desired).await? {
+            if requested_quantity(&claim).is_some_and(|have| have < *size) {
+                self.grow(&claim, &size.to_string(), true).await?;
+                small.insert(id);
+            }
+        }
+        Ok(small)
+    }
+
+    /// Returns the largest storage request of the ensemble's claims, if it has any.
+    pub(crate) async fn largest_disk(
+        &self,
+        ensemble: &Ensemble,
+    ) -> Result<Option<Quantity>, Fault> {
+        let claims = self.claims(ensemble).await?;
+        Ok(claims
+            .iter()
+            .filter_map(|(_, claim)| requested_quantity(claim))
+            .max())
+    }
+
+    /// Returns the existing claims of the ensemble's servers.
+    async fn claims(
+        &self,
+        ensemble: &Ensemble,
+    ) -> Result<Vec<(ServerId, PersistentVolumeClaim)>, Fault> {
+        let mut claims = Vec::new();
+        for id in ensemble.roles().into_keys() {
+            let found: Option<PersistentVolumeClaim> = self.get(&ensemble.name.claim(id)).await?;
+            claims.extend(found.map(|claim| (id, claim)));
+        }
+        Ok(claims)
+    }
+
+    /// Requests the expansion of these servers' disks to `size`.
+    pub(crate) async fn grow_disks(
+        &self,
+        name: &EnsembleName,
+        servers: &BTreeSet<ServerId>,
+        size: &str,
+    ) -> Result<(), Fault> {
+        for id in servers {
+            let claim: Option<PersistentVolumeClaim> = self.get(&name.claim(*id)).await?;
+            if let Some(claim) = claim {
+                self.grow(&claim, size, false).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the desired state before the last `update`.
+    pub(crate) async fn previous_intent(
+        &self,
+        name: &EnsembleName,
+    ) -> Result<Option<Ensemble>, Fault> {
+        let map: Option<ConfigMap> = self.get(&name.intent()).await?;
+        let data = map.and_then(|map| map.data).unwrap_or_default();
+        let read = |text: &String| {
+            serde_json::from_str(text).map_err(|error| {
+                let map = name.intent();
+                Fault::Answer(format!(
+                    "{} of ConfigMap {map}: {error}",
+                    config_map::BEFORE
+                ))
+            })
+        };
+        data.get(config_map::BEFORE).map(read).transpose()
+    }
+
+    /// Deletes all configuration ConfigMaps except the desired one, and returns their names.
+    pub(crate) async fn remove_old_configs(
+        &self,
+        desired: &Ensemble,
+        held: Fence<'_>,
+    ) -> Result<Vec<String>, Fault> {
+        let used = config_map::config(desired).metadata.name;
+        let prefix = desired.name.config_prefix();
+        let maps = self
+            .owned_of_kind::<ConfigMap>(&desired.name, Kind::ConfigMap)
+            .await?;
+        let old = |name: &String| name.starts_with(&prefix) && Some(name) != used.as_ref();
+        self.check_fence(held).await?;
+        let mut removed = Vec::new();
+        for map in maps.into_iter().filter(|map| old(&map.name)) {
+            self.remove(&map, false).await?;
+            removed.push(map.to_string());
+        }
+        Ok(removed)
+    }
+
+    async fn remove_policy(
+        &self,
+        name: &EnsembleName,
+        objects: &[String],
+        making: ApplyOptions<'_>,
+    ) -> Result<(), Fault> {
+        if !objects
+            .iter()
+            .any(|object| object.starts_with("networkpolicy"))
+        {
+            return Ok(());
+        }
+        let policies = self
+            .owned_of_kind::<NetworkPolicy>(name, Kind::NetworkPolicy)
+            .await?;
+        self.check_optional_fence(making.held).await?;
+        for policy in policies {
+            self.remove(&policy, false).await?;
+        }
+        Ok(())
+    }
+
+    /// A StatefulSet whose claims must be larger, or have other labels, is recreated; its pod stays, and the new StatefulSet adopts it.
+    async fn prepare_stateful_set(
+        &self,
+        set: &StatefulSet,
+        making: ApplyOptions<'_>,
+    ) -> Result<SetState, Fault> {
+        let name = set.name_any();
+        let live: Option<StatefulSet> = self.get(&name).await?;
+        let goes = |live: &StatefulSet| {
+            let ends = live.metadata.deletion_timestamp.is_some();
+            ends || !claim_differences(live, set).is_empty()
+        };
+        let live = match live {
+            None => return Ok(SetState::Absent),
+            Some(live) if goes(&live) => live,
+            Some(_) => return Ok(SetState::Present),
+        };
+        self.check_optional_fence(making.held).await?;
+        let params = DeleteParams {
+            preconditions: Some(Preconditions {
+                uid: live.uid(),
+                resource_version: live.resource_version(),
+            }),
+            ..DeleteParams::orphan()
+        };
+        let deleted = self.api::<StatefulSet>().delete(&name, &params).await;
+        match deleted.map_err(Fault::from) {
+            Err(fault) if !fault.is_not_found() => Err(fault),
+            _ => Ok(SetState::Deleting),
+        }
+    }
+
+    async fn grow(
+        &self,
+        claim: &PersistentVolumeClaim,
+        size: &str,
+        dry_run: bool,
+    ) -> Result<(), Fault> {
+        let patch = json!({
+            "metadata": {"uid": claim.metadata.uid},
+            "spec": {"resources": {"requests": {"storage": size}}},
+        });
+        let params = PatchParams {
+            dry_run,
+            ..PatchParams::default()
+        };
+        let api = self.api::<PersistentVolumeClaim>();
+        api.patch(&claim.name_any(), &params, &Patch::Merge(patch))
+            .await?;
+        Ok(())
+    }
+}
+
+/// Returns the storage request of a claim, if it can be parsed.
+fn requested_quantity(claim: &PersistentVolumeClaim) -> Option<Quantity> {
+    storage_request(claim)?.parse().ok()
+}

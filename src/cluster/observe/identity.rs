@@ -1,0 +1,179 @@
+//! Observes the objects that the Role for `status` does not cover: the identity Secret and the
+//! backup CronJob. Each is unknown without permission.
+
+use std::collections::BTreeMap;
+
+use futures::StreamExt as _;
+use futures::stream;
+use k8s_openapi::api::batch::v1::CronJob;
+use k8s_openapi::api::core::v1::Secret;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+use kube::Api;
+use kube::core::ObjectMeta;
+
+use crate::cluster::Cluster;
+use crate::cluster::observe::facts;
+use crate::cluster::observe::facts::managed_fields::editor;
+use crate::cluster::observe::lists::Scope;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::intent::labels;
+use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::backup_schedule::Backups;
+use crate::ensemble::observed::backup_schedule::max_schedule_interval;
+use crate::ensemble::observed::identity::Identity;
+use crate::manifest::identity::DIGEST;
+use crate::manifest::identity::ENSEMBLE;
+use crate::manifest::identity::PASSWORD;
+
+/// The maximum number of ensembles queried concurrently.
+const CONCURRENCY: usize = 16;
+
+/// The identities that only the plugin has written, by namespace and name.
+pub(crate) struct UneditedIdentities(BTreeMap<(String, String), Identity>);
+
+impl Cluster {
+    /// Returns the identity, if it exists. Fetches only the Secret's metadata, unless another
+    /// manager wrote its data.
+    pub(crate) async fn identity(
+        &self,
+        namespace: &str,
+        name: &EnsembleName,
+    ) -> Fact<Option<Identity>> {
+        let secrets: Api<Secret> = Api::namespaced(self.client.clone(), namespace);
+        let found = match secrets.get_metadata_opt(&name.identity()).await {
+            Ok(Some(it)) if editor(&it.metadata).is_some() => {
+                let whole = secrets.get_opt(&name.identity()).await;
+                whole.map(|it| it.as_ref().map(edited_identity))
+            }
+            found => found.map(|it| it.map(|it| unedited_identity(&it.metadata))),
+        };
+        found.map_or(Fact::Unknown, Fact::Known)
+    }
+
+    /// Lists the unedited identities in a scope. Needs permission to list Secrets.
+    pub(crate) async fn identities(&self, scope: &Scope) -> Option<UneditedIdentities> {
+        let secrets: Api<Secret> = scope.api(&self.client);
+        let ours = format!("{}={}", labels::MANAGED_BY, labels::MANAGER);
+        let (mut params, mut all) = (scope.params().labels(&ours), Vec::new());
+        loop {
+            let page = secrets.list_metadata(&params).await.ok()?;
+            let metadata = page.items.into_iter().map(|it| it.metadata);
+            all.extend(metadata.filter_map(unedited_entry));
+            match page.metadata.continue_.filter(|token| !token.is_empty()) {
+                Some(token) => params = params.continue_token(&token),
+                None => return Some(UneditedIdentities(all.into_iter().collect())),
+            }
+        }
+    }
+
+    /// Adds the identity, backup schedule and evictions to each managed ensemble. Without `listed`,
+    /// identities are fetched individually, unless the first cannot be read.
+    pub(crate) async fn add_restricted_facts(
+        &self,
+        all: &mut [Observed],
+        listed: Option<&UneditedIdentities>,
+    ) {
+        let mut ours: Vec<&mut Observed> = all.iter_mut().filter(|it| it.is_managed()).collect();
+        let mut asks = listed.is_some();
+        if let Some(first) = ours.first_mut().filter(|_| !asks) {
+            first.identity = self.identity(&first.namespace, &first.name).await;
+            asks = first.identity != Fact::Unknown;
+        }
+        let each = stream::iter(ours).for_each_concurrent(CONCURRENCY, |seen| async move {
+            let key = (seen.namespace.clone(), seen.name.identity());
+            if let Some(known) = listed.and_then(|it| it.0.get(&key)) {
+                seen.identity = Fact::Known(Some(known.clone()));
+            } else if asks && seen.identity == Fact::Unknown {
+                seen.identity = self.identity(&seen.namespace, &seen.name).await;
+            }
+            seen.evictions = self.evictions(seen).await;
+            if seen.has_backup_schedule() {
+                seen.backups = self.backups(&seen.namespace, &seen.name).await;
+            }
+        });
+        each.await;
+    }
+
+    /// Returns the status of scheduled backups, if there is a schedule.
+    pub(crate) async fn backups(
+        &self,
+        namespace: &str,
+        name: &EnsembleName,
+    ) -> Fact<Option<Backups>> {
+        let jobs: Api<CronJob> = Api::namespaced(self.client.clone(), namespace);
+        let job = jobs.get_opt(&name.backup_job()).await;
+        job.map_or(Fact::Unknown, |job| Fact::Known(job.map(backups)))
+    }
+}
+
+fn backups(job: CronJob) -> Backups {
+    let status = job.status.unwrap_or_default();
+    let due = seconds(status.last_schedule_time.as_ref());
+    let pause = job
+        .spec
+        .as_ref()
+        .and_then(|it| max_schedule_interval(&it.schedule));
+    let last = due.or(facts::created(&job.metadata));
+    Backups {
+        next: last.zip(pause).map(|(last, pause)| last + pause),
+        suspended: job.spec.and_then(|spec| spec.suspend) == Some(true),
+        active: status.active.is_some_and(|jobs| !jobs.is_empty()),
+        due,
+        made: seconds(status.last_successful_time.as_ref()),
+    }
+}
+
+fn unedited_entry(metadata: ObjectMeta) -> Option<((String, String), Identity)> {
+    let identity = editor(&metadata)
+        .is_none()
+        .then(|| unedited_identity(&metadata))?;
+    Some(((metadata.namespace?, metadata.name?), identity))
+}
+
+fn unedited_identity(metadata: &ObjectMeta) -> Identity {
+    Identity {
+        since: facts::created(metadata).unwrap_or(0),
+        edited: None,
+        lacks: missing_keys(metadata),
+    }
+}
+
+/// Returns the required keys that have no manager: a removed key also disappears from the managed
+/// fields. Empty if the managed fields were wiped.
+fn missing_keys(metadata: &ObjectMeta) -> Vec<&'static str> {
+    let entries = metadata.managed_fields.iter().flatten();
+    let data: Vec<_> = entries
+        .filter_map(|it| it.fields_v1.as_ref()?.0.get("f:data"))
+        .collect();
+    let is_gone = |key: &str| data.iter().all(|it| it.get(format!("f:{key}")).is_none());
+    let keys = [ENSEMBLE, PASSWORD, DIGEST].into_iter();
+    keys.filter(|key| !data.is_empty() && is_gone(key))
+        .collect()
+}
+
+fn edited_identity(secret: &Secret) -> Identity {
+    let (made, editor) = (
+        unedited_identity(&secret.metadata),
+        editor(&secret.metadata),
+    );
+    let uuid = secret.data.as_ref().and_then(|data| data.get(ENSEMBLE));
+    let uuid = uuid.map(|it| String::from_utf8_lossy(&it.0).into_owned());
+    let has = |key: &str| secret.data.as_ref().is_some_and(|it| it.contains_key(key));
+    let keys = [ENSEMBLE, PASSWORD, DIGEST].into_iter();
+    let changed = editor.and_then(|it| seconds(it.time.as_ref()));
+    Identity {
+        lacks: keys.filter(|key| !has(key)).collect(),
+        since: made.since.max(changed.unwrap_or(0)),
+        edited: editor.map(|it| {
+            (
+                it.manager.clone().unwrap_or_default(),
+                uuid.unwrap_or_default(),
+            )
+        }),
+    }
+}
+
+fn seconds(time: Option<&Time>) -> Option<i64> {
+    time.map(|time| time.0.as_second())
+}

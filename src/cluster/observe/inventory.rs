@@ -1,0 +1,127 @@
+//! Cheap listings of a cluster's ensembles, namespaces, storage classes, volumes and nodes.
+
+use std::collections::BTreeMap;
+
+use k8s_openapi::api::core::v1;
+use k8s_openapi::api::core::v1::Namespace;
+use k8s_openapi::api::storage::v1::StorageClass;
+use kube::Api;
+use kube::ResourceExt;
+use kube::api::ApiResource;
+use kube::api::DynamicObject;
+use kube::api::ListParams;
+
+use crate::cluster::Cluster;
+use crate::cluster::fault::Fault;
+use crate::cluster::observe::assemble::assemble_ensemble;
+use crate::cluster::observe::assemble::ensemble_names;
+use crate::cluster::observe::lists::CHUNK;
+use crate::cluster::observe::lists::ObjectLists;
+use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::lists::list;
+use crate::ensemble::Observed;
+use crate::plan::create::scheduling::Node;
+use crate::plan::create::scheduling::Taint;
+
+/// The annotation that marks the default storage class (Kubernetes: "Change the default
+/// StorageClass").
+const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
+
+impl Cluster {
+    /// Returns the namespace's ensembles that have pods, without probing servers. Takes one
+    /// request, plus one if a pod was created manually, since Services name those ensembles.
+    pub async fn ensembles(&self) -> Result<Vec<Observed>, Fault> {
+        let scope = Scope {
+            namespace: Some(self.namespace.clone()),
+            ..Scope::default()
+        };
+        let pods = scope.pods(&self.client).await?;
+        let by_hand = pods.iter().any(|pod| pod.meta.instance.is_none());
+        let services = if by_hand {
+            self.services().await?
+        } else {
+            Vec::new()
+        };
+        let listed = ObjectLists {
+            pods,
+            services,
+            ..ObjectLists::default()
+        };
+        let named = ensemble_names(&listed)
+            .into_iter()
+            .filter_map(|(namespace, name)| {
+                let name = name.parse().ok()?;
+                Some(assemble_ensemble(
+                    &listed,
+                    &namespace,
+                    name,
+                    &BTreeMap::new(),
+                ))
+            });
+        Ok(named.collect())
+    }
+
+    /// Returns the names of the first 500 namespaces.
+    pub async fn namespaces(&self) -> Result<Vec<String>, Fault> {
+        let namespaces: Api<Namespace> = Api::all(self.client.clone());
+        let params = ListParams::default().limit(CHUNK);
+        let listed = namespaces.list_metadata(&params).await?;
+        Ok(listed.iter().map(ResourceExt::name_any).collect())
+    }
+
+    /// Returns each storage class's name and whether it is the default.
+    pub(crate) async fn storage_classes(&self) -> Result<Vec<(String, bool)>, Fault> {
+        let classes: Api<StorageClass> = Api::all(self.client.clone());
+        let params = ListParams::default().limit(CHUNK);
+        let listed = classes.list_metadata(&params).await?;
+        let class = |class: &kube::core::PartialObjectMeta<StorageClass>| {
+            let marked = class.annotations().get(DEFAULT_CLASS);
+            (class.name_any(), marked.is_some_and(|it| it == "true"))
+        };
+        Ok(listed.iter().map(class).collect())
+    }
+
+    /// Counts the available persistent volumes of a class; `None` counts those without a class.
+    pub(crate) async fn free_volumes(&self, class: Option<&str>) -> Result<usize, Fault> {
+        let kind = ApiResource::erase::<v1::PersistentVolume>(&());
+        let api = Api::<DynamicObject>::all_with(self.client.clone(), &kind);
+        let is_free = |it: &DynamicObject| {
+            it.data["status"]["phase"] == "Available"
+                && it.data["spec"]["storageClassName"].as_str() == class
+        };
+        Ok(api
+            .list(&ListParams::default())
+            .await?
+            .iter()
+            .filter(|it| is_free(it))
+            .count())
+    }
+
+    /// Lists the nodes of the cluster.
+    pub async fn nodes(&self) -> Result<Vec<Node>, Fault> {
+        let nodes = Api::<v1::Node>::all(self.client.clone());
+        let all = list(&nodes, &ListParams::default()).await?;
+        Ok(all.into_iter().map(node).collect())
+    }
+}
+
+fn node(node: v1::Node) -> Node {
+    let spec = node.spec.unwrap_or_default();
+    let taint = |taint: v1::Taint| Taint {
+        key: taint.key,
+        value: taint.value.unwrap_or_default(),
+        effect: taint.effect,
+    };
+    let mut room = node
+        .status
+        .and_then(|it| it.allocatable)
+        .unwrap_or_default();
+    let mut of = |resource: &str| room.remove(resource)?.0.parse().ok();
+    Node {
+        cordoned: spec.unschedulable == Some(true),
+        labels: node.metadata.labels.unwrap_or_default(),
+        taints: spec.taints.into_iter().flatten().map(taint).collect(),
+        memory: of("memory"),
+        cpu: of("cpu"),
+    }
+}

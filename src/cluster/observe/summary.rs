@@ -1,0 +1,265 @@
+//! Compact summaries of Kubernetes objects. Each object is summarised during deserialisation,
+//! before the next is read: the full objects of a thousand ensembles would need a hundred times the
+//! memory.
+
+use std::collections::BTreeSet;
+use std::fmt::Debug;
+
+use k8s_openapi::api::apps::v1::StatefulSet;
+use k8s_openapi::api::core::v1;
+use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::PersistentVolumeClaim;
+use k8s_openapi::api::core::v1::ServicePort;
+use k8s_openapi::api::policy::v1::PodDisruptionBudget;
+use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
+use kube::Resource;
+use kube::ResourceExt as _;
+use kube::core::ObjectMeta;
+use serde::Deserialize;
+use serde::Deserializer;
+use serde::de::DeserializeOwned;
+
+use crate::cluster::observe::facts;
+use crate::cluster::observe::facts::managed_fields::editor;
+use crate::cluster::observe::facts::managed_fields::external_fields;
+use crate::cluster::observe::facts::qualified_name;
+use crate::cluster::observe::facts::stateful_set::workload;
+use crate::ensemble::Ensemble;
+use crate::ensemble::ServerId;
+use crate::ensemble::intent::labels;
+use crate::ensemble::intent::labels::Labels;
+use crate::ensemble::observed;
+use crate::ensemble::observed::EditScope;
+use crate::ensemble::observed::ExternalEdit;
+use crate::ensemble::observed::Workload;
+use crate::manifest::addresses;
+use crate::manifest::backup_job;
+use crate::manifest::config_map;
+use crate::manifest::services;
+
+/// The ConfigMap keys that a summary retains.
+const RETAINED_KEYS: [&str; 3] = [
+    config_map::INTENT,
+    addresses::ADDRESSES,
+    backup_job::LAST_BACKUP_KEY,
+];
+
+/// The summary of one object.
+#[derive(Clone, Debug)]
+pub(crate) struct Summary<T> {
+    pub meta: Metadata,
+    /// The part specific to the object's kind.
+    pub fact: T,
+}
+
+/// The metadata common to all summaries.
+#[derive(Clone, Debug)]
+pub(crate) struct Metadata {
+    pub namespace: String,
+    pub name: String,
+    /// The ensemble named by the instance label; `None` for a manually created object.
+    pub instance: Option<String>,
+    /// The instance label's actual value if it was edited; empty if it was removed.
+    pub relabelled: Option<String>,
+    /// The value of the server label.
+    pub server: Option<ServerId>,
+    /// The creation time in Unix seconds.
+    pub created: Option<i64>,
+    /// The fields set by other managers.
+    pub external_edits: Vec<ExternalEdit>,
+}
+
+/// The kind-specific part of a summary.
+pub(crate) trait Fact: Clone + Debug {
+    /// The resource that is summarised.
+    type Object: Resource<DynamicType = ()> + DeserializeOwned + Clone;
+
+    /// Summarises an object.
+    fn of(object: &Self::Object) -> Self;
+
+    /// Returns an external edit outside the spec, if there is one.
+    fn edited(_: &Self::Object) -> Option<ExternalEdit> {
+        None
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Pod {
+    /// Needed to evaluate Service selectors.
+    pub labels: Labels,
+    pub facts: observed::Pod,
+}
+
+/// A server's disk.
+#[derive(Clone, Debug)]
+pub(crate) struct Claim {
+    /// Whether the claim is annotated with its ensemble's desired state.
+    pub has_intent: bool,
+    pub facts: observed::Claim,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Service {
+    /// The cluster IP.
+    pub address: Option<String>,
+    /// The ensemble and server id, if the Service is named like a peer Service.
+    pub peer: Option<(String, ServerId)>,
+    pub selector: Labels,
+    pub ports: Vec<i32>,
+    /// The ports whose target follows the convention.
+    pub direct_ports: BTreeSet<i32>,
+    /// Whether the Service routes only to ready pods.
+    pub needs_ready: bool,
+}
+
+/// A disruption budget.
+#[derive(Clone, Debug)]
+pub(crate) struct Budget {
+    /// The value of `minAvailable`.
+    pub min_available: i32,
+    /// The selector's labels; `None` if it also has expressions.
+    pub selector: Option<Labels>,
+}
+
+impl<'de, T: Fact> Deserialize<'de> for Summary<T> {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        let object = T::Object::deserialize(from)?;
+        let (mut about, fact) = (Metadata::of(&object), T::of(&object));
+        about.external_edits.extend(T::edited(&object));
+        Ok(Self { meta: about, fact })
+    }
+}
+
+impl Metadata {
+    fn of<K: Resource<DynamicType = ()>>(object: &K) -> Self {
+        let metadata = object.meta();
+        let server = facts::server_id(metadata);
+        let workload = server.filter(|_| K::kind(&()) == "StatefulSet");
+        let fields = external_fields(metadata);
+        let fields = fields.iter();
+        let foreign = fields.map(|field| field.to_external_edit(qualified_name(object), workload));
+        Self {
+            namespace: object.namespace().unwrap_or_default(),
+            name: object.name_any(),
+            instance: facts::label(metadata, labels::INSTANCE).map(str::to_owned),
+            relabelled: None,
+            server,
+            created: facts::created(metadata),
+            external_edits: foreign.collect(),
+        }
+    }
+}
+
+impl Fact for Pod {
+    type Object = v1::Pod;
+
+    fn of(pod: &v1::Pod) -> Self {
+        Self {
+            labels: pod.labels().clone(),
+            facts: facts::pod(pod),
+        }
+    }
+}
+
+impl Fact for Workload {
+    type Object = StatefulSet;
+
+    fn of(set: &StatefulSet) -> Self {
+        workload(set)
+    }
+}
+
+impl Fact for Claim {
+    type Object = PersistentVolumeClaim;
+
+    fn of(claim: &PersistentVolumeClaim) -> Self {
+        let intent = claim.annotations().get(labels::INTENT);
+        Self {
+            has_intent: intent.is_some_and(|it| serde_json::from_str::<Ensemble>(it).is_ok()),
+            facts: facts::claim(claim),
+        }
+    }
+}
+
+/// Of the metadata, retains only the namespace and the annotations, in which the intent ConfigMap
+/// stores state.
+impl Fact for ConfigMap {
+    type Object = Self;
+
+    fn of(map: &Self) -> Self {
+        let texts = map.data.iter().flatten();
+        let texts = texts.filter(|(key, _)| RETAINED_KEYS.contains(&key.as_str()));
+        Self {
+            metadata: ObjectMeta {
+                namespace: map.namespace(),
+                annotations: map.metadata.annotations.clone(),
+                ..ObjectMeta::default()
+            },
+            data: Some(
+                texts
+                    .map(|(key, text)| (key.clone(), text.clone()))
+                    .collect(),
+            ),
+            ..Self::default()
+        }
+    }
+
+    fn edited(map: &Self) -> Option<ExternalEdit> {
+        let editor = editor(&map.metadata).filter(|_| config_map::has_hash_mismatch(map))?;
+        Some(ExternalEdit {
+            object: qualified_name(map),
+            server: None,
+            field: "data".to_owned(),
+            part: EditScope::Value,
+            by: editor.manager.clone().unwrap_or_default(),
+            since: editor.time.as_ref().map(|time| time.0.as_second()),
+        })
+    }
+}
+
+impl Fact for Service {
+    type Object = v1::Service;
+
+    fn of(service: &v1::Service) -> Self {
+        let spec = service.spec.as_ref();
+        let ports = || {
+            spec.and_then(|spec| spec.ports.as_ref())
+                .into_iter()
+                .flatten()
+        };
+        let peer = facts::peer_service(service);
+        Self {
+            address: facts::cluster_ip(service),
+            peer: peer.map(|(name, id)| (name.to_owned(), id)),
+            selector: spec.and_then(|it| it.selector.clone()).unwrap_or_default(),
+            ports: ports().map(|port| port.port).collect(),
+            direct_ports: ports().filter_map(direct_port).collect(),
+            needs_ready: spec.and_then(|it| it.publish_not_ready_addresses) != Some(true),
+        }
+    }
+}
+
+impl Fact for Budget {
+    type Object = PodDisruptionBudget;
+
+    fn of(budget: &PodDisruptionBudget) -> Self {
+        let selector = budget.spec.as_ref().and_then(|it| it.selector.as_ref());
+        let plain = selector.filter(|it| it.match_expressions.iter().flatten().next().is_none());
+        Self {
+            min_available: facts::min_available(budget),
+            selector: plain.and_then(|it| it.match_labels.clone()),
+        }
+    }
+}
+
+/// Returns the port's number if it targets the same container port, by number or by the
+/// convention's name (`client`, `peer` or `election`).
+fn direct_port(port: &ServicePort) -> Option<i32> {
+    let named = [services::CLIENT, services::PEER, services::ELECTION];
+    let leads = match &port.target_port {
+        None => true,
+        Some(IntOrString::Int(number)) => *number == port.port,
+        Some(IntOrString::String(name)) => named.contains(&(name.as_str(), port.port)),
+    };
+    leads.then_some(port.port)
+}

@@ -1,0 +1,304 @@
+//! Collects diagnostics beyond a normal observation, such as the znodes near the root and the
+//! AdminServer reports. The znode scan is bounded and records what it skipped.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+use std::collections::VecDeque;
+use std::ops::RangeInclusive;
+use std::time::Duration;
+
+use futures::future::join_all;
+use futures::join;
+use tokio::time::Instant;
+use tokio::time::timeout;
+
+use crate::cluster::server::access::Access;
+use crate::cluster::server::access::ServerSession;
+use crate::cluster::server::admin_report::properties;
+use crate::cluster::server::admin_report::report;
+use crate::cluster::server::admin_report::running_max_buffer;
+use crate::engine::Context;
+use crate::engine::session::open_any_session;
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
+use crate::ensemble::ServerId;
+use crate::ensemble::max_buffer::encoded_size;
+use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::ManagedBy;
+use crate::ensemble::observed::ProbeResponse;
+use crate::ensemble::observed::inspection::AdminReport;
+use crate::ensemble::observed::inspection::Unseen;
+use crate::ensemble::observed::inspection::Znode;
+use crate::ensemble::observed::inspection::Znodes;
+use crate::manifest;
+use crate::zookeeper::error::Code;
+use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::record::Acl;
+use crate::zookeeper::message::record::Stat;
+
+/// Limits of the znode scan. Its requests are sequential, and each is a round trip to the cluster.
+const MAX_ZNODES: usize = 200;
+const MAX_SCAN_TIME: Duration = Duration::from_secs(3);
+
+/// The scan does not descend into a znode with more children than this.
+const MAX_CHILDREN: usize = 1_000;
+
+/// The child counts for which a child list is read to measure its size. A shorter list is not worth
+/// a request, and a longer one puts too much load on the server.
+const MEASURED_CHILD_COUNTS: RangeInclusive<u64> = 100..=100_000;
+
+/// The maximum scan depth. The root's children are at depth 1.
+const MAX_DEPTH: usize = 2;
+
+/// ZooKeeper's internal subtree.
+const SYSTEM_SUBTREE: &str = "/zookeeper";
+
+/// Adds diagnostics about the ensemble's data, clients and environment to an observation.
+pub(crate) async fn with_diagnostics(context: &Context<'_>, mut seen: Observed) -> Observed {
+    let pods = seen.members.values_mut().filter_map(|it| it.pod.as_mut());
+    let ports = pods.filter(|pod| pod.running).map(async |pod| {
+        pod.admin_port = context.cluster.admin_port_of(&seen.namespace, pod).await;
+    });
+    join_all(ports).await;
+    let (znodes, admins, maker, zones, barriers) = join!(
+        znodes(context, &seen),
+        query_serving(context, &seen, async |server, said| admin_report(
+            server, said, &seen
+        )
+        .await),
+        third_party_details(context, &seen),
+        context.cluster.zones(&seen),
+        barriers(context, &seen)
+    );
+    Observed {
+        znodes,
+        admins: Fact::Known(with_client_pod_names(context, admins).await),
+        maker,
+        zones,
+        barriers,
+        ..seen
+    }
+}
+
+/// Without an intent, only the server knows its `jute.maxbuffer`.
+async fn admin_report(
+    server: &Access<'_>,
+    said: &ProbeResponse,
+    seen: &Observed,
+) -> Option<AdminReport> {
+    let mut report = report(server, said, seen.has_digest_mismatches()).await?;
+    if seen.ensemble().is_none() {
+        report.max_buffer = running_max_buffer(server).await;
+    }
+    Some(report)
+}
+
+/// Adds volume usage if `always` is set or the file sizes suggest that a disk is half full.
+pub(crate) async fn with_volume_usage(
+    context: &Context<'_>,
+    seen: Observed,
+    always: bool,
+) -> Observed {
+    if !always && !seen.members.values().any(looks_half_full) {
+        return seen;
+    }
+    let all = seen.members.values().map(async |member| {
+        let volumes = match member.pod.as_ref().filter(|pod| pod.running) {
+            Some(pod) if pod.mounts.is_empty() => Err("it mounts no claim".to_owned()),
+            Some(pod) => context.cluster.volumes(pod).await,
+            None => Err("it does not run".to_owned()),
+        };
+        (member.id, volumes)
+    });
+    let volumes = Some(join_all(all).await.into_iter().collect());
+    Observed { volumes, ..seen }
+}
+
+fn looks_half_full(member: &Member) -> bool {
+    let size = member
+        .claim
+        .as_ref()
+        .and_then(|it| it.size.parse::<Quantity>().ok());
+    let lengths = member.answer().and_then(|it| it.monitor.as_ref()?.disk);
+    size.zip(lengths)
+        .is_some_and(|(size, lengths)| size.units() <= 2 * i128::from(lengths))
+}
+
+/// Adds the pod name to each client address that uses at least half of its connection limit.
+async fn with_client_pod_names(
+    context: &Context<'_>,
+    mut reports: BTreeMap<ServerId, AdminReport>,
+) -> BTreeMap<ServerId, AdminReport> {
+    let crowds = reports.values_mut().map(|it| &mut it.crowd);
+    for crowd in crowds.filter(|it| (1..=2 * it.connections).contains(&it.limit)) {
+        if let Ok(address) = crowd.address.parse()
+            && let Some(pod) = context.cluster.pod_at(address).await
+        {
+            crowd.address = format!("{address} (pod {pod})");
+        }
+    }
+    reports
+}
+
+/// Network policies may refer to ports by name, and those names are known only for managed pods.
+async fn barriers(context: &Context<'_>, seen: &Observed) -> Fact<BTreeSet<String>> {
+    match seen.ensemble() {
+        Some(ensemble) => {
+            context
+                .cluster
+                .current_blocking_policies(&manifest::build(ensemble))
+                .await
+        }
+        None => Fact::Unknown,
+    }
+}
+
+/// Scans the znodes near the root. Without a quorum, no session can be opened.
+async fn znodes(context: &Context<'_>, seen: &Observed) -> Fact<Znodes> {
+    if seen.leader().is_none()
+        && (seen.external_members().is_empty() || !seen.follows_unseen_leader())
+    {
+        return Fact::Unknown;
+    }
+    let patience = context.cluster.deadline();
+    let look = async {
+        let mut session = open_any_session(context, seen, None, patience).await.ok()?;
+        let znodes = scan_top_levels(&mut session).await.ok();
+        // A failure to close the session does not affect the result.
+        let _ = session.close().await;
+        znodes
+    };
+    let looked = timeout(2 * patience + MAX_SCAN_TIME, look).await;
+    looked.ok().flatten().map_or(Fact::Unknown, Fact::Known)
+}
+
+async fn scan_top_levels(session: &mut ServerSession) -> Result<Znodes, SessionError> {
+    let (mut znodes, until) = (Znodes::default(), Instant::now() + MAX_SCAN_TIME);
+    let mut next = VecDeque::from([("/".to_owned(), 0)]);
+    while let Some((path, depth)) = next.pop_front() {
+        if znodes.seen.len() == MAX_ZNODES || until < Instant::now() {
+            znodes.unseen.push(Unseen::Rest);
+            break;
+        }
+        let stat = match if_readable(session.exists(&path).await)? {
+            Some(Some(stat)) => stat,
+            Some(None) => continue,
+            None => {
+                znodes.unseen.push(Unseen::Forbidden(path));
+                continue;
+            }
+        };
+        let children = usize::try_from(stat.num_children).unwrap_or(0);
+        if depth < MAX_DEPTH && 0 < children {
+            match child_paths(session, &path, children).await? {
+                Ok(paths) => next.extend(paths.into_iter().map(|path| (path, depth + 1))),
+                Err(why) => znodes.unseen.push(why),
+            }
+        }
+        let is_open = depth == 1 && is_world_writable(session, &path).await?;
+        znodes.seen.push(Znode {
+            path,
+            children: children as u64,
+            list_size: None,
+            size: u64::try_from(stat.data_length).unwrap_or(0),
+            is_open,
+        });
+    }
+    measure_lists(session, &mut znodes, until).await;
+    Ok(znodes)
+}
+
+/// Measures the child lists, the longest first, and that one even if the time is up. This comes last because a long list may miss
+/// the request's deadline, which ends the session.
+async fn measure_lists(session: &mut ServerSession, znodes: &mut Znodes, until: Instant) {
+    let long = znodes.seen.iter_mut();
+    let mut long: Vec<&mut Znode> = long
+        .filter(|it| *MEASURED_CHILD_COUNTS.start() <= it.children)
+        .collect();
+    long.sort_by_key(|it| Reverse(it.children));
+    let mut has_time = true;
+    for znode in long {
+        if has_time && MEASURED_CHILD_COUNTS.contains(&znode.children) {
+            let listed = session.get_children2(&znode.path).await.ok();
+            znode.list_size =
+                listed.map(|(names, _)| names.iter().map(|it| encoded_size(it)).sum());
+            has_time = Instant::now() < until;
+        }
+        if znode.list_size.is_none() {
+            let children = usize::try_from(znode.children).unwrap_or(usize::MAX);
+            let why = Unseen::Children(znode.path.clone(), children);
+            if !znodes.unseen.contains(&why) {
+                znodes.unseen.push(why);
+            }
+        }
+    }
+}
+
+/// Returns the children's paths, or the reason for skipping them.
+async fn child_paths(
+    session: &mut ServerSession,
+    path: &str,
+    children: usize,
+) -> Result<Result<Vec<String>, Unseen>, SessionError> {
+    if MAX_CHILDREN < children {
+        return Ok(Err(Unseen::Children(path.to_owned(), children)));
+    }
+    let above = path.trim_end_matches('/');
+    let paths = |(names, _): (Vec<String>, Stat)| {
+        let paths = names.iter().map(|name| format!("{above}/{name}"));
+        paths.filter(|path| path != SYSTEM_SUBTREE).collect()
+    };
+    match session.get_children2(path).await {
+        Err(SessionError::Server(Code::NoAuth)) => Ok(Err(Unseen::Forbidden(path.to_owned()))),
+        answer => Ok(Ok(if_readable(answer)?.map(paths).unwrap_or_default())),
+    }
+}
+
+/// Returns true if the ACL grants `world` more than read access.
+async fn is_world_writable(session: &mut ServerSession, path: &str) -> Result<bool, SessionError> {
+    let list = if_readable(session.get_acl(path).await)?;
+    let is_open = |acl: &Acl| acl.scheme == "world" && acl.perms & !Acl::READ != 0;
+    Ok(list.is_some_and(|(list, _)| list.iter().any(is_open)))
+}
+
+/// Maps `NoAuth` and `NoNode` to `None`.
+fn if_readable<T>(answer: Result<T, SessionError>) -> Result<Option<T>, SessionError> {
+    match answer {
+        Err(SessionError::Server(Code::NoAuth | Code::NoNode)) => Ok(None),
+        answer => answer.map(Some),
+    }
+}
+
+/// Collects the disruption budgets and JVM properties of a third-party ensemble, which has no
+/// intent to read them from.
+async fn third_party_details(context: &Context<'_>, seen: &Observed) -> Option<ManagedBy> {
+    let maker = seen.maker.clone()?;
+    let (budgets, properties) = join!(
+        context.cluster.budgets_of(&maker),
+        query_serving(context, seen, async |server, _| properties(server).await)
+    );
+    Some(ManagedBy {
+        budgets,
+        properties,
+        ..maker
+    })
+}
+
+/// Queries all serving members concurrently, omitting those that do not respond.
+async fn query_serving<T>(
+    context: &Context<'_>,
+    seen: &Observed,
+    ask: impl AsyncFn(&Access<'_>, &ProbeResponse) -> Option<T>,
+) -> BTreeMap<ServerId, T> {
+    let (dial, deadline) = (
+        context.cluster.dial(&seen.namespace),
+        context.cluster.deadline(),
+    );
+    let answers = seen.serving().map(|(member, answer)| async {
+        let server = Access::observed_pod(&*dial, member.pod.as_ref()?, deadline);
+        Some((member.id, ask(&server, answer).await?))
+    });
+    join_all(answers).await.into_iter().flatten().collect()
+}

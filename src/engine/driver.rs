@@ -1,0 +1,316 @@
+//! The driver: observes the ensemble, gets the next step from a planner, performs it, and repeats.
+//! It prints each step before performing it, and the reason for each wait.
+
+mod driven;
+mod endpoints;
+mod observation;
+mod state;
+
+use std::cell::Cell;
+use std::cell::RefCell;
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use crate::cluster::change::announcement::FenceScope;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::observe::poller::Decided;
+use crate::engine::Context;
+use crate::engine::driver::observation::DriverPoller;
+use crate::engine::driver::state::DriverState;
+use crate::engine::driver::state::show_wait_reason;
+use crate::engine::executor::StepOptions;
+use crate::engine::executor::StepOutcome;
+use crate::engine::executor::perform;
+use crate::engine::four_letter::require_probe_permission;
+use crate::engine::lease;
+use crate::engine::lease::ChangeLease;
+use crate::engine::quorum_wait::stage_fingerprint;
+use crate::engine::refusal_hints::Attempt;
+use crate::engine::refusal_hints::RUN_AGAIN;
+use crate::engine::refusal_hints::refusal_error;
+use crate::engine::target::missing_permissions_hint;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::members::scale::PERSIST_DELAY;
+use crate::plan::run_state::Run;
+use crate::plan::simulate;
+use crate::plan::simulate::Plan;
+use crate::plan::step::Next;
+use crate::plan::step::Step;
+use crate::poll;
+use crate::poll::Pace;
+use crate::ui::Format;
+use crate::ui::Progress;
+use crate::ui::render;
+use crate::view::steps::StepsView;
+
+pub(crate) use crate::engine::driver::driven::DriveResult;
+
+/// How long a transient refusal is retried, for example during an election or a server's restart.
+const TRANSIENT_GRACE: Duration = Duration::from_secs(10);
+
+/// The delay after an unconfirmed step. Each attempt opens a session, which is a write.
+const RETRY_DELAY: Duration = Duration::from_secs(1);
+
+/// The maximum age of an observation on which a reconfig is based. It is shorter than the time for
+/// which the member list must be stable before a server is stopped, so by then any reconfig decided
+/// by another run has completed or been abandoned.
+const MAX_OBSERVATION_AGE: Duration = Duration::from_secs(PERSIST_DELAY.unsigned_abs() - 1);
+
+/// Previews or runs a planner against one ensemble.
+pub(crate) struct Drive<'a, N> {
+    pub(crate) context: &'a Context<'a>,
+    pub(crate) name: &'a EnsembleName,
+    /// The operation's wording and hints for error messages.
+    pub(crate) attempt: Attempt<'a>,
+    /// The planner.
+    pub(crate) next: N,
+    /// Derives the desired state from the current one.
+    pub(crate) desired: &'a dyn Fn(&Ensemble) -> Ensemble,
+    pub(crate) apply_options: ApplyOptions<'a>,
+    pub(crate) timeout: Duration,
+    /// With JSON or YAML, the steps completed before a failure are printed in this format.
+    pub(crate) output: &'a Format,
+}
+
+/// Returns true if there is nothing to do or wait for, so no change lease is needed.
+pub(crate) fn is_idle(seen: &Observed, plan: &Plan) -> bool {
+    plan.steps.is_empty() && plan.waits.is_none() && seen.change.is_none() && !seen.updating
+}
+
+impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
+    /// Simulates the plan from `seen` to its goal, assuming that no step fails. Observes again
+    /// after a transient refusal.
+    pub(crate) async fn preview(
+        &self,
+        aim: &ChangeGoal,
+        seen: &Observed,
+    ) -> Result<(Observed, Plan), Error> {
+        let began = Instant::now();
+        let progress = RefCell::new(Progress::new(self.context.ui));
+        let memory = RefCell::new(DriverState::default());
+        let look = DriverPoller::new(self.context, self.name);
+        let first = Cell::new(Some(seen.clone()));
+        let step = || async {
+            let seen = match first.take() {
+                None => look.observe_fully(&memory).await?,
+                first => first,
+            };
+            let Some(seen) = seen else { return Ok(None) };
+            lease::check_conflict(self.context, &seen, aim, &self.attempt).await?;
+            match simulate::plan(seen.clone(), Run::default(), &self.next) {
+                Ok(plan) => Ok(Some((seen, plan))),
+                Err(refusal) if refusal.is_transient() && began.elapsed() < TRANSIENT_GRACE => {
+                    show_wait_reason(&memory, &progress, &seen, refusal.to_string());
+                    Ok(None)
+                }
+                Err(refusal) => {
+                    Err(refusal_error(self.context, &seen, &refusal, &self.attempt).await)
+                }
+            }
+        };
+        // Not `until`: the user cannot be prompted once signal handlers are installed.
+        let result = poll::within(self.timeout, step).await;
+        result.map_err(|error| self.explain_error(error, memory.into_inner()))
+    }
+
+    /// Acquires the change lease.
+    pub(crate) async fn acquire_lease(
+        &self,
+        aim: &ChangeGoal,
+        relied: FenceScope,
+    ) -> Result<ChangeLease<'a>, Error> {
+        lease::acquire(self.context, self.name, aim, relied, &self.attempt).await
+    }
+
+    /// Runs the plan until it completes or another change preempts it.
+    pub(crate) async fn run(&self, taken: &ChangeLease<'_>) -> Result<DriveResult, Error> {
+        let began = Instant::now();
+        let progress = RefCell::new(Progress::new(self.context.ui));
+        let memory = RefCell::new(DriverState::default());
+        let pace = Pace::with_notifications(self.context.cluster.watch_pods(self.name));
+        let look = DriverPoller::new(self.context, self.name);
+        let decide = |seen: &Observed| {
+            let memory = &mut *memory.borrow_mut();
+            memory.record_observation(seen, began);
+            (self.next)(seen, &memory.run)
+        };
+        let step = || async {
+            let Some(decided) = look
+                .observe_and_decide(&memory, pace.is_quiet(), decide)
+                .await?
+            else {
+                return Ok(None);
+            };
+            let Decided { seen, looked, next } = decided;
+            pace.record_state(stage_fingerprint(&seen));
+            let next = self.check_lease(taken, &seen, next).await;
+            if !matches!(next, Next::Refuse(_)) {
+                memory.borrow_mut().refused_since = None;
+            }
+            match next {
+                Next::Done => Ok(Some(seen)),
+                Next::Wait(reason) => {
+                    require_probe_permission(self.context, &seen).await?;
+                    if reason.may_end_soon(&seen) {
+                        pace.expect_change();
+                    }
+                    show_wait_reason(&memory, &progress, &seen, reason.to_string());
+                    Ok(None)
+                }
+                Next::Refuse(refusal) => {
+                    show_wait_reason(&memory, &progress, &seen, refusal.to_string());
+                    let since = *memory
+                        .borrow_mut()
+                        .refused_since
+                        .get_or_insert_with(Instant::now);
+                    if refusal.is_transient() && since.elapsed() < TRANSIENT_GRACE {
+                        Ok(None)
+                    } else {
+                        Err(refusal_error(self.context, &seen, &refusal, &self.attempt).await)
+                    }
+                }
+                Next::Do(step) => {
+                    taken.mark_begun();
+                    pace.record_state(step.to_string());
+                    let is_new = memory.borrow().last_attempt.as_ref() != Some(&step);
+                    if is_new && step.is_immediate() {
+                        pace.skip_wait();
+                    }
+                    self.perform_step(&memory, taken, &seen, step, looked)
+                        .await?;
+                    Ok(None)
+                }
+            }
+        };
+        let result = poll::until_with_pace(&pace, self.timeout, step).await;
+        drop(progress);
+        let memory = memory.into_inner();
+        match result {
+            Ok(seen) => Ok(DriveResult {
+                seen,
+                steps: memory.steps,
+            }),
+            Err(error) => Err(self.report_failure(error, memory)),
+        }
+    }
+
+    fn report_failure(&self, error: Error, memory: DriverState) -> Error {
+        let (steps, error) = (memory.steps.clone(), self.explain_error(error, memory));
+        let namespace = &self.context.cluster.namespace;
+        let view = StepsView::done(self.name, namespace, steps, Some(error.to_string()));
+        let is_wanted = matches!(self.output, Format::Json | Format::Yaml);
+        if is_wanted && let Ok(text) = render(&view, self.output, true, false) {
+            // A write error must not hide the original failure.
+            let _ = self.context.ui.data(&text);
+        }
+        error
+    }
+
+    /// Renews the lease, or replaces `next` with a refusal if the lease was lost. `Done` stays
+    /// valid without the lease, unless a running `delete` may be the reason for it.
+    async fn check_lease(&self, taken: &ChangeLease<'_>, seen: &Observed, next: Next) -> Next {
+        let other = seen.change.as_ref();
+        let is_deleted = other.is_some_and(|it| it.aim.verb == Operation::Delete);
+        match next {
+            _ if taken.is_held_in(seen) => {
+                taken.renew(seen).await;
+                next
+            }
+            Next::Done if !is_deleted => next,
+            Next::Refuse(_) => next,
+            _ => Next::Refuse(lease::preempted_refusal(other, seen.now)),
+        }
+    }
+
+    /// Prints and performs a step. A retry prints neither the step nor an unchanged reason again.
+    async fn perform_step(
+        &self,
+        memory: &RefCell<DriverState>,
+        taken: &ChangeLease<'_>,
+        seen: &Observed,
+        step: Step,
+        looked: Instant,
+    ) -> Result<(), Error> {
+        let Some(have) = seen.ensemble() else {
+            return Ok(());
+        };
+        let again = memory.borrow_mut().last_attempt.replace(step.clone());
+        if again.as_ref() != Some(&step) {
+            let place = memory.borrow_mut().step_prefix(seen, &self.next);
+            self.context.ui.status(&format!("{place}{step}"));
+        }
+        let desired = (self.desired)(have);
+        let id = taken.id();
+        let making = ApplyOptions {
+            held: Some(taken.fence_token(&id)),
+            ..self.apply_options
+        };
+        let how = StepOptions {
+            apply_options: making,
+            deadline: looked + MAX_OBSERVATION_AGE,
+        };
+        match perform(self.context, seen, &desired, &step, how).await? {
+            StepOutcome::Done => {
+                memory.borrow_mut().record_step(step.clone());
+                let warning = endpoints::remove(self.context, seen, &step).await;
+                if let Some(warning) = warning.filter(|_| !memory.borrow().warned_of_endpoints) {
+                    memory.borrow_mut().warned_of_endpoints = true;
+                    self.context.ui.warning(&warning);
+                }
+            }
+            StepOutcome::Unconfirmed(why) => {
+                if memory.borrow().last != why {
+                    self.context.ui.status(&format!("  looking again: {why}"));
+                }
+                memory.borrow_mut().record_retry(step, why);
+                tokio::time::sleep(RETRY_DELAY).await;
+            }
+        }
+        Ok(())
+    }
+
+    fn timeout_message(&self, last: &str) -> String {
+        let (what, name) = (self.attempt.action, self.name);
+        let colon = if last.is_empty() { "" } else { ": " };
+        format!("could not {what} ensemble {name} in time{colon}{last}")
+    }
+
+    /// Adds context and hints to a timeout or an interruption.
+    fn explain_error(&self, error: Error, memory: DriverState) -> Error {
+        let status = format!("kubectl zk status {}", self.name);
+        let status = self.context.in_namespace(&status);
+        let DriverState {
+            last, missing, run, ..
+        } = memory;
+        let again = if run.acted {
+            &self.attempt.resume_hint
+        } else {
+            RUN_AGAIN
+        };
+        let error = if missing.is_empty() || error.lacks.is_some() {
+            error
+        } else {
+            error.hint(missing_permissions_hint(missing))
+        };
+        match error.kind {
+            Kind::Deadline => Error {
+                message: self.timeout_message(&last),
+                hints: error.hints.clone(),
+                ..Error::new(Kind::Deadline, "").caused_by(error)
+            }
+            .hint(status)
+            .hint(again),
+            Kind::Interrupted | Kind::Terminated => {
+                error.hint(format!("nothing is lost: {again}")).hint(status)
+            }
+            _ => error,
+        }
+    }
+}

@@ -1,0 +1,329 @@
+//! Performs one step of a plan. An unknown outcome is reported to the driver, which observes again.
+
+mod reconfig;
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use jiff::Timestamp;
+use tokio::time::Instant;
+
+use crate::cluster::Cluster;
+use crate::cluster::Fault;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::intent::Written;
+use crate::cluster::change::update::UpdateOutcome;
+use crate::engine::Context;
+use crate::engine::quorum_wait;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::intent::roles::Roles;
+use crate::ensemble::membership::Role;
+use crate::ensemble::membership::ServerLine;
+use crate::ensemble::observed::Fact;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::step::Step;
+use crate::poll;
+use crate::zookeeper::message::MembershipChange;
+use crate::zookeeper::message::Reconfig;
+
+/// The grace period in seconds for a server that is down. It has nothing to finish, because
+/// acknowledged writes are on its disk, and a frozen process does not handle signals.
+const DOWN_GRACE_SECONDS: u32 = 10;
+
+pub(crate) enum StepOutcome {
+    Done,
+    /// The step failed or its result is unknown, for the given reason. The next observation
+    /// decides.
+    Unconfirmed(String),
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct StepOptions<'a> {
+    /// The apply options, including the lease that guards the writes.
+    pub(crate) apply_options: ApplyOptions<'a>,
+    /// The time after which the observation is too old to base a reconfig on.
+    pub(crate) deadline: Instant,
+}
+
+pub(crate) async fn perform(
+    context: &Context<'_>,
+    seen: &Observed,
+    desired: &Ensemble,
+    step: &Step,
+    StepOptions {
+        apply_options: making,
+        deadline: by,
+    }: StepOptions<'_>,
+) -> Result<StepOutcome, Error> {
+    let (cluster, name) = (context.cluster, &seen.name);
+    // Check the lease after reading the objects to be changed: a later command writes to those
+    // first.
+    if let StepOutcome::Unconfirmed(why) =
+        outcome_of(cluster.check_optional_fence(making.held).await)?
+    {
+        return Ok(StepOutcome::Unconfirmed(why));
+    }
+    match step {
+        Step::Seal => quorum_wait::seal(context, seen)
+            .await
+            .map(|_| StepOutcome::Done),
+        Step::Intend { .. } => {
+            outcome_of_intent_write(cluster.set_intent(seen, desired, &seen.leaving).await)
+        }
+        Step::Budget { servers } => outcome_of(cluster.set_budget(desired, *servers, making).await),
+        Step::Start { servers } => {
+            outcome_of(cluster.start_servers(desired, servers, making).await)
+        }
+        Step::Reconfigure {
+            join,
+            leave,
+            version,
+            via,
+        } => {
+            let joining = joining_entries(seen, join)?;
+            let leaving = leave.iter().copied().collect();
+            let change = incremental(joining, leaving, *version);
+            reconfig::reconfigure(context, seen, *via, &change, by).await
+        }
+        Step::Restate {
+            server,
+            version,
+            via,
+        } => {
+            if let StepOutcome::Unconfirmed(why) =
+                outcome_of(rewrite_addresses(cluster, seen, making).await)?
+            {
+                return Ok(StepOutcome::Unconfirmed(why));
+            }
+            let joining = readdressed_entry(seen, *server)?;
+            let change = incremental(joining, Vec::new(), *version);
+            reconfig::reconfigure(context, seen, *via, &change, by).await
+        }
+        Step::Barrier { via } => reconfig::barrier(context, seen, *via, by).await,
+        Step::Mark { servers } => match mark_for_restart(cluster, seen, servers).await {
+            // The object is being deleted, which the next observation will show.
+            Err(fault) if fault.is_not_found() => Ok(StepOutcome::Unconfirmed(fault.to_string())),
+            marked => outcome_of(marked),
+        },
+        Step::Restart { server, serves, .. } => {
+            outcome_of(restart(cluster, seen, *server, *serves).await)
+        }
+        Step::WriteIntent { desired, .. } => {
+            outcome_of_intent_write(cluster.write_desired(seen, desired).await)
+        }
+        Step::Apply { objects, .. } => {
+            match cluster.apply_changed(desired, objects, making).await {
+                Ok(UpdateOutcome::Deleting(sets)) => {
+                    let why = format!("{} is deleted first, and then recreated", sets.join(", "));
+                    Ok(StepOutcome::Unconfirmed(why))
+                }
+                applied => outcome_of(applied.map(drop)),
+            }
+        }
+        Step::Grow { servers, size } => outcome_of(cluster.grow_disks(name, servers, size).await),
+        Step::Empty { server, force } => {
+            outcome_of(delete_disk_and_pod(cluster, seen, *server, *force).await)
+        }
+        Step::Stop { servers } => {
+            let sets = match cluster.stateful_sets_of(name, servers).await {
+                Ok(sets) => sets,
+                Err(fault) => return outcome_of(Err(fault)),
+            };
+            let set = cluster.set_intent(seen, desired, servers).await;
+            match outcome_of_intent_write(set)? {
+                StepOutcome::Done => outcome_of(cluster.remove_all(&sets).await),
+                stale @ StepOutcome::Unconfirmed(_) => Ok(stale),
+            }
+        }
+        Step::Remove { services, disks } => {
+            remove_leftovers(cluster, seen, desired, services, disks, making).await
+        }
+    }
+}
+
+async fn remove_leftovers(
+    cluster: &Cluster,
+    seen: &Observed,
+    desired: &Ensemble,
+    services: &BTreeSet<ServerId>,
+    disks: &BTreeSet<ServerId>,
+    making: ApplyOptions<'_>,
+) -> Result<StepOutcome, Error> {
+    // List the objects before comparing the intent, because a newer intent may need them
+    // again.
+    let remains = match cluster.leftover_objects(&seen.name, services, disks).await {
+        Ok(remains) => remains,
+        Err(fault) => return outcome_of(Err(fault)),
+    };
+    let same = outcome_of_intent_write(cluster.set_intent(seen, desired, &seen.leaving).await)?;
+    let StepOutcome::Done = same else {
+        return Ok(same);
+    };
+    let gone = outcome_of(cluster.remove_all(&remains).await)?;
+    let StepOutcome::Done = gone else {
+        return Ok(gone);
+    };
+    let written = outcome_of(cluster.write_addresses(desired, making).await.map(drop))?;
+    let StepOutcome::Done = written else {
+        return Ok(written);
+    };
+    let set = cluster.set_intent(seen, desired, &[].into()).await;
+    wait_for_claim_deletion(cluster, seen, disks).await;
+    outcome_of_intent_write(set)
+}
+
+/// Waits briefly for deleted claims to disappear. A claim stays until a controller has seen that no
+/// pod uses it. If that takes longer, the next observation finds it again.
+async fn wait_for_claim_deletion(cluster: &Cluster, seen: &Observed, disks: &BTreeSet<ServerId>) {
+    let gone = || async {
+        let left = cluster
+            .leftover_objects(&seen.name, &[].into(), disks)
+            .await?;
+        Ok::<_, Error>(left.iter().all(|disk| !disk.going).then_some(()))
+    };
+    poll::within(Duration::from_secs(10), gone).await.ok();
+}
+
+/// Rewrites the address file only if it exists, because creating it needs another permission.
+async fn rewrite_addresses(
+    cluster: &Cluster,
+    seen: &Observed,
+    making: ApplyOptions<'_>,
+) -> Result<(), Fault> {
+    match (&seen.addresses, seen.ensemble()) {
+        (Fact::Known(Some(_)), Some(ensemble)) => {
+            cluster.write_addresses(ensemble, making).await.map(drop)
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Marks the pod templates for a restart. Uses the announced mark, so that a rerun of the command
+/// recognises them.
+async fn mark_for_restart(
+    cluster: &Cluster,
+    seen: &Observed,
+    servers: &BTreeSet<ServerId>,
+) -> Result<(), Fault> {
+    let announced = seen.change.as_ref().and_then(|change| change.mark.clone());
+    let mark = announced.unwrap_or_else(|| Timestamp::now().to_string());
+    cluster.mark_templates(&seen.name, servers, &mark).await
+}
+
+/// Restarts exactly the observed pod, by eviction if it is serving and ready. An unready pod
+/// receives no clients and is deleted, because its disruption budget would block an eviction
+/// forever.
+async fn restart(
+    cluster: &Cluster,
+    seen: &Observed,
+    id: ServerId,
+    serves: bool,
+) -> Result<(), Fault> {
+    let Some(pod) = seen.members.get(&id).and_then(|member| member.pod.as_ref()) else {
+        return Ok(());
+    };
+    match serves {
+        true if pod.ready => cluster.evict(pod).await,
+        true => cluster.delete_pod(pod, None).await,
+        false => cluster.delete_pod(pod, Some(DOWN_GRACE_SECONDS)).await,
+    }
+}
+
+/// Deletes the claim before the pod, so that the claim disappears with the pod and the next pod
+/// gets a new one.
+async fn delete_disk_and_pod(
+    cluster: &Cluster,
+    seen: &Observed,
+    id: ServerId,
+    force: bool,
+) -> Result<(), Fault> {
+    let Some(member) = seen.members.get(&id) else {
+        return Ok(());
+    };
+    if let Some(claim) = &member.claim {
+        cluster.delete_claim(claim).await?;
+    }
+    match &member.pod {
+        Some(pod) => cluster.delete_pod(pod, force.then_some(0)).await,
+        None => Ok(()),
+    }
+}
+
+fn outcome_of(result: Result<(), Fault>) -> Result<StepOutcome, Error> {
+    match result {
+        Ok(()) => Ok(StepOutcome::Done),
+        Err(fault) if fault.is_transient() || fault.is_stale() => {
+            Ok(StepOutcome::Unconfirmed(fault.to_string()))
+        }
+        Err(fault) => Err(fault.into()),
+    }
+}
+
+fn outcome_of_intent_write(result: Result<Written, Fault>) -> Result<StepOutcome, Error> {
+    match result {
+        Ok(Written::Stale) => {
+            let why = "someone else has changed the ensemble's intent: looking again";
+            Ok(StepOutcome::Unconfirmed(why.to_owned()))
+        }
+        result => outcome_of(result.map(|_| ())),
+    }
+}
+
+fn incremental(
+    joining: BTreeMap<ServerId, ServerLine>,
+    leaving: Vec<ServerId>,
+    version: u64,
+) -> Reconfig {
+    Reconfig {
+        change: MembershipChange::Incremental { joining, leaving },
+        expected_version: Some(version),
+    }
+}
+
+/// Builds member list entries. A joining server gets its Service's address, and an existing member
+/// keeps its entry with the new role.
+fn joining_entries(seen: &Observed, join: &Roles) -> Result<BTreeMap<ServerId, ServerLine>, Error> {
+    let listed = |id: &ServerId| Some(seen.committed()?.servers.get(id)?.clone());
+    let line = |(id, role): (&ServerId, &Role)| {
+        let line = match listed(id) {
+            Some(line) => line,
+            None => ServerLine::with_default_ports(address(seen, *id)?),
+        };
+        Ok((
+            *id,
+            ServerLine {
+                role: *role,
+                ..line
+            },
+        ))
+    };
+    join.iter().map(line).collect()
+}
+
+fn readdressed_entry(
+    seen: &Observed,
+    id: ServerId,
+) -> Result<BTreeMap<ServerId, ServerLine>, Error> {
+    let host = address(seen, id)?;
+    let listed = seen.committed().and_then(|list| list.servers.get(&id));
+    let line = listed
+        .cloned()
+        .unwrap_or_else(|| ServerLine::with_default_ports(host.clone()));
+    Ok([(id, ServerLine { host, ..line })].into())
+}
+
+fn address(seen: &Observed, id: ServerId) -> Result<String, Error> {
+    let member = seen.members.get(&id);
+    let address = member.and_then(|member| member.address.clone());
+    address.ok_or_else(|| {
+        let service = seen.name.peer_service(id);
+        Error::new(
+            Kind::Cluster,
+            format!("server {id} has no address: Service {service} has none, or is missing"),
+        )
+    })
+}

@@ -1,0 +1,147 @@
+//! Sends four-letter words to one server, with its AdminServer as a fallback.
+
+use std::time::Duration;
+
+use crate::cluster::Unreachable;
+use crate::cluster::server::access::Access;
+use crate::engine::Context;
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::observed::Probe;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::ui::format::serialize;
+use crate::zookeeper::admin;
+use crate::zookeeper::four_letter::query::QueryError;
+use crate::zookeeper::four_letter::query::query_word;
+use crate::zookeeper::four_letter::word::Word;
+
+/// The probe timeout for a server that is starting.
+pub(crate) const STARTUP_PROBE_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// A four-letter-word client for one server.
+pub(crate) struct FourLetterClient<'a> {
+    pub(crate) context: &'a Context<'a>,
+    pub(crate) seen: &'a Observed,
+    pub(crate) server: Access<'a>,
+    pub(crate) id: ServerId,
+}
+
+impl FourLetterClient<'_> {
+    /// Sends `word` and returns the response. Falls back to the AdminServer if the word is not
+    /// whitelisted or the server drops the connection.
+    pub(crate) async fn query(&self, word: Word) -> Result<Vec<u8>, Error> {
+        let dialled = self.server.client().await;
+        let stream = dialled.map_err(|why| self.dial_error(word, &why))?;
+        match query_word(stream, word, self.server.deadline()).await {
+            Ok(answer) => Ok(answer),
+            Err(QueryError::NotWhitelisted) => {
+                let why = format!("{} is not in 4lw.commands.whitelist", word.as_str());
+                self.query_admin(word, &why, self.not_whitelisted(word))
+                    .await
+            }
+            // Before its 128th transaction, a server has no digest to report.
+            Err(QueryError::Empty) if word == Word::Hash => Ok(Vec::new()),
+            Err(silence @ (QueryError::Empty | QueryError::Broken(_))) => {
+                let failed = self.query_error(word, &silence);
+                self.query_admin(word, &silence.to_string(), failed).await
+            }
+            Err(silence) => Err(self.query_error(word, &silence)),
+        }
+    }
+
+    /// Queries the AdminServer, which has no whitelist and no connection limit. Returns `failed` if
+    /// that fails too.
+    async fn query_admin(&self, word: Word, why: &str, failed: Error) -> Result<Vec<u8>, Error> {
+        let command = word.admin_command();
+        let stream = match self.server.admin().await {
+            Ok(stream) => stream,
+            Err(error) => return Err(failed.caused_by(error)),
+        };
+        let answer = match admin::command(stream, command, self.server.deadline()).await {
+            Ok(answer) => answer,
+            Err(error) => return Err(failed.caused_by(error)),
+        };
+        self.context.ui.status(&format!(
+            "server {}: {why}; this is the AdminServer's {command} instead",
+            self.id,
+        ));
+        Ok(serialize::json(&answer)?.into_bytes())
+    }
+
+    fn not_whitelisted(&self, word: Word) -> Error {
+        let text = format!(
+            "server {} does not answer {}: the word is not in its 4lw.commands.whitelist, and its AdminServer does not provide it either",
+            self.id,
+            word.as_str()
+        );
+        Error::new(Kind::Cluster, text).hint(self.whitelist_hint())
+    }
+
+    /// Explains how to whitelist the word. Only pods were observed, so a managed server is
+    /// recognised by its pod's owner.
+    fn whitelist_hint(&self) -> String {
+        let name = &self.seen.name;
+        let pod = self
+            .seen
+            .members
+            .get(&self.id)
+            .and_then(|it| it.pod.as_ref());
+        let ours = format!("statefulset/{}", name.stateful_set(self.id));
+        if self.seen.maker.is_some() || pod.and_then(|pod| pod.owner.as_ref()) != Some(&ours) {
+            return "add the word to 4lw.commands.whitelist in zoo.cfg".to_owned();
+        }
+        let update = format!("kubectl zk update {name} --config '4lw.commands.whitelist=*'");
+        format!(
+            "to allow all words, with a rolling restart: {}",
+            self.context.in_namespace(&update)
+        )
+    }
+
+    fn dial_error(&self, word: Word, why: &Unreachable) -> Error {
+        let error = self.query_error(word, why);
+        match why {
+            Unreachable::Forbidden(denied) => error.lacking(denied),
+            _ => error,
+        }
+    }
+
+    fn query_error(&self, word: Word, why: &dyn std::error::Error) -> Error {
+        Error::new(
+            Kind::Cluster,
+            format!(
+                "server {} does not answer {}: {why}",
+                self.id,
+                word.as_str()
+            ),
+        )
+    }
+}
+
+/// Fails if the user lacks the permission to probe the servers, because waiting would be pointless.
+pub(crate) async fn require_probe_permission(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<(), Error> {
+    let forbidden = |member: &Member| matches!(member.probe, Probe::Forbidden(_));
+    let member = seen.members.values().find(|it| forbidden(it));
+    let Some((member, pod)) = member.and_then(|member| Some((member, member.pod.as_ref()?))) else {
+        return Ok(());
+    };
+    let dial = context.cluster.dial(&seen.namespace);
+    let asker = FourLetterClient {
+        seen,
+        context,
+        server: Access::observed_pod(
+            &*dial,
+            pod,
+            context.cluster.patience.of(STARTUP_PROBE_TIMEOUT),
+        ),
+        id: member.id,
+    };
+    match asker.query(Word::Srvr).await {
+        Err(error) if error.lacks.is_some() => Err(error),
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,221 @@
+//! Acquires the change lease, which decides which command may change an ensemble. A change is
+//! announced before its first step, and fences the objects that it relies on.
+
+mod holder;
+
+use jiff::Timestamp;
+
+use crate::cluster::Fault;
+use crate::cluster::change::announcement::FenceScope;
+use crate::cluster::change::intent::Written;
+use crate::cluster::server::probe_options::ProbeOptions;
+use crate::engine::Context;
+use crate::engine::identity;
+pub(crate) use crate::engine::lease::holder::ChangeLease;
+use crate::engine::lease::holder::LEASE_TIMEOUT;
+use crate::engine::refusal_hints::Attempt;
+use crate::engine::refusal_hints::refusal_error;
+use crate::engine::retry::LastTransientFault;
+use crate::engine::target::deleted_error;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::observed::change_state::revert_command;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::conflict;
+use crate::plan::conflict::Resolution;
+use crate::plan::refusal::Refusal;
+use crate::poll;
+
+/// Announces a change and fences the objects that it relies on.
+///
+/// # Errors
+/// A conflicting change is announced, the ensemble was deleted, or a request fails.
+pub(crate) async fn acquire<'a>(
+    context: &'a Context<'a>,
+    name: &'a EnsembleName,
+    aim: &ChangeGoal,
+    relied: FenceScope,
+    attempt: &Attempt<'_>,
+) -> Result<ChangeLease<'a>, Error> {
+    let passing = LastTransientFault::default();
+    // Not `until`: nothing has started yet, so a signal may end the process immediately.
+    let taken = poll::within(LEASE_TIMEOUT, || async {
+        passing.record(announce(context, name, aim, attempt).await?)
+    });
+    let taken = taken
+        .await
+        .map_err(|error| passing.replace_timeout(error))?;
+    let Acquisition { change, before } = taken;
+    let goes_on = before.as_ref().is_some_and(|it| it.id == change.id);
+    // The state left by an unfinished seeding must stay covered by an announcement.
+    let follows_seeding = before.as_ref().is_some_and(|it| it.aim.verb.reseeds_data());
+    let taken = ChangeLease::new(context, name, change, goes_on || follows_seeding);
+    // A finished change has no requests in flight, so it is enough to fence the disks, which is
+    // cheapest.
+    let relied = if before.is_some() && !goes_on {
+        relied
+    } else {
+        FenceScope::Disks
+    };
+    taken.abandon_on_error(taken.fence(relied)).await?;
+    Ok(taken)
+}
+
+struct Acquisition {
+    change: Announcement,
+    /// The previous announcement.
+    before: Option<Announcement>,
+}
+
+/// Observes and makes one attempt to announce. Returns `None` after losing a race, so that the
+/// caller retries.
+async fn announce(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    aim: &ChangeGoal,
+    attempt: &Attempt<'_>,
+) -> Result<Result<Option<Acquisition>, Fault>, Error> {
+    let seen = match Box::pin(observe_change(context, name)).await {
+        Ok(Some(seen)) => seen,
+        Ok(None) => return Err(deleted_error(context, name)),
+        Err(fault) => return Ok(Err(fault)),
+    };
+    let turn = conflict::resolve_observed(aim, &seen);
+    if let Resolution::Refused(why) = turn {
+        let refusal = busy_refusal(context, &seen, why);
+        return Err(refusal_error(context, &seen, &refusal, attempt).await);
+    }
+    let change = announcement_for(context, aim, &turn, seen.change.as_ref()).await?;
+    let change = match turn {
+        Resolution::GoesOn => change,
+        _ => Announcement {
+            disk: replaced_claim_uid(aim, &seen),
+            ..change
+        },
+    };
+    let before = seen.change;
+    let set = context
+        .cluster
+        .announce(name, before.as_ref(), Some(&change));
+    Ok(match set.await {
+        Ok(Written::Done) => Ok(Some(Acquisition { change, before })),
+        Ok(Written::Stale) => Ok(None),
+        Err(fault) => Err(fault),
+    })
+}
+
+/// Probes the servers only if a change is announced, to determine its progress.
+async fn observe_change(
+    context: &Context<'_>,
+    name: &EnsembleName,
+) -> Result<Option<Observed>, Fault> {
+    let cluster = context.cluster;
+    match cluster.observe(name, ProbeOptions::nobody()).await? {
+        Some(seen) if seen.change.is_some() => cluster.observe(name, ProbeOptions::default()).await,
+        seen => Ok(seen),
+    }
+}
+
+/// Returns the claim UID of the server to be replaced.
+fn replaced_claim_uid(aim: &ChangeGoal, seen: &Observed) -> Option<String> {
+    let id = aim
+        .servers
+        .first()
+        .filter(|_| aim.verb == Operation::Replace)?;
+    let claim = seen.members.get(id)?.claim.as_ref()?;
+    Some(claim.uid.clone())
+}
+
+/// Fails if `aim` conflicts with the announced change. Runs before any prompt or write.
+pub(crate) async fn check_conflict(
+    context: &Context<'_>,
+    seen: &Observed,
+    aim: &ChangeGoal,
+    attempt: &Attempt<'_>,
+) -> Result<(), Error> {
+    match conflict::resolve_observed(aim, seen) {
+        Resolution::Refused(why) => {
+            let refusal = busy_refusal(context, seen, why);
+            Err(refusal_error(context, seen, &refusal, attempt).await)
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Builds the announcement: the existing one if this command resumes it, otherwise a new one.
+pub(crate) async fn announcement_for(
+    context: &Context<'_>,
+    aim: &ChangeGoal,
+    turn: &Resolution,
+    announced: Option<&Announcement>,
+) -> Result<Announcement, Error> {
+    let now = context.cluster.now();
+    if let (Resolution::GoesOn, Some(change)) = (turn, announced) {
+        return Ok(Announcement {
+            seen: now,
+            left: false,
+            continued: true,
+            ..change.clone()
+        });
+    }
+    Ok(Announcement {
+        id: identity::change_id()?,
+        aim: aim.clone(),
+        since: now,
+        seen: now,
+        disk: None,
+        seeded: announced
+            .filter(|it| it.aim.verb.reseeds_data())
+            .and_then(|it| it.seeded.clone()),
+        mark: (aim.verb == Operation::Restart).then(|| Timestamp::now().to_string()),
+        by: context.cluster.current_user().await,
+        left: false,
+        continued: false,
+    })
+}
+
+/// Describes the conflicting change, with commands to finish or revert it.
+fn busy_refusal(context: &Context<'_>, seen: &Observed, why: &'static str) -> Refusal {
+    let change = seen.change.clone().unwrap_or_else(Announcement::unreadable);
+    let typed = |command: Option<String>| command.map(|it| context.in_namespace(&it));
+    Refusal::Busy {
+        told: change.describe(seen.now),
+        driven: change.is_lease_held(seen.now),
+        why,
+        go_on: typed(change.aim.command(&seen.name)),
+        back: typed(revert_command(&change.aim, seen)),
+    }
+}
+
+/// Builds the error for a request that was not sent because the lease was preempted.
+pub(crate) async fn preempted_error(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    what: &str,
+) -> Error {
+    let announced = match context.cluster.announced(name).await {
+        Err(fault) if fault.is_not_found() => return deleted_error(context, name),
+        Err(fault) => return fault.into(),
+        Ok(announced) => announced,
+    };
+    let refusal = preempted_refusal(announced.as_ref(), context.cluster.now());
+    let text = format!("cannot {what} ensemble {name}: {refusal}");
+    let status = context.in_namespace(&format!("kubectl zk status {name}"));
+    Error::new(Kind::Refused, text).hint(status)
+}
+
+/// Describes how the lease was lost. Of two `scale` targets, the later one wins.
+pub(crate) fn preempted_refusal(announced: Option<&Announcement>, now: i64) -> Refusal {
+    match announced {
+        Some(other) if other.aim.verb == Operation::Scale => Refusal::Superseded {
+            voters: other.aim.voters.unwrap_or(0).into(),
+            observers: other.aim.observers.unwrap_or(0).into(),
+        },
+        Some(other) => Refusal::TakenOver(other.describe(now)),
+        None => Refusal::Ended,
+    }
+}

@@ -1,0 +1,77 @@
+//! Prints the result of a plan: the steps of a dry run, or the completed steps or final status.
+
+use crate::engine::Context;
+use crate::engine::driver::DriveResult;
+use crate::ensemble::Observed;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
+use crate::health;
+use crate::plan::simulate::Plan;
+use crate::plan::step::Step;
+use crate::ui::Format;
+use crate::ui::View;
+use crate::ui::render;
+use crate::view::status::EnsembleStatus;
+use crate::view::steps::StepsView;
+
+/// Returns the plan's steps. Fails if they cannot all be predicted, for example without a quorum.
+pub(crate) fn require_complete_plan(
+    context: &Context<'_>,
+    seen: &Observed,
+    plan: Plan,
+) -> Result<Vec<Step>, Error> {
+    let Some(reason) = plan.waits else {
+        return Ok(plan.steps);
+    };
+    let name = &seen.name;
+    let text = format!("cannot tell what would be done to ensemble {name}: {reason}");
+    let status = context.in_namespace(&format!("kubectl zk status {name}"));
+    Err(Error::new(Kind::Refused, text).hint(status))
+}
+
+/// Prints the steps of a dry run. `what` completes "ensemble/zk WHAT (dry run)".
+pub(crate) fn print_dry_run(
+    context: &Context<'_>,
+    output: &Format,
+    seen: &Observed,
+    steps: Vec<Step>,
+    (what, dry_run): (&str, DryRun),
+) -> Result<(), Error> {
+    let what = format!("{}{}", result_word(&steps, what), dry_run.suffix());
+    show(context, output, &StepsView::new(seen, steps, true))?;
+    print_summary(context, seen, &what);
+    Ok(())
+}
+
+/// Prints the final status, or the completed steps in machine-readable formats. `what` completes
+/// "ensemble/zk WHAT".
+pub(crate) fn print_result(
+    context: &Context<'_>,
+    output: &Format,
+    driven: &DriveResult,
+    what: &str,
+) -> Result<(), Error> {
+    let DriveResult { seen, steps } = driven;
+    print_summary(context, seen, result_word(steps, what));
+    if output.is_human_readable() {
+        let status = EnsembleStatus::new(seen, &health::assess(seen));
+        show(context, output, &status)
+    } else {
+        show(context, output, &StepsView::new(seen, steps.clone(), false))
+    }
+}
+
+fn result_word<'a>(steps: &[Step], what: &'a str) -> &'a str {
+    if steps.is_empty() { "unchanged" } else { what }
+}
+
+fn print_summary(context: &Context<'_>, seen: &Observed, what: &str) {
+    let name = &seen.name;
+    context.ui.status(&format!("ensemble/{name} {what}"));
+}
+
+fn show(context: &Context<'_>, output: &Format, view: &impl View) -> Result<(), Error> {
+    let text = render(view, output, true, context.ui.table_style())?;
+    Ok(context.ui.data(&text)?)
+}

@@ -1,0 +1,264 @@
+//! Waits for a new ensemble's quorum and seals it. Fails early if a server cannot start.
+
+use std::cell::Cell;
+use std::cell::RefCell;
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use crate::cluster::Fault;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::disk_annotations::DiskMark;
+use crate::cluster::observe::poller::Decided;
+use crate::cluster::observe::poller::Poller;
+use crate::cluster::server::probe_options::ProbeOptions;
+use crate::engine::Context;
+use crate::engine::four_letter::STARTUP_PROBE_TIMEOUT;
+use crate::engine::four_letter::require_probe_permission;
+use crate::engine::lease::ChangeLease;
+use crate::engine::lease::preempted_error;
+use crate::engine::startup_failure::explain_wait_error;
+use crate::engine::startup_failure::startup_error;
+use crate::engine::startup_failure::wait_reason;
+use crate::engine::target::deleted_error;
+use crate::engine::target::missing_permissions_hint;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::lifecycle::Stage;
+use crate::ensemble::observed::quorum;
+use crate::error::Error;
+use crate::plan::create::bootstrap;
+use crate::plan::create::bootstrap::Next;
+use crate::plan::create::bootstrap::Waiting;
+use crate::poll;
+use crate::poll::Pace;
+use crate::ui::Line;
+use crate::ui::Progress;
+
+/// Waits until the quorum is verified and sealed, and returns that observation. `since` is the Unix
+/// time at which all objects that the servers need existed.
+pub(crate) async fn wait(
+    context: &Context<'_>,
+    taken: &ChangeLease<'_>,
+    name: &EnsembleName,
+    since: i64,
+    timeout: Duration,
+) -> Result<Observed, Error> {
+    let progress = RefCell::new(Progress::new(context.ui));
+    let last = RefCell::new(String::new());
+    let waiting = RefCell::new(Waiting {
+        began: since,
+        ..Waiting::default()
+    });
+    let (there, was_sealed) = (Cell::new(false), Cell::new(false));
+    let missing = RefCell::new(Vec::new());
+    let began = Instant::now();
+    let pace = Pace::with_notifications(context.cluster.watch_pods(name));
+    let asking = ProbeOptions {
+        deadline: STARTUP_PROBE_TIMEOUT,
+        ..ProbeOptions::default()
+    };
+    let looking = Poller::new(context.cluster, name, asking);
+    let decide = |seen: &Observed| {
+        let mut waiting = waiting.borrow_mut();
+        waiting.waited = i64::try_from(began.elapsed().as_secs()).unwrap_or(i64::MAX);
+        bootstrap::next(seen, &waiting)
+    };
+    let step = || async {
+        let waits = |next: &Next| matches!(next, Next::Wait(_));
+        let decided = looking.decided(pace.is_quiet(), decide, waits, |_| false);
+        let Decided { seen, next, .. } = match decided.await {
+            // The servers were recreated after a deletion had begun. The other objects were deleted
+            // with the intent.
+            Ok(Some(decided)) if !decided.seen.is_managed() => {
+                return Err(deleted_error(context, name));
+            }
+            Ok(Some(decided)) => decided,
+            Ok(None) if there.get() => return Err(deleted_error(context, name)),
+            Ok(None) => return Ok(None),
+            // The API server may be briefly unavailable, and reads are safe to retry.
+            Err(fault) if fault.is_transient() => {
+                *last.borrow_mut() = fault.to_string();
+                return Ok(None);
+            }
+            Err(fault) => return Err(fault.into()),
+        };
+        there.set(true);
+        pace.record_state(stage_fingerprint(&seen));
+        progress.borrow_mut().update(&progress_lines(&seen));
+        missing.replace(seen.missing_rights.clone());
+        match &next {
+            _ if taken.check_held_in(&seen).await => taken.renew(&seen).await,
+            // Accept a bootstrap that another command completed, even if a server responds late to
+            // this one.
+            Next::Done(_) => return Ok(Some(seen)),
+            Next::Wait(_) if seen.change.is_none() && seen.sealed.is(&true) => {}
+            _ => return Err(preempted_error(context, name, "create").await),
+        }
+        match &next {
+            Next::Retry(again) => {
+                for member in again.iter().filter_map(|id| seen.members.get(id)) {
+                    if retry(context, member).await {
+                        waiting.borrow_mut().record_retry(member.id);
+                    }
+                }
+                Ok(None)
+            }
+            Next::Wait(why) => {
+                require_probe_permission(context, &seen).await?;
+                set_pace(&pace, &seen);
+                *last.borrow_mut() = wait_reason(&seen, why);
+                Ok(None)
+            }
+            Next::Stop(stuck) => Err(startup_error(context, &seen, stuck).await),
+            Next::Seal | Next::Done(_) => match seal_and_mark(context, &seen).await {
+                // Sealing is idempotent, so the next iteration retries it.
+                Err(fault) if fault.is_transient() => {
+                    *last.borrow_mut() = fault.to_string();
+                    Ok(None)
+                }
+                Err(fault) => Err(missing_identity_error(context, name, fault)),
+                // All servers are in sync and no deletion has begun, so another observation would
+                // add only the seal.
+                Ok(seen)
+                    if next == Next::Seal && seen.verify().is_ok() && taken.is_held().await =>
+                {
+                    let sealed = Fact::Known(true);
+                    Ok(Some(Observed { sealed, ..seen }))
+                }
+                Ok(seen) => {
+                    if !was_sealed.replace(true) {
+                        pace.skip_wait();
+                    }
+                    Ok(matches!(next, Next::Done(_)).then_some(seen))
+                }
+            },
+        }
+    };
+    let result = poll::until_with_pace(&pace, timeout, step).await;
+    drop(progress);
+    result.map_err(|error| {
+        let error = explain_wait_error(context, name, error, &last.borrow());
+        match missing.take() {
+            missing if missing.is_empty() || error.lacks.is_some() => error,
+            missing => error.hint(missing_permissions_hint(missing)),
+        }
+    })
+}
+
+/// Adjusts the polling rate. A server starts serving seconds after its container starts, and the
+/// pod status lags behind that.
+fn set_pace(pace: &Pace, seen: &Observed) {
+    let runs = |member: &Member| member.pod.as_ref().is_some_and(|pod| pod.running);
+    if seen.members.values().any(Member::is_about_to_serve) {
+        pace.expect_change();
+    } else if !seen.members.values().any(runs) {
+        pace.relax();
+    }
+}
+
+/// Retries a server immediately. Without the permission, its controller retries later. Returns
+/// false if the pod changed since the observation or the API server is unavailable.
+async fn retry(context: &Context<'_>, member: &Member) -> bool {
+    let tried = context.cluster.retry(member).await;
+    if let Err(Fault::Forbidden(denied)) = &tried {
+        context.ui.warning(&format!(
+            "server {} is not retried at once, but by Kubernetes within minutes; this right is missing: {}",
+            member.id,
+            denied.right
+        ));
+    }
+    !tried.is_err_and(|fault| fault.is_stale() || fault.is_transient())
+}
+
+/// Creates the seal if it is missing, then marks the disks. The next run detects and completes a
+/// seal without marks. Returns the observation with the marks added.
+pub(crate) async fn seal(context: &Context<'_>, seen: &Observed) -> Result<Observed, Error> {
+    let made = seal_and_mark(context, seen).await;
+    made.map_err(|fault| missing_identity_error(context, &seen.name, fault))
+}
+
+pub(crate) async fn seal_and_mark(
+    context: &Context<'_>,
+    seen: &Observed,
+) -> Result<Observed, Fault> {
+    if !seen.sealed.is(&true) {
+        let unknown = Ensemble::new(seen.name.clone());
+        let ensemble = seen.ensemble().unwrap_or(&unknown);
+        context
+            .cluster
+            .seal(ensemble, ApplyOptions::default())
+            .await?;
+    }
+    mark_disks(context, seen).await?;
+    Ok(seen.clone().with_marked_disks())
+}
+
+/// Marks the disks with the voters of the committed configuration. If no server reports one and no
+/// disk is marked yet, uses the existing servers.
+async fn mark_disks(context: &Context<'_>, seen: &Observed) -> Result<(), Fault> {
+    if !seen.is_managed() || seen.ensemble().is_some_and(Ensemble::is_ephemeral) {
+        return Ok(());
+    }
+    let uuid = context.cluster.uuid(&seen.name).await?;
+    let committed = seen.committed().map(quorum::voters);
+    let intent = seen
+        .ensemble()
+        .and_then(|ensemble| serde_json::to_string(ensemble).ok());
+    let disk_mark = DiskMark {
+        uuid: &uuid,
+        intent: intent.as_deref().unwrap_or_default(),
+        committed: committed.is_some(),
+        first_claim: seen
+            .members
+            .get(&ServerId::any(1))
+            .and_then(|it| it.claim.as_ref()),
+        voters: committed.unwrap_or_else(|| seen.members.keys().copied().collect()),
+    };
+    context.cluster.mark_disks(&seen.name, &disk_mark).await
+}
+
+/// The disks cannot be marked without the identity Secret. Suggests `create`, which recreates it
+/// where possible.
+fn missing_identity_error(context: &Context<'_>, name: &EnsembleName, fault: Fault) -> Error {
+    let gone = fault.is_not_found();
+    let error = Error::from(fault);
+    if !gone {
+        return error;
+    }
+    error.hint(context.in_namespace(&format!("kubectl zk create {name}")))
+}
+
+/// Returns a fingerprint of the servers' stages, used to detect progress.
+pub(crate) fn stage_fingerprint(seen: &Observed) -> String {
+    let stage = |member: &Member| {
+        let pod = member.pod.as_ref().map(|pod| (&pod.uid, pod.ready));
+        format!("{} {pod:?} {}\n", member.id, member.stage())
+    };
+    seen.members.values().map(stage).collect()
+}
+
+pub(crate) fn progress_lines(seen: &Observed) -> Vec<Line> {
+    let line = |member: &Member| {
+        let trouble = member.trouble(seen);
+        let stage = member.stage();
+        let ends = member.pod.as_ref().is_some_and(|pod| pod.deleting);
+        let text = match (&stage, &trouble) {
+            (Stage::Unreachable(_), _) if ends => "stopping".to_owned(),
+            (Stage::Serving(_) | Stage::Looking | Stage::Starting | Stage::Stopping, _)
+            | (_, None) => stage.to_string(),
+            (_, Some(trouble)) => format!("{stage}: {}", trouble.what),
+        };
+        Line {
+            label: format!("server {}", member.id),
+            state: text,
+            done: matches!(stage, Stage::Serving(_)),
+            bad: !ends && trouble.is_some_and(|trouble| trouble.lasting),
+        }
+    };
+    seen.members.values().map(line).collect()
+}

@@ -1,0 +1,161 @@
+//! Converts a planner's refusal into an error with recovery hints.
+
+pub(crate) mod create;
+
+use std::collections::BTreeSet;
+
+use crate::engine::Context;
+use crate::engine::four_letter::require_probe_permission;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::address_drift::address_repair_command;
+use crate::ensemble::announcement::LEASE_DURATION_SECS;
+use crate::ensemble::intent::voter_count::quorum;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::disk_loss;
+use crate::plan::members::addresses;
+use crate::plan::refusal::Refusal;
+
+/// Describes an operation for error messages.
+pub(crate) struct Attempt<'a> {
+    /// Completes "cannot WHAT ensemble zk".
+    pub(crate) action: &'a str,
+    /// The hint shown when a server cannot start.
+    pub(crate) stuck_hint: String,
+    /// The hint shown after an interruption.
+    pub(crate) resume_hint: String,
+}
+
+/// The default hint after an interruption.
+pub(crate) const RUN_AGAIN: &str = "run the same command again to continue";
+
+impl Attempt<'_> {
+    /// Describes a deletion that retains the data.
+    pub(crate) fn deletion() -> Self {
+        Self {
+            action: "delete",
+            stuck_hint: RUN_AGAIN.to_owned(),
+            resume_hint: RUN_AGAIN.to_owned(),
+        }
+    }
+
+    /// Describes a change of the member list.
+    pub(crate) fn members() -> Self {
+        Self {
+            action: "change the members of",
+            stuck_hint: "once the cause is fixed, run the same command again, or scale back"
+                .to_owned(),
+            resume_hint: RUN_AGAIN.to_owned(),
+        }
+    }
+}
+
+/// Builds the error for a refusal, with recovery hints.
+pub(crate) async fn refusal_error(
+    context: &Context<'_>,
+    seen: &Observed,
+    refusal: &Refusal,
+    attempt: &Attempt<'_>,
+) -> Error {
+    // The request that needs a missing permission gives the best error for it.
+    if let Err(error) = require_probe_permission(context, seen).await {
+        return error;
+    }
+    let text = format!(
+        "cannot {} ensemble {}: {refusal}",
+        attempt.action, seen.name
+    );
+    let error = Error::new(Kind::Refused, text);
+    let in_namespace = |command: &str| context.in_namespace(command);
+    let status = in_namespace(&format!("kubectl zk status {}", seen.name));
+    match refusal {
+        Refusal::Unseen(_) => match context.cluster.check_list_access(&seen.name).await {
+            Err(fault) => fault.into(),
+            Ok(()) => error.hint("run the same command again"),
+        },
+        Refusal::Relabelled(_) => {
+            let back = seen.relabel_command().unwrap_or_default();
+            error.hint(format!("to restore the labels: {}", in_namespace(&back)))
+        }
+        Refusal::Unreadable(_) => {
+            let intent = seen.name.intent();
+            error.hint(in_namespace(&format!(
+                "kubectl get configmap {intent} -o yaml"
+            )))
+        }
+        Refusal::Busy { go_on, back, driven, .. } => {
+            let wait = driven.then(|| {
+                format!("wait until it is done; a command that was killed counts as gone after {LEASE_DURATION_SECS} seconds")
+            });
+            let finish = go_on.iter().map(|command| format!("to finish that: {command}"));
+            let back = back.iter().map(|command| format!("or to revert it: {command}"));
+            wait.into_iter().chain(finish).chain(back).fold(error, Error::hint)
+        }
+        Refusal::DisksGo { going, lasting, voters } => {
+            let others_have_all = quorum(*voters) <= *lasting || disk_loss::has_durable_majority(seen);
+            with_data_rescue_hints(error, seen, going, others_have_all, in_namespace)
+        }
+        Refusal::Drifted(_) | Refusal::Alone(_) => error.hint(address_repair_command(seen)),
+        Refusal::Misled(_) | Refusal::OtherImage(_) => error.hint(in_namespace(&format!(
+            "kubectl zk update {} --force-conflicts",
+            seen.name
+        ))),
+        Refusal::Unsynced { .. } if has_address_drift(seen) => error.hint(address_repair_command(seen)),
+        Refusal::Stuck(stuck) => {
+            let error = match stuck.iter().find_map(|(id, _)| fix(seen, *id)) {
+                Some(fix) => error.hint(in_namespace(&fix)),
+                None => error,
+            };
+            error.hint(status).hint(attempt.stuck_hint.clone())
+        }
+        Refusal::Scaling => error.hint(status).hint("finish that first, as status says"),
+        Refusal::NoMajority { voters: 1 | 2, .. } => error.hint(in_namespace(&format!(
+            "kubectl zk scale {} --replicas 3",
+            seen.name
+        ))),
+        Refusal::Ending { .. } => error.hint(status).hint("when it is back, run the same command again"),
+        Refusal::NoMajority { .. } => error
+            .hint(status)
+            .hint("bring another server back first: emptying this one now could destroy the last copy of some writes"),
+        _ => error.hint(status),
+    }
+}
+
+/// Adds hints on saving the data of disks that are being deleted: rejoin if the other servers have
+/// it all, otherwise add servers or take a backup first.
+fn with_data_rescue_hints(
+    error: Error,
+    seen: &Observed,
+    going: &BTreeSet<ServerId>,
+    others_have_all: bool,
+    in_namespace: impl Fn(&str) -> String,
+) -> Error {
+    if others_have_all {
+        let replace = |id| {
+            format!(
+                "let server {id} rejoin with an empty disk: {}",
+                in_namespace(&format!("kubectl zk replace {} --id {id}", seen.name))
+            )
+        };
+        return going.iter().map(replace).fold(error, Error::hint);
+    }
+    let grow = seen.rescue_scale_command().map(|command| {
+        let command = in_namespace(&command);
+        format!("add servers that copy the data first, and then replace the others: {command}")
+    });
+    let copies = going.iter().filter_map(|id| seen.copy_data_command(*id));
+    let copies = copies.map(|command| format!("or take a copy: {command}"));
+    grow.into_iter().chain(copies).fold(error, Error::hint)
+}
+
+/// Returns the command that fixes a server's startup failure.
+fn fix(seen: &Observed, id: ServerId) -> Option<String> {
+    let member = seen.members.get(&id)?;
+    member.trouble(seen)?.fix
+}
+
+fn has_address_drift(seen: &Observed) -> bool {
+    let list = seen.committed();
+    list.is_some_and(|list| !addresses::drifted(seen, list).is_empty())
+}

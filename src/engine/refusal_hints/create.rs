@@ -1,0 +1,202 @@
+//! Errors and hints for a `create` that the planner or the API server refused.
+
+use crate::cluster::Fault;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::observe::preflight::Preflight;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::diff::format_diff_value;
+use crate::ensemble::observed::trouble::messages;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::create::preconditions::Refusal;
+
+/// A command that prints the UUID of the ensemble in whose bootstrap each disk took part.
+const SHOW_DISK_OWNERS: &str = "kubectl get pvc -o custom-columns='NAME:.metadata.name,ENSEMBLE:.metadata.annotations.kubectl-zk/founded'";
+
+/// Builds the error for a refusal, with recovery hints.
+pub(crate) fn create_refusal_error(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    exists: bool,
+    refusal: Refusal,
+) -> Error {
+    let name = &ensemble.name;
+    let error = Error::new(
+        Kind::Refused,
+        format!("cannot create ensemble {name}: {refusal}"),
+    );
+    if refusal.is_about_data() {
+        let error = match lossless_hint(context, name, &refusal) {
+            Some(hint) => error.hint(hint),
+            None => error,
+        };
+        if let Refusal::DisksGone { left, voters } = &refusal
+            && exists
+            && !left.is_empty()
+        {
+            let lost: Vec<String> = voters.difference(left).map(ToString::to_string).collect();
+            let repair = format!(
+                "or continue with the data that is left: kubectl zk repair {name} --quorum --lost {}",
+                lost.join(",")
+            );
+            return error.hint(context.in_namespace(&repair));
+        }
+        let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
+        return error.hint(if exists {
+            format!("or delete all data, permanently: {delete}")
+        } else {
+            "or start over with --discard-data: all data is lost permanently".to_owned()
+        });
+    }
+    let may_be_ours = exists && matches!(refusal, Refusal::Strangers(_));
+    let update = context.in_namespace(&format!("kubectl zk update {name} --force-conflicts"));
+    let hint = may_be_ours.then(|| format!("or, if it only lost the ensemble's labels: {update}"));
+    hint.into_iter()
+        .fold(with_hints(context, error, name, refusal), Error::hint)
+}
+
+/// Returns the recovery hint that loses no data.
+fn lossless_hint(context: &Context<'_>, name: &EnsembleName, refusal: &Refusal) -> Option<String> {
+    Some(match refusal {
+        Refusal::OtherSize { .. } => format!(
+            "reuse them as they are: {}",
+            context.in_namespace(&format!("kubectl zk create {name}"))
+        ),
+        Refusal::DisksGone { .. } | Refusal::Unfinished { .. } => {
+            "bring the other disks back, if possible".to_owned()
+        }
+        Refusal::Mixed(_) => format!(
+            "see which ensemble each belongs to, and keep them apart: {}",
+            context.in_namespace(SHOW_DISK_OWNERS)
+        ),
+        Refusal::IdentityGone => {
+            format!("bring Secret {} back, if possible", name.identity())
+        }
+        Refusal::Ephemeral(_) => "to reuse them with their data, omit --ephemeral".to_owned(),
+        Refusal::Strangers(_)
+        | Refusal::ByHand(_)
+        | Refusal::Rivals(_)
+        | Refusal::Restoring
+        | Refusal::Unreadable(_)
+        | Refusal::Different(_) => return None,
+    })
+}
+
+/// Builds the error for unrelated objects that block `verb`.
+pub(crate) fn conflicting_objects_error(
+    context: &Context<'_>,
+    verb: &str,
+    ensemble: &Ensemble,
+    refusal: Refusal,
+) -> Error {
+    let name = &ensemble.name;
+    let error = Error::new(
+        Kind::Refused,
+        format!("cannot {verb} ensemble {name}: {refusal}"),
+    );
+    with_hints(context, error, name, refusal)
+}
+
+fn with_hints(context: &Context<'_>, error: Error, name: &EnsembleName, refusal: Refusal) -> Error {
+    match refusal {
+        Refusal::Different(differences) => differences.iter().fold(error, |error, difference| {
+            error.hint(format!(
+                "{}: {} -> {}{}",
+                difference.field,
+                format_diff_value(&difference.have), format_diff_value(&difference.want),
+                verb_for(&difference.field)
+            ))
+        }),
+        Refusal::Restoring => {
+            let restore = context.in_namespace(&format!("kubectl zk restore {name} --from FILE"));
+            let pod = format!("kubectl delete pod {name}-restore --ignore-not-found");
+            let delete = format!("kubectl zk delete {name} --delete-data");
+            let [pod, delete] = [pod, delete].map(|it| context.in_namespace(&it));
+            error
+                .hint(format!("finish that first: {restore}"))
+                .hint(format!("or give it up: {pod} && {delete}"))
+        }
+        Refusal::Rivals(_) => error.hint("choose another namespace, or remove the Service"),
+        Refusal::ByHand(_) => error
+            .hint(context.in_namespace(&format!("kubectl zk status {name}")))
+            .hint("choose another namespace: in this one, its Services may also select the pods of any other ensemble"),
+        Refusal::Strangers(things) => error.hint(format!(
+            "choose another name, or see what it belongs to before you delete it: {}",
+            context.in_namespace(&format!("kubectl get {} --show-labels", kubectl_references(&things)))
+        )),
+        Refusal::Unreadable(_) => error.hint(
+            context.in_namespace(&format!("kubectl get configmap {} -o yaml", name.intent())),
+        ),
+        _ => error,
+    }
+}
+
+/// Converts `Service zk-client` to kubectl's `service/zk-client`. The user should inspect these
+/// objects, because the ensemble's own are not recognised after their labels change.
+fn kubectl_references(things: &[String]) -> String {
+    let typed = things
+        .iter()
+        .map(|thing| thing.to_lowercase().replacen(' ', "/", 1));
+    typed.collect::<Vec<_>>().join(" ")
+}
+
+/// Builds the error for a partial creation: a quota or policy rejected an object, or the API server
+/// was unreachable.
+pub(crate) fn partial_creation_error(
+    context: &Context<'_>,
+    preflight: &Preflight,
+    fault: Fault,
+    making: ApplyOptions<'_>,
+) -> Error {
+    let said = fault.to_string();
+    let refused = matches!(&fault, Fault::Forbidden(denied) if !denied.right.is_named())
+        || matches!(fault, Fault::Invalid(_));
+    let lost = fault.is_uncertain();
+    let mut error = Error::from(fault);
+    if making.dry_run || !(refused || lost) {
+        return error;
+    }
+    if lost {
+        return error.hint("what was created is kept: run the same command again to continue");
+    }
+    if let Some(quota) = messages::quota_name(&said) {
+        let describe = format!("kubectl describe resourcequota {quota}");
+        error = error.hint(context.in_namespace(&describe));
+    }
+    let founded = preflight.existing.is_bootstrapped();
+    with_leftover_hints(context, &preflight.ensemble.name, founded, error)
+}
+
+/// Adds hints about the objects left by a failed creation. Never suggests deleting an ensemble that
+/// has data.
+pub(crate) fn with_leftover_hints(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    founded: bool,
+    error: Error,
+) -> Error {
+    let again = "once the cause is fixed, run the same command again";
+    if founded {
+        return error.hint(format!("the disks are kept; {again}"));
+    }
+    // A quorum may have formed unobserved, so the disks are retained.
+    let delete = context.in_namespace(&format!("kubectl zk delete {name}"));
+    error
+        .hint(format!("what was created is kept; {again}"))
+        .hint(format!(
+            "or delete it, as no quorum of it was seen yet; disks and identity are kept: {delete}"
+        ))
+}
+
+/// Returns a note on which verb changes `field`.
+fn verb_for(field: &str) -> &'static str {
+    match field {
+        "replicas" | "observers" => " (use `kubectl zk scale`)",
+        "storage.claim.class" | "storage" | "placement.runAsUser" => {
+            " (fixed at creation: create another ensemble under a different name)"
+        }
+        _ => " (use `kubectl zk update`)",
+    }
+}

@@ -1,0 +1,88 @@
+//! Flags and warnings shared by the verbs that restart servers.
+
+use std::time::Duration;
+
+use clap::Args;
+
+use crate::engine::Context;
+use crate::engine::plan_output::print_dry_run;
+use crate::engine::plan_output::require_complete_plan;
+use crate::ensemble::Observed;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::flags::dry_run::DryRun;
+use crate::flags::parse::duration;
+use crate::health::checks::drift::FOREIGN_FIELD;
+use crate::health::checks::drift::config::OTHER_CONFIG;
+use crate::health::checks::drift::removed_fields::REMOVED_FIELD;
+use crate::health::finding::Finding;
+use crate::plan::simulate::Plan;
+use crate::plan::step::Step;
+use crate::ui::Format;
+
+/// How to show a rolling change, and how long it may take.
+#[derive(Args, Debug)]
+pub(crate) struct RollingFlags {
+    /// Only show the steps that would be taken, and change nothing
+    #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
+    dry_run: DryRun,
+    /// Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name
+    #[arg(
+        short = 'o',
+        long,
+        default_value = "table",
+        hide_default_value = true,
+        value_name = "FORMAT"
+    )]
+    pub(crate) output: Format,
+    /// How long it may take
+    #[arg(long, default_value = "15m", value_name = "DURATION", value_parser = duration)]
+    pub(crate) timeout: Duration,
+}
+
+impl RollingFlags {
+    pub(crate) fn is_dry_run(&self) -> bool {
+        self.dry_run != DryRun::None
+    }
+
+    /// Prints the steps of a dry run. `what` completes "ensemble/zk WHAT (dry run)".
+    pub(crate) fn print_dry_run(
+        &self,
+        context: &Context<'_>,
+        seen: &Observed,
+        plan: Plan,
+        what: &str,
+    ) -> Result<Exit, Error> {
+        let steps = require_complete_plan(context, seen, plan)?;
+        print_dry_run(context, &self.output, seen, steps, (what, self.dry_run))?;
+        Ok(Exit::Success)
+    }
+}
+
+/// Warns that an ensemble with one or two voters loses its quorum during a restart.
+pub(crate) fn warn_of_outage(context: &Context<'_>, seen: &Observed, steps: &[Step]) {
+    let voters = seen.committed().map_or(0, |list| list.voters().count());
+    let restarts = |step: &Step| matches!(step, Step::Restart { serves: true, .. });
+    if (1..=2).contains(&voters) && steps.iter().any(restarts) {
+        let noun = if voters == 1 { "voter" } else { "voters" };
+        context.ui.warning(&format!(
+            "with {voters} {noun}, nothing can be written while one restarts; with three voters, writes continue"
+        ));
+    }
+}
+
+/// Warns that external edits remain in effect, for the findings that match `wanted`.
+pub(crate) fn warn_of_drift(
+    context: &Context<'_>,
+    seen: &Observed,
+    wanted: impl Fn(&Finding) -> bool,
+) {
+    let rules = [FOREIGN_FIELD, REMOVED_FIELD, OTHER_CONFIG];
+    let findings = rules.iter().flat_map(|rule| rule.findings(seen));
+    for finding in findings.filter(wanted) {
+        let (what, update) = (finding.what, finding.fix.unwrap_or_default());
+        let stays = "it stays, and what is in a StatefulSet counts when its server restarts";
+        let text = format!("{what}: {stays}; to take it back: {update}");
+        context.ui.warning(&text);
+    }
+}

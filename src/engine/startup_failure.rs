@@ -1,0 +1,124 @@
+//! Explains why an ensemble fails to start, with recovery hints.
+
+use crate::cluster::Fault;
+use crate::engine::Context;
+use crate::engine::refusal_hints::create::with_leftover_hints;
+use crate::engine::server_log::TailOptions;
+use crate::engine::server_log::read_tail;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::observed::Probe;
+use crate::ensemble::observed::quorum::Unverified;
+use crate::ensemble::observed::trouble::Trouble;
+use crate::error::Error;
+use crate::error::Kind;
+
+/// The number of lines shown from a crashed server's log.
+const LOG_LINES: i64 = 8;
+
+/// Describes why the quorum is not verified, including any known trouble of the missing server.
+pub(crate) fn wait_reason(seen: &Observed, why: &Unverified) -> String {
+    let known = |member: &Member| {
+        let looks = matches!(member.probe, Probe::NotServing);
+        let trouble = member.trouble(seen).filter(|_| !looks)?;
+        Some((member.id, trouble.what))
+    };
+    let cause = match why {
+        Unverified::Missing(id) => seen.members.get(id).and_then(known),
+        Unverified::NoLeader => seen.members.values().find_map(known),
+        _ => None,
+    };
+    match (why, cause) {
+        (_, None) => why.to_string(),
+        (Unverified::Missing(_), Some((_, what))) => format!("{why}: {what}"),
+        (_, Some((id, what))) => format!("{why}: server {id}: {what}"),
+    }
+}
+
+/// Builds the error for servers that cannot start. Prints the log tail of the first one if it
+/// crashed.
+pub(crate) async fn startup_error(
+    context: &Context<'_>,
+    seen: &Observed,
+    stuck: &[(ServerId, Trouble)],
+) -> Error {
+    let causes: Vec<String> = stuck
+        .iter()
+        .map(|(id, trouble)| format!("server {id}: {}", trouble.what))
+        .collect();
+    let mut error = Error::new(
+        Kind::Cluster,
+        format!(
+            "ensemble {} cannot come up: {}",
+            seen.name,
+            causes.join("; ")
+        ),
+    );
+    if let Some((id, _)) = stuck.first()
+        && let Some(log) = crash_log(context, seen, *id).await
+    {
+        context
+            .ui
+            .status(&format!("the end of the log of server {id}:\n{log}"));
+    }
+    for fix in stuck
+        .iter()
+        .filter_map(|(_, trouble)| trouble.fix.as_ref())
+        .take(1)
+    {
+        error = error.hint(context.in_namespace(fix));
+    }
+    with_leftover_hints(context, &seen.name, seen.may_be_bootstrapped(), error)
+}
+
+async fn crash_log(context: &Context<'_>, seen: &Observed, id: ServerId) -> Option<String> {
+    let pod = seen.members.get(&id)?.pod.as_ref();
+    let pod = pod.filter(|pod| pod.last_end.is_some())?;
+    let end = TailOptions {
+        lines: LOG_LINES,
+        previous: pod.running,
+        ..TailOptions::default()
+    };
+    match read_tail(context, pod, end).await {
+        Err(Fault::Forbidden(denied)) => {
+            let right = denied.right;
+            let text =
+                format!("cannot read the log of server {id}; this right is missing: {right}");
+            context.ui.warning(&text);
+            None
+        }
+        read => read.ok()?,
+    }
+}
+
+/// Adds context and hints to a timeout or an interruption.
+pub(crate) fn explain_wait_error(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    error: Error,
+    last: &str,
+) -> Error {
+    let status = context.in_namespace(&format!("kubectl zk status {name}"));
+    match error.kind {
+        Kind::Deadline => Error::new(Kind::Deadline, timeout_message(name, last))
+            .caused_by(error)
+            .hint(status)
+            .hint("run the same command again to keep waiting"),
+        Kind::Interrupted | Kind::Terminated => error
+            .hint("nothing is lost: run the same command again to continue")
+            .hint(status),
+        _ => error,
+    }
+}
+
+/// `last` is empty if the timeout expired before the first observation.
+fn timeout_message(name: &EnsembleName, last: &str) -> String {
+    let late = format!("ensemble {name} has no verified quorum yet");
+    if last.is_empty() {
+        late
+    } else {
+        format!("{late}: {last}")
+    }
+}

@@ -1,0 +1,277 @@
+//! The announcement of the change in progress: its goal, start time and author. It is stored with
+//! the intent so that concurrent commands see each other. The planner decides which changes may run
+//! together.
+
+use std::collections::BTreeSet;
+
+use serde::Deserialize;
+use serde::Serialize;
+
+use crate::ensemble::EnsembleName;
+use crate::ensemble::ServerId;
+use crate::ensemble::formatting::format_member_counts;
+use crate::ensemble::formatting::servers;
+
+/// Seconds after its last renewal for which a change lease stays valid. This is longer than any
+/// single request may take.
+pub(crate) const LEASE_DURATION_SECS: i64 = 60;
+
+/// The stored record of a change in progress.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Announcement {
+    /// A unique id, even among changes with the same arguments.
+    pub id: String,
+    /// The goal of the change.
+    #[serde(flatten)]
+    pub aim: ChangeGoal,
+    /// The start time, in Unix seconds.
+    pub since: i64,
+    /// The time of the last lease renewal, in Unix seconds.
+    pub seen: i64,
+    /// The UID of the disk to delete. A disk with another UID was created afterwards.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub disk: Option<String>,
+    /// The restart timestamp (RFC 3339) for the pod templates. A template that has this value is
+    /// already marked.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mark: Option<String>,
+    /// Set once a change that replaces the data has passed its point of no return.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seeded: Option<Seeded>,
+    /// The user who started the change, if the API server reports one.
+    pub by: String,
+    /// Whether the command exited before the change was complete.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub left: bool,
+    /// Whether a second command has resumed the change. The first can then no longer tell whether a
+    /// step was performed.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub continued: bool,
+}
+
+/// Records that the new data is complete on the first disk, next to the old data.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Seeded {
+    /// The goal of the change that wrote the data.
+    pub aim: ChangeGoal,
+    /// The UID of the first disk.
+    pub disk: String,
+    /// The ensemble's new UUID.
+    pub uuid: String,
+}
+
+/// The goal of a change. Equal arguments produce equal goals, so a repeated command recognises its
+/// own change.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct ChangeGoal {
+    /// The operation.
+    pub verb: Operation,
+    /// The servers named on the command line. Empty means all, or that the operation takes none.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub servers: BTreeSet<ServerId>,
+    /// The desired number of voters.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub voters: Option<u8>,
+    /// The desired number of observers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub observers: Option<u8>,
+    /// Whether to delete disks that are no longer needed.
+    #[serde(skip_serializing_if = "is_false")]
+    pub delete_data: bool,
+    /// Identifies the desired state, or the backup.
+    #[serde(rename = "wish", skip_serializing_if = "Option::is_none")]
+    pub desired: Option<String>,
+}
+
+/// An operation that changes an ensemble.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Operation {
+    /// `create`
+    Create,
+    /// `scale`
+    Scale,
+    /// `restart`
+    Restart,
+    /// `update`
+    Update,
+    /// `update --undo`
+    Undo,
+    /// `replace`
+    Replace,
+    /// `repair`
+    Repair,
+    /// `restore` into an existing ensemble
+    Restore,
+    /// `repair --quorum`
+    Quorum,
+    /// `delete`
+    Delete,
+    /// An operation of a newer release of the plugin.
+    #[default]
+    #[serde(other)]
+    Other,
+}
+
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde's signature")]
+fn is_false(value: &bool) -> bool {
+    !value
+}
+
+impl Operation {
+    /// Whether the operation stops all servers and restarts the ensemble from one disk.
+    pub(crate) fn reseeds_data(self) -> bool {
+        matches!(self, Self::Restore | Self::Quorum)
+    }
+}
+
+impl Announcement {
+    /// Returns a placeholder for an announcement that another release of the plugin wrote and this
+    /// one cannot parse.
+    pub(crate) fn unreadable() -> Self {
+        Self {
+            id: String::new(),
+            aim: ChangeGoal::default(),
+            since: 0,
+            seen: 0,
+            disk: None,
+            mark: None,
+            seeded: None,
+            by: "unknown".to_owned(),
+            left: false,
+            continued: false,
+        }
+    }
+
+    /// Formats the start time: `since 14:03 UTC`, `for 3 days`.
+    pub fn since(&self, now: i64) -> String {
+        let (minutes, days) = (self.since / 60, (now - self.since) / 86_400);
+        match days {
+            ..1 => format!("since {:02}:{:02} UTC", minutes / 60 % 24, minutes % 60),
+            1 => "for a day".to_owned(),
+            days => format!("for {days} days"),
+        }
+    }
+
+    /// Describes the change: `server 1 is being replaced (since 14:03 UTC, by kubernetes-admin)`.
+    pub fn describe(&self, now: i64) -> String {
+        let what = self.aim.describe_progress();
+        match self.aim.verb {
+            Operation::Other => what,
+            _ => format!("{what} ({}, by {})", self.since(now), self.by),
+        }
+    }
+
+    /// Whether a command still holds the change lease at `now`, in Unix seconds.
+    pub(crate) fn is_lease_held(&self, now: i64) -> bool {
+        !self.left && now - self.seen < LEASE_DURATION_SECS
+    }
+}
+
+impl ChangeGoal {
+    /// Creates a goal without arguments.
+    pub fn of(verb: Operation) -> Self {
+        Self {
+            verb,
+            ..Self::default()
+        }
+    }
+
+    /// Whether both goals lead to the same result.
+    pub fn is_same(&self, other: &Self) -> bool {
+        let changes = |aim: &Self| matches!(aim.verb, Operation::Update | Operation::Undo);
+        let both_change = changes(self) && changes(other) && self.desired.is_some();
+        let alike = Self {
+            verb: self.verb,
+            ..other.clone()
+        };
+        (self.verb == other.verb || both_change) && alike == *self
+    }
+
+    /// Describes the change in progress: "server 1 is being replaced".
+    pub(crate) fn describe_progress(&self) -> String {
+        let named = if self.servers.is_empty() {
+            "it".to_owned()
+        } else {
+            servers(self.servers.iter().copied())
+        };
+        let is = if 1 < self.servers.len() { "are" } else { "is" };
+        let (voters, observers) = (self.voters.unwrap_or(0), self.observers.unwrap_or(0));
+        match self.verb {
+            Operation::Create => "it is being created".to_owned(),
+            Operation::Scale => format!(
+                "it is being scaled to {}",
+                format_member_counts(voters.into(), observers.into())
+            ),
+            Operation::Restart => format!("{named} {is} being restarted"),
+            Operation::Update => "it is being updated".to_owned(),
+            Operation::Undo => "its last update is being undone".to_owned(),
+            Operation::Replace => format!("{named} {is} being replaced"),
+            Operation::Repair => "its member list is being repaired".to_owned(),
+            Operation::Restore => "a backup is being restored to it".to_owned(),
+            Operation::Quorum => "its quorum is being repaired".to_owned(),
+            Operation::Delete if self.delete_data => "it is being deleted with its data".to_owned(),
+            Operation::Delete => "it is being deleted".to_owned(),
+            Operation::Other => "a newer kubectl-zk is changing it".to_owned(),
+        }
+    }
+
+    /// Returns the command that resumes the change, or `None` if that needs a newer release.
+    pub fn command(&self, name: &EnsembleName) -> Option<String> {
+        let ids: Vec<String> = self
+            .servers
+            .iter()
+            .map(|id| format!(" --id {id}"))
+            .collect();
+        let ids = ids.concat();
+        let number = |flag: &str, number: Option<u8>| {
+            number.map_or_else(String::new, |number| format!(" --{flag} {number}"))
+        };
+        let data = if self.delete_data {
+            " --delete-data"
+        } else {
+            ""
+        };
+        let verb = match self.verb {
+            Operation::Create => "create",
+            Operation::Scale => "scale",
+            Operation::Restart => "restart",
+            // Repeating `--undo` would revert the undo.
+            Operation::Update | Operation::Undo => "update",
+            Operation::Replace => "replace",
+            Operation::Repair => "repair",
+            Operation::Restore => return Some(format!("kubectl zk restore {name} --from FILE")),
+            Operation::Quorum => {
+                return Some(format!(
+                    "kubectl zk repair {name} --quorum{}",
+                    ids.replace("--id", "--lost")
+                ));
+            }
+            Operation::Delete => "delete",
+            Operation::Other => return None,
+        };
+        let voters = number("replicas", self.voters);
+        let observers = number("observers", self.observers.filter(|count| 0 < *count));
+        let addresses = if self.verb == Operation::Repair {
+            " --addresses"
+        } else {
+            ""
+        };
+        Some(format!(
+            "kubectl zk {verb} {name}{ids}{voters}{observers}{data}{addresses}"
+        ))
+    }
+}
+
+// Released names.
+#[doc(hidden)]
+pub use self::Announcement as Change;
+#[doc(hidden)]
+pub use self::ChangeGoal as Aim;
+#[doc(hidden)]
+pub use self::Operation as Verb;
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,195 @@
+//! Derives from the observed state whether an announced change is running, abandoned or complete.
+
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::address_drift::drifted;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::observed::Fact;
+
+/// The state of an announced change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChangeState {
+    /// A command holds the change lease.
+    Driven,
+    /// No command holds the lease, but the change may complete by itself.
+    Settling,
+    /// No command holds the lease, and the change is incomplete.
+    Left,
+    /// No command holds the lease, and the change is complete.
+    Over,
+}
+
+/// Classifies a change. An abandoned change is complete if the observed state matches its goal.
+pub(crate) fn classify_change(change: &Announcement, seen: &Observed) -> ChangeState {
+    match (
+        change.is_lease_held(seen.now),
+        is_complete(&change.aim, seen),
+    ) {
+        (true, _) => ChangeState::Driven,
+        (false, true) => ChangeState::Over,
+        (false, false) if may_complete_unattended(&change.aim, seen) => ChangeState::Settling,
+        (false, false) => ChangeState::Left,
+    }
+}
+
+/// Returns the command that reverts a change, if there is one.
+pub fn revert_command(aim: &ChangeGoal, seen: &Observed) -> Option<String> {
+    let name = &seen.name;
+    match aim.verb {
+        // Before the intent is written, `--undo` would revert the previous update.
+        Operation::Update if seen.updating => Some(format!("kubectl zk update {name} --undo")),
+        Operation::Delete => Some(format!("kubectl zk create {name}")),
+        Operation::Restore | Operation::Quorum if seen.change.as_ref()?.seeded.is_none() => {
+            Some(format!("kubectl zk restore {name} --undo"))
+        }
+        Operation::Scale => {
+            let list = seen.committed()?;
+            let (voters, observers) = (list.voters().count(), list.observers().count());
+            let is_goal = aim.voters.map(usize::from) == Some(voters)
+                && aim.observers.map_or(0, usize::from) == observers;
+            let observers = match observers {
+                0 => String::new(),
+                some => format!(" --observers {some}"),
+            };
+            let scale = format!("kubectl zk scale {name} --replicas {voters}{observers}");
+            (!is_goal).then_some(scale)
+        }
+        _ => None,
+    }
+}
+
+/// Whether the observed state matches the goal. A deletion is complete only when the ensemble no
+/// longer exists.
+fn is_complete(aim: &ChangeGoal, seen: &Observed) -> bool {
+    let settled = || seen.verify().is_ok() && seen.unconverged_members().is_empty();
+    let old = |id: &ServerId| seen.members.get(id).is_some_and(Member::has_outdated_pod);
+    match aim.verb {
+        Operation::Create => seen.sealed == Fact::Known(true) && settled(),
+        Operation::Scale => !seen.is_scaling() && settled(),
+        Operation::Update | Operation::Undo => !seen.updating && settled(),
+        Operation::Restart => {
+            let all = || seen.members.keys().any(old);
+            let some = || aim.servers.iter().any(old);
+            let left = if aim.servers.is_empty() {
+                all()
+            } else {
+                some()
+            };
+            !left && settled()
+        }
+        Operation::Replace => aim.servers.iter().all(|id| has_rejoined(*id, seen)),
+        Operation::Repair => {
+            let list = seen.committed();
+            list.is_some_and(|list| drifted(seen, list).is_empty())
+        }
+        Operation::Restore | Operation::Quorum | Operation::Delete | Operation::Other => false,
+    }
+}
+
+/// Whether the server is serving with the leader's member list, and is not losing its disk.
+fn has_rejoined(id: ServerId, seen: &Observed) -> bool {
+    let serves = seen.response_of(id).is_some() && !seen.unconverged_members().contains(&id);
+    serves && seen.leader().is_some() && !seen.losing_disks().contains(&id)
+}
+
+/// Whether a replaced server may still sync by itself: its StatefulSet exists and it is not stuck.
+fn may_complete_unattended(aim: &ChangeGoal, seen: &Observed) -> bool {
+    let comes = |id: &ServerId| {
+        let member = seen.members.get(id).filter(|it| it.workload.is_some());
+        member.is_some_and(|member| !member.is_stuck(seen))
+    };
+    aim.verb == Operation::Replace && aim.servers.iter().any(comes)
+}
+
+// Released names.
+#[doc(hidden)]
+pub use self::ChangeState as Stand;
+#[doc(hidden)]
+pub use self::revert_command as back;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensemble::announcement::LEASE_DURATION_SECS;
+    use crate::ensemble::observed::Claim;
+    use crate::ensemble::observed::Probe;
+    use crate::ensemble::observed::Workload;
+    use crate::ensemble::observed::fixture;
+
+    fn change(aim: ChangeGoal) -> Announcement {
+        Announcement {
+            aim,
+            ..Announcement::unreadable()
+        }
+    }
+
+    /// A replaced server is waited for only if it can still start and has not rejoined yet.
+    #[test]
+    fn a_replacement_that_nobody_drives() {
+        let id = ServerId::try_from(3).unwrap();
+        let replace = change(ChangeGoal {
+            servers: [id].into(),
+            ..ChangeGoal::of(Operation::Replace)
+        });
+        let mut seen = fixture::ensemble(3, 3);
+        assert_eq!(classify_change(&replace, &seen), ChangeState::Over);
+        let member = seen.members.get_mut(&id).unwrap();
+        member.claim = Some(Claim {
+            uuid: None,
+            name: "data-zk-server-3-0".to_owned(),
+            uid: "u".to_owned(),
+            version: "1".to_owned(),
+            deleting: true,
+            marked: true,
+            phase: "Bound".to_owned(),
+            reason: None,
+            size: "1Gi".to_owned(),
+        });
+        member.workload = Some(Workload {
+            name: "zk-server-3".to_owned(),
+            replicas: 1,
+            revision: None,
+            failed_create: None,
+            marked: None,
+            mark: None,
+            ..Workload::default()
+        });
+        assert_eq!(classify_change(&replace, &seen), ChangeState::Settling);
+        seen.members.get_mut(&id).unwrap().pod = None;
+        seen.members.get_mut(&id).unwrap().probe = Probe::NotAsked;
+        assert_eq!(classify_change(&replace, &seen), ChangeState::Settling);
+        let workload = seen.members.get_mut(&id).unwrap().workload.as_mut();
+        workload.unwrap().replicas = 0;
+        assert_eq!(classify_change(&replace, &seen), ChangeState::Left);
+        seen.members.get_mut(&id).unwrap().workload = None;
+        assert_eq!(classify_change(&replace, &seen), ChangeState::Left);
+        let driven = Announcement {
+            seen: seen.now - LEASE_DURATION_SECS + 1,
+            ..replace
+        };
+        assert_eq!(classify_change(&driven, &seen), ChangeState::Driven);
+    }
+
+    #[test]
+    fn a_scale_is_taken_back_to_what_the_list_has() {
+        let seen = fixture::ensemble(3, 3);
+        let to = |voters| ChangeGoal {
+            voters: Some(voters),
+            ..ChangeGoal::of(Operation::Scale)
+        };
+        assert_eq!(
+            revert_command(&to(5), &seen).as_deref(),
+            Some("kubectl zk scale zk --replicas 3")
+        );
+        assert_eq!(revert_command(&to(3), &seen), None);
+        assert_eq!(
+            revert_command(&ChangeGoal::of(Operation::Restart), &seen),
+            None
+        );
+        let unwritten = revert_command(&ChangeGoal::of(Operation::Update), &seen);
+        assert_eq!(unwritten, None, "it would undo the update before");
+    }
+}

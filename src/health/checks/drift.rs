@@ -1,0 +1,166 @@
+//! Rules for external edits to an ensemble's objects, which may only take effect at the next
+//! restart, and for unrelated pods that have its labels.
+
+pub(crate) mod config;
+pub(super) mod image;
+pub(crate) mod removed_fields;
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::intent::labels;
+use crate::ensemble::observed::EditScope;
+use crate::ensemble::observed::ExternalEdit;
+use crate::ensemble::observed::StrayPod;
+use crate::ensemble::observed::lifecycle::Stage;
+use crate::health::checks::required_objects::is_settled;
+use crate::health::checks::required_objects::reconcile_command;
+use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
+use crate::health::rule::Case;
+use crate::health::rule::Rule;
+use crate::health::rule::Source;
+
+pub(crate) const FOREIGN_FIELD: Rule = Rule {
+    id: "foreign-field",
+    severity: Severity::Warning,
+    fine: "nobody else has set fields of its objects",
+    sees: &[
+        Source::Settled,
+        Source::Sets,
+        Source::Services,
+        Source::Budgets,
+    ],
+    check: foreign_field,
+};
+
+/// Reports externally set fields of StatefulSets and Services.
+fn foreign_field(seen: &Observed) -> Vec<Case> {
+    if !is_settled(seen) {
+        return Vec::new();
+    }
+    let told = seen.foreign.iter().filter(|it| it.part != EditScope::Value);
+    let mut by_object: BTreeMap<(&str, &str), Vec<&ExternalEdit>> = BTreeMap::new();
+    for field in told {
+        by_object
+            .entry((&field.by, &field.object))
+            .or_default()
+            .push(field);
+    }
+    let mut same: BTreeMap<(&str, Vec<&str>), Vec<&ExternalEdit>> = BTreeMap::new();
+    for ((by, _), fields) in by_object {
+        let names = fields.iter().map(|it| it.field.as_str()).collect();
+        same.entry((by, names)).or_default().extend(fields);
+    }
+    let cases = same.into_iter().map(|((by, names), fields)| {
+        escalate_service_edit(edit_case(by, &names, &fields), &fields, seen)
+    });
+    cases
+        .map(|case| case.with_fix(reconcile_command(seen)))
+        .collect()
+}
+
+/// Escalates an edit of a peer or election Service to critical if all servers are looking for a
+/// quorum. That edit is then the first one to revert.
+fn escalate_service_edit(mut case: Case, fields: &[&ExternalEdit], seen: &Observed) -> Case {
+    let services = |id: &ServerId| [seen.name.peer_service(*id), seen.name.election_service(*id)];
+    let is_changed = |name| {
+        fields
+            .iter()
+            .any(|it| it.object == format!("service/{name}"))
+    };
+    let all_look = seen.members.values().all(|it| it.stage() == Stage::Looking);
+    if !all_look || !seen.members.keys().flat_map(services).any(is_changed) {
+        return case;
+    }
+    case.what += ": this may be why the servers have no quorum";
+    case.with_severity(Severity::Critical)
+}
+
+/// Builds one case for the fields that a field manager set identically in one or more objects.
+fn edit_case(by: &str, names: &[&str], fields: &[&ExternalEdit]) -> Case {
+    let objects: BTreeSet<&str> = fields.iter().map(|it| it.object.as_str()).collect();
+    let servers: BTreeSet<ServerId> = fields.iter().filter_map(|it| it.server).collect();
+    let last = fields.iter().filter_map(|it| it.since).max();
+    let last = last.and_then(|last| Timestamp::from_second(last).ok());
+    let when = last.map_or_else(String::new, |when| format!(", last at {when}"));
+    let (names, objects) = (names.join(", "), Vec::from_iter(objects).join(", "));
+    let what = format!("{by} set {names} of {objects}{when}, outside the ensemble's own settings");
+    Case::new(what).about(servers)
+}
+
+pub(super) const STRANGER: Rule = Rule {
+    id: "stranger",
+    severity: Severity::Warning,
+    fine: "no other pod has the ensemble's labels",
+    sees: &[Source::Intent],
+    check: unrelated_pods,
+};
+
+/// Reports unrelated pods that have the ensemble's labels.
+fn unrelated_pods(seen: &Observed) -> Vec<Case> {
+    let ours = seen.strangers.iter().filter(|_| seen.is_managed());
+    let case = |stranger: &StrayPod| {
+        let StrayPod { pod, owner } = stranger;
+        let of = owner.as_ref().map(|owner| format!(" (of {owner})"));
+        let what = format!(
+            "pod {pod}{} has the ensemble's labels, but is not one of its servers: Service {} and the disruption budget count it as one",
+            of.unwrap_or_default(),
+            seen.name.client_service(),
+        );
+        // An owner's kind and name are arbitrary text, so validate them for use in a command.
+        let edited = owner.as_ref().filter(|owner| is_editable_workload(owner));
+        let fix = match (edited, owner) {
+            (Some(owner), _) => format!("kubectl edit {owner}"),
+            (None, Some(_)) => format!("kubectl get pod {pod} -o yaml"),
+            (None, None) => format!("kubectl label pod {pod} {}-", labels::INSTANCE),
+        };
+        Case::new(what).with_fix(in_namespace(seen, &fix))
+    };
+    ours.map(case).collect()
+}
+
+pub(super) const RELABELLED: Rule = Rule {
+    id: "relabelled",
+    severity: Severity::Warning,
+    fine: "every object has the ensemble's label",
+    sees: &[Source::Sets, Source::Services, Source::Intent],
+    check: relabelled,
+};
+
+/// Reports objects whose instance label was changed or removed, so that selectors miss them.
+fn relabelled(seen: &Observed) -> Vec<Case> {
+    let labels: BTreeSet<&str> = seen.relabelled.iter().map(|it| it.label.as_str()).collect();
+    let Some(back) = seen.relabel_command() else {
+        return Vec::new();
+    };
+    let told = |label: &str| match label {
+        "" => "removed".to_owned(),
+        label => format!("set to {label}"),
+    };
+    let (key, count) = (labels::INSTANCE, seen.relabelled.len());
+    let how: Vec<String> = labels.into_iter().map(told).collect();
+    let what = format!(
+        "the label {key} of {count} of its objects was {}: what selects by labels does not find them",
+        how.join(" or ")
+    );
+    vec![Case::new(what).with_fix(in_namespace(seen, &back))]
+}
+
+/// Returns whether `owner` is a shell-safe reference to a workload with an editable template, such
+/// as `deployment/web`.
+fn is_editable_workload(owner: &str) -> bool {
+    let Some((kind, name)) = owner.split_once('/') else {
+        return false;
+    };
+    let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "-.".contains(c);
+    ["daemonset", "deployment", "replicaset", "statefulset"].contains(&kind)
+        && name.chars().all(plain)
+}
+
+#[cfg(test)]
+mod tests;

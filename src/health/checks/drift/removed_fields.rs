@@ -1,0 +1,66 @@
+//! The rule for fields removed from a server's StatefulSet. Kubernetes does not record who removed
+//! a field.
+
+use std::collections::BTreeMap;
+
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::formatting::servers;
+use crate::health::checks::required_objects::is_settled;
+use crate::health::checks::required_objects::reconcile_command;
+use crate::health::finding::Severity;
+use crate::health::rule::Case;
+use crate::health::rule::Rule;
+use crate::health::rule::Source;
+
+pub(crate) const REMOVED_FIELD: Rule = Rule {
+    id: "removed-field",
+    severity: Severity::Warning,
+    fine: "its pod templates have what the servers need",
+    sees: &[Source::Settled, Source::Sets],
+    check: removed_field,
+};
+
+/// Reports pod templates that lack a field required for the next start.
+fn removed_field(seen: &Observed) -> Vec<Case> {
+    let mut same: BTreeMap<String, Vec<ServerId>> = BTreeMap::new();
+    for member in seen.members.values().filter(|_| is_settled(seen)) {
+        if let Some(set) = member.workload.as_ref().filter(|it| !it.lacks.is_empty()) {
+            same.entry(set.lacks.join(", "))
+                .or_default()
+                .push(member.id);
+        }
+    }
+    let case = |(fields, ids): (String, Vec<ServerId>)| {
+        let whose = servers(ids.iter().copied());
+        let what = format!("someone removed {fields} from the pod template of {whose}");
+        Case::new(what).about(ids).with_fix(reconcile_command(seen))
+    };
+    same.into_iter().map(case).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensemble::observed::Fact;
+    use crate::ensemble::observed::fixture;
+    use crate::health::checks::tests::finding_lines;
+
+    #[test]
+    fn a_server_without_the_seal() {
+        let mut seen = fixture::ensemble(3, 3);
+        seen.sealed = Fact::Known(true);
+        assert!(finding_lines(&REMOVED_FIELD, &seen).is_empty());
+        let last = seen.members.values_mut().last().unwrap();
+        last.workload.as_mut().unwrap().lacks = vec!["volumeMounts[/founded]".to_owned()];
+        assert_eq!(
+            finding_lines(&REMOVED_FIELD, &seen),
+            [
+                "removed-field: someone removed volumeMounts[/founded] from the pod template of server 3 [kubectl zk update zk --force-conflicts -n default]"
+            ]
+        );
+        assert!(
+            seen.has_template_drift(ServerId::any(3)) && !seen.has_template_drift(ServerId::any(2))
+        );
+    }
+}

@@ -1,0 +1,90 @@
+//! Rules for zones, network policies and readiness probes. Only `check` runs them.
+
+use std::collections::BTreeMap;
+
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::observed::Fact;
+use crate::health::checks::workloads::has_majority_without;
+use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
+use crate::health::rule::Case;
+use crate::health::rule::Rule;
+use crate::health::rule::Source;
+
+pub(super) const ONE_ZONE: Rule = Rule {
+    id: "one-zone",
+    severity: Severity::Info,
+    fine: "the quorum survives the loss of any zone",
+    sees: &[Source::Members, Source::Zones],
+    check: one_zone,
+};
+
+fn one_zone(seen: &Observed) -> Vec<Case> {
+    let Fact::Known(placed) = &seen.zones else {
+        return Vec::new();
+    };
+    let mut zones = BTreeMap::<&str, Vec<ServerId>>::new();
+    for (id, zone) in placed {
+        zones.entry(zone).or_default().push(*id);
+    }
+    zones.retain(|_, ids| !has_majority_without(seen, ids));
+    let case = |(zone, ids): (&str, Vec<ServerId>)| {
+        let there = servers(ids.iter().copied());
+        Case::new(format!(
+            "the loss of zone {zone}, with {there}, would cost the quorum"
+        ))
+        .about(ids)
+    };
+    zones.into_iter().map(case).collect()
+}
+
+pub(super) const BLOCKED_PEERS: Rule = Rule {
+    id: "blocked-peers",
+    severity: Severity::Warning,
+    fine: "no NetworkPolicy keeps the servers from each other",
+    sees: &[Source::Intent, Source::Policies],
+    check: blocked_peers,
+};
+
+/// Established connections may survive a new policy, hiding its effect until the next election.
+fn blocked_peers(seen: &Observed) -> Vec<Case> {
+    let names: Vec<&str> = match &seen.barriers {
+        Fact::Known(names) if !names.is_empty() && 1 < seen.members.len() => {
+            names.iter().map(String::as_str).collect()
+        }
+        _ => return Vec::new(),
+    };
+    let what = format!(
+        "no NetworkPolicy lets the servers reach each other at ports 2888 and 3888: {}",
+        names.join(", ")
+    );
+    let describe = format!("kubectl describe networkpolicy {}", names.join(" "));
+    vec![Case::new(what).with_fix(in_namespace(seen, &describe))]
+}
+
+pub(super) const NO_PROBE: Rule = Rule {
+    id: "no-probe",
+    severity: Severity::Info,
+    fine: "every server has a readiness probe",
+    sees: &[],
+    check: no_probe,
+};
+
+fn no_probe(seen: &Observed) -> Vec<Case> {
+    let members = seen.members.values();
+    let without = members.filter(|it| it.pod.as_ref().is_some_and(|pod| pod.has_no_probe));
+    let ids: Vec<ServerId> = without.map(|it| it.id).collect();
+    if ids.is_empty() {
+        return Vec::new();
+    }
+    let whom = servers(ids.iter().copied());
+    let what = format!(
+        "there is no readiness probe for {whom}: Services, drains and rolling updates take a server that runs for one that serves"
+    );
+    vec![Case::new(what).about(ids)]
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,212 @@
+//! The measured value and the limit of each threshold rule, shown when the rule passes. The value
+//! is that of the server closest to the limit.
+
+use crate::ensemble::Observed;
+use crate::ensemble::Quantity;
+use crate::ensemble::ServerId;
+use crate::ensemble::formatting::count;
+use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::Monitor;
+use crate::ensemble::observed::inspection::AdminReport;
+use crate::ensemble::observed::inspection::Volume;
+use crate::health::checks::admin_server;
+use crate::health::checks::admin_server::reports;
+use crate::health::checks::capacity;
+use crate::health::checks::capacity::WARN_PERCENT;
+use crate::health::checks::capacity::monitored;
+use crate::health::checks::load;
+use crate::health::checks::servers;
+use crate::health::checks::volumes;
+use crate::health::checks::znodes;
+use crate::health::max_buffer::MaxBuffer;
+use crate::health::rule::Rule;
+
+/// Formats the measured value and the limit. Returns `None` if the value is unknown.
+type Measurement = fn(&Observed) -> Option<String>;
+
+/// The measurements, by rule id.
+const MEASUREMENTS: &[(&str, Measurement)] = &[
+    (servers::BEHIND.id, lag),
+    (servers::EVICTED.id, evictions),
+    (capacity::FILLING_DISK.id, claim),
+    (volumes::FILLING_VOLUME.id, file_system),
+    (capacity::OPEN_FILES.id, open_files),
+    (capacity::WAITING_REQUESTS.id, waiting_requests),
+    (capacity::SLOW_WRITES.id, writes),
+    (admin_server::CROWDED_ADDRESS.id, connections),
+    (admin_server::CLOCK_SKEW.id, clocks),
+    (znodes::LARGE_ZNODE.id, znode_sizes),
+    (load::FILLING_HEAP.id, heap),
+    (load::SLOW_DISK.id, syncs),
+    (load::OLD_SNAPSHOT.id, snapshots),
+    (load::LARGE_SESSION.id, sessions),
+];
+
+/// Formats the measurement of a rule that passed: `p99 255 ms on server 2; limit 1000 ms`.
+pub(crate) fn measurement(rule: &Rule, seen: &Observed) -> Option<String> {
+    let (_, figure) = MEASUREMENTS.iter().find(|(id, _)| *id == rule.id)?;
+    figure(seen)
+}
+
+/// Formats the `(used, total, text)` entry with the highest utilization.
+fn highest_usage(all: impl Iterator<Item = (u128, u128, String)>) -> Option<String> {
+    let parts =
+        all.filter_map(|(used, total, text)| Some(((used * 100).checked_div(total)?, used, text)));
+    let (part, _, text) = parts.max()?;
+    Some(format!("{text}, {part} %; limit {WARN_PERCENT} %"))
+}
+
+fn lag(seen: &Observed) -> Option<String> {
+    let lags = seen.serving().filter_map(|(it, _)| seen.lag(it.id));
+    let lag = count(lags.max()?, "transaction");
+    Some(format!("{lag}; limit {}", servers::MAX_LAG))
+}
+
+fn evictions(seen: &Observed) -> Option<String> {
+    let Fact::Known(all) = &seen.evictions else {
+        return None;
+    };
+    let most = all.values().map(Vec::len).max().unwrap_or(0);
+    Some(format!("{most} in 10 minutes; limit 1"))
+}
+
+fn claim(seen: &Observed) -> Option<String> {
+    highest_usage(monitored(seen).filter_map(|(member, monitor)| {
+        let (id, size) = (member.id, &member.claim.as_ref()?.size);
+        let total = u128::try_from(size.parse::<Quantity>().ok()?.units()).ok()?;
+        let used = capacity::data_size(seen, id, monitor)?;
+        let text = format!("{}Mi of {size} on server {id}", used >> 20);
+        Some((used.into(), total, text))
+    }))
+}
+
+fn file_system(seen: &Observed) -> Option<String> {
+    let amount = |id: ServerId, it: &Volume| {
+        let (used, total) = (
+            u128::from(it.used),
+            u128::from(it.used) + u128::from(it.available),
+        );
+        let text = format!(
+            "{}Mi of {}Mi in {} on server {id}",
+            used >> 20,
+            total >> 20,
+            it.path
+        );
+        (used, total, text)
+    };
+    let all = seen.volumes.iter().flatten();
+    highest_usage(
+        all.flat_map(|(id, volumes)| volumes.iter().flatten().map(move |it| amount(*id, it))),
+    )
+}
+
+fn open_files(seen: &Observed) -> Option<String> {
+    highest_usage(monitored(seen).filter_map(|(member, monitor)| {
+        let (open, most) = (monitor.open_files?, monitor.most_files?);
+        let text = format!("{open} of {most} on server {}", member.id);
+        Some((open.into(), most.into(), text))
+    }))
+}
+
+fn waiting_requests(seen: &Observed) -> Option<String> {
+    let most = seen.serving().map(|(_, it)| it.outstanding).max()?;
+    let requests = count(most, "request");
+    Some(format!("{requests}; limit {}", capacity::MAX_OUTSTANDING))
+}
+
+fn writes(seen: &Observed) -> Option<String> {
+    latency(seen, "p99", |it| it.slow_write, capacity::SLOW_WRITE_MS)
+}
+
+fn syncs(seen: &Observed) -> Option<String> {
+    latency(seen, "median", |it| it.slow_sync, load::SLOW_FSYNC_MS)
+}
+
+/// A latency of 0 means that the server had too few writes to measure it.
+fn latency(
+    seen: &Observed,
+    quantile: &str,
+    read: fn(&Monitor) -> Option<u64>,
+    limit: u64,
+) -> Option<String> {
+    let all = monitored(seen).filter_map(|(member, monitor)| Some((read(monitor)?, member.id)));
+    Some(match all.max()? {
+        (0, _) => format!("too few to measure; limit {limit} ms"),
+        (took, id) => format!("{quantile} {took} ms on server {id}; limit {limit} ms"),
+    })
+}
+
+fn connections(seen: &Observed) -> Option<String> {
+    let limited = highest_usage(reports(seen).map(|(id, it)| {
+        let (open, most) = (it.crowd.connections, it.crowd.limit);
+        (
+            open.into(),
+            most.into(),
+            format!("{open} of {most} on server {id}"),
+        )
+    }));
+    limited.or_else(|| {
+        let most = reports(seen).map(|(_, it)| it.crowd.connections).max()?;
+        Some(format!("{}; no limit", count(most, "connection")))
+    })
+}
+
+/// Returns `None` unless at least two clocks were read.
+fn clocks(seen: &Observed) -> Option<String> {
+    let clocks = || reports(seen).filter_map(|(_, it)| it.ahead);
+    let apart = clocks().max()? - clocks().min()?;
+    (1 < clocks().count()).then(|| {
+        format!(
+            "{apart} s apart; limit {} s",
+            admin_server::MAX_SKEW_SECONDS
+        )
+    })
+}
+
+fn znode_sizes(seen: &Observed) -> Option<String> {
+    let all = znodes::znodes(seen).iter();
+    let sizes = all.map(|it| (it.size.max(it.list_size.unwrap_or(0)), &it.path));
+    let (bytes, path) = sizes.max()?;
+    let place = if bytes == 0 {
+        String::new()
+    } else {
+        format!(" in {path}")
+    };
+    let limit = MaxBuffer::of(seen);
+    Some(format!(
+        "{}{place}; limit {WARN_PERCENT} % of {limit}",
+        count(bytes, "byte")
+    ))
+}
+
+fn heap(seen: &Observed) -> Option<String> {
+    let (data, heap) = load::data_and_heap(seen)?;
+    Some(format!("about {data}Mi of {heap}Mi; limit {}Mi", heap / 3))
+}
+
+/// A server with few transactions in this epoch is not queried for its last snapshot. Its
+/// transaction count serves as an upper bound.
+fn snapshots(seen: &Observed) -> Option<String> {
+    let ages = seen.serving().map(|(member, answer)| {
+        let report = reports(seen).find(|(id, _)| *id == member.id);
+        let age = report.and_then(|(id, it)| load::snapshot_age(seen, id, it));
+        age.unwrap_or_else(|| answer.zxid.counter().into())
+    });
+    let (age, limit) = (
+        count(ages.max()?, "transaction"),
+        AdminReport::STALE_SNAPSHOT_TXNS,
+    );
+    Some(format!("at most {age} in this epoch; limit {limit}"))
+}
+
+fn sessions(seen: &Observed) -> Option<String> {
+    let watched = reports(seen).map(|(_, it)| it.watch_bytes).max()?;
+    let ephemeral = reports(seen).map(|(_, it)| it.ephemeral_bytes).max()?;
+    let limit = MaxBuffer::of(seen);
+    Some(format!(
+        "{watched} bytes of watched and {ephemeral} bytes of ephemeral paths; limit {WARN_PERCENT} % of {limit}"
+    ))
+}
+
+#[cfg(test)]
+mod tests;

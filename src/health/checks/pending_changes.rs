@@ -1,0 +1,314 @@
+//! Rules for pending operations: disks being deleted, running or abandoned changes, and
+//! StatefulSets left without an intent.
+
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::intent::voter_count::quorum;
+use crate::ensemble::membership::Role;
+use crate::ensemble::observed::change_state::ChangeState;
+use crate::ensemble::observed::change_state::classify_change;
+use crate::ensemble::observed::change_state::revert_command;
+use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
+use crate::health::rule::Case;
+use crate::health::rule::Rule;
+use crate::health::rule::Source;
+
+pub(super) const DISK_GOING: Rule = Rule {
+    id: "disk-going",
+    severity: Severity::Critical,
+    fine: "no disk is being deleted or has lost its volume",
+    sees: &[Source::Disks],
+    check: disks_being_lost,
+};
+
+/// Reports disks that are being deleted. Their servers keep serving, but lose the data with the
+/// pod.
+fn disks_being_lost(seen: &Observed) -> Vec<Case> {
+    let (going, majority) = (seen.losing_disks(), has_durable_majority(seen));
+    let case = |id: ServerId| {
+        let claim = seen.members.get(&id)?.claim.as_ref()?;
+        let disk = format!(
+            "the disk of server {id}, PersistentVolumeClaim {},",
+            claim.name
+        );
+        let what = if claim.is_deleted() {
+            format!("{disk} was deleted: its data is gone once its pod is")
+        } else if claim.deleting {
+            format!("{disk} is being deleted: its data is gone once its pod is")
+        } else {
+            format!("{disk} has lost its volume")
+        };
+        let alone = majority == Some(false);
+        let copy = seen
+            .copy_data_command(id)
+            .filter(|_| alone && seen.is_managed());
+        let what = copy.map_or(what.clone(), |copy| {
+            format!("{what}, and the disks that stay are no majority, so new servers must get the data; take a copy first: {copy}")
+        });
+        let fix = match majority {
+            Some(true) => Some(format!("kubectl zk replace {} --id {id}", seen.name)),
+            Some(false) => seen.rescue_scale_command(),
+            None => Some(format!("kubectl zk status {}", seen.name)),
+        };
+        let fix = fix.filter(|_| seen.is_managed());
+        let fix = fix.map(|command| in_namespace(seen, &command));
+        Some(Case::new(what).about([id]).with_fix(fix))
+    };
+    going.into_iter().filter_map(case).collect()
+}
+
+/// Returns whether a majority of voters is in sync on disks that are not being deleted, or `None`
+/// if that depends on unreachable servers.
+fn has_durable_majority(seen: &Observed) -> Option<bool> {
+    let list = seen.committed()?;
+    let (going, voters) = (seen.losing_disks(), list.voters().count());
+    let lasting = |counts: &dyn Fn(ServerId) -> bool| {
+        let staying = list.voters().filter(|(id, _)| !going.contains(id));
+        quorum(voters) <= staying.filter(|(id, _)| counts(*id)).count()
+    };
+    let in_sync = |id| seen.is_converged(id, Role::Participant);
+    let silent = |id| matches!(seen.members.get(&id), Some(it) if it.probe.is_inconclusive());
+    let serves = |id| seen.response_of(id).is_some();
+    match lasting(&in_sync) {
+        true => Some(true),
+        false if lasting(&|id| in_sync(id) || silent(id)) => None,
+        // Only the leader reports which voters are in sync, and its response may just be late.
+        false if seen.leader().is_none() && lasting(&|id| silent(id) || serves(id)) => None,
+        false => Some(false),
+    }
+}
+
+pub(super) const CHANGE_UNDER_WAY: Rule = Rule {
+    id: "change-under-way",
+    severity: Severity::Info,
+    fine: "nobody is changing the ensemble",
+    sees: &[Source::Intent],
+    check: change_in_progress,
+};
+
+/// Reports a change that a command is still driving, and who runs it.
+fn change_in_progress(seen: &Observed) -> Vec<Case> {
+    let change = seen.change.iter();
+    let driven = change.filter(|change| change.is_lease_held(seen.now));
+    driven
+        .map(|change| Case::new(change.describe(seen.now)))
+        .collect()
+}
+
+pub(super) const CHANGE_LEFT: Rule = Rule {
+    id: "change-left",
+    severity: Severity::Warning,
+    fine: "no change was left unfinished",
+    sees: &[Source::Intent],
+    check: abandoned_change,
+};
+
+/// Reports an abandoned change, with the commands to resume and to revert it.
+fn abandoned_change(seen: &Observed) -> Vec<Case> {
+    let left = |change: &Announcement| {
+        let stand = classify_change(change, seen);
+        matches!(stand, ChangeState::Settling | ChangeState::Left) && !has_own_rule(change, seen)
+    };
+    let Some(change) = seen.change.as_ref().filter(|it| left(it)) else {
+        return Vec::new();
+    };
+    let back = revert_command(&change.aim, seen).map(|command| in_namespace(seen, &command));
+    let back = back.map_or_else(String::new, |command| format!("; to revert it: {command}"));
+    let told = change.describe(seen.now);
+    let what = format!("{told}, but its command is no longer running{back}");
+    let fix = change.aim.command(&seen.name);
+    let fix = fix.map(|command| in_namespace(seen, &command));
+    vec![Case::new(what).with_fix(fix)]
+}
+
+/// An unfinished scale or update is reported by its own rule.
+fn has_own_rule(change: &Announcement, seen: &Observed) -> bool {
+    match change.aim.verb {
+        Operation::Scale => seen.is_scaling(),
+        Operation::Update | Operation::Undo => seen.updating,
+        _ => false,
+    }
+}
+
+pub(super) const NO_INTENT: Rule = Rule {
+    id: "no-intent",
+    severity: Severity::Critical,
+    fine: "the StatefulSets have an intent",
+    sees: &[Source::Intent],
+    check: without_intent,
+};
+
+/// Reports managed StatefulSets without an intent. Either a delete raced with a create, or the
+/// ConfigMap was deleted.
+fn without_intent(seen: &Observed) -> Vec<Case> {
+    if !seen.has_lost_intent() {
+        return Vec::new();
+    }
+    let name = &seen.name;
+    // Disks without a server were retained earlier. Never suggest deleting their data.
+    let kept = seen.disks.iter().any(|id| !seen.members.contains_key(id));
+    let may_serve = |it: &Member| it.answer().is_some() || it.is_state_unknown();
+    let lives = kept || seen.may_be_bootstrapped() || seen.members.values().any(may_serve);
+    let missing = format!("ConfigMap {name} (the intent) is missing, but its StatefulSets exist");
+    let (what, fix) = if lives {
+        (missing, format!("kubectl zk create {name}"))
+    } else {
+        (
+            format!("{missing}: a delete and a create collided, and nothing was written yet"),
+            format!("kubectl zk delete {name} --delete-data"),
+        )
+    };
+    vec![Case::new(what).with_fix(in_namespace(seen, &fix))]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ensemble::announcement::ChangeGoal;
+    use crate::ensemble::observed::Claim;
+    use crate::ensemble::observed::Fact;
+    use crate::ensemble::observed::Intent;
+    use crate::ensemble::observed::Probe;
+    use crate::ensemble::observed::Workload;
+    use crate::ensemble::observed::fixture;
+    use crate::health::checks::tests::finding_lines;
+
+    fn with_disks(size: u8, going: &[u8]) -> Observed {
+        let mut seen = fixture::ensemble(size, size);
+        for member in seen.members.values_mut() {
+            member.claim = Some(Claim {
+                name: format!("data-zk-server-{}-0", member.id),
+                deleting: going.contains(&member.id.get()),
+                marked: true,
+                phase: "Bound".to_owned(),
+                ..Claim::default()
+            });
+        }
+        seen
+    }
+
+    /// The fix depends on the remaining disks: replace the server, scale up, or take a copy.
+    #[test]
+    fn a_disk_that_goes() {
+        assert_eq!(
+            finding_lines(&DISK_GOING, &with_disks(3, &[2])),
+            [
+                "disk-going: the disk of server 2, PersistentVolumeClaim data-zk-server-2-0, is being deleted: its data is gone once its pod is [kubectl zk replace zk --id 2 -n default]"
+            ]
+        );
+        let last = finding_lines(&DISK_GOING, &with_disks(1, &[1])).remove(0);
+        assert!(
+            last.contains("take a copy first: kubectl exec zk-server-1-0 "),
+            "{last}"
+        );
+        assert!(
+            last.ends_with("[kubectl zk scale zk --replicas 3 -n default]"),
+            "{last}"
+        );
+        let most = finding_lines(&DISK_GOING, &with_disks(3, &[1, 2])).remove(0);
+        assert!(
+            most.ends_with("[kubectl zk scale zk --replicas 5 -n default]"),
+            "{most}"
+        );
+        assert!(finding_lines(&DISK_GOING, &with_disks(3, &[])).is_empty());
+        let mut late = with_disks(3, &[1]);
+        let third = late.members.values_mut().last().unwrap();
+        third.probe = Probe::Unreachable("no answer within 3s".to_owned());
+        let late = finding_lines(&DISK_GOING, &late).remove(0);
+        let again =
+            "is being deleted: its data is gone once its pod is [kubectl zk status zk -n default]";
+        assert!(late.ends_with(again), "{late}");
+    }
+
+    #[test]
+    fn a_change_under_way_and_one_that_was_left() {
+        let mut seen = fixture::ensemble(3, 2);
+        let mut announced = Announcement {
+            id: "a".to_owned(),
+            aim: ChangeGoal {
+                servers: [ServerId::try_from(3).unwrap()].into(),
+                ..ChangeGoal::of(Operation::Replace)
+            },
+            since: 0,
+            seen: seen.now,
+            by: "dev".to_owned(),
+            ..Announcement::unreadable()
+        };
+        seen.change = Some(announced.clone());
+        assert_eq!(
+            finding_lines(&CHANGE_UNDER_WAY, &seen),
+            ["change-under-way: server 3 is being replaced (since 00:00 UTC, by dev) [-]"]
+        );
+        assert!(finding_lines(&CHANGE_LEFT, &seen).is_empty());
+        announced.left = true;
+        seen.change = Some(announced.clone());
+        assert_eq!(
+            finding_lines(&CHANGE_LEFT, &seen),
+            [
+                "change-left: server 3 is being replaced (since 00:00 UTC, by dev), but its command is no longer running [kubectl zk replace zk --id 3 -n default]"
+            ]
+        );
+        assert!(finding_lines(&CHANGE_UNDER_WAY, &seen).is_empty());
+        let back = Announcement {
+            aim: ChangeGoal::of(Operation::Delete),
+            ..announced.clone()
+        };
+        seen.change = Some(back);
+        assert_eq!(
+            finding_lines(&CHANGE_LEFT, &seen),
+            [
+                "change-left: it is being deleted (since 00:00 UTC, by dev), but its command is no longer running; to revert it: kubectl zk create zk -n default [kubectl zk delete zk -n default]"
+            ]
+        );
+        let mut seen = fixture::ensemble(3, 3);
+        seen.change = Some(announced);
+        assert!(finding_lines(&CHANGE_LEFT, &seen).is_empty(), "it is over");
+    }
+
+    #[test]
+    fn a_torso() {
+        let mut seen = with_disks(3, &[]);
+        seen.intent = Intent::Absent;
+        let mut by_hand = seen.clone();
+        fixture::make_unmanaged(&mut by_hand);
+        assert!(
+            finding_lines(&NO_INTENT, &by_hand).is_empty(),
+            "made by hand"
+        );
+        for member in seen.members.values_mut() {
+            member.workload = Some(Workload {
+                name: format!("zk-server-{}", member.id),
+                replicas: 1,
+                revision: None,
+                failed_create: None,
+                marked: None,
+                mark: None,
+                ..Workload::default()
+            });
+        }
+        let lives = "no-intent: ConfigMap zk (the intent) is missing, but its StatefulSets exist [kubectl zk create zk -n default]";
+        assert_eq!(finding_lines(&NO_INTENT, &seen), [lives]);
+        for member in seen.members.values_mut() {
+            member.probe = Probe::NotAsked;
+            member.claim.as_mut().unwrap().marked = false;
+        }
+        let torso = finding_lines(&NO_INTENT, &seen).remove(0);
+        assert!(
+            torso.ends_with("[kubectl zk delete zk --delete-data -n default]"),
+            "{torso}"
+        );
+        let mut sealed = seen.clone();
+        sealed.sealed = Fact::Known(true);
+        assert_eq!(finding_lines(&NO_INTENT, &sealed), [lives]);
+        let mut silent = seen.clone();
+        silent.members.values_mut().last().unwrap().probe = Probe::Unreachable("late".to_owned());
+        assert_eq!(finding_lines(&NO_INTENT, &silent), [lives]);
+        // The disk of another server was retained earlier.
+        seen.disks.insert(ServerId::try_from(9).unwrap());
+        assert_eq!(finding_lines(&NO_INTENT, &seen), [lives]);
+    }
+}

@@ -1,0 +1,290 @@
+//! Rules for the objects that clients and restarting servers depend on: Services, StatefulSets, the
+//! configuration and the intent. Running servers keep working for a while without them.
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use crate::ensemble::Ensemble;
+use crate::ensemble::Member;
+use crate::ensemble::Membership;
+use crate::ensemble::Observed;
+use crate::ensemble::Permission;
+use crate::ensemble::ServerId;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::connect_string::CLIENT_PORT;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::Intent;
+use crate::ensemble::observed::Route;
+use crate::ensemble::observed::service_routing::PORTS;
+use crate::health::finding::Severity;
+use crate::health::finding::in_namespace;
+use crate::health::finding::recreate_command;
+use crate::health::rule::Case;
+use crate::health::rule::Rule;
+use crate::health::rule::Source;
+
+/// Objects are listed by label, so these two cases are indistinguishable.
+const MISSING: &str = "is missing or does not have the ensemble's labels";
+
+pub(super) const CLIENT_SERVICE: Rule = Rule {
+    id: "client-service",
+    severity: Severity::Critical,
+    fine: "the client Service leads to the servers",
+    sees: &[Source::Settled, Source::Services, Source::Intent],
+    check: client_service,
+};
+
+/// Reports a client Service that is missing or does not route to the servers.
+fn client_service(seen: &Observed) -> Vec<Case> {
+    let Some(routes) = routes(seen) else {
+        return Vec::new();
+    };
+    let name = seen.name.client_service();
+    let Some(route) = routes.get(&name) else {
+        let what = format!("Service {name}, which clients connect to, {MISSING}");
+        return vec![Case::new(what).with_fix(reconcile_command(seen))];
+    };
+    if !route.ports.contains(&i32::from(CLIENT_PORT)) {
+        let what = format!(
+            "Service {name} has no port {CLIENT_PORT} that leads to the servers' port {CLIENT_PORT}: clients cannot connect"
+        );
+        return vec![Case::new(what).with_fix(reconcile_command(seen))];
+    }
+    unselected_servers(seen, &name, route).into_iter().collect()
+}
+
+/// Reports the servers that the client Service does not select.
+fn unselected_servers(seen: &Observed, name: &str, route: &Route) -> Option<Case> {
+    let all: BTreeSet<ServerId> = active_members(seen).map(|member| member.id).collect();
+    let missed: Vec<ServerId> = all.difference(&route.servers).copied().collect();
+    let (what, severity) = match missed.len() {
+        0 => return None,
+        every if every == all.len() => ("selects no server".to_owned(), Severity::Critical),
+        _ => (
+            format!("does not select {}", servers(missed.iter().copied())),
+            Severity::Warning,
+        ),
+    };
+    let what = format!(
+        "Service {name}, which clients connect to, {}: its selector is {}",
+        what, route.selector
+    );
+    let case = Case::new(what)
+        .about(missed)
+        .with_fix(reconcile_command(seen));
+    Some(case.with_severity(severity))
+}
+
+pub(super) const SERVER_SERVICE: Rule = Rule {
+    id: "server-service",
+    severity: Severity::Critical,
+    fine: "each server's Services lead to it",
+    sees: &[Source::Settled, Source::Services, Source::Intent],
+    check: server_services,
+};
+
+/// Reports peer and election Services that are missing or misconfigured.
+fn server_services(seen: &Observed) -> Vec<Case> {
+    let Some(routes) = routes(seen) else {
+        return Vec::new();
+    };
+    let case = |member: &Member| {
+        [
+            peer(seen, member.id, routes),
+            election(seen, member.id, routes),
+        ]
+    };
+    active_members(seen).flat_map(case).flatten().collect()
+}
+
+/// Checks the peer Service, whose address is in the member list.
+fn peer(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> Option<Case> {
+    let name = seen.name.peer_service(id);
+    let only: BTreeSet<ServerId> = [id].into();
+    let mut when = "";
+    let how = match routes.get(&name) {
+        None => MISSING.to_owned(),
+        Some(route) if route.servers != only => format!(
+            "must select server {id} and no other, and its selector is {}",
+            route.selector
+        ),
+        Some(route) if !route.has_quorum_ports() => {
+            format!(
+                "must have the ports {} and {}, which lead to the same of the server",
+                PORTS[0], PORTS[1]
+            )
+        }
+        Some(route) if route.needs_ready => {
+            when = " while it looks for a quorum";
+            "must have publishNotReadyAddresses".to_owned()
+        }
+        Some(_) => return None,
+    };
+    let what =
+        format!("Service {name} {how}: the other servers cannot connect to server {id}{when}");
+    Some(
+        Case::new(what)
+            .about([id])
+            .with_fix(reconcile_command(seen)),
+    )
+}
+
+/// Checks the election Service, from which containers of earlier releases get the election port.
+fn election(seen: &Observed, id: ServerId, routes: &BTreeMap<String, Route>) -> Option<Case> {
+    let name = seen.name.election_service(id);
+    if routes.contains_key(&name) {
+        return None;
+    }
+    let mut sets = seen.members.values().filter_map(|it| it.workload.as_ref());
+    let (what, severity) = if sets.any(|it| it.service_links) {
+        let what = format!("a server that starts now does not find server {id}");
+        (what, Severity::Critical)
+    } else {
+        ("the servers do without it".to_owned(), Severity::Warning)
+    };
+    let case = Case::new(format!("Service {name} {MISSING}: {what}")).about([id]);
+    Some(
+        case.with_fix(reconcile_command(seen))
+            .with_severity(severity),
+    )
+}
+
+pub(super) const NO_CONFIG: Rule = Rule {
+    id: "no-config",
+    severity: Severity::Critical,
+    fine: "the configuration that the servers start with is there",
+    sees: &[Source::Settled, Source::Intent],
+    check: no_config,
+};
+
+/// Reports missing configuration ConfigMaps, without which pods cannot start. Ignores other
+/// ConfigMaps, which may be the user's.
+fn no_config(seen: &Observed) -> Vec<Case> {
+    let have = match &seen.config_maps {
+        Fact::Known(have) if is_settled(seen) => have,
+        _ => return Vec::new(),
+    };
+    let ours = seen.name.config_prefix();
+    let mut missing: BTreeMap<&String, Vec<ServerId>> = BTreeMap::new();
+    for member in seen.members.values() {
+        let needed = member.workload.iter().flat_map(|it| &it.config_maps);
+        let needed = needed.filter(|name| name.starts_with(&ours));
+        for name in needed.filter(|name| !have.contains(*name)) {
+            missing.entry(name).or_default().push(member.id);
+        }
+    }
+    let case = |(name, ids): (&String, Vec<ServerId>)| {
+        let whose = servers(ids.iter().copied());
+        let what = format!(
+            "ConfigMap {name} (the configuration of {whose}) {MISSING}: no pod can start with it"
+        );
+        Case::new(what).about(ids).with_fix(reconcile_command(seen))
+    };
+    missing.into_iter().map(case).collect()
+}
+
+pub(super) const NO_STATEFUL_SET: Rule = Rule {
+    id: "no-statefulset",
+    severity: Severity::Critical,
+    fine: "every server has its StatefulSet",
+    sees: &[Source::Settled, Source::Sets],
+    check: no_stateful_set,
+};
+
+/// Reports pods without a StatefulSet to recreate them, or an ensemble with no servers.
+fn no_stateful_set(seen: &Observed) -> Vec<Case> {
+    let unseen = Permission::new("list", "statefulsets.apps");
+    if !is_settled(seen) || seen.missing_rights.contains(&unseen) {
+        return Vec::new();
+    }
+    if seen.members.is_empty() && seen.ensemble().is_some() {
+        let what = "its StatefulSets and pods are missing: no server runs";
+        return vec![Case::new(what).with_fix(recreate_command(seen))];
+    }
+    let orphans = active_members(seen).filter(|member| member.workload.is_none());
+    let case = |member: &Member| {
+        let (name, id) = (seen.name.stateful_set(member.id), member.id);
+        let what = format!(
+            "StatefulSet {name} {MISSING}: it is not certain that anything creates server {id}'s pod again"
+        );
+        Case::new(what)
+            .about([id])
+            .with_fix(reconcile_command(seen))
+    };
+    orphans.map(case).collect()
+}
+
+pub(super) const BAD_INTENT: Rule = Rule {
+    id: "bad-intent",
+    severity: Severity::Critical,
+    fine: "the intent can be read",
+    sees: &[Source::Intent],
+    check: bad_intent,
+};
+
+/// Reports an unreadable intent. `create` can rebuild a deleted intent from the settings recorded
+/// on the claims. Deletion is suggested only if those exist and the intent records no pending
+/// change.
+fn bad_intent(seen: &Observed) -> Vec<Case> {
+    let Intent::Unreadable(why) = &seen.intent else {
+        return Vec::new();
+    };
+    if seen.config_maps == Fact::Unknown {
+        return Vec::new();
+    }
+    let name = &seen.name;
+    let what = format!(
+        "ConfigMap {name} (the intent) cannot be read, and nothing can be changed until it can: {why}"
+    );
+    let edit = in_namespace(seen, &format!("kubectl edit configmap {name}"));
+    let delete = in_namespace(seen, &format!("kubectl delete configmap {name}"));
+    let quiet = seen.change.is_none() && seen.leaving.is_empty() && !seen.updating;
+    let fix = if quiet && seen.remembered {
+        format!("{delete} && {}", recreate_command(seen))
+    } else {
+        edit
+    };
+    vec![Case::new(what).with_fix(fix)]
+}
+
+/// Returns the Services of a settled, managed ensemble, if they could be listed.
+fn routes(seen: &Observed) -> Option<&BTreeMap<String, Route>> {
+    match &seen.routes {
+        Fact::Known(routes) if is_settled(seen) && !seen.members.is_empty() => Some(routes),
+        _ => None,
+    }
+}
+
+/// Returns whether `create` has completed and no change is in progress, so that a missing object is
+/// not a transient state.
+pub(crate) fn is_settled(seen: &Observed) -> bool {
+    let change = seen.change.as_ref();
+    let driven =
+        change.is_some_and(|it| it.is_lease_held(seen.now) || it.aim.verb == Operation::Delete);
+    // The seal may have been deleted, but marked disks also prove that there was a quorum.
+    let mut claims = seen.members.values().filter_map(|it| it.claim.as_ref());
+    let founded = seen.sealed.is(&true) || claims.any(|claim| claim.marked);
+    seen.is_managed() && founded && !seen.updating && !driven
+}
+
+/// Returns the current or desired members that are not leaving and have a non-terminating pod.
+pub(super) fn active_members(seen: &Observed) -> impl Iterator<Item = &Member> {
+    let wanted = seen.ensemble().map(Ensemble::roles).unwrap_or_default();
+    let listed = seen.committed().map(Membership::roles).unwrap_or_default();
+    let stays = move |member: &Member| {
+        let (id, pod) = (&member.id, member.pod.as_ref());
+        let belongs = wanted.contains_key(id) || listed.contains_key(id);
+        belongs && !seen.leaving.contains(id) && pod.is_some_and(|pod| !pod.deleting)
+    };
+    seen.members.values().filter(move |it| stays(it))
+}
+
+/// Returns the command that recreates missing objects and reverts external edits.
+pub(super) fn reconcile_command(seen: &Observed) -> String {
+    let update = format!("kubectl zk update {} --force-conflicts", seen.name);
+    in_namespace(seen, &update)
+}
+
+#[cfg(test)]
+mod tests;

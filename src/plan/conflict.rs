@@ -1,0 +1,119 @@
+//! Resolves conflicts between concurrent changes.
+//!
+//! Only one change holds the change lease at a time, and this module decides which may preempt
+//! which. The planners then decide what is safe, from observations made after the lease is
+//! acquired.
+
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::observed::change_state::ChangeState;
+use crate::ensemble::observed::change_state::classify_change;
+
+/// Whether a change may acquire the change lease.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Resolution {
+    /// Nothing is announced, or the announced change is finished.
+    Free,
+    /// The same change is already announced, and this command resumes it.
+    GoesOn,
+    /// Another change is announced, and this one preempts it.
+    Overtakes,
+    /// Another change is announced, and blocks this one for the given reason.
+    Refused(&'static str),
+}
+
+/// Resolves `aim` against the announcement in an observation.
+pub fn resolve_observed(aim: &ChangeGoal, seen: &Observed) -> Resolution {
+    resolve(aim, seen.change.as_ref(), |change| {
+        classify_change(change, seen)
+    })
+}
+
+/// Resolves `aim` against an announcement, without requiring an observation of the servers.
+pub fn resolve(
+    aim: &ChangeGoal,
+    announced: Option<&Announcement>,
+    stand: impl Fn(&Announcement) -> ChangeState,
+) -> Resolution {
+    let Some(change) = announced else {
+        return Resolution::Free;
+    };
+    if change.aim.is_same(aim) {
+        return Resolution::GoesOn;
+    }
+    if aim.verb == Operation::Quorum && change.aim.verb.reseeds_data() && change.seeded.is_some() {
+        return Resolution::Refused("its disks no longer have the data of one ensemble");
+    }
+    match stand(change) {
+        ChangeState::Over => Resolution::Free,
+        stand => rule_for(aim, &change.aim, stand),
+    }
+}
+
+/// The conflict rule for each pair of verbs.
+///
+/// A preempted command notices before its next step and stops. Its in-flight requests fail, because
+/// the objects' versions have changed.
+#[expect(clippy::match_same_arms, reason = "each cell has a reason of its own")]
+fn rule_for(mine: &ChangeGoal, theirs: &ChangeGoal, stand: ChangeState) -> Resolution {
+    use Resolution::Overtakes;
+    use Resolution::Refused;
+    let driven = stand == ChangeState::Driven;
+    match (mine.verb, theirs.verb) {
+        // A delete may be escalated to delete the data, but not the reverse while it is running.
+        (Operation::Delete, Operation::Delete) if mine.delete_data => Overtakes,
+        (Operation::Delete, Operation::Delete) if driven => {
+            Refused("its data is being deleted, and cannot be kept any more")
+        }
+        // The disks may belong to two ensembles, so the next change must replace or delete all
+        // data.
+        (verb, Operation::Restore | Operation::Quorum)
+            if !(verb.reseeds_data() || verb == Operation::Delete && mine.delete_data) =>
+        {
+            Refused("its data is being replaced")
+        }
+        // A delete need not wait for another change. Retained disks are written to first.
+        (Operation::Delete, _) => Overtakes,
+        (Operation::Create, Operation::Delete) if driven => {
+            Refused("it cannot be created while it is being deleted")
+        }
+        // `create` reuses the remaining objects.
+        (Operation::Create, Operation::Delete) => Overtakes,
+        (_, Operation::Delete) => {
+            Refused("a delete was begun, and must be finished or reverted first")
+        }
+
+        // The later goal wins. The member list has one version at a time, and any goal is reachable
+        // from any state.
+        (Operation::Scale, Operation::Scale) => Overtakes,
+        // An update can be undone at any time.
+        (Operation::Undo, Operation::Update) => Overtakes,
+
+        (Operation::Restore, Operation::Restore) if driven => {
+            Refused("that restore uses a different backup; one change at a time")
+        }
+        _ if driven => Refused("one change at a time"),
+
+        // A newer release may have left state that this one does not understand.
+        (_, Operation::Other) => Refused("this release does not know what it left behind"),
+        // A syncing server is down, so no other may be taken down while waiting is an option.
+        (_, Operation::Replace) if stand == ChangeState::Settling && !mine.verb.reseeds_data() => {
+            Refused("a server with an empty disk must get in sync first")
+        }
+        // The change is abandoned and its effects are observable, so the planners decide.
+        _ => Overtakes,
+    }
+}
+
+// Released names.
+#[doc(hidden)]
+pub use self::Resolution as Turn;
+#[doc(hidden)]
+pub use self::resolve as beside;
+#[doc(hidden)]
+pub use self::resolve_observed as turn;
+
+#[cfg(test)]
+mod tests;

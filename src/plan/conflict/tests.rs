@@ -1,0 +1,179 @@
+//! Tests the conflict rule for each pair of verbs, and when an abandoned change counts as finished.
+
+use super::*;
+use crate::ensemble::announcement::Seeded;
+use crate::ensemble::observed::fixture;
+
+const VERBS: [Operation; 8] = [
+    Operation::Create,
+    Operation::Scale,
+    Operation::Restart,
+    Operation::Update,
+    Operation::Undo,
+    Operation::Replace,
+    Operation::Repair,
+    Operation::Delete,
+];
+
+fn change(aim: ChangeGoal) -> Announcement {
+    Announcement {
+        id: "theirs".to_owned(),
+        aim,
+        ..Announcement::unreadable()
+    }
+}
+
+/// Returns a different goal even for the same verb, because an identical one would resume.
+fn theirs(verb: Operation) -> ChangeGoal {
+    ChangeGoal {
+        voters: Some(9),
+        desired: Some("another".to_owned()),
+        ..ChangeGoal::of(verb)
+    }
+}
+
+fn row(mine: Operation, stand: ChangeState) -> String {
+    let told = VERBS.map(|verb| {
+        let announced = change(theirs(verb));
+        match resolve(&ChangeGoal::of(mine), Some(&announced), |_| stand) {
+            Resolution::Overtakes => 'o',
+            Resolution::Refused(_) => '-',
+            other => panic!("{other:?}"),
+        }
+    });
+    told.iter().collect()
+}
+
+/// Rows are the new command and columns the announced one. `o` preempts, `-` is refused.
+#[test]
+fn every_cell() {
+    let table = |stand| VERBS.map(|mine| row(mine, stand));
+    //                       csruURpd: create, scale, restart, update, undo, replace, repair, delete
+    let driven = [
+        "--------", // create
+        "-o------", // scale
+        "--------", // restart
+        "--------", // update
+        "---o----", // undo
+        "--------", // replace
+        "--------", // repair
+        "ooooooo-", // delete
+    ];
+    let left = [
+        "oooooooo", // create takes back what was left of a deletion
+        "ooooooo-", "ooooooo-", "ooooooo-", "ooooooo-", "ooooooo-", "ooooooo-", "oooooooo",
+    ];
+    let settling = [
+        "ooooo-oo", "ooooo-o-", "ooooo-o-", "ooooo-o-", "ooooo-o-", "ooooo-o-", "ooooo-o-",
+        "oooooooo",
+    ];
+    assert_eq!(table(ChangeState::Driven), driven);
+    assert_eq!(table(ChangeState::Left), left);
+    assert_eq!(table(ChangeState::Settling), settling);
+}
+
+#[test]
+fn the_same_goes_on_and_what_is_over_is_nothing() {
+    for verb in VERBS {
+        let mine = ChangeGoal::of(verb);
+        let announced = change(mine.clone());
+        for stand in [ChangeState::Driven, ChangeState::Left, ChangeState::Over] {
+            let turn = resolve(&mine, Some(&announced), |_| stand);
+            assert_eq!(turn, Resolution::GoesOn);
+        }
+        let over = resolve(&mine, Some(&change(theirs(verb))), |_| ChangeState::Over);
+        assert_eq!(over, Resolution::Free);
+        assert_eq!(
+            resolve(&mine, None, |_| ChangeState::Driven),
+            Resolution::Free
+        );
+    }
+}
+
+#[test]
+fn data_may_be_given_up_while_the_rest_is_deleted() {
+    let keep = ChangeGoal::of(Operation::Delete);
+    let all = ChangeGoal {
+        delete_data: true,
+        ..keep.clone()
+    };
+    let told = |mine: &ChangeGoal, theirs: &ChangeGoal, stand| {
+        resolve(mine, Some(&change(theirs.clone())), |_| stand)
+    };
+    assert_eq!(
+        told(&all, &keep, ChangeState::Driven),
+        Resolution::Overtakes
+    );
+    assert!(matches!(
+        told(&keep, &all, ChangeState::Driven),
+        Resolution::Refused(_)
+    ));
+    assert_eq!(told(&keep, &all, ChangeState::Left), Resolution::Overtakes);
+}
+
+/// An announcement that this release cannot read is not preempted.
+#[test]
+fn a_newer_release_is_not_overtaken() {
+    let seen = fixture::ensemble(3, 3);
+    let unknown = Announcement::unreadable();
+    assert_eq!(classify_change(&unknown, &seen), ChangeState::Left);
+    for verb in VERBS.into_iter().filter(|verb| *verb != Operation::Delete) {
+        let turn = resolve(&ChangeGoal::of(verb), Some(&unknown), |_| ChangeState::Left);
+        assert!(matches!(turn, Resolution::Refused(_)), "{verb:?}");
+    }
+}
+
+#[test]
+fn while_the_data_is_replaced_only_what_replaces_or_deletes_it_may_follow() {
+    for verb in [Operation::Restore, Operation::Quorum] {
+        let mut there = change(theirs(verb));
+        let may = |mine: ChangeGoal, there: &Announcement, stand| {
+            resolve(&mine, Some(there), |_| stand) == Resolution::Overtakes
+        };
+        assert!(
+            !VERBS
+                .iter()
+                .any(|mine| may(ChangeGoal::of(*mine), &there, ChangeState::Left))
+        );
+        assert!(may(
+            ChangeGoal {
+                delete_data: true,
+                ..ChangeGoal::of(Operation::Delete)
+            },
+            &there,
+            ChangeState::Driven
+        ));
+        assert!(!may(
+            ChangeGoal::of(Operation::Restore),
+            &there,
+            ChangeState::Driven
+        ));
+        assert!(may(
+            ChangeGoal::of(Operation::Quorum),
+            &there,
+            ChangeState::Left
+        ));
+        there.seeded = Some(Seeded {
+            aim: theirs(verb),
+            disk: String::new(),
+            uuid: String::new(),
+        });
+        assert!(!may(
+            ChangeGoal::of(Operation::Quorum),
+            &there,
+            ChangeState::Left
+        ));
+        assert!(may(
+            ChangeGoal::of(Operation::Restore),
+            &there,
+            ChangeState::Left
+        ));
+        assert_eq!(
+            [
+                row(verb, ChangeState::Driven),
+                row(verb, ChangeState::Settling)
+            ],
+            ["--------", "ooooooo-"]
+        );
+    }
+}

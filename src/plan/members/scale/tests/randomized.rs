@@ -1,0 +1,75 @@
+//! Tests scaling of larger ensembles under seeded random faults.
+
+use crate::ensemble::ServerId;
+use crate::plan::members::scale::Goal;
+use crate::plan::members::scale::tests::driver::TestDriver;
+use crate::plan::members::scale::tests::goal;
+use crate::plan::members::scale::tests::id;
+use crate::plan::members::scale::tests::model::Rng;
+use crate::plan::members::scale::tests::model::World;
+use crate::plan::members::scale::tests::without_data;
+
+const CASES: u64 = 2000;
+
+/// Returns the random seed. Set `PLAN_SEED` to run different cases.
+pub(crate) fn seed() -> u64 {
+    let seed = std::env::var("PLAN_SEED").ok();
+    seed.and_then(|seed| seed.parse().ok()).unwrap_or(1)
+}
+
+fn any_size(dice: &mut Rng) -> Goal {
+    let [voters, observers, data] = [9, 4, 2].map(|sides| dice.roll(sides));
+    match goal(voters + 1, observers) {
+        size if data == 0 => size,
+        size => without_data(size),
+    }
+}
+
+fn any_server(world: &World, dice: &mut Rng) -> ServerId {
+    let members = u8::try_from(world.seen.members.len()).unwrap();
+    let chosen = usize::from(dice.roll(members));
+    *world.seen.members.keys().nth(chosen).unwrap()
+}
+
+/// Injects a random fault, recovery, or change of goal.
+fn event(plan: &mut TestDriver, world: &mut World, dice: &mut Rng) {
+    let server = any_server(world, dice);
+    match dice.roll(24) {
+        0 | 1 => world.crash([server]),
+        2..5 => world.recover(),
+        5 => world.delete_stateful_set(server),
+        6 => world.reconfigure(|_| {}),
+        7 => *plan = TestDriver::new(plan.goal, world),
+        8 => *plan = TestDriver::new(any_size(dice), world),
+        _ => {}
+    }
+}
+
+fn check(seed: u64) {
+    let mut dice = Rng::new(seed);
+    let from = any_size(&mut dice);
+    let leader = id(dice.roll(from.voters.get()) + 1);
+    let mut world = World::new(from, leader);
+    world.dice = Some(dice.clone());
+    let mut plan = TestDriver::new(any_size(&mut dice), &world);
+    for _ in 0..dice.roll(40) {
+        event(&mut plan, &mut world, &mut dice);
+        if plan.advance(&mut world).is_some() {
+            plan = TestDriver::new(plan.goal, &world);
+            world.tick();
+        }
+    }
+    world.heal();
+    let mut plan = TestDriver::new(plan.goal, &world);
+    plan.run_to_goal(&mut world);
+}
+
+#[test]
+fn whatever_goes_wrong_no_step_is_unsafe_and_the_last_goal_is_reached() {
+    let first = seed() * CASES;
+    println!("{CASES} cases with PLAN_SEED={}", seed());
+    for seed in first..first + CASES {
+        let told = std::panic::catch_unwind(|| check(seed));
+        assert!(told.is_ok(), "case {seed}");
+    }
+}

@@ -1,0 +1,273 @@
+//! The planner that restarts an existing ensemble from a single disk, for in-place `restore` and
+//! `repair --quorum`.
+//!
+//! No surviving data is changed or deleted until the new data is complete on the first disk and the
+//! announcement records that. No server runs until all disks with the old UUID are deleted.
+
+pub(crate) mod sizing;
+pub(crate) mod surviving_disks;
+
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+
+use crate::ensemble::Member;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::announcement::Seeded;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::observed::change_state::ChangeState;
+use crate::ensemble::observed::change_state::classify_change;
+
+/// The time after an interruption, in seconds, during which rerunning the command resumes a restore
+/// that finished by itself instead of starting a new one.
+const RESUME_WINDOW: i64 = 3_600;
+
+/// The ensemble's existing objects, as far as they matter to a restore.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RestoreState {
+    /// Whether any StatefulSet exists.
+    pub has_sets: bool,
+    /// The server pods, in the format of `-o name`.
+    pub pods: Vec<String>,
+    /// The disks, including those retained from removed servers.
+    pub disks: BTreeMap<ServerId, Disk>,
+    /// The UUID in the identity Secret.
+    pub identity: Option<String>,
+}
+
+impl RestoreState {
+    /// Returns the ensemble's UUID, if the Secret and at least one disk agree on it.
+    pub(crate) fn uuid(&self) -> Option<String> {
+        let is_marked = self
+            .disks
+            .values()
+            .any(|disk| disk.founded == self.identity);
+        self.identity.clone().filter(|_| is_marked)
+    }
+}
+
+/// A server's PersistentVolumeClaim.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Disk {
+    /// The claim's UID.
+    pub uid: String,
+    /// Whether the claim is being deleted.
+    pub going: bool,
+    /// Whether the claim has lost its volume.
+    pub lost: bool,
+    /// The ensemble UUID that the claim is marked with.
+    pub founded: Option<String>,
+}
+
+/// The progress of this run's data transfer. It is not persisted, so the next run starts over.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Data {
+    /// The data has not been read, or servers have run since.
+    #[default]
+    Unread,
+    /// The data is on the local machine.
+    Read,
+    /// The data is on the local machine, and this run has created the first disk.
+    Made,
+    /// The data is staged on the first disk, next to the old data.
+    Sent(Seeded),
+}
+
+/// The next step of a restore.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Next {
+    /// Delete the StatefulSets.
+    Stop,
+    /// Wait for this object to be deleted.
+    Wait(String),
+    /// Read the backup, or the newest data on these disks.
+    Read(BTreeSet<ServerId>),
+    /// Delete these disks.
+    Drop(BTreeSet<ServerId>),
+    /// Create the first disk.
+    Make,
+    /// Stage the data on the first disk, which has this UID, next to the old data.
+    Send(String),
+    /// Record the point of no return in the announcement.
+    Commit(Seeded),
+    /// Replace the old data with the staged data, and mark the disk.
+    Swap(Seeded),
+    /// Write this UUID to the Secret, so that servers reject all other disks.
+    Fence(String),
+    /// Hand over to `create`, with this UUID.
+    Start(String),
+    /// Abort: the disk with the newest data is gone, and the remaining ones may be stale.
+    GiveUp,
+}
+
+/// Decides the next step.
+pub fn next(change: &Announcement, site: &RestoreState, data: &Data) -> Next {
+    let first = site.disks.get(&ServerId::any(1));
+    let holds = |it: &Seeded| {
+        it.aim == change.aim
+            && first.is_some_and(|disk| disk.uid == it.disk && !disk.going && !disk.lost)
+    };
+    if site.has_sets {
+        return Next::Stop;
+    }
+    if let Some(pod) = site.pods.first() {
+        return Next::Wait(pod.clone());
+    }
+    if let Some(seeded) = change.seeded.as_ref().filter(|it| holds(it)) {
+        return finish(seeded, site);
+    }
+    if change.seeded.is_some() && change.aim.verb == Operation::Quorum {
+        return Next::GiveUp;
+    }
+    let is_given_up = change.aim.servers.contains(&ServerId::any(1)) && *data != Data::Made;
+    match (data, first) {
+        (Data::Unread, _) => Next::Read(
+            site.disks
+                .keys()
+                .copied()
+                .filter(|id| !change.aim.servers.contains(id))
+                .collect(),
+        ),
+        (Data::Sent(seeded), _) if holds(seeded) => Next::Commit(seeded.clone()),
+        (_, None) => Next::Make,
+        (_, Some(disk)) if disk.going || disk.lost || is_given_up => {
+            delete_disks(site, [ServerId::any(1)].into())
+        }
+        (_, Some(disk)) => Next::Send(disk.uid.clone()),
+    }
+}
+
+fn finish(seeded: &Seeded, site: &RestoreState) -> Next {
+    let is_new = |uuid: &String| *uuid == seeded.uuid;
+    let mut others = site.disks.clone();
+    let first = others.remove(&ServerId::any(1)).and_then(|it| it.founded);
+    if !first.as_ref().is_some_and(is_new) {
+        Next::Swap(seeded.clone())
+    } else if !site.identity.iter().all(is_new) {
+        Next::Fence(seeded.uuid.clone())
+    } else if others.is_empty() {
+        Next::Start(seeded.uuid.clone())
+    } else {
+        delete_disks(site, others.into_keys().collect())
+    }
+}
+
+fn delete_disks(site: &RestoreState, ids: BTreeSet<ServerId>) -> Next {
+    if ids.iter().all(|id| site.disks[id].going) {
+        Next::Wait(format!("the disk of {}", servers(ids.into_iter().take(1))))
+    } else {
+        Next::Drop(ids)
+    }
+}
+
+/// Returns the new UUID if the same command already handed over to an unfinished `create` and the
+/// data still exists. Restoring again could lose client writes.
+///
+/// A single server finishes by itself, so a rerun then counts as a new restore only after
+/// `RESUME_WINDOW`.
+pub(crate) fn resumable_uuid(
+    aim: &ChangeGoal,
+    seen: &Observed,
+    site: &RestoreState,
+) -> Option<String> {
+    let change = seen
+        .change
+        .as_ref()
+        .filter(|it| it.aim.verb == Operation::Create)?;
+    let seeded = change.seeded.as_ref().filter(|it| it.aim == *aim)?;
+    let is_there = site.disks.values().any(|it| it.uid == seeded.disk) || seen.leader().is_some();
+    let is_open = classify_change(change, seen) != ChangeState::Over || seen.is_scaling();
+    (is_there && (is_open || seen.now < change.seen + RESUME_WINDOW)).then(|| seeded.uuid.clone())
+}
+
+/// A reason not to stop the servers for a restore or quorum repair.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub(crate) enum Refusal {
+    /// The intent is unreadable, or the ensemble is ephemeral.
+    #[error("it does not keep its data on disks, or its intent cannot be read")]
+    NoDisks,
+    /// Nothing is lost, or the quorum is elsewhere.
+    #[error("server {0} serves, so the ensemble has a quorum")]
+    Serves(ServerId),
+    /// `--lost` names an unknown server.
+    #[error("it has no server {0}")]
+    Unknown(ServerId),
+    /// The server may be serving behind a network partition.
+    #[error("--lost names server {0}, but its pod runs, as far as Kubernetes knows")]
+    Runs(ServerId),
+    /// A failed probe does not prove that the server is down.
+    #[error("server {0} could not be asked whether it serves")]
+    Unreachable(ServerId),
+    /// Stopping the server would destroy its data.
+    #[error("the disk of server {0} is being deleted, or has lost its volume")]
+    LosingDisk(ServerId),
+    /// Every server that is given up must be named explicitly.
+    #[error("server {0} has no disk, and is not named by --lost")]
+    Unnamed(ServerId),
+    /// All servers would start with the stored desired state, which may never have worked.
+    #[error("a scale or an update is not finished")]
+    Unfinished,
+    /// Only a backup can recover the ensemble.
+    #[error("no disk is left")]
+    NoneLeft,
+}
+
+/// Returns the first reason to refuse `aim`, if any.
+pub(crate) fn refusal(aim: &ChangeGoal, seen: &Observed) -> Option<Refusal> {
+    let Some(ensemble) = seen.ensemble().filter(|it| !it.is_ephemeral()) else {
+        return Some(Refusal::NoDisks);
+    };
+    let lost = &aim.servers;
+    let going = seen
+        .losing_disks()
+        .difference(lost)
+        .next()
+        .copied()
+        .map(Refusal::LosingDisk);
+    let any =
+        |is: &dyn Fn(&Member) -> bool| seen.members.values().find(|it| is(it)).map(|it| it.id);
+    let silent = unreachable_refusal(seen);
+    if aim.verb == Operation::Restore {
+        let deleted = any(&|it| it.claim.as_ref().is_some_and(|claim| claim.deleting));
+        let is_unfinished = seen.leader().is_some() && (seen.is_scaling() || seen.updating);
+        return silent
+            .or(deleted.map(Refusal::LosingDisk))
+            .or(is_unfinished.then_some(Refusal::Unfinished));
+    }
+    let may_run = lost - &seen.mismatched_disks();
+    let runs =
+        |it: &Member| may_run.contains(&it.id) && it.pod.as_ref().is_some_and(|pod| pod.running);
+    let wished: BTreeSet<ServerId> = ensemble.roles().into_keys().collect();
+    (any(&|it| it.answer().is_some()).map(Refusal::Serves))
+        .or_else(|| {
+            (lost - &(&wished | &seen.disks))
+                .pop_first()
+                .map(Refusal::Unknown)
+        })
+        .or_else(|| any(&runs).map(Refusal::Runs))
+        .or(silent)
+        .or(going)
+        .or_else(|| seen.disks.is_subset(lost).then_some(Refusal::NoneLeft))
+        .or_else(|| {
+            (&wished - &(lost | &seen.disks))
+                .pop_first()
+                .map(Refusal::Unnamed)
+        })
+}
+
+/// Refuses if a server cannot be probed: it may be serving and would not be backed up. This is the
+/// only refusal that applies after the point of no return.
+pub(crate) fn unreachable_refusal(seen: &Observed) -> Option<Refusal> {
+    let silent = seen.members.values().find(|it| it.probe.is_inconclusive());
+    silent.map(|it| Refusal::Unreachable(it.id))
+}
+
+// Released names.
+#[doc(hidden)]
+pub use self::RestoreState as Site;
+
+#[cfg(test)]
+mod tests;

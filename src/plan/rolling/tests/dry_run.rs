@@ -1,0 +1,104 @@
+//! Tests that `--dry-run` matches a real run in which nothing fails and down servers recover by
+//! themselves.
+
+use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::Intent;
+use crate::plan::members::scale::tests::driver::RunOutcome;
+use crate::plan::rolling::tests::driver::TestDriver;
+use crate::plan::rolling::tests::initial_states::for_each_initial_state;
+use crate::plan::rolling::tests::model::NEWER;
+use crate::plan::rolling::tests::model::World;
+use crate::plan::rolling::tests::request::Request;
+use crate::plan::rolling::tests::request::all_requests;
+use crate::plan::rolling::tests::request::update_to;
+use crate::plan::run_state::Run;
+use crate::plan::simulate;
+use crate::plan::step::Step;
+
+/// Returns the steps performed if all servers recover at the first wait.
+fn done(order: &Request, world: &World) -> Result<Vec<Step>, RunOutcome> {
+    let mut world = world.clone();
+    let mut plan = TestDriver::new(order.clone(), &world);
+    loop {
+        let clock = world.clock;
+        match plan.advance(&mut world) {
+            Some(RunOutcome::Done) => return Ok(plan.steps),
+            Some(end) => return Err(end),
+            None if world.clock != clock => world.recover(),
+            None => {}
+        }
+    }
+}
+
+fn check(order: &Request, world: &World) {
+    let changes = world.changes_of(order);
+    let next = |seen: &_, run: &Run| order.next(&changes, seen, run);
+    let foretold = simulate::plan(world.seen.clone(), Run::default(), next);
+    let foretold = foretold.map_err(RunOutcome::Refused);
+    let done = done(order, world).map(|steps| simulate::Plan { steps, waits: None });
+    assert_eq!(foretold, done, "{order:?}: {world:#?}");
+}
+
+#[test]
+fn every_plan_is_foretold() {
+    let mut cases = 0;
+    for_each_initial_state(4, 61, |start| {
+        if start.leader.is_some() {
+            let world = start.world();
+            let orders = all_requests(&world);
+            for (number, order) in orders.iter().enumerate() {
+                let turn = start.number % orders.len();
+                if world.servers.len() <= 2 || number == turn {
+                    check(order, &world);
+                    cases += 1;
+                }
+            }
+        }
+    });
+    println!("{cases} plans foretold");
+}
+
+#[test]
+fn a_new_disk_and_the_seal_are_foretold() {
+    for_each_initial_state(2, 997, |start| {
+        if start.leader.is_some() {
+            let mut world = start.world();
+            world.seen.sealed = Fact::Known(false);
+            for server in world.servers.values_mut() {
+                server.disk.marked = server.pod % 2 == 0;
+            }
+            world.small = start.all();
+            world.observe();
+            for order in all_requests(&world) {
+                check(&order, &world);
+            }
+        }
+    });
+}
+
+/// Undoing an update that failed on its first server restarts only that server.
+#[test]
+fn the_way_back_is_foretold() {
+    let mut cases = 0;
+    for_each_initial_state(4, 61, |start| {
+        let mut world = start.world();
+        let back = update_to(&world.intent().image.clone(), &world);
+        let Request::Update(desired) = update_to(NEWER, &world) else {
+            unreachable!()
+        };
+        world.seen.intent = Intent::Known(desired);
+        for server in world.servers.values_mut() {
+            NEWER.clone_into(&mut server.template.image);
+        }
+        let bad = start.down.first().filter(|_| start.leader.is_some());
+        let Some(bad) = bad.and_then(|id| world.servers.get_mut(id)) else {
+            return;
+        };
+        bad.made_from = bad.template.clone();
+        world.observe();
+        check(&back, &world);
+        cases += 1;
+    });
+    println!("{cases} ways back foretold");
+    assert!(10 < cases);
+}

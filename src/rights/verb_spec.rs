@@ -1,0 +1,47 @@
+//! The metadata of a verb, from which help, completion, `rbac` and the documentation are generated.
+
+use crate::rights::requirement::Need;
+
+/// The metadata of a plugin verb.
+#[derive(Debug, PartialEq, Eq)]
+pub struct VerbSpec {
+    /// The name on the command line.
+    pub name: &'static str,
+    /// The help heading under which the verb is listed.
+    pub group: Group,
+    /// The position under that heading, from 0. Ties keep the order of the command-line definition.
+    pub place: u8,
+    /// The examples for `--help`: a description, and the arguments after `kubectl zk`.
+    pub examples: &'static [(&'static str, &'static str)],
+    /// The permissions that the verb needs, in order of use.
+    pub needs: &'static [Need],
+    /// The values that completion offers for `-o`.
+    pub formats: &'static [&'static str],
+}
+
+/// The headings under which the help lists verbs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Group {
+    /// Create, change and delete ensembles.
+    Change,
+    /// Inspect and use ensembles.
+    Look,
+    /// All others.
+    Other,
+}
+
+/// The formats of the verbs that change an ensemble step by step.
+pub(crate) const STEP_FORMATS: &[&str] = &["json", "yaml", "name", "jsonpath=", "custom-columns="];
+
+impl VerbSpec {
+    /// Whether the verb patches or deletes objects.
+    pub fn changes(&self) -> bool {
+        self.needs
+            .iter()
+            .any(|need| ["patch", "delete"].contains(&need.right))
+    }
+}
+
+// Released names.
+#[doc(hidden)]
+pub use self::VerbSpec as Verb;

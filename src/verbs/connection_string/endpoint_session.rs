@@ -1,0 +1,43 @@
+//! Opens a session with a Service endpoint and diagnoses failures.
+
+use crate::cluster::Cluster;
+use crate::cluster::observe::client_services::Endpoint;
+use crate::cluster::server::access::Access;
+use crate::cluster::server::access::ServerSession;
+use crate::cluster::server::probe::probe_at;
+use crate::cluster::server::probe_options::Depth;
+use crate::engine::session::open;
+use crate::ensemble::connect_string::CLIENT_PORT;
+use crate::ensemble::observed::Probe;
+
+/// Opens a session with the endpoint's pod. The error has the same diagnosis as `status`.
+pub(crate) async fn open_at_endpoint(
+    cluster: &Cluster,
+    endpoint: &Endpoint,
+) -> Result<ServerSession, String> {
+    let dial = cluster.dial(&cluster.namespace);
+    let server =
+        Access::pod(&*dial, &endpoint.pod, cluster.deadline()).with_client_port(endpoint.port);
+    let why = match open(server).await {
+        Err(why) => why,
+        opened => return opened,
+    };
+    let secure = match &endpoint.secrets[..] {
+        [] => None,
+        secrets => {
+            cluster
+                .probe_over_tls(server, &cluster.namespace, secrets, Depth::Brief)
+                .await
+        }
+    };
+    let probe = match secure {
+        Some((tls, Probe::Answered(_))) => return open(server.with_tls(Some(&tls))).await,
+        Some((_, probe)) => probe,
+        None if endpoint.port == CLIENT_PORT => probe_at(server, Depth::Brief).await,
+        None => return Err(why),
+    };
+    match probe {
+        Probe::NotServing => Err("it does not serve: it looks for a quorum".to_owned()),
+        probe => Err(probe.failure_reason().map_or(why, str::to_owned)),
+    }
+}

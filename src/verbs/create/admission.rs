@@ -1,0 +1,96 @@
+//! `--dry-run=server`: detects cases in which Kubernetes would accept the objects but never run
+//! their pods.
+
+use crate::cluster::Fault;
+use crate::cluster::observe::preflight::Preflight;
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::intent::Storage;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::create::scheduling;
+
+/// Submits the first server's pod as a dry run, and its claim unless disks exist. A missing
+/// permission is only a warning.
+///
+/// # Errors
+/// A quota, limit range, Pod Security Standard or admission webhook would reject one of them, or a
+/// server would have no node or volume.
+pub(crate) async fn check_admission(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
+    let Some(set) = found.objects.stateful_sets.first() else {
+        return Ok(());
+    };
+    warn_if_forbidden(context, "pods", context.cluster.admit_pod(set).await)?;
+    if found.existing.claims.is_empty() {
+        warn_if_forbidden(context, "disks", context.cluster.admit_disk(set).await)?;
+    }
+    check_quotas(context, found).await?;
+    if found.existing.claims.is_empty() {
+        check_volumes(context, &found.ensemble).await?;
+    }
+    check_nodes(context, &found.ensemble).await
+}
+
+/// Manually created volumes need only a class name, not a StorageClass object.
+async fn check_volumes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+    let Storage::Claim { class, .. } = &ensemble.storage else {
+        return Ok(());
+    };
+    let (cluster, class) = (context.cluster, class.as_deref());
+    let lack = match cluster.storage_classes().await {
+        Ok(classes) => scheduling::storage_class_problem(class, &classes),
+        Err(fault) => return warn_if_forbidden(context, "StorageClass", Err(fault)),
+    };
+    let Some(why) = lack else { return Ok(()) };
+    match cluster.free_volumes(class).await {
+        Ok(free) if ensemble.roles().len() <= free => {}
+        Ok(_) => return Err(Error::new(Kind::Refused, why).hint("kubectl get storageclass")),
+        Err(_) => context.ui.warning(&why),
+    }
+    Ok(())
+}
+
+async fn check_nodes(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+    match context
+        .cluster
+        .nodes()
+        .await
+        .map(|all| scheduling::node_problem(ensemble, &all))
+    {
+        Ok(Some(why)) => Err(Error::new(Kind::Refused, why)
+            .hint("kubectl describe nodes")
+            .hint("a dry run cannot know of nodes that an autoscaler would add")),
+        answer => warn_if_forbidden(context, "size and placement", answer.map(drop)),
+    }
+}
+
+/// Checks the servers' combined requirements against the resource quotas.
+pub(super) async fn check_quotas(context: &Context<'_>, found: &Preflight) -> Result<(), Error> {
+    let (sets, new_disks) = (
+        &found.objects.stateful_sets,
+        found.existing.claims.is_empty(),
+    );
+    let hint = context.in_namespace("kubectl describe resourcequota");
+    match context.cluster.quota_shortfall(sets, new_disks).await {
+        Some(why) => Err(Error::new(Kind::Refused, why).hint(hint)),
+        None => Ok(()),
+    }
+}
+
+fn warn_if_forbidden(
+    context: &Context<'_>,
+    what: &str,
+    admitted: Result<(), Fault>,
+) -> Result<(), Error> {
+    match admitted {
+        Err(Fault::Forbidden(denied)) if denied.right.is_named() => {
+            let right = &denied.right;
+            context.ui.warning(&format!(
+                "whether Kubernetes would accept the servers' {what} is unknown; this right is missing: {right}"
+            ));
+            Ok(())
+        }
+        Err(fault) if !fault.is_already_exists() => Err(fault.into()),
+        _ => Ok(()),
+    }
+}

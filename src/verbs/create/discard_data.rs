@@ -1,0 +1,109 @@
+//! `--discard-data`: deletes the retained data of a deleted ensemble.
+
+use std::time::Duration;
+
+use crate::cluster::change::delete;
+use crate::cluster::change::delete::OwnedObject;
+use crate::engine::Context;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::existing_objects::Existing;
+use crate::ensemble::intent::labels;
+use crate::ensemble::observed::Intent;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
+use crate::poll;
+
+/// The timeout for deleting the disks.
+const DELETE_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Deletes the remains of a deleted ensemble after confirmation. Returns true if any were deleted.
+///
+/// # Errors
+/// The ensemble still exists, the user does not confirm, a request fails, or the disks are not
+/// deleted in time.
+pub async fn discard(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    existing: &Existing,
+    dry_run: DryRun,
+) -> Result<bool, Error> {
+    if existing.claims.is_empty() && existing.identity.is_none() && !existing.sealed
+        || dry_run != DryRun::None
+        || !existing.strangers.is_empty()
+    {
+        return Ok(false);
+    }
+    if !matches!(existing.intent, Intent::Absent) {
+        let create = context.in_namespace(&format!("kubectl zk create {name}"));
+        let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
+        return Err(Error::new(
+            Kind::Refused,
+            format!(
+                "ensemble {name} exists: --discard-data only throws away the data of a deleted one"
+            ),
+        )
+        .hint(format!("to continue with it and its data: {create}"))
+        .hint(format!("or delete all data, permanently: {delete}")));
+    }
+    let things = unused_objects(context, name).await?;
+    let names: Vec<String> = things.iter().map(ToString::to_string).collect();
+    let question = format!(
+        "Permanently delete the data of ensemble {name} ({}) in namespace {}, context {}?",
+        names.join(", "),
+        context.cluster.namespace,
+        context.cluster.context
+    );
+    if !context.ui.confirm(&question)? {
+        return Err(Error::new(Kind::Refused, "nothing was changed"));
+    }
+    // Another command may have reused the data while the prompt was open.
+    unused_objects(context, name).await?;
+    for thing in &things {
+        context.cluster.remove(thing, false).await?;
+    }
+    let gone = poll::until(DELETE_TIMEOUT, || async {
+        // Compare UIDs, because another `create` may have created new objects meanwhile.
+        let is_old = |it: &OwnedObject| things.iter().any(|old| old.uid == it.uid);
+        let left = context.cluster.owned_objects(name).await?;
+        Ok::<_, Error>((!left.iter().any(is_old)).then_some(true))
+    });
+    gone.await
+        .map_err(|error| explain_timeout(context, name, error))
+}
+
+/// A finalizer keeps a disk as long as any pod uses it.
+fn explain_timeout(context: &Context<'_>, name: &EnsembleName, error: Error) -> Error {
+    if error.kind != Kind::Deadline {
+        return error;
+    }
+    let text = format!("the old data of ensemble {name} is being deleted, and is not gone yet");
+    let describe = format!("kubectl describe pvc -l {}={name}", labels::INSTANCE);
+    Error::new(Kind::Deadline, text)
+        .caused_by(error)
+        .hint(format!(
+            "see what still uses it: {}",
+            context.in_namespace(&describe)
+        ))
+        .hint("then run the same command again")
+}
+
+/// Returns the ensemble's remaining objects. Fails if they are in use.
+async fn unused_objects(
+    context: &Context<'_>,
+    name: &EnsembleName,
+) -> Result<Vec<OwnedObject>, Error> {
+    let things = context.cluster.owned_objects(name).await?;
+    let lives = |thing: &OwnedObject| {
+        thing.kind == delete::Kind::StatefulSet || thing.name == name.intent()
+    };
+    if things.iter().any(lives) || !context.cluster.remaining_pods(name).await?.is_empty() {
+        let create = context.in_namespace(&format!("kubectl zk create {name}"));
+        let delete = context.in_namespace(&format!("kubectl zk delete {name}"));
+        let text = format!("ensemble {name} exists: its data is in use");
+        return Err(Error::new(Kind::Refused, text)
+            .hint(format!("to continue with it and its data: {create}"))
+            .hint(format!("or to delete it and keep its disks: {delete}")));
+    }
+    Ok(things)
+}

@@ -1,0 +1,430 @@
+//! Runs the helper pod that fills a disk, reads it, or swaps its data.
+//!
+//! All runs use the same name for that pod, and any run may stall while another takes over. A run therefore deletes a pod only by
+//! its uid, and only if it created the pod or still owned the disks after it saw the pod.
+
+use std::cell::RefCell;
+use std::fs::File;
+use std::io;
+use std::io::Read as _;
+use std::io::Seek as _;
+use std::io::Write as _;
+use std::time::Duration;
+
+use k8s_openapi::api::core::v1::Pod;
+use tokio::io::AsyncReadExt as _;
+use tokio::io::AsyncWriteExt as _;
+use tokio::time::Instant;
+
+use crate::cluster::Unreachable;
+use crate::cluster::change::restore::HelperPodState;
+use crate::cluster::server::access::Access;
+use crate::cluster::server::stream::Stream;
+use crate::engine::Context;
+use crate::engine::lease::ChangeLease;
+use crate::engine::lease::preempted_error;
+use crate::ensemble::Ensemble;
+use crate::ensemble::ServerId;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::observed::trouble::admission::is_refused_user;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::manifest::restore;
+use crate::manifest::restore::FillParams;
+use crate::poll;
+use crate::poll::Pace;
+use crate::ui::Line;
+use crate::ui::Progress;
+use crate::ui::format::units::bytes;
+
+/// The scheduler's message for a pod with an unbound claim, including one whose StorageClass does
+/// not exist.
+const UNBOUND: &str = "unbound immediate PersistentVolumeClaims";
+
+const CHUNK_BYTES: usize = 64 << 10;
+
+/// The minimum timeout for connecting to the pod. Abandoning a connection costs more than waiting
+/// for it.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(15);
+
+/// The time within which a pod usually starts, or exits after receiving all data.
+const FAST_POLL_PERIOD: Duration = Duration::from_secs(4);
+
+/// The number of bytes between progress updates.
+const PROGRESS_BYTES: u64 = 16 << 20;
+
+/// The basis on which a run owns the disks.
+#[derive(Clone, Copy)]
+pub(super) enum Ownership<'a> {
+    /// The ensemble exists, and the run holds its change lease.
+    Change(&'a ChangeLease<'a>),
+    /// The ensemble does not exist yet, and its first claim is marked with this UUID.
+    Claim(&'a str),
+}
+
+/// Runs helper pods on an ensemble's disks.
+pub(super) struct DiskHelper<'a> {
+    pub(super) context: &'a Context<'a>,
+    pub(super) ensemble: &'a Ensemble,
+    deadline: Instant,
+    ownership: Ownership<'a>,
+    /// The uid of the last pod that this run created.
+    created: RefCell<Option<String>>,
+}
+
+impl<'a> DiskHelper<'a> {
+    pub(super) fn new(
+        context: &'a Context<'a>,
+        ensemble: &'a Ensemble,
+        ownership: Ownership<'a>,
+        timeout: Duration,
+    ) -> Self {
+        Self {
+            context,
+            ensemble,
+            deadline: Instant::now() + timeout,
+            ownership,
+            created: RefCell::default(),
+        }
+    }
+
+    /// Fails if another command has taken over. This run's pod is then deleted, because it would
+    /// block that command's access to a disk.
+    pub(super) async fn check_ownership(&self) -> Result<(), Error> {
+        let (cluster, name) = (self.context.cluster, &self.ensemble.name);
+        let error = match self.ownership {
+            Ownership::Change(taken) => {
+                match cluster.check_fence(taken.fence_token(&taken.id())).await {
+                    Err(fault) if fault.is_stale() => {
+                        let is_repair = taken.change().aim.verb == Operation::Quorum;
+                        let what = if is_repair { "repair" } else { "restore" };
+                        preempted_error(self.context, name, what).await
+                    }
+                    held => return Ok(held?),
+                }
+            }
+            Ownership::Claim(uuid) => {
+                let claim = name.claim(ServerId::any(1));
+                if cluster.owns_restore_claim(&claim, uuid).await? {
+                    return Ok(());
+                }
+                claim_lost_error(&claim)
+            }
+        };
+        if let Some(uid) = self.created.take() {
+            drop(cluster.delete_helper_pod(name, &uid, false).await);
+        }
+        Err(error)
+    }
+
+    /// Fills the first disk. The pod touches nothing until the data is sent, so it does no harm if it was created late.
+    pub(super) async fn upload(
+        &self,
+        filling: &FillParams<'_>,
+        mut data: &File,
+    ) -> Result<(), Error> {
+        let pod = self
+            .create_pod(restore::pod(self.ensemble, filling))
+            .await?;
+        let say = self.progress_reporter(ServerId::any(1));
+        let mut stream = self.open(&pod, ServerId::any(1), &say).await?;
+        let sent = async {
+            data.rewind()?;
+            stream.write_all(restore::GO).await?;
+            let mut sent = 0;
+            let mut piece = vec![0; CHUNK_BYTES];
+            loop {
+                let count = data.read(&mut piece)?;
+                if count == 0 {
+                    return stream.flush().await;
+                }
+                stream.write_all(&piece[..count]).await?;
+                if sent / PROGRESS_BYTES != (sent + count as u64) / PROGRESS_BYTES {
+                    say(format!("{} of {}", bytes(sent), bytes(filling.size)));
+                }
+                sent += count as u64;
+            }
+        };
+        let sent = tokio::select! {
+            sent = tokio::time::timeout_at(self.deadline, sent) => sent,
+            ended = poll::signal() => return Err(with_rerun_hint(ended.into())),
+        };
+        // Discard the send error, because the pod reports a more specific cause.
+        let broken = !matches!(sent, Ok(Ok(())));
+        tokio::select! {
+            biased;
+            true = read_marker(&mut stream, filling.uuid.as_bytes()) => {}
+            ended = self.wait_for_success(&pod, broken, &say) => ended?,
+        }
+        drop(stream);
+        self.delete_finished_pod(&pod).await
+    }
+
+    /// Replaces the old data with the staged data of this UUID.
+    pub(super) async fn swap(&self, uuid: &str) -> Result<(), Error> {
+        let pod = self
+            .create_pod(restore::swap_pod(self.ensemble, uuid))
+            .await?;
+        self.wait_for_success(&pod, false, &self.progress_reporter(ServerId::any(1)))
+            .await?;
+        self.delete_finished_pod(&pod).await
+    }
+
+    /// Downloads a server's data as a gzipped tar archive, provided that it has this UUID.
+    pub(super) async fn download(
+        &self,
+        id: ServerId,
+        uuid: &str,
+        copy: &mut File,
+    ) -> Result<(), Error> {
+        let pod = self
+            .create_pod(restore::reader_pod(self.ensemble, id, uuid))
+            .await?;
+        let mut stream = self.open(&pod, id, &self.progress_reporter(id)).await?;
+        receive_file(&mut stream, copy)
+            .await
+            .map_err(|why| self.failed(&why.to_string()))?;
+        self.delete_pod_and_wait().await
+    }
+
+    /// Deletes any leftover helper pod, creates a new one and returns its UID.
+    async fn create_pod(&self, pod: Option<Pod>) -> Result<String, Error> {
+        let (cluster, name) = (self.context.cluster, &self.ensemble.name);
+        let pod = pod.ok_or_else(|| self.failed("the ensemble has no server"))?;
+        let made = loop {
+            self.delete_pod_and_wait().await?;
+            match cluster.create_helper_pod(&pod).await {
+                // Another run created its pod in between. The run that owns the disks continues.
+                Err(fault)
+                    if fault.is_already_exists() && cluster.helper_pod(name).await?.is_some() => {}
+                made => break made,
+            }
+        };
+        self.created.replace(made.as_ref().ok().cloned());
+        made.map_err(|fault| {
+            if is_refused_user(&fault.to_string()) {
+                let hint =
+                    "to let OpenShift choose the user, use create --from or clone with --run-as-user none";
+                Error::from(fault).hint(hint)
+            } else {
+                fault.into()
+            }
+        })
+    }
+
+    fn progress_reporter(&self, id: ServerId) -> impl Fn(String) {
+        let progress = RefCell::new(Progress::new(self.context.ui));
+        move |state| {
+            let label = format!("the disk of server {id}");
+            progress.borrow_mut().update(&[Line {
+                label,
+                state,
+                ..Line::default()
+            }]);
+        }
+    }
+
+    /// Waits until the pod listens. A port-forward addresses a pod by name, so ownership is checked
+    /// once the connection is open.
+    async fn open(
+        &self,
+        uid: &str,
+        id: ServerId,
+        say: &dyn Fn(String),
+    ) -> Result<Box<dyn Stream>, Error> {
+        let (pace, began) = (Pace::default(), Instant::now());
+        let listens = || async {
+            hurry(&pace, began);
+            match self.pod_state(uid).await? {
+                HelperPodState::Waits(why) => {
+                    self.check_ownership().await?;
+                    if why.contains(UNBOUND) {
+                        Box::pin(self.require_storage_class(id)).await?;
+                    }
+                    say(format!("waiting for its pod: {why}"));
+                }
+                HelperPodState::Runs => return self.try_connect().await,
+                HelperPodState::Failed(why) => return Err(self.failed(&why)),
+                HelperPodState::Done => return Err(self.failed("it ended too early")),
+            }
+            Ok(None)
+        };
+        let stream = poll::until_with_pace(&pace, self.time_left(), listens)
+            .await
+            .map_err(with_rerun_hint)?;
+        self.check_ownership().await?;
+        Ok(stream)
+    }
+
+    /// Fails if the claim's StorageClass does not exist, because no volume would be provisioned.
+    async fn require_storage_class(&self, id: ServerId) -> Result<(), Error> {
+        let claim = self.ensemble.name.claim(id);
+        let Some(why) = self.context.cluster.missing_storage_class(&claim).await else {
+            return Ok(());
+        };
+        let text = format!("the disk {claim} is not available: {why}");
+        let pod = self.ensemble.name.restore_pod();
+        let delete = format!("kubectl delete pod/{pod} pvc/{claim}");
+        let delete = self.context.in_namespace(&delete);
+        Err(Error::new(Kind::Refused, text)
+            .hint("create the StorageClass, and run the same command again")
+            .hint(format!(
+                "to use another StorageClass, first delete the empty claim: {delete}"
+            )))
+    }
+
+    async fn wait_for_success(
+        &self,
+        uid: &str,
+        broken: bool,
+        say: &dyn Fn(String),
+    ) -> Result<(), Error> {
+        let (pace, began) = (Pace::default(), Instant::now());
+        let end = || async {
+            hurry(&pace, began);
+            match self.pod_state(uid).await? {
+                HelperPodState::Done => return Ok(Some(())),
+                HelperPodState::Failed(why) => return Err(self.failed(&why)),
+                _ if broken => return Err(self.failed("the connection to it was lost")),
+                HelperPodState::Waits(why) => {
+                    self.check_ownership().await?;
+                    say(format!("waiting for its pod: {why}"));
+                }
+                HelperPodState::Runs => {}
+            }
+            Ok(None)
+        };
+        poll::until_with_pace(&pace, self.time_left(), end)
+            .await
+            .map_err(with_rerun_hint)
+    }
+
+    /// Deletes a finished pod without a grace period.
+    async fn delete_finished_pod(&self, uid: &str) -> Result<(), Error> {
+        let removed = || async {
+            self.context
+                .cluster
+                .delete_helper_pod(&self.ensemble.name, uid, true)
+                .await?;
+            Ok(Some(()))
+        };
+        poll::until(self.time_left(), removed)
+            .await
+            .map_err(with_rerun_hint)
+    }
+
+    /// Deletes the helper pod and waits until it is gone, so that another pod can mount the disk.
+    pub(super) async fn delete_pod_and_wait(&self) -> Result<(), Error> {
+        let gone = || async {
+            let gone = self.delete_pod().await?;
+            Ok(gone.then_some(()))
+        };
+        poll::until(self.time_left(), gone)
+            .await
+            .map_err(with_rerun_hint)
+    }
+
+    /// Deletes the pod of this run, or one that an earlier run left, without waiting. Returns true if there was none.
+    pub(super) async fn delete_pod(&self) -> Result<bool, Error> {
+        let (cluster, name) = (self.context.cluster, &self.ensemble.name);
+        let Some(pod) = cluster.helper_pod(name).await? else {
+            return Ok(true);
+        };
+        // A later run takes ownership before it creates a pod, so a pod that was seen before this check is not that run's.
+        if self.created.borrow().as_ref() != Some(&pod.uid) {
+            self.check_ownership().await?;
+        }
+        if !pod.is_terminating {
+            cluster.delete_helper_pod(name, &pod.uid, false).await?;
+        }
+        Ok(false)
+    }
+
+    pub(super) fn time_left(&self) -> Duration {
+        self.deadline.saturating_duration_since(Instant::now())
+    }
+
+    async fn pod_state(&self, uid: &str) -> Result<HelperPodState, Error> {
+        let filler = self
+            .context
+            .cluster
+            .helper_pod_state(self.ensemble, uid)
+            .await?;
+        filler.ok_or_else(|| self.failed("someone deleted it, or restores to this disk, too"))
+    }
+
+    /// Connects to the helper pod. Returns `None` if it is not listening yet.
+    async fn try_connect(&self) -> Result<Option<Box<dyn Stream>>, Error> {
+        let cluster = self.context.cluster;
+        let dial = cluster.dial(&cluster.namespace);
+        let deadline = cluster.deadline().max(CONNECT_TIMEOUT);
+        let pod = restore::pod_name(&self.ensemble.name);
+        let server = Access::pod(&*dial, &pod, deadline).with_client_port(restore::PORT);
+        let mut stream = match server.client().await {
+            Ok(stream) => stream,
+            Err(why @ Unreachable::Forbidden(_)) => return Err(self.forbidden(&why)),
+            Err(_) => return Ok(None),
+        };
+        let listens =
+            tokio::time::timeout(deadline, read_marker(&mut stream, restore::READY)).await;
+        Ok((listens == Ok(true)).then_some(stream))
+    }
+
+    fn failed(&self, why: &str) -> Error {
+        let pod = restore::pod_name(&self.ensemble.name);
+        let text = format!(
+            "pod {pod} did not finish its work on the disk: {}",
+            why.trim()
+        );
+        Error::new(Kind::Cluster, text)
+    }
+
+    fn forbidden(&self, why: &Unreachable) -> Error {
+        let error = self.failed(&why.to_string());
+        match why {
+            Unreachable::Forbidden(denied) => error.lacking(denied),
+            _ => error,
+        }
+    }
+}
+
+fn hurry(pace: &Pace, began: Instant) {
+    if began.elapsed() < FAST_POLL_PERIOD {
+        pace.hurry();
+    }
+}
+
+/// Returns true if the next bytes on the stream are `word`.
+async fn read_marker(stream: &mut Box<dyn Stream>, word: &[u8]) -> bool {
+    let mut heard = vec![0; word.len()];
+    stream.read_exact(&mut heard).await.is_ok() && heard == word
+}
+
+/// Receives a file, framed as a 20-digit length followed by the content.
+async fn receive_file(stream: &mut Box<dyn Stream>, copy: &mut File) -> io::Result<()> {
+    let (mut size, mut piece) = ([0; 20], vec![0; CHUNK_BYTES]);
+    stream.read_exact(&mut size).await?;
+    let mut left: usize = String::from_utf8_lossy(&size)
+        .parse()
+        .map_err(io::Error::other)?;
+    while 0 < left {
+        let piece = &mut piece[..left.min(CHUNK_BYTES)];
+        left -= stream.read_exact(piece).await?;
+        copy.write_all(piece)?;
+    }
+    copy.sync_all()
+}
+
+/// Builds the error for a claim that another run has taken over or that is being deleted.
+pub(super) fn claim_lost_error(claim: &str) -> Error {
+    let text = format!("disk {claim} is not restored: someone restores to it again, or deletes it");
+    Error::new(Kind::Refused, text)
+}
+
+/// Suggests a rerun, which resumes the work. An error for a missing permission gets its own hint.
+pub(super) fn with_rerun_hint(error: Error) -> Error {
+    match error.lacks {
+        Some(_) => error,
+        None => error.hint("run the same command again"),
+    }
+}

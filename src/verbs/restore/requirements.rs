@@ -1,0 +1,196 @@
+//! Checks that an ensemble's settings suit the restored data. A new ensemble's settings are raised,
+//! and an unsuitable existing ensemble is refused.
+
+use crate::engine::Context;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::data_profile::DataProfile;
+use crate::ensemble::intent::heap;
+use crate::ensemble::intent::pod_template::references::Reference;
+use crate::ensemble::max_buffer;
+use crate::ensemble::observed::Pod;
+use crate::ensemble::shell;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::ensemble::UpdateFlags;
+use crate::plan::restore::sizing;
+use crate::plan::restore::sizing::Mismatch;
+use crate::plan::restore::sizing::Setting;
+use crate::plan::restore::sizing::Severity;
+use crate::ui::Ui;
+
+/// Raises the settings of a new ensemble. A value that the user gave in `flags` is never changed.
+pub(super) fn adapt_settings(
+    ui: &Ui,
+    data: &DataProfile,
+    ensemble: &Ensemble,
+    flags: &ExplicitSettings,
+) -> Result<Ensemble, Error> {
+    let (explicit, free): (Vec<Mismatch>, Vec<Mismatch>) = sizing::mismatches(data, ensemble)
+        .into_iter()
+        .partition(|it| flags.0.contains(&it.setting));
+    if explicit.iter().any(|it| Severity::Unusable <= it.severity) {
+        let hint = format!("use {}", sizing::flags(data, ensemble, &explicit));
+        return Err(refusal(ensemble, &explicit).hint(hint));
+    }
+    if !explicit.is_empty() {
+        ui.warning(&format!(
+            "{}; consider {}",
+            problems(&explicit),
+            sizing::flags(data, ensemble, &explicit)
+        ));
+    }
+    if !free.is_empty() {
+        ui.warning(&format!(
+            "{}, so the ensemble gets {}",
+            problems(&free),
+            sizing::flags(data, ensemble, &free)
+        ));
+    }
+    for warning in sizing::locked_out(data, ensemble) {
+        ui.warning(&warning);
+    }
+    Ok(sizing::resolved(data, ensemble, &free))
+}
+
+/// The settings that the user gave on the command line.
+pub(super) struct ExplicitSettings(pub(super) Vec<Setting>);
+
+impl ExplicitSettings {
+    pub(super) fn of(flags: &UpdateFlags) -> Self {
+        let jvm_flags = flags.jvm_flags.as_deref().unwrap_or_default();
+        let has_memory = flags.memory.is_some()
+            || flags.heap.is_some()
+            || heap::max_from_flags(jvm_flags).is_some();
+        let given = [
+            max_buffer::from_jvm_flags(jvm_flags).map(|_| Setting::MaxBuffer),
+            has_memory.then_some(Setting::Memory),
+            flags.storage.as_ref().map(|_| Setting::Storage),
+        ];
+        Self(given.into_iter().flatten().collect())
+    }
+}
+
+/// Refuses an existing ensemble for a mismatch of at least this severity, and warns of the others.
+pub(super) fn require_settings(
+    context: &Context<'_>,
+    data: &DataProfile,
+    ensemble: &Ensemble,
+    severity: Severity,
+) -> Result<(), Error> {
+    let mismatches = sizing::mismatches(data, ensemble);
+    let update = update_command(context, data, ensemble);
+    if mismatches.iter().any(|it| severity <= it.severity) {
+        return Err(refusal(ensemble, &mismatches).hint(format!("run this first: {update}")));
+    }
+    if !mismatches.is_empty() {
+        context
+            .ui
+            .warning(&format!("{}; consider: {update}", problems(&mismatches)));
+    }
+    for warning in sizing::locked_out(data, ensemble) {
+        context.ui.warning(&warning);
+    }
+    Ok(())
+}
+
+pub(super) fn update_command(
+    context: &Context<'_>,
+    data: &DataProfile,
+    ensemble: &Ensemble,
+) -> String {
+    let flags = sizing::flags(data, ensemble, &sizing::mismatches(data, ensemble));
+    context.in_namespace(&format!("kubectl zk update {} {flags}", ensemble.name))
+}
+
+/// Refuses if the first disk lacks space for both the old and the new data. Without `pods/exec`,
+/// only the helper pod can detect that, after the servers have stopped.
+pub(super) async fn require_free_space(
+    context: &Context<'_>,
+    data: &DataProfile,
+    seen: &Observed,
+) -> Result<(), Error> {
+    let first = seen
+        .members
+        .get(&ServerId::any(1))
+        .and_then(|it| it.pod.as_ref());
+    let Some(pod) = first.filter(|it| it.running) else {
+        return Ok(());
+    };
+    let pod = Pod {
+        mounts: vec!["/data".to_owned()],
+        ..pod.clone()
+    };
+    let volumes = context.cluster.volumes(&pod).await.unwrap_or_default();
+    let needed = sizing::disk_to_start(data);
+    let Some(volume) = volumes
+        .first()
+        .filter(|it| i128::from(it.available >> 20) < needed)
+    else {
+        return Ok(());
+    };
+    let name = &seen.name;
+    let text = format!(
+        "the data does not fit ensemble {name}: the disk of server 1 has {}Mi free, and {needed}Mi are needed",
+        volume.available >> 20
+    );
+    let size = (i128::from(volume.used >> 20) + needed) * 2 / 1024 + 1;
+    Err(Error::new(Kind::Refused, text)
+        .hint(context.in_namespace(&format!(
+            "run this first: kubectl zk update {name} --storage {size}Gi"
+        )))
+        .hint(context.in_namespace(&format!(
+            "or delete the data from before an earlier restore: kubectl zk restore {name} --discard"
+        ))))
+}
+
+/// Refuses if a Secret or ConfigMap of the pod template is known to be missing, as no server could start.
+pub(super) async fn require_references(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+) -> Result<(), Error> {
+    let missing = context.cluster.missing_references(ensemble).await;
+    if missing.is_empty() {
+        return Ok(());
+    }
+    let names: Vec<String> = missing.iter().map(Reference::to_string).collect();
+    let verb = if names.len() == 1 { "does" } else { "do" };
+    let text = format!(
+        "no server of ensemble {} could start: its pod template names {}, which {verb} not exist",
+        ensemble.name,
+        names.join(" and ")
+    );
+    let hints = missing.iter().map(|reference| {
+        let (kind, name) = match reference {
+            Reference::Secret(name) => ("secret generic", name),
+            Reference::ConfigMap(name) => ("configmap", name),
+        };
+        context.in_namespace(&format!(
+            "create it first: kubectl create {kind} {} --from-file FILE",
+            shell::quote(name)
+        ))
+    });
+    Err(hints.fold(Error::new(Kind::Refused, text), Error::hint))
+}
+
+/// Warns about the effects of a full restore on the applications found in the data.
+pub(super) fn warn_of_applications(ui: &Ui, data: &DataProfile) {
+    for application in &data.applications {
+        ui.warning(&application.full_restore_warning());
+    }
+}
+
+fn refusal(ensemble: &Ensemble, mismatches: &[Mismatch]) -> Error {
+    let text = format!(
+        "the data does not fit ensemble {}: {}",
+        ensemble.name,
+        problems(mismatches)
+    );
+    Error::new(Kind::Refused, text)
+}
+
+fn problems(mismatches: &[Mismatch]) -> String {
+    let all: Vec<&str> = mismatches.iter().map(|it| it.problem.as_str()).collect();
+    all.join("; ")
+}

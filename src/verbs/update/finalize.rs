@@ -1,0 +1,93 @@
+//! Records an update as complete, unless its intent or StatefulSets were changed concurrently.
+
+use std::cell::RefCell;
+
+use crate::cluster::change::compare::CompareMethod;
+use crate::cluster::change::intent::Written;
+use crate::cluster::server::probe_options::ProbeOptions;
+use crate::engine::Context;
+use crate::engine::retry::LastTransientFault;
+use crate::engine::target::deleted_error;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::plan::refusal::Refusal;
+use crate::poll;
+use crate::verbs::update::args::UpdateArgs;
+use crate::verbs::update::continue_hint;
+
+/// Records that all servers run the desired state. Fails if the intent or the StatefulSets have
+/// changed in the meantime.
+pub(super) async fn record_completion(
+    context: &Context<'_>,
+    args: &UpdateArgs,
+    desired: &Ensemble,
+    seen: &mut Observed,
+) -> Result<(), Error> {
+    if !seen.updating {
+        return Ok(());
+    }
+    let force = args.force_conflicts;
+    let compared = context
+        .cluster
+        .compare(desired, CompareMethod::DryRun { force });
+    let compared = Box::pin(compared).await?;
+    if compared.iter().any(|it| it.template.is_some()) {
+        return Err(external_edit_error(context, args));
+    }
+    let (looked, passing) = (RefCell::new(seen.clone()), LastTransientFault::default());
+    let ended = poll::until(args.how.timeout, || async {
+        let last = looked.borrow().clone();
+        let set = passing.record(context.cluster.end_update(&last, desired).await.map(Some))?;
+        if set == Some(Written::Stale) {
+            looked.replace(observe_unchanged(context, args, desired).await?);
+        }
+        Ok::<_, Error>((set == Some(Written::Done)).then_some(()))
+    });
+    let ended = ended
+        .await
+        .map_err(|error| passing.attach_to_timeout(error));
+    ended.map_err(|error| match error.kind {
+        Kind::Deadline | Kind::Interrupted | Kind::Terminated => {
+            error.hint(continue_hint(context, args))
+        }
+        _ => error,
+    })?;
+    seen.updating = false;
+    Ok(())
+}
+
+/// Observes again, and fails if the intent no longer matches `desired`.
+async fn observe_unchanged(
+    context: &Context<'_>,
+    args: &UpdateArgs,
+    desired: &Ensemble,
+) -> Result<Observed, Error> {
+    let now = context.cluster.observe(&args.name, ProbeOptions::default());
+    let now = Box::pin(now).await?;
+    let now = now.ok_or_else(|| deleted_error(context, &args.name))?;
+    if now.ensemble() == Some(desired) {
+        Ok(now)
+    } else {
+        Err(refused(context, args, &Refusal::Overtaken.to_string()))
+    }
+}
+
+fn external_edit_error(context: &Context<'_>, args: &UpdateArgs) -> Error {
+    let error = refused(
+        context,
+        args,
+        "someone else changed its StatefulSets while this command was running",
+    );
+    let diff = format!("kubectl zk diff {}", args.name);
+    error
+        .hint(context.in_namespace(&diff))
+        .hint(continue_hint(context, args))
+}
+
+fn refused(context: &Context<'_>, args: &UpdateArgs, why: &str) -> Error {
+    let text = format!("cannot update ensemble {}: {why}", args.name);
+    let status = context.in_namespace(&format!("kubectl zk status {}", args.name));
+    Error::new(Kind::Refused, text).hint(status)
+}

@@ -1,0 +1,120 @@
+//! The configuration formats of client software, with their limits and usage notes.
+
+use crate::ensemble::ConnectString;
+use crate::ensemble::shell::quote;
+use crate::view::connection::config_files;
+use crate::view::connection::shell;
+use crate::view::connection::yaml;
+
+/// The client software to render a connection string for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Software {
+    /// `server.properties` of Apache Kafka before 4.
+    Kafka,
+    /// `solr.in.sh` of Apache Solr.
+    Solr,
+    /// `hbase-site.xml` of Apache `HBase`.
+    Hbase,
+    /// A file in `ClickHouse`'s `config.d`.
+    Clickhouse,
+    /// The configuration file of a controller, broker, server or minion of Apache Pinot.
+    Pinot,
+    /// `broker.conf` of Apache Pulsar.
+    Pulsar,
+    /// `patroni.yaml` of Patroni.
+    Patroni,
+    /// `common.runtime.properties` of Apache Druid.
+    Druid,
+    /// A `SolrCloud` object of the Apache Solr Operator.
+    SolrOperator,
+    /// `application.properties` of Spring Cloud ZooKeeper.
+    Spring,
+    /// `connectString` of Apache Curator.
+    Curator,
+    /// Shell variable assignments.
+    Env,
+}
+
+/// A configuration snippet and its usage notes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Rendered {
+    /// The content of the file.
+    pub text: String,
+    pub notes: Vec<String>,
+}
+
+/// Why a format cannot express the connection string.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub(crate) enum FormatError {
+    /// The format takes one port for all hosts, but the addresses have several.
+    #[error("HBase takes one port for all hosts, but these addresses have several: {0}")]
+    Ports(String),
+    /// The format does not support IPv6 addresses.
+    #[error(
+        "HBase takes hosts without ports, and cannot recognise an IPv6 address among them: {0}"
+    )]
+    Ipv6(String),
+}
+
+/// Renders the connection string in the software's configuration format.
+pub(crate) fn render(software: Software, string: &ConnectString) -> Result<Rendered, FormatError> {
+    if software == Software::Hbase {
+        fits_hbase(string)?;
+    }
+    let text = match software {
+        Software::Kafka => config_files::property("zookeeper.connect", string),
+        Software::Spring => config_files::property("spring.cloud.zookeeper.connect-string", string),
+        Software::Hbase => config_files::hbase(string),
+        Software::Clickhouse => config_files::clickhouse(string),
+        Software::Pinot => config_files::property("pinot.zk.server", string),
+        Software::Pulsar => config_files::pulsar(string),
+        Software::Druid => config_files::druid(string),
+        Software::Patroni => yaml::patroni(string),
+        Software::SolrOperator => yaml::solr_operator(string),
+        Software::Solr => shell::solr(string),
+        Software::Env => shell::env(string),
+        Software::Curator => format!("{string}\n"),
+    };
+    let notes = notes(software, string);
+    Ok(Rendered { text, notes })
+}
+
+fn fits_hbase(string: &ConnectString) -> Result<(), FormatError> {
+    if string.port().is_none() {
+        return Err(FormatError::Ports(string.hosts()));
+    }
+    match string.addresses().find(|address| address.is_ipv6()) {
+        Some(address) => Err(FormatError::Ipv6(address.to_string())),
+        None => Ok(()),
+    }
+}
+
+fn notes(software: Software, string: &ConnectString) -> Vec<String> {
+    let chroot = string.chroot.path();
+    let note = match (software, chroot) {
+        (Software::Kafka, _) => Some("for server.properties of Kafka 3 and older: Kafka 4 runs without ZooKeeper".to_owned()),
+        (Software::Solr, Some(path)) => Some(format!("for solr.in.sh; Solr does not create the node {path}: --create-chroot does, or solr zk mkroot {}", quote(path))),
+        (Software::Solr, None) => Some("for solr.in.sh".to_owned()),
+        (Software::Hbase, Some(_)) => Some("for hbase-site.xml: the hosts have no ports there, and the chroot is HBase's parent node".to_owned()),
+        (Software::Hbase, None) => Some("for hbase-site.xml: the hosts have no ports there".to_owned()),
+        (Software::Clickhouse, Some(path)) => Some(format!("for a file in config.d; ClickHouse takes the chroot as <root> and does not create the node {path}: --create-chroot does")),
+        (Software::Clickhouse, None) => Some("for a file in config.d".to_owned()),
+        (Software::Pinot, Some(path)) => Some(format!("for the configuration file of every Pinot component; Pinot does not create the node {path}: --create-chroot does")),
+        (Software::Pinot, None) => Some("for the configuration file of every Pinot component".to_owned()),
+        (Software::Pulsar, Some(path)) => Some(format!("for broker.conf; pulsar initialize-cluster-metadata takes the same URL, and creates the node {path}")),
+        (Software::Pulsar, None) => Some("for broker.conf; pulsar initialize-cluster-metadata takes the same URL".to_owned()),
+        (Software::Patroni, Some(_)) => Some("for patroni.yaml; the chroot is Patroni's namespace, which it creates".to_owned()),
+        (Software::Patroni, None) => Some("for patroni.yaml; Patroni keeps its nodes below its namespace, /service by default".to_owned()),
+        (Software::Druid, Some(_)) => Some("for common.runtime.properties; the chroot is Druid's base path".to_owned()),
+        (Software::Druid, None) => Some("for common.runtime.properties; Druid keeps its nodes below its base path, /druid by default".to_owned()),
+        (Software::SolrOperator, Some(path)) => Some(format!("for a SolrCloud object; the operator creates the node {path}")),
+        (Software::SolrOperator, None) => Some("for a SolrCloud object".to_owned()),
+        (Software::Spring, _) => Some("for application.properties".to_owned()),
+        (Software::Env, _) if string.port().is_none() => Some("the addresses have several ports, so there is no ZOOKEEPER_CLIENT_PORT".to_owned()),
+        (Software::Curator | Software::Env, _) => None,
+    };
+    note.into_iter().collect()
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,50 @@
+//! Snapshots and transaction logs: their formats, and how to obtain an exact copy of a tree.
+//!
+//! A leader sends a new observer a fuzzy snapshot while clients keep writing, followed by every
+//! transaction since the snapshot began. Together they are exact. Read in this order:
+//! 1. `znode`: a stored znode and its digest.
+//! 2. `record_buffer`: decoding records from chunked input.
+//! 3. `tree_records`: the records of a serialized tree.
+//! 4. [`transaction`]: the changes to a tree.
+//! 5. [`learner`]: the observer protocol; `txn_log`: the transaction log format.
+//! 6. [`replay`]: applying transactions to a tree.
+//! 7. `file_format`: the snapshot file format.
+//! 8. `statistics` and `child_lists`: measurements of a tree.
+//! 9. `point_in_time`: building an exact snapshot.
+//! 10. `strip_sessions`: preparing a snapshot for another ensemble.
+//! 11. `subtree_restore`: restoring a subtree into a serving ensemble.
+
+pub(crate) mod child_lists;
+pub mod file_format;
+pub mod learner;
+pub mod point_in_time;
+pub(crate) mod profiler;
+pub mod record_buffer;
+pub mod replay;
+pub mod statistics;
+pub mod strip_sessions;
+pub mod subtree_restore;
+pub mod transaction;
+pub mod tree_records;
+pub mod txn_log;
+pub mod znode;
+
+// Released names.
+#[doc(hidden)]
+pub use self::file_format as file;
+#[doc(hidden)]
+pub use self::point_in_time as exact;
+#[doc(hidden)]
+pub use self::record_buffer as incoming;
+#[doc(hidden)]
+pub use self::statistics as contents;
+#[doc(hidden)]
+pub use self::strip_sessions as parted;
+#[doc(hidden)]
+pub use self::subtree_restore as subtree;
+#[doc(hidden)]
+pub use self::tree_records as tree;
+#[doc(hidden)]
+pub use self::txn_log as log;
+#[doc(hidden)]
+pub use self::znode as node;

@@ -1,0 +1,236 @@
+//! Selects a subtree of a snapshot, and plans the requests that restore it into a serving ensemble.
+
+use std::collections::HashMap;
+use std::sync::Arc;
+
+use crate::zookeeper::message::CreateMode;
+use crate::zookeeper::message::Request;
+use crate::zookeeper::message::multi::Batch;
+use crate::zookeeper::message::record::Acl;
+use crate::zookeeper::message::record::Stat;
+use crate::zookeeper::snapshot::tree_records::Part;
+use crate::zookeeper::snapshot::znode::StoredZnode;
+use crate::zookeeper::snapshot::znode::parent;
+
+/// ZooKeeper's reserved subtree.
+const RESERVED_PATH: &str = "/zookeeper";
+
+/// The name of a child that is created and deleted to advance its parent's sequence counter.
+const COUNTER_CHILD: &str = "kubectl-zk";
+
+/// A counter that must advance by more than this is deferred until all znodes exist.
+const MAX_INLINE_ADVANCE: u32 = 10_000;
+
+/// A znode to restore.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct DesiredZnode {
+    /// The destination path, which is empty for the root.
+    pub path: String,
+    /// Null data differs from empty data.
+    pub data: Option<Vec<u8>>,
+    pub acl: Arc<[Acl]>,
+    /// The number of children ever created, which is the next sequence number.
+    pub children: i32,
+    /// An ancestor of the subtree is created if it is missing, but never overwritten.
+    pub is_ancestor: bool,
+}
+
+/// Selects the znodes of a subtree from the records of a snapshot.
+pub(crate) struct SubtreeSelector<'a> {
+    from: &'a str,
+    to: &'a str,
+    lists: HashMap<i64, Arc<[Acl]>>,
+    /// The selected znodes, parents first.
+    pub nodes: Vec<DesiredZnode>,
+    /// The number of ephemeral znodes that were skipped.
+    pub ephemerals: u64,
+    /// Whether the snapshot defines quotas, which are never selected.
+    pub has_quotas: bool,
+}
+
+impl<'a> SubtreeSelector<'a> {
+    /// Selects the subtree at `from` and relocates it to `to`. The root's path is empty.
+    pub(crate) fn new(from: &'a str, to: &'a str) -> Self {
+        let everybody: Arc<[Acl]> = [Acl::world(Acl::ALL)].into();
+        Self {
+            from,
+            to,
+            lists: [(-1, everybody)].into(),
+            nodes: Vec::new(),
+            ephemerals: 0,
+            has_quotas: false,
+        }
+    }
+
+    /// Processes the next record. Skips ephemeral znodes and the reserved subtree.
+    pub(crate) fn part(&mut self, part: Part) {
+        match part {
+            Part::Acl(number, list) => drop(self.lists.insert(number, list.into())),
+            Part::Node(node) if node.stat.session().is_some() => {
+                self.ephemerals += u64::from(is_below(&node.path, self.from));
+            }
+            Part::Node(node) if !is_below(&node.path, RESERVED_PATH) => self.node(node),
+            Part::Node(node) => self.has_quotas |= node.path.starts_with("/zookeeper/quota/"),
+            _ => {}
+        }
+    }
+
+    fn node(&mut self, node: StoredZnode) {
+        let is_above = self.from == self.to && node.path != self.from;
+        let is_above = is_above && is_below(self.from, &node.path);
+        let path = match node.path.strip_prefix(self.from) {
+            _ if is_above => node.path,
+            Some(rest) if is_below(&node.path, self.from) => format!("{}{rest}", self.to),
+            _ => return,
+        };
+        // The root always exists. Only its sequence counter is restored, and only with all its
+        // children.
+        let is_root = path.is_empty();
+        if is_root && is_above || is_below(&path, RESERVED_PATH) {
+            return;
+        }
+        // Servers reject an empty ACL. That is safer than creating a world-readable znode.
+        let acl = self.lists.get(&node.acl).cloned().unwrap_or_default();
+        self.nodes.push(DesiredZnode {
+            path,
+            data: node.data,
+            acl,
+            children: node.stat.cversion,
+            is_ancestor: is_above || is_root,
+        });
+    }
+}
+
+/// Whether `path` is at or below `node`.
+pub(crate) fn is_below(path: &str, node: &str) -> bool {
+    let rest = path.strip_prefix(node);
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+/// The state of a destination znode.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ZnodeState {
+    Missing,
+    /// The znode exists, with this sequence counter.
+    Exists(i32),
+    /// The znode's data must be restored. Holds its sequence counter and current data version.
+    Differs(i32, i32),
+}
+
+/// Returns the number of children ever created. The `cversion` that clients see counts both
+/// creations and deletions (`DataNode.copyStat`).
+pub fn children(stat: &Stat) -> i32 {
+    // The reported `cversion` overflows after about a billion children.
+    match u32::try_from(stat.cversion) {
+        Ok(_) => stat.cversion.saturating_add(stat.num_children) / 2,
+        Err(_) => i32::MAX,
+    }
+}
+
+/// A write operation of a subtree restore.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Op<'a> {
+    Create(&'a DesiredZnode),
+    /// Sets the data if the znode still has this version.
+    SetData(&'a DesiredZnode, i32),
+    /// Creates and deletes this znode the given number of times, to advance its parent's sequence
+    /// counter.
+    AdvanceCounter(String, u32),
+}
+
+/// Returns the operations in order. `there` has the current state of each znode in `wanted`.
+pub(crate) fn plan_ops<'a>(wanted: &'a [DesiredZnode], there: &[ZnodeState]) -> Vec<Op<'a>> {
+    let mut created: HashMap<&str, i32> = HashMap::new();
+    for (node, there) in wanted.iter().zip(there) {
+        if *there == ZnodeState::Missing {
+            let parent = parent(&node.path).unwrap_or_default();
+            *created.entry(parent).or_default() += 1;
+        }
+    }
+    let (mut deeds, mut later) = (Vec::new(), Vec::new());
+    for (node, there) in wanted.iter().zip(there) {
+        let had = match *there {
+            ZnodeState::Missing => {
+                deeds.push(Op::Create(node));
+                0
+            }
+            ZnodeState::Exists(had) => had,
+            ZnodeState::Differs(had, version) => {
+                deeds.push(Op::SetData(node, version));
+                had
+            }
+        };
+        let will_have = had.saturating_add(created.get(&*node.path).copied().unwrap_or_default());
+        let missing = node.children.saturating_sub(will_have);
+        if let Ok(missing @ 1..) = u32::try_from(missing) {
+            let when = if missing <= MAX_INLINE_ADVANCE {
+                &mut deeds
+            } else {
+                &mut later
+            };
+            when.push(Op::AdvanceCounter(
+                format!("{}/{COUNTER_CHILD}", node.path),
+                missing,
+            ));
+        }
+    }
+    deeds.append(&mut later);
+    deeds
+}
+
+impl Op<'_> {
+    pub(crate) fn path(&self) -> &str {
+        match self {
+            Self::Create(node) | Self::SetData(node, _) => &node.path,
+            Self::AdvanceCounter(path, _) => path,
+        }
+    }
+
+    /// Returns the number of repetitions.
+    pub(crate) fn times(&self) -> u32 {
+        match self {
+            Self::AdvanceCounter(_, times) => *times,
+            _ => 1,
+        }
+    }
+
+    /// Returns the approximate size in bytes.
+    pub(crate) fn size(&self) -> usize {
+        match self {
+            Self::Create(node) | Self::SetData(node, _) => {
+                node.data.as_ref().map_or(0, Vec::len) + node.path.len()
+            }
+            Self::AdvanceCounter(path, _) => 2 * path.len(),
+        }
+    }
+
+    /// Adds the requests of one repetition to `batch`.
+    pub(crate) fn add(&self, batch: &mut Batch) {
+        match self {
+            Self::Create(node) => {
+                batch.add(&create(&node.path, node.data.as_deref(), &node.acl));
+            }
+            Self::SetData(node, version) => batch.add(&Request::SetData {
+                path: &node.path,
+                data: node.data.as_deref(),
+                version: *version,
+            }),
+            Self::AdvanceCounter(path, _) => {
+                batch.add(&create(path, None, &[Acl::world(Acl::ALL)]));
+                batch.add(&Request::Delete { path, version: -1 });
+            }
+        }
+    }
+}
+
+fn create<'a>(path: &'a str, data: Option<&'a [u8]>, acl: &'a [Acl]) -> Request<'a> {
+    Request::Create {
+        path,
+        data,
+        acl,
+        mode: CreateMode::Persistent,
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,116 @@
+//! The leader's side of the learner protocol: sends a small tree, then a `createSession`
+//! transaction.
+
+use kubectl_zk::zookeeper::jute::Encoder;
+use kubectl_zk::zookeeper::snapshot::file_format::Writer;
+use kubectl_zk::zookeeper::snapshot::tree_records::Head;
+use kubectl_zk::zookeeper::snapshot::znode::StatPersisted;
+use kubectl_zk::zookeeper::snapshot::znode::StoredZnode;
+use tokio::io::AsyncReadExt as _;
+use tokio::io::AsyncWriteExt as _;
+use tokio::io::DuplexStream;
+
+/// The last transaction in the tree.
+const ZXID: i64 = 0x1_0000_0004;
+
+/// The number of bytes before and after the tree in a snapshot file.
+const BEFORE: usize = 16;
+const BEHIND: usize = 13;
+
+/// How a leader provides its data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SnapshotSupport {
+    /// To an observer.
+    Stream,
+    /// Only through its AdminServer.
+    Snapshot,
+    /// Through its AdminServer, while clients are writing.
+    FuzzySnapshot,
+    /// Through its AdminServer, and the connection breaks.
+    HalfSnapshot,
+    /// Not at all, as ZooKeeper 3.8.
+    Nothing,
+}
+
+/// The AdminServer's response to `snapshot`, if it supports the command.
+pub(crate) fn snapshot(sends: SnapshotSupport) -> Option<Vec<u8>> {
+    let (mut file, _) = written().end_at(ZXID).unwrap();
+    let head = format!(
+        "HTTP/1.1 200 OK\r\nlast_zxid: {ZXID:#x}\r\nsnapshot_size: {}\r\n\r\n",
+        file.len()
+    );
+    match sends {
+        SnapshotSupport::Stream | SnapshotSupport::Nothing => return None,
+        SnapshotSupport::Snapshot => {}
+        SnapshotSupport::HalfSnapshot => file.truncate(file.len() / 2),
+        SnapshotSupport::FuzzySnapshot => {
+            let seal = file.len() - BEHIND;
+            file[seal - 1] ^= 1;
+            let sum = i64::from(simd_adler32::adler32(&&file[..seal]));
+            file[seal..seal + 8].copy_from_slice(&sum.to_be_bytes());
+        }
+    }
+    Some([head.as_bytes(), &file].concat())
+}
+
+/// Serves an observer whose first bytes have already been read.
+pub(crate) async fn serve(stream: &mut DuplexStream) {
+    let mut words = [0; 256];
+    let _ = stream.read(&mut words).await;
+    let _ = stream.write_all(&packet(17, 1 << 32, &[0, 1, 0, 0])).await;
+    let _ = stream.read(&mut words).await;
+    let (tree, digest) = tree();
+    let mut signature = Encoder::default();
+    signature.ustring(Some("BenWasHere"));
+    let mut begins = Encoder::default();
+    begins
+        .long(1)
+        .int(0)
+        .long(ZXID + 1)
+        .long(0)
+        .int(-10)
+        .int(10_000);
+    begins.int(2).long(digest.cast_signed());
+    let all = [
+        packet(15, ZXID, &[]),
+        tree,
+        signature.bytes().to_vec(),
+        packet(10, 1 << 32, &[]),
+        packet(12, -1, &[]),
+        packet(5, ZXID, &[]),
+        packet(8, ZXID + 1, begins.bytes()),
+    ];
+    let _ = stream.write_all(&all.concat()).await;
+    // Keep the connection open until the observer closes it.
+    while stream.read(&mut words).await.is_ok_and(|count| 0 < count) {}
+}
+
+fn packet(kind: i32, zxid: i64, data: &[u8]) -> Vec<u8> {
+    let mut packet = Encoder::default();
+    packet.int(kind).long(zxid).buffer(Some(data)).int(-1);
+    packet.bytes().to_vec()
+}
+
+/// The serialized tree and its digest.
+fn tree() -> (Vec<u8>, u64) {
+    let (file, digest) = written().end().unwrap();
+    (file[BEFORE..file.len() - BEHIND].to_vec(), digest)
+}
+
+fn written() -> Writer<Vec<u8>> {
+    let head = Head {
+        sessions: vec![(7, 4000)],
+        ..Head::default()
+    };
+    let mut tree = Writer::new(Vec::new(), &head).unwrap();
+    for (path, data) in [("", ""), ("/app", "hello"), ("/app/a", "you"), ("/b", "")] {
+        let node = StoredZnode {
+            path: path.to_owned(),
+            data: (path != "/b").then(|| data.as_bytes().to_vec()),
+            acl: -1,
+            stat: StatPersisted::new(3, 1000, 0),
+        };
+        tree.node(&node).unwrap();
+    }
+    tree
+}

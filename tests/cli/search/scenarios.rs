@@ -1,0 +1,235 @@
+//! The search space: every pair of mutating verbs on four ensemble sizes, each from a state in
+//! which both have work to do.
+
+use std::collections::BTreeMap;
+
+use crate::fake::objects::Key;
+use crate::search::actor::Actor;
+use crate::search::data::BACKUPS;
+use crate::search::helper_pod::Helper;
+use crate::search::model_sync::all;
+use crate::search::model_sync::one;
+use crate::search::model_sync::uid;
+use crate::search::safeguards::Safeguards;
+use crate::search::world::Shared;
+use crate::search::world::World;
+
+/// The numbers of voters.
+pub(crate) const SIZES: [u8; 4] = [1, 2, 3, 5];
+
+/// The verbs by their short names.
+pub(crate) const VERBS: [&str; 17] = [
+    "create",
+    "create-kept",
+    "create-new",
+    "up",
+    "down",
+    "down-data",
+    "one",
+    "restart",
+    "restart-1",
+    "memory",
+    "setting",
+    "undo",
+    "replace-1",
+    "replace-2",
+    "repair",
+    "delete",
+    "delete-data",
+];
+
+/// The verbs that start an ensemble again from one disk, and the verb that gives that up.
+pub(crate) const RECOVERIES: [&str; 5] = [
+    "restore",
+    "restore-other",
+    "restore-undo",
+    "quorum",
+    "quorum-lost",
+];
+
+/// The state before both commands start.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Start {
+    /// No ensemble exists.
+    Nothing,
+    /// The ensemble was deleted, and its disks were retained.
+    Kept,
+    /// It serves.
+    Serves,
+    /// It serves after an update.
+    Updated,
+    /// It serves, but the member list has a stale address for the last server.
+    Drifted,
+    /// A restore was killed an hour ago. All servers have stopped, and its helper pod waits for the data.
+    Restoring,
+    /// There is no quorum, because the last servers run with new, empty disks.
+    Emptied,
+    /// There is no quorum, because the first servers are gone. Their disks exist, so they can come back.
+    Stopped,
+}
+
+const REPAIR: &str = "repair zk --quorum --confirm zk --save-to FOLDER";
+
+/// The command line of a verb, if it is valid at this size.
+pub(crate) fn line(verb: &str, size: u8) -> Option<String> {
+    let down = match size {
+        5 => 3,
+        size => size - 1,
+    };
+    let line = match verb {
+        "create" | "create-kept" => "create zk".to_owned(),
+        "create-new" => format!("create zk --replicas {size}"),
+        "up" => format!(
+            "scale zk --replicas {}",
+            if size == 2 { 3 } else { size + 2 }
+        ),
+        "down" if 1 < size => format!("scale zk --replicas {down}"),
+        "down-data" if 1 < size => format!("scale zk --replicas {down} --delete-data"),
+        "one" if 2 < size => "scale zk --replicas 1".to_owned(),
+        "restart" => "restart zk".to_owned(),
+        "restart-1" if 1 < size => "restart zk --id 1".to_owned(),
+        "memory" => "update zk --memory 2Gi".to_owned(),
+        "setting" => "update zk --config tickTime=3000".to_owned(),
+        "undo" => "update zk --undo".to_owned(),
+        "replace-1" => "replace zk --id 1".to_owned(),
+        "replace-2" if 1 < size => "replace zk --id 2".to_owned(),
+        "repair" => "repair zk --addresses".to_owned(),
+        "delete" => "delete zk".to_owned(),
+        "delete-data" => "delete zk --delete-data".to_owned(),
+        "restore" | "restore-other" => {
+            let (_, last) = BACKUPS.iter().find(|(name, _)| *name == verb)?;
+            format!("restore zk --from BACKUP={last} --confirm zk --no-backup")
+        }
+        "restore-undo" => "restore zk --undo".to_owned(),
+        "quorum" => REPAIR.to_owned(),
+        "quorum-lost" if 1 < size => {
+            (1..=size.div_ceil(2)).fold(REPAIR.to_owned(), |line, id| format!("{line} --lost {id}"))
+        }
+        _ => return None,
+    };
+    Some(line + " --yes -q")
+}
+
+/// The initial state for two verbs, or `None` if no state suits both.
+pub(crate) fn start(verbs: [&str; 2]) -> Option<Start> {
+    let has = |verb| verbs.contains(&verb);
+    match () {
+        () if has("create-new") && has("create-kept") => None,
+        () if RECOVERIES.into_iter().any(has) && (has("create-new") || has("create-kept")) => None,
+        () if has("restore-undo") => Some(Start::Restoring),
+        () if has("quorum-lost") => Some(Start::Stopped),
+        () if has("quorum") => Some(Start::Emptied),
+        () if has("create-new") => Some(Start::Nothing),
+        () if has("create-kept") => Some(Start::Kept),
+        () if has("repair") => Some(Start::Drifted),
+        () if has("undo") => Some(Start::Updated),
+        () => Some(Start::Serves),
+    }
+}
+
+/// The prepared initial states.
+pub(crate) struct Starts(BTreeMap<(u8, Start), World>);
+
+impl Starts {
+    pub(crate) fn new() -> Self {
+        let mut worlds = BTreeMap::new();
+        for size in SIZES {
+            let create = format!("create zk --replicas {size} -q");
+            let serves = after(&World::default(), &create);
+            worlds.insert((size, Start::Kept), after(&serves, "delete zk --yes -q"));
+            let updated = after(&serves, "update zk --memory 3Gi -q");
+            worlds.insert((size, Start::Restoring), restoring(&updated, size));
+            worlds.insert((size, Start::Emptied), emptied(&updated, size));
+            worlds.insert((size, Start::Stopped), stopped(&updated, size));
+            worlds.insert((size, Start::Updated), updated);
+            let mut drifted = serves.copy(Safeguards::default());
+            drift(&mut drifted, size);
+            worlds.insert((size, Start::Drifted), drifted);
+            worlds.insert((size, Start::Serves), serves);
+            worlds.insert((size, Start::Nothing), World::default());
+        }
+        Self(worlds)
+    }
+
+    pub(crate) fn of(&self, size: u8, start: Start) -> &World {
+        &self.0[&(size, start)]
+    }
+}
+
+/// The world after a command.
+fn after(world: &World, line: &str) -> World {
+    let shared = Shared::new(world.copy(Safeguards::default()));
+    let mut actor = Actor::new(&shared, 0, line);
+    actor.go(usize::MAX);
+    let ended = actor.ended.take().unwrap_or_default();
+    assert_eq!(ended.code, Some(0), "{line}: {}", ended.said);
+    let world = shared.lock();
+    world.copy(Safeguards::default())
+}
+
+fn restoring(world: &World, size: u8) -> World {
+    let shared = Shared::new(world.copy(Safeguards::default()));
+    let mut actor = Actor::new(&shared, 0, &line("restore", size).unwrap());
+    let mut requests = 0;
+    while Helper::running(&shared.lock().store).is_none() {
+        requests += 1;
+        actor.go(requests);
+        assert!(actor.ended.is_none(), "{:?}", actor.ended);
+    }
+    actor.kill();
+    let mut world = shared.lock().copy(Safeguards::default());
+    world.age();
+    world
+}
+
+/// A single server keeps its disk, and so its quorum.
+fn emptied(world: &World, size: u8) -> World {
+    let mut world = world.copy(Safeguards::default());
+    world.prepare(|store| {
+        for id in (size / 2).max(1) + 1..=size {
+            store.remove("persistentvolumeclaims", &format!("data-zk-server-{id}-0"));
+            store.remove_pod(&pod(id));
+        }
+    });
+    if size == 5 {
+        fall_behind(&mut world, 1);
+    }
+    world
+}
+
+fn stopped(world: &World, size: u8) -> World {
+    let mut world = world.copy(Safeguards::default());
+    world.prepare(|store| {
+        for id in 1..=size.div_ceil(2) {
+            store.remove("statefulsets", &format!("zk-server-{id}"));
+            store.remove_pod(&pod(id));
+        }
+    });
+    if size == 5 {
+        fall_behind(&mut world, 5);
+    }
+    world
+}
+
+fn pod(id: u8) -> Key {
+    (
+        "pods".to_owned(),
+        "default".to_owned(),
+        format!("zk-server-{id}-0"),
+    )
+}
+
+/// Takes the last write off one of two surviving disks, so that it matters which one a repair chooses.
+fn fall_behind(world: &mut World, id: u8) {
+    let name = format!("data-zk-server-{id}-0");
+    let claim = uid(one(&world.store, "persistentvolumeclaims", &name).unwrap());
+    world.disks.claims.get_mut(&claim).unwrap().last -= 1;
+}
+
+/// Makes a server's address in the member list differ from that of its Service.
+fn drift(world: &mut World, id: u8) {
+    let line = world.disks.list.lines.get_mut(&id).unwrap();
+    "10.96.9.9".clone_into(&mut line.host);
+    world.disks.settle();
+    assert!(all(&world.store, "services").count() > 0);
+}

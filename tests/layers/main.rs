@@ -1,0 +1,209 @@
+//! Checks the architecture of `src`: modules depend only on lower layers, pure modules do no I/O,
+//! output and network access are confined, and every file has a module comment.
+
+mod import_graph;
+#[cfg(target_os = "linux")]
+mod release;
+mod sources;
+
+use std::collections::BTreeSet;
+
+use crate::import_graph::ImportGraph;
+use crate::sources::Source;
+use crate::sources::contains_word;
+use crate::sources::named_after;
+use crate::sources::sources;
+
+/// The layers, lowest first. A module may use only itself and lower layers.
+const LAYERS: &[&[&str]] = &[
+    &["ensemble"],
+    &["manifest", "plan", "health", "zookeeper", "rights"],
+    &["cluster"],
+    &["poll"],
+    &["ui"],
+    &["view"],
+    &["error"],
+    &["flags"],
+    &["engine"],
+    &["backup"],
+    &["verbs"],
+    &["cli", "compat"],
+];
+
+/// The layers within `cluster`, lowest first.
+const CLUSTER_LAYERS: &[&str] = &["fault", "access", "bucket", "server", "observe", "change"];
+
+/// Pure modules: no I/O, clock, randomness or waiting.
+const PURE: &[&str] = &["ensemble", "manifest", "plan", "health", "rights", "view"];
+
+const IMPURE: &[&str] = &[
+    "async ",
+    ".await",
+    "tokio::",
+    "getrandom",
+    "::now(",
+    "std::env",
+    "std::fs",
+    "std::net::Tcp",
+    "std::process",
+    "std::thread",
+    "sleep(",
+];
+
+/// Names that may appear only below the given path.
+const ONE_PLACE: &[(&str, &str)] = &[
+    ("print!(", "src/ui/"),
+    ("println!(", "src/ui/"),
+    ("eprint!(", "src/ui/"),
+    ("eprintln!(", "src/ui/"),
+    ("stdout()", "src/ui/"),
+    ("stderr()", "src/ui/"),
+    ("comfy_table", "src/ui/format/table.rs"),
+    ("kube::", "src/cluster/"),
+    ("object_store::", "src/cluster/bucket/"),
+    ("kube_client::", "src/cluster/"),
+    ("TcpStream", "src/cluster/"),
+    ("TcpListener", "src/cluster/"),
+    ("tokio::net", "src/cluster/"),
+];
+
+#[test]
+fn modules_only_look_down() {
+    refuse(|source| {
+        let module = module(&source.path);
+        let layer = layer_of(module)?;
+        let upward = |used: &str| used != module && layer_of(used).is_some_and(|it| layer <= it);
+        let used = named_after(&source.code, "crate::").find(|it| upward(it))?;
+        Some(format!("must not use crate::{used}"))
+    });
+}
+
+#[test]
+fn cluster_modules_only_look_down() {
+    let layer = |path: &str| {
+        let name = path
+            .strip_prefix("src/cluster/")?
+            .split(['/', '.'])
+            .next()?;
+        CLUSTER_LAYERS.iter().position(|layer| *layer == name)
+    };
+    let files = ImportGraph::read();
+    let upward = files.edges().filter(|(from, to)| {
+        layer(to).is_some_and(|to| layer(from) < Some(to) && layer(from).is_some())
+    });
+    none(upward.map(|(from, to)| format!("{from} must not use {to}")));
+}
+
+#[test]
+fn no_verb_names_another() {
+    let verb = |path: &str| {
+        let name = path.strip_prefix("src/verbs/")?.split(['/', '.']).next()?;
+        (name != "mod").then(|| name.to_owned())
+    };
+    let files = ImportGraph::read();
+    let across = files.edges().filter(|(from, to)| {
+        verb(from)
+            .zip(verb(to))
+            .is_some_and(|(from, to)| from != to)
+    });
+    none(across.map(|(from, to)| format!("{from} must not use {to}")));
+}
+
+#[test]
+fn the_terminal_knows_no_domain() {
+    let files = ImportGraph::read();
+    let domain = files
+        .edges()
+        .filter(|(from, to)| module(from) == "ui" && module(to) != "ui");
+    none(domain.map(|(from, to)| format!("{from} must not use {to}")));
+}
+
+#[test]
+fn no_files_go_in_a_circle() {
+    let files = ImportGraph::read();
+    none(files.cycles().into_iter().map(|circle| circle.join(" -> ")));
+}
+
+#[test]
+fn every_module_has_a_layer() {
+    refuse(|source| {
+        let module = module(&source.path);
+        let known = layer_of(module).is_some() || ["lib", "main"].contains(&module);
+        (!known).then(|| "belongs to a module without a layer".to_owned())
+    });
+}
+
+/// Grouped and relative paths would hide an edge from [`modules_only_look_down`].
+#[test]
+fn paths_are_written_out() {
+    refuse(|source| {
+        let relative = source.text.replace("use super::*;", "").contains("super::");
+        let grouped = source.text.contains("crate::{");
+        (relative || grouped).then(|| "must write crate::, without super:: or braces".to_owned())
+    });
+}
+
+#[test]
+fn what_decides_does_nothing_else() {
+    refuse(|source| {
+        let pure = PURE.contains(&module(&source.path));
+        let word = IMPURE.iter().find(|word| source.code.contains(**word))?;
+        pure.then(|| format!("must not contain `{word}`"))
+    });
+}
+
+#[test]
+fn one_place_for_each_thing() {
+    refuse(|source| {
+        let misplaced = |&&(word, place): &&(&str, &str)| {
+            !source.path.starts_with(place) && contains_word(&source.code, word)
+        };
+        let (word, place) = ONE_PLACE.iter().find(misplaced)?;
+        Some(format!("must not contain `{word}`: only {place} may"))
+    });
+}
+
+#[test]
+fn every_file_says_what_it_is() {
+    refuse(|source| {
+        let silent = !source.text.starts_with("//! ");
+        silent.then(|| "does not start with a line of //!".to_owned())
+    });
+}
+
+/// Files that these checks skip as tests must be behind `#[cfg(test)]`.
+#[test]
+fn tests_are_compiled_for_tests_alone() {
+    refuse(|source| {
+        let exposed = |line: &str| {
+            line.ends_with("mod tests;") || line.ends_with("_tests;") && line.contains("mod ")
+        };
+        let line = source.code.lines().find(|it| exposed(it))?;
+        Some(format!("has `{line}` without #[cfg(test)]"))
+    });
+}
+
+#[track_caller]
+fn none(faults: impl Iterator<Item = String>) {
+    let faults: BTreeSet<String> = faults.collect();
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+/// Fails with every source file for which `fault` reports a violation.
+#[track_caller]
+fn refuse(fault: impl Fn(&Source) -> Option<String>) {
+    let sources = sources();
+    assert!(sources.len() > 10, "found only {} files", sources.len());
+    let told = |source| fault(source).map(|fault| format!("{} {fault}\n", source.path));
+    let faults: String = sources.iter().filter_map(told).collect();
+    assert!(faults.is_empty(), "\n{faults}");
+}
+
+fn layer_of(module: &str) -> Option<usize> {
+    LAYERS.iter().position(|layer| layer.contains(&module))
+}
+
+fn module(path: &str) -> &str {
+    let inside = path.trim_start_matches("src/");
+    inside.split(['/', '.']).next().unwrap_or_default()
+}

@@ -1,0 +1,269 @@
+//! Access to the test bed's cluster, networks and nodes. The user's own kubeconfig is never read.
+
+use std::path::Path;
+use std::path::PathBuf;
+use std::process::Command;
+use std::sync::LazyLock;
+
+use tempfile::NamedTempFile;
+
+use crate::harness::subprocess::Run;
+use crate::harness::subprocess::command;
+use crate::harness::subprocess::command_within;
+use crate::harness::subprocess::run;
+
+const TESTBED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/testbed/testbed");
+
+static BED: LazyLock<Bed> = LazyLock::new(Bed::find);
+static IMAGE: LazyLock<()> = LazyLock::new(make_image);
+static CLIENTS: LazyLock<(PathBuf, String)> = LazyLock::new(load_clients);
+static PLUGIN_IMAGE: LazyLock<&str> = LazyLock::new(make_plugin_image);
+static WRITER: LazyLock<PathBuf> = LazyLock::new(build_writer);
+static PLUGIN: LazyLock<NamedTempFile> = LazyLock::new(strip_plugin);
+
+struct Bed {
+    kubeconfig: String,
+    path: String,
+}
+
+impl Bed {
+    /// Reads `export NAME=value` lines.
+    fn find() -> Self {
+        let said = testbed(&["env"]);
+        let value = |name: &str| {
+            let prefix = format!("export {name}=");
+            let line = said
+                .stdout
+                .lines()
+                .find_map(|line| line.strip_prefix(&prefix));
+            line.map(|value| value.replace(":$PATH", ""))
+        };
+        let found = value("KUBECONFIG").zip(value("PATH"));
+        let up = found.filter(|(kubeconfig, _)| Path::new(kubeconfig).exists());
+        let (kubeconfig, path) = up
+            .unwrap_or_else(|| panic!("no cluster is up: run testbed/testbed up\n{}", said.stderr));
+        Self {
+            path: format!("{path}:{}", env!("PATH")),
+            kubeconfig,
+        }
+    }
+}
+
+/// A command with the administrator's kubeconfig.
+pub(crate) fn admin(program: &str) -> Command {
+    user(program, &BED.kubeconfig)
+}
+
+/// A command with this kubeconfig.
+pub(crate) fn user(program: &str, kubeconfig: &str) -> Command {
+    let mut command = command(program);
+    command
+        .env("PATH", &BED.path)
+        .env("HOME", "/nonexistent")
+        // kubectl runs thousands of times, and a third of its start is garbage collection.
+        .env("GOGC", "off")
+        .env("KUBECONFIG", kubeconfig);
+    command
+}
+
+/// A shell with the administrator's kubeconfig, in which `kubectl zk` is the built plugin.
+pub(crate) fn shell(line: &str) -> Command {
+    let plugin = Path::new(env!("CARGO_BIN_EXE_kubectl-zk")).parent();
+    let mut shell = admin("bash");
+    shell.args(["-c", line]).env(
+        "PATH",
+        format!("{}:{}", plugin.unwrap().display(), BED.path),
+    );
+    shell
+}
+
+/// A `PATH` with the test bed's programs and the host's.
+pub(crate) fn path() -> &'static str {
+    &BED.path
+}
+
+/// The administrator's kubeconfig.
+pub(crate) fn kubeconfig() -> &'static str {
+    &BED.kubeconfig
+}
+
+/// The test client, in the cluster's network; it may write throughout a long test.
+pub(crate) fn writer() -> Command {
+    on_bed(command_within("3600", TESTBED), "in", &WRITER)
+}
+
+/// Runs a host program `in` the cluster's network, or `outside` it beside the nodes.
+pub(crate) fn on_host(network: &str, program: &Path) -> Command {
+    on_bed(command(TESTBED), network, program)
+}
+
+fn on_bed(mut testbed: Command, network: &str, program: &Path) -> Command {
+    environment(&mut testbed).arg(network).arg(program);
+    testbed
+}
+
+/// The folder of the real clients, and the image that has it as `/clients` and is on every node.
+pub(crate) fn clients() -> &'static (PathBuf, String) {
+    &CLIENTS
+}
+
+/// The path of the S3 server program.
+pub(crate) fn s3() -> String {
+    testbed(&["s3"]).ok().trim().to_owned()
+}
+
+/// The path of one of the cluster's certificates or keys.
+pub(crate) fn pki(name: &str) -> String {
+    let path = Path::new(kubeconfig()).with_file_name("pki").join(name);
+    path.display().to_string()
+}
+
+fn load_clients() -> (PathBuf, String) {
+    let said = testbed(&["clients"]).ok();
+    let (folder, image) = said.trim_end().split_once(' ').unwrap();
+    (PathBuf::from(folder), image.to_owned())
+}
+
+/// An administrator's command in the cluster's network, where Services, load balancers and nodes
+/// are reachable.
+pub(crate) fn inside(program: &str) -> Command {
+    let mut inside = command(TESTBED);
+    environment(&mut inside)
+        .env("KUBECONFIG", kubeconfig())
+        .args(["in", program]);
+    inside
+}
+
+/// An injected fault, which is reverted on drop.
+pub(crate) struct Fault {
+    mend: Vec<String>,
+}
+
+/// Injects `freeze`, `partition` or `crash` on a node, to be reverted by `thaw`, `heal` or `boot`.
+pub(crate) fn fault(node: &str, fault: &str, mend: &str) -> Fault {
+    broken(&["node", fault, node], &["node", mend, node])
+}
+
+/// Adds the node `n4`, with the label and taint `testbed/late=true`, until the result is dropped.
+pub(crate) fn late_node() -> Fault {
+    broken(&["node", "add", "n4"], &["node", "remove", "n4"])
+}
+
+/// Freezes a node's `kubelet` or `containerd`.
+pub(crate) fn frozen(node: &str, daemon: &str) -> Fault {
+    broken(&["node", "freeze", node, daemon], &["node", "thaw", node])
+}
+
+/// Freezes a control plane daemon.
+pub(crate) fn control_frozen(daemon: &str) -> Fault {
+    broken(&["daemon", "freeze", daemon], &["daemon", "thaw", daemon])
+}
+
+/// Kills a control plane daemon, which restarts after a second.
+pub(crate) fn control_killed(daemon: &str) {
+    testbed(&["daemon", "kill", daemon]).ok();
+}
+
+fn broken(fault: &[&str], mend: &[&str]) -> Fault {
+    testbed(fault).ok();
+    Fault {
+        mend: mend.iter().map(|&word| word.to_owned()).collect(),
+    }
+}
+
+impl Drop for Fault {
+    fn drop(&mut self) {
+        let mend: Vec<&str> = self.mend.iter().map(String::as_str).collect();
+        testbed(&mend);
+    }
+}
+
+/// Runs a command directly on a node, such as `n1`.
+pub(crate) fn on_node(node: &str, args: &[&str]) -> Run {
+    testbed(&[&["node", "exec", node], args].concat())
+}
+
+/// Builds the image with the start script as its entry point, once, and loads it on every node.
+pub(crate) fn load_image() {
+    LazyLock::force(&IMAGE);
+}
+
+fn make_image() {
+    let archive = testbed(&["image", "archive"]).ok();
+    let made = tempfile::NamedTempFile::new().unwrap();
+    let path = made.path().to_str().unwrap();
+    let mut build = command(concat!(env!("CARGO_MANIFEST_DIR"), "/image/build"));
+    build.env("PATH", env!("PATH")).args([archive.trim(), path]);
+    run(build, None).ok();
+    testbed(&["image", "load", path]).ok();
+}
+
+/// Builds an image of the plugin, once, loads it on every node, and returns its name.
+pub(crate) fn load_plugin() -> &'static str {
+    &PLUGIN_IMAGE
+}
+
+fn make_plugin_image() -> &'static str {
+    const IMAGE: &str = "localhost/kubectl-zk:test";
+    let archive = testbed(&["image", "archive"]).ok();
+    let made = NamedTempFile::new().unwrap();
+    let mut build = command(concat!(env!("CARGO_MANIFEST_DIR"), "/image/plugin/build"));
+    build.env("PATH", env!("PATH"));
+    build.arg(stripped_plugin()).arg(IMAGE);
+    build.arg(made.path()).arg(archive.trim());
+    run(build, None).ok();
+    testbed(&["image", "load", made.path().to_str().unwrap()]).ok();
+    IMAGE
+}
+
+/// A stripped copy of the plugin under test. A release build would take minutes.
+pub(crate) fn stripped_plugin() -> &'static Path {
+    PLUGIN.path()
+}
+
+fn strip_plugin() -> NamedTempFile {
+    let stripped = NamedTempFile::new().unwrap();
+    let mut strip = admin("strip");
+    strip.arg("-o").arg(stripped.path());
+    strip.arg(env!("CARGO_BIN_EXE_kubectl-zk"));
+    run(strip, None).ok();
+    stripped
+}
+
+fn testbed(args: &[&str]) -> Run {
+    let mut testbed = command(TESTBED);
+    environment(&mut testbed).args(args);
+    run(testbed, None)
+}
+
+/// Passes on the variables by which the test bed finds its state and cache.
+fn environment(command: &mut Command) -> &mut Command {
+    let kept = [
+        "HOME",
+        "ZK_TESTBED_STATE",
+        "ZK_TESTBED_CACHE",
+        "ZK_TESTBED_PORT",
+    ];
+    for name in kept {
+        command.envs(std::env::var_os(name).map(|value| (name, value)));
+    }
+    command.env("PATH", env!("PATH"))
+}
+
+/// Builds the writer example, which Cargo does not build for a single test target. The package
+/// variables that Cargo set for this test would make it rebuild ring every time.
+fn build_writer() -> PathBuf {
+    let target = std::env::current_exe().unwrap();
+    let profile = target.parent().and_then(Path::parent).unwrap();
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.args(["build", "--quiet", "--example", "writer"]);
+    let told = |name: &str| name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_");
+    for (name, _) in std::env::vars().filter(|(name, _)| told(name)) {
+        cargo.env_remove(name);
+    }
+    if profile.ends_with("release") {
+        cargo.arg("--release");
+    }
+    assert!(cargo.status().unwrap().success(), "the writer is not built");
+    profile.join("examples/writer")
+}
