@@ -3,7 +3,6 @@
 mod arguments;
 mod complete;
 mod completion_scripts;
-mod examples;
 mod global_flags;
 mod help;
 mod logging;
@@ -12,10 +11,13 @@ mod usage_error;
 use std::ffi::OsString;
 
 use clap::CommandFactory as _;
+use futures::FutureExt as _;
 
 pub use crate::cli::arguments::Cli;
+use crate::cli::arguments::CliCommand;
 pub(crate) use crate::cli::arguments::Stop;
 use crate::cli::complete::CompletionRequest;
+use crate::cli::global_flags::Globals;
 use crate::cli::help::options;
 use crate::cli::help::with_help;
 use crate::cli::logging::init_logging;
@@ -25,20 +27,13 @@ use crate::cluster::Connection;
 use crate::cluster::Env;
 use crate::cluster::ProbeTimeout;
 use crate::cluster::connect;
-use crate::cluster::namespace;
-use crate::engine::Context;
+use crate::engine::invocation::Invocation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::dry_run::DryRun;
 use crate::ui::Ui;
 use crate::ui::UiOptions;
-use crate::verbs::ALL;
 use crate::verbs::Command;
-use crate::verbs::backup;
-use crate::verbs::create;
-use crate::verbs::rbac;
-use crate::verbs::version;
 
 /// Runs a command line and returns the exit status.
 pub fn main(arguments: impl IntoIterator<Item = OsString>) -> Exit {
@@ -55,10 +50,9 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> Exit {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build();
-    // A client-side dry run works without a cluster, so it must not prompt for a login.
-    let prints = matches!(&cli.command, Command::Create(it) if it.dry_run == DryRun::Client);
+    let is_silent = matches!(&cli.command, CliCommand::Verb(it) if !it.may_prompt_for_login());
     let reach = async |connection| {
-        if prints {
+        if is_silent {
             connect_without_prompts(connection).await
         } else {
             connect_cluster(connection).await
@@ -116,66 +110,38 @@ impl Cli {
         ui: &Ui,
         reach: impl AsyncFn(Connection) -> Result<Cluster, Error>,
     ) -> Exit {
-        // The verb's future is boxed because it is large.
-        let verb = self.command.verb();
-        match Box::pin(self.dispatch(ui, reach)).await {
-            Ok(exit) => exit,
-            Err(error) => report_error(ui, &error.with_role_for(verb)),
-        }
+        let result = match self.command {
+            CliCommand::Verb(command) => Box::pin(run_verb(ui, self.globals, command, reach)).await,
+            CliCommand::Completion(args) => completion_scripts::run(ui, args),
+            CliCommand::Options => ui
+                .data(&options(&Self::command()))
+                .map(|()| Exit::Success)
+                .map_err(Error::from),
+        };
+        result.unwrap_or_else(|error| report_error(ui, &error))
     }
+}
 
-    async fn dispatch(
-        self,
-        ui: &Ui,
-        reach: impl AsyncFn(Connection) -> Result<Cluster, Error>,
-    ) -> Result<Exit, Error> {
-        let Self { globals, command } = self;
-        let patience = ProbeTimeout::told(globals.probe_timeout);
-        let command = match command {
-            Command::Create(args) if args.dry_run == DryRun::Client => {
-                let connection = globals.connection();
-                let namespace = connection.namespace.clone();
-                let reach = async || reach(connection).await;
-                return create::print(ui, *args, namespace.as_deref(), reach).await;
-            }
-            Command::Options => {
-                ui.data(&options(&Self::command()))?;
-                return Ok(Exit::Success);
-            }
-            Command::Version(args) => {
-                let reach = async || reach(globals.connection()).await;
-                return version::run(ui, &args, reach).await;
-            }
-            Command::Completion(args) => return completion_scripts::run(ui, args),
-            Command::Backup(args) if args.offline().is_some() => {
-                let namespace = || namespace(&globals.connection(), &Env::from_process());
-                return backup::offline(ui, &args, namespace).await;
-            }
-            Command::Rbac(args) => {
-                let namespace = || namespace(&globals.connection(), &Env::from_process());
-                return rbac::run(ui, args, ALL, namespace);
-            }
-            command => command,
-        };
-        let admin_port = globals.admin_port;
-        let connection = globals.connection();
-        let cluster = &reach(connection.clone())
+async fn run_verb(
+    ui: &Ui,
+    globals: Globals,
+    command: Command,
+    connect: impl AsyncFn(Connection) -> Result<Cluster, Error>,
+) -> Result<Exit, Error> {
+    let admin_port = globals.admin_port;
+    let probe_timeout = ProbeTimeout::told(globals.probe_timeout);
+    let connect = async |connection| {
+        Ok(connect(connection)
             .await?
-            .with_probe_timeout(patience.clone())
-            .with_admin_port(admin_port);
-        let other = match &command {
-            Command::Clone(args) => &reach(args.destination(connection))
-                .await?
-                .with_probe_timeout(patience),
-            _ => cluster,
-        };
-        let (context, elsewhere) = (&Context { ui, cluster }, &Context { ui, cluster: other });
-        let result = command.run(context, elsewhere).await;
-        // Warnings are printed on failure too, since they may explain it.
-        context.print_api_warnings();
-        elsewhere.print_api_warnings();
-        result
-    }
+            .with_probe_timeout(probe_timeout.clone())
+            .with_admin_port(admin_port))
+    };
+    let connector = |connection| connect(connection).boxed_local();
+    let invocation = Invocation::new(ui, globals.connection(), &connector);
+    let verb = command.verb();
+    let result = command.run(&invocation).await;
+    invocation.print_api_warnings();
+    result.map_err(|error| error.with_role_for(verb))
 }
 
 /// Connects to the cluster selected by the flags, the kubeconfig and the environment.

@@ -1,17 +1,14 @@
-//! What a command fails with: a kind, a message, its causes, and what to type next. Knows every kind of failure;
-//! must not know how one is shown (`ui`) or where it came from.
-//!
-//! The exit codes, in one table:
+//! The error of a command: its kind, message, causes and hints, and the exit codes.
 //!
 //! | code | [`Exit`] | when |
 //! |---|---|---|
-//! | 0 | `Success` | done, or the reader of our output went away |
-//! | 1 | `Failure` | an error, or refused |
-//! | 2 | `Usage` | the command line makes no sense, or the kubeconfig |
-//! | 3 | `Unhealthy` | `status --exit-code`, `--fail-on`: looked, and not healthy |
-//! | 124 | `Deadline` | `--timeout` passed, as coreutils' `timeout` says it |
+//! | 0 | `Success` | The command succeeded, or its output pipe was closed. |
+//! | 1 | `Failure` | The command failed or was refused. |
+//! | 2 | `Usage` | The command line or the kubeconfig is invalid. |
+//! | 3 | `Unhealthy` | The ensemble is unhealthy (`--exit-code`, `--fail-on`). |
+//! | 124 | `Deadline` | `--timeout` expired. coreutils' `timeout` uses the same code. |
 //! | 130 | `Interrupted` | Ctrl-C |
-//! | 143 | `Terminated` | TERM |
+//! | 143 | `Terminated` | SIGTERM |
 
 use std::process::ExitCode;
 
@@ -123,22 +120,21 @@ impl Error {
     /// If a permission was missing, adds a hint on granting all permissions that the verb needs.
     #[must_use]
     pub(crate) fn with_role_for(self, verb: &VerbSpec) -> Self {
-        let Some(role) = self
-            .lacks
-            .as_ref()
-            .and_then(|denied| denied.role(verb.name))
-        else {
+        self.with_role(verb.name, verb.changes())
+    }
+
+    /// Like `with_role_for`, for a workflow that needs the Role of the named verb.
+    pub(crate) fn with_role(self, verb: &str, is_resumable: bool) -> Self {
+        let Some(role) = self.lacks.as_ref().and_then(|denied| denied.role(verb)) else {
             return self;
         };
-        let told = format!(
-            "an administrator can grant all rights that {} needs: {role}",
-            verb.name
-        );
-        let again = "then run the same command again";
-        if verb.changes() {
-            self.hint(told).hint(again)
+        let error = self.hint(format!(
+            "an administrator can grant all rights that {verb} needs: {role}"
+        ));
+        if is_resumable {
+            error.hint("then run the same command again")
         } else {
-            self.hint(told)
+            error
         }
     }
 

@@ -45,4 +45,5 @@ pub mod rights;
 pub mod ui;
 pub mod verbs;
 pub mod view;
+mod workflow;
 pub mod zookeeper;

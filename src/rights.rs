@@ -239,7 +239,9 @@ pub fn verbs<'a>(
     if let Some(unknown) = names.iter().find(|name| !known(name)) {
         return Err(unknown);
     }
-    let wanted = |verb: &VerbSpec| names.is_empty() || names.iter().any(|name| name == verb.name);
+    let wanted = |verb: &VerbSpec| {
+        names.is_empty() && !verb.is_subcommand() || names.iter().any(|name| name == verb.name)
+    };
     let needing = all.iter().copied().filter(|verb| !verb.needs.is_empty());
     Ok(needing.filter(|it| wanted(it)).collect())
 }

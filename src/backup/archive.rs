@@ -15,8 +15,8 @@ use crate::backup::compression::decompress;
 use crate::backup::container::entry::MANIFEST;
 use crate::backup::error::ReadError;
 use crate::backup::manifest;
+use crate::backup::manifest::Manifest;
 use crate::backup::temp_file::TempFile;
-use crate::view::backup::BackupView;
 use crate::view::backup::Source;
 use crate::zookeeper::snapshot::point_in_time;
 use crate::zookeeper::snapshot::point_in_time::History;
@@ -33,7 +33,7 @@ const BLOCK: u64 = 512;
 
 /// A backup that is not yet archived.
 pub(crate) struct Backup {
-    pub(crate) manifest: BackupView,
+    pub(crate) manifest: Manifest,
     /// An unnamed file, positioned at its start.
     pub(crate) snapshot: File,
 }
@@ -91,13 +91,13 @@ pub(crate) fn replay(
         checksum::write_hashed(file, |output| point_in_time::replay(tree, history, output))?;
     let (file, snapshot) = output.into_file(format!("snapshot.{:x}", exact.zxid));
     Ok(Backup {
-        manifest: BackupView::new(source, &exact, digest, snapshot),
+        manifest: Manifest::new(source, &exact, digest, snapshot),
         snapshot: file.finish()?,
     })
 }
 
 /// Returns the manifest of a file written by [`write()`], without checking the data.
-pub(crate) fn read_manifest(file: impl Read) -> Option<BackupView> {
+pub(crate) fn read_manifest(file: impl Read) -> Option<Manifest> {
     let mut archive = tar::Archive::new(decompress(file).ok()?.1);
     let first = archive.entries().ok()?.raw(true).next()?.ok()?;
     manifest::parse(first).ok()

@@ -5,6 +5,8 @@ use std::io::Read;
 
 use ring::digest::SHA256;
 use ring::digest::digest;
+use serde::Deserialize;
+use serde::Serialize;
 use serde_json::Value;
 
 use crate::backup::container::entry::MAX_MANIFEST;
@@ -16,25 +18,167 @@ use crate::view::API_VERSION;
 use crate::view::backup::BackupView;
 use crate::view::backup::FileView;
 use crate::view::backup::KIND;
+use crate::view::backup::Source;
 use crate::view::backup::Subtree;
+use crate::view::backup::largest;
+use crate::view::backup::parts;
 use crate::zookeeper::snapshot::file_format::Digest;
+use crate::zookeeper::snapshot::point_in_time::SnapshotSummary;
 use crate::zookeeper::snapshot::statistics::Contents;
 use crate::zookeeper::snapshot::tree_records::Part;
 
 const CHECKSUM: &str = "checksum";
 
-/// The number of entries of the field `top` that are checked. `backup` writes no more.
-const TOP: usize = 20;
+/// The number of largest top-level znodes that a manifest lists.
+const MAX_TOP_LEVEL: usize = 20;
+
+/// The stored form of `manifest.json`. Every later release must read it, so a new field needs a
+/// default. The output type `BackupView` documents the fields.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Manifest {
+    pub(crate) api_version: String,
+    pub(crate) kind: String,
+    pub(crate) name: String,
+    pub(crate) namespace: String,
+    #[serde(default)]
+    pub(crate) uid: Option<String>,
+    pub(crate) taken_at: String,
+    pub(crate) made_by: String,
+    pub(crate) version: Option<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) members: Vec<String>,
+    pub(crate) zxid: String,
+    pub(crate) digest: String,
+    pub(crate) verified: Option<bool>,
+    #[serde(default = "was_exact")]
+    pub(crate) exact: bool,
+    pub(crate) nodes: u64,
+    pub(crate) ephemerals: u64,
+    pub(crate) sessions: u64,
+    pub(crate) bytes: u64,
+    pub(crate) largest: Vec<Subtree>,
+    pub(crate) top: Vec<Subtree>,
+    pub(crate) snapshot: FileView,
+    pub(crate) ensemble: Option<Value>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) checksum: Option<String>,
+}
+
+impl Manifest {
+    /// Creates the manifest for a written snapshot. `leader` is the leader's digest.
+    pub(crate) fn new(
+        source: Source<'_>,
+        exact: &SnapshotSummary,
+        leader: Option<u64>,
+        snapshot: FileView,
+    ) -> Self {
+        let contents = &exact.contents;
+        // A manifest has a size limit, but a znode path does not.
+        let is_short = |it: &Subtree| it.path.len() <= 4096;
+        Self {
+            api_version: API_VERSION.to_owned(),
+            kind: KIND.to_owned(),
+            name: source.name.to_owned(),
+            namespace: source.namespace.to_owned(),
+            uid: source.uid,
+            taken_at: source.taken_at,
+            made_by: env!("CARGO_PKG_VERSION").to_owned(),
+            version: source.version,
+            members: contents.members.clone(),
+            zxid: format!("{:#x}", exact.zxid),
+            digest: format!("{:x}", exact.digest),
+            verified: leader.map(|digest| digest == exact.digest),
+            exact: true,
+            nodes: contents.nodes,
+            ephemerals: contents.ephemerals,
+            sessions: exact.sessions,
+            bytes: contents.bytes,
+            largest: largest(contents).into_iter().filter(is_short).collect(),
+            top: parts(contents)
+                .into_iter()
+                .filter(is_short)
+                .take(MAX_TOP_LEVEL)
+                .collect(),
+            snapshot,
+            ensemble: source.ensemble,
+            checksum: None,
+        }
+    }
+
+    /// Returns whether the backup is exact and has not failed verification.
+    pub(crate) fn is_good(&self) -> bool {
+        self.exact && self.verified != Some(false)
+    }
+}
+
+/// All backups that predate the `exact` field are exact.
+fn was_exact() -> bool {
+    true
+}
+
+impl From<Manifest> for BackupView {
+    fn from(manifest: Manifest) -> Self {
+        let Manifest {
+            api_version,
+            kind,
+            name,
+            namespace,
+            uid,
+            taken_at,
+            made_by,
+            version,
+            members,
+            zxid,
+            digest,
+            verified,
+            exact,
+            nodes,
+            ephemerals,
+            sessions,
+            bytes,
+            largest,
+            top,
+            snapshot,
+            ensemble,
+            checksum,
+        } = manifest;
+        Self {
+            api_version,
+            kind,
+            name,
+            namespace,
+            uid,
+            taken_at,
+            made_by,
+            version,
+            members,
+            zxid,
+            digest,
+            verified,
+            exact,
+            nodes,
+            ephemerals,
+            sessions,
+            bytes,
+            largest,
+            top,
+            snapshot,
+            ensemble,
+            checksum,
+        }
+    }
+}
 
 /// Returns the text of the file, with its checksum.
-pub(super) fn render(manifest: &BackupView) -> io::Result<String> {
+pub(super) fn render(manifest: &Manifest) -> io::Result<String> {
     let mut document = serde_json::to_value(manifest)?;
     // A reader sees the numbers as they are parsed from the text.
     document[CHECKSUM] = checksum(serde_json::from_str(&document.to_string())?).into();
     serialize::json(&document).map_err(io::Error::other)
 }
 
-pub(super) fn parse(input: impl Read) -> Result<BackupView, ReadError> {
+pub(super) fn parse(input: impl Read) -> Result<Manifest, ReadError> {
     let mut bytes = Vec::new();
     input.take(MAX_MANIFEST).read_to_end(&mut bytes)?;
     let text = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes);
@@ -51,7 +195,7 @@ pub(super) fn parse(input: impl Read) -> Result<BackupView, ReadError> {
         return Err(ReadError::ManifestVersion(version));
     }
     let actual = checksum(document);
-    let manifest: BackupView = serde_json::from_slice(text).map_err(syntax)?;
+    let manifest: Manifest = serde_json::from_slice(text).map_err(syntax)?;
     match &manifest.checksum {
         Some(stored) if *stored != actual => Err(ReadError::ManifestChecksum),
         _ => Ok(manifest),
@@ -69,7 +213,7 @@ fn checksum(mut document: Value) -> String {
 
 /// Compares the one setting that the data can contradict. The two also differ in a backup that was made during `scale`, so this
 /// is only for a manifest that no checksum covers.
-pub(super) fn check_replicas(manifest: &BackupView) -> Option<Flaw> {
+pub(super) fn check_replicas(manifest: &Manifest) -> Option<Flaw> {
     let replicas = manifest.ensemble.as_ref()?["replicas"].as_u64()?;
     let voters = manifest
         .members
@@ -88,14 +232,14 @@ pub(super) struct Tally {
 }
 
 impl Tally {
-    pub(super) fn new(manifest: &BackupView) -> Self {
+    pub(super) fn new(manifest: &Manifest) -> Self {
         let zero = |it: &Subtree| Subtree {
             path: it.path.clone(),
             nodes: 0,
             bytes: 0,
         };
         Self {
-            top: manifest.top.iter().take(TOP).map(zero).collect(),
+            top: manifest.top.iter().take(MAX_TOP_LEVEL).map(zero).collect(),
             ..Self::default()
         }
     }
@@ -116,7 +260,7 @@ impl Tally {
 
     pub(super) fn check(
         &self,
-        manifest: &BackupView,
+        manifest: &Manifest,
         file: &FileView,
         digest: Option<Digest>,
     ) -> Result<(), ReadError> {

@@ -18,6 +18,7 @@ use crate::backup::flaw::Flaw;
 use crate::backup::format::Format;
 use crate::backup::layout::Layout;
 use crate::backup::manifest;
+use crate::backup::manifest::Manifest;
 use crate::backup::manifest::Tally;
 use crate::backup::source::BackupSource;
 use crate::backup::source::spool;
@@ -25,7 +26,6 @@ use crate::ensemble::formatting::abridged;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Ui;
-use crate::view::backup::BackupView;
 use crate::view::backup::Source;
 use crate::zookeeper::snapshot::file_format::Digest;
 use crate::zookeeper::snapshot::file_format::Reader;
@@ -49,7 +49,7 @@ pub(crate) struct Dataset<'a> {
     name: String,
     container: Container<'a>,
     snapshot: Entry,
-    manifest: Option<BackupView>,
+    manifest: Option<Manifest>,
     diagnosis: Diagnosis,
 }
 
@@ -58,7 +58,7 @@ pub(crate) struct Summary {
     /// The source's name in messages.
     pub(crate) name: String,
     /// A single snapshot has none.
-    pub(crate) manifest: Option<BackupView>,
+    pub(crate) manifest: Option<Manifest>,
     /// The totals, without the figures for each child of the root.
     pub(crate) contents: Contents,
     pub(crate) digest: Option<Digest>,

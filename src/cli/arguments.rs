@@ -5,6 +5,7 @@ use std::ffi::OsString;
 use clap::CommandFactory as _;
 use clap::FromArgMatches as _;
 use clap::Parser;
+use clap::Subcommand;
 use clap::error::ErrorKind;
 
 use crate::cli::global_flags::Globals;
@@ -12,6 +13,7 @@ use crate::cli::help::with_help;
 use crate::cli::usage_error::usage_error;
 use crate::error::Error;
 use crate::verbs::Command;
+use crate::verbs::completion::CompletionArgs;
 
 /// Create and run Apache ZooKeeper ensembles on Kubernetes
 #[derive(Parser, Debug)]
@@ -27,7 +29,17 @@ pub struct Cli {
     #[command(flatten)]
     pub(crate) globals: Globals,
     #[command(subcommand)]
-    pub(crate) command: Command,
+    pub(crate) command: CliCommand,
+}
+
+/// A verb, or a command that describes the command line itself.
+#[derive(Subcommand, Debug)]
+pub(crate) enum CliCommand {
+    #[command(flatten)]
+    Verb(Command),
+    Completion(CompletionArgs),
+    /// Print the flags that every verb accepts
+    Options,
 }
 
 /// The reason why parsing produced no command to run.

@@ -1,7 +1,6 @@
 //! The driver: observes the ensemble, gets the next step from a planner, performs it, and repeats.
 //! It prints each step before performing it, and the reason for each wait.
 
-mod driven;
 mod endpoints;
 mod observation;
 mod state;
@@ -49,8 +48,6 @@ use crate::ui::Format;
 use crate::ui::Progress;
 use crate::ui::render;
 use crate::view::steps::StepsView;
-
-pub(crate) use crate::engine::driver::driven::DriveResult;
 
 /// How long a transient refusal is retried, for example during an election or a server's restart.
 const TRANSIENT_GRACE: Duration = Duration::from_secs(10);
@@ -311,6 +308,21 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
                 error.hint(format!("nothing is lost: {again}")).hint(status)
             }
             _ => error,
+        }
+    }
+}
+
+/// The final observation and the steps that were performed.
+pub(crate) struct DriveResult {
+    pub(crate) seen: Observed,
+    pub(crate) steps: Vec<Step>,
+}
+
+impl DriveResult {
+    pub(crate) fn unchanged(seen: Observed) -> Self {
+        Self {
+            seen,
+            steps: Vec::new(),
         }
     }
 }

@@ -7,6 +7,7 @@ pub(crate) mod driver;
 pub(crate) mod executor;
 pub(crate) mod four_letter;
 pub(crate) mod identity;
+pub(crate) mod invocation;
 pub(crate) mod label_check;
 pub(crate) mod lease;
 pub mod manifest_output;

@@ -19,7 +19,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::refusal::Refusal;
 use crate::plan::run_state::observation_refusal;
-use crate::rights::verb_spec::VerbSpec;
+use crate::rights::requirement::Need;
 use crate::ui::nearest;
 
 /// Observes an ensemble that the plugin manages.
@@ -131,13 +131,11 @@ pub(crate) async fn not_found(context: &Context<'_>, name: &EnsembleName) -> Err
 pub(crate) async fn not_found_for_verb(
     context: &Context<'_>,
     name: &EnsembleName,
-    verb: &VerbSpec,
+    needs: &[Need],
 ) -> Error {
-    let needs = |right: &Permission| {
-        let mut needs = verb.needs.iter();
-        needs.any(|need| right.is(need.right, need.resource))
-    };
-    not_found_with(context, name, needs).await
+    let is_needed =
+        |right: &Permission| needs.iter().any(|need| right.is(need.right, need.resource));
+    not_found_with(context, name, is_needed).await
 }
 
 async fn not_found_with(

@@ -34,6 +34,23 @@ pub enum Group {
 pub(crate) const STEP_FORMATS: &[&str] = &["json", "yaml", "name", "jsonpath=", "custom-columns="];
 
 impl VerbSpec {
+    /// Describes a subcommand that needs only some of its verb's permissions. `name` is
+    /// `VERB.SUBCOMMAND`, which `rbac` accepts like the name of a verb.
+    pub(crate) const fn subcommand(name: &'static str, needs: &'static [Need]) -> Self {
+        Self {
+            name,
+            group: Group::Other,
+            place: 0,
+            examples: &[],
+            needs,
+            formats: &[],
+        }
+    }
+
+    pub(crate) fn is_subcommand(&self) -> bool {
+        self.name.contains('.')
+    }
+
     /// Whether the verb patches or deletes objects.
     pub fn changes(&self) -> bool {
         self.needs

@@ -15,7 +15,6 @@ pub(crate) mod spelling;
 pub mod table;
 pub mod units;
 pub mod wrap;
-pub(crate) mod yaml;
 
 use std::fs;
 use std::io::Read as _;

@@ -2,34 +2,95 @@
 //! data.
 
 mod args;
-mod diff;
-mod file_name;
+pub(super) mod diff;
 mod offline;
-mod output;
 mod prune;
 mod schedule;
 mod show;
 mod txn_log;
-mod verb;
 
 use jiff::Timestamp;
 
 use crate::backup::capture::BackupCapture;
+use crate::backup::capture::require_exact;
 use crate::backup::capture::require_leaders_digest;
+use crate::backup::destination::BackupDestination;
 use crate::backup::source::BackupSource;
 use crate::engine::Context;
+use crate::engine::invocation::Invocation;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::backup_schedule::LastBackup;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::ui::format::units::size;
+use crate::rights::requirement::DISCOVER_UNMANAGED;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::optional;
+use crate::rights::requirement::required;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::VerbSpec;
 pub(crate) use crate::verbs::backup::args::BackupArgs;
-pub(crate) use crate::verbs::backup::offline::offline;
-use crate::verbs::backup::output::BackupDestination;
+use crate::verbs::backup::args::BackupCommand;
 use crate::verbs::backup::prune::prune;
-pub use crate::verbs::backup::verb::VERB;
-use crate::view::backup::BackupView;
+
+/// Examples and required permissions of `backup`.
+pub const VERB: VerbSpec = VerbSpec {
+    name: "backup",
+    group: Group::Look,
+    place: 3,
+    examples: &[
+        ("Copy all data into a file", "backup zk -o zk.tgz"),
+        (
+            "Copy it to a bucket, and keep only the newest ten there",
+            "backup zk s3://backups/zk/ --keep 10",
+        ),
+        ("See what has changed since", "backup diff zk.tgz zk"),
+        (
+            "Look at the largest parts of what is stored",
+            "backup show zk.tgz",
+        ),
+        (
+            "Copy what a server has on its disk, if the others are lost for good",
+            "backup zk --from version-2",
+        ),
+        (
+            "Have Kubernetes make one every night, and keep those of a week",
+            "backup zk --schedule @daily --to pvc/backups --image my/kubectl-zk",
+        ),
+        (
+            "Get back the data of a single node",
+            "backup show zk.tgz /app/config >config",
+        ),
+    ],
+    needs: &[
+        required("pods", "list", "the servers"),
+        required(PORT_FORWARD, "get", "receives the data over a port-forward"),
+        required(
+            PORT_FORWARD,
+            "create",
+            "receives the data over a port-forward",
+        ),
+        optional("configmaps", "get", "the ensemble's settings"),
+        DISCOVER_UNMANAGED,
+    ],
+    formats: &[],
+};
+
+/// Runs `backup` or one of its subcommands. Only those that need the cluster connect to it.
+pub(crate) async fn dispatch(invocation: &Invocation<'_>, args: BackupArgs) -> Result<Exit, Error> {
+    match args.offline() {
+        Some(command) => offline::run(invocation, command).await,
+        None => run(&invocation.context().await?, args).await,
+    }
+}
+
+/// Returns the specification of the subcommand if it has permissions of its own.
+pub(crate) fn spec(args: &BackupArgs) -> &'static VerbSpec {
+    match args.offline {
+        Some(BackupCommand::Diff { .. }) => &diff::SUBCOMMAND,
+        _ => &VERB,
+    }
+}
 
 /// Takes or schedules a backup, or compares one with an ensemble.
 ///
@@ -40,7 +101,7 @@ pub async fn run(context: &Context<'_>, args: BackupArgs) -> Result<Exit, Error>
     if let Some((before, name, timeout)) =
         args.offline.as_ref().and_then(|it| it.against_ensemble())
     {
-        return diff::with_ensemble(context, before, &name, &VERB, timeout).await;
+        return diff::with_ensemble(context, before, &name, timeout).await;
     }
     match (&args.name, &args.schedule.at) {
         (None, _) => Ok(Exit::Success),
@@ -55,11 +116,11 @@ async fn back_up(
     args: &BackupArgs,
 ) -> Result<Exit, Error> {
     let (ui, now) = (context.ui, Timestamp::now());
-    let mut place = BackupDestination::new(ui, args, name.as_str(), now).await?;
+    let mut place = BackupDestination::new(ui, &args.destination(), name.as_str(), now).await?;
     let copying = BackupCapture {
         context,
         name,
-        verb: &VERB,
+        needs: VERB.needs,
         folder: &place.temp_dir,
         now,
     };
@@ -73,7 +134,9 @@ async fn back_up(
         None => (copying.copy_leader(args.timeout).await?, None),
     };
     let written = place.write(&mut backup, now).await?;
-    print_summary(context, &backup.manifest, written.map(|_| &place));
+    if written.is_some() {
+        place.print_summary(&backup.manifest);
+    }
     // A possibly incomplete backup is saved unless its name is taken, but the command fails.
     match disk {
         Some(summary) => summary.require_complete(ui)?,
@@ -82,12 +145,8 @@ async fn back_up(
     if written.is_none() {
         return Err(not_replaced(&place));
     }
-    if !backup.manifest.exact && (args.record || args.is_last) {
-        let error = Error::new(
-            Kind::Cluster,
-            "the backup is kept, but an exact one is needed",
-        );
-        return Err(error.hint("run the same command again"));
+    if args.record {
+        require_exact(&backup)?;
     }
     if let Some(size) = written.filter(|_| args.record) {
         record(context, name, &place, now, size).await;
@@ -98,27 +157,6 @@ async fn back_up(
         pruned => pruned?,
     }
     Ok(Exit::Success)
-}
-
-fn print_summary(
-    context: &Context<'_>,
-    manifest: &BackupView,
-    place: Option<&BackupDestination<'_>>,
-) {
-    let Some(place) = place else { return };
-    let (nodes, data, zxid) = (manifest.nodes, size(manifest.bytes), &manifest.zxid);
-    let moment = if manifest.exact {
-        "as after"
-    } else {
-        "begun after"
-    };
-    context.ui.status(&format!(
-        "wrote {}: {nodes} nodes with {data} of data, {moment} transaction {zxid}",
-        place.path.display()
-    ));
-    if !manifest.exact {
-        context.ui.warning("this backup is not exact: clients wrote while it was made, or the server has no digest that would show it; restoring it needs --allow-inexact");
-    }
 }
 
 fn not_replaced(place: &BackupDestination<'_>) -> Error {

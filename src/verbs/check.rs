@@ -27,6 +27,7 @@ use crate::ui::View;
 use crate::ui::render;
 use crate::view::check::CheckView;
 use crate::view::preflight::PreflightView;
+use crate::workflow::create::preflight::run_checks;
 
 /// Examples and required permissions of `check`.
 pub const VERB: VerbSpec = VerbSpec {
@@ -78,21 +79,14 @@ pub struct CheckArgs {
     fails: ExitCodeFlags,
 }
 
-/// Checks an ensemble. With `--pre`, calls `before` to run the preflight checks of `create`.
-///
-/// # Errors
-/// The pods cannot be listed, or the ensemble does not exist.
-pub async fn run(
-    context: &Context<'_>,
-    args: CheckArgs,
-    before: impl AsyncFnOnce(&Context<'_>, &EnsembleName, EnsembleFlags) -> Result<PreflightView, Error>,
-) -> Result<Exit, Error> {
+/// Checks an ensemble. With `--pre`, runs the preflight checks of `create` instead.
+pub(crate) async fn execute(context: &Context<'_>, args: CheckArgs) -> Result<Exit, Error> {
     let name = match args.name {
         Some(name) => name,
         None => sole_ensemble(context).await?,
     };
     if args.pre {
-        let view = before(context, &name, args.planned.0).await?;
+        let view = Box::pin(run_checks(context, &name, args.planned.0)).await?;
         return show(
             context,
             &view,
@@ -159,4 +153,27 @@ fn show(
     } else {
         Exit::Success
     })
+}
+
+/// The released form of `execute`, in which the caller supplies the preflight checks.
+#[doc(hidden)]
+pub async fn run(
+    context: &Context<'_>,
+    args: CheckArgs,
+    preflight: impl AsyncFnOnce(
+        &Context<'_>,
+        &EnsembleName,
+        EnsembleFlags,
+    ) -> Result<PreflightView, Error>,
+) -> Result<Exit, Error> {
+    let Some(name) = args.name.as_ref().filter(|_| args.pre) else {
+        return Box::pin(execute(context, args)).await;
+    };
+    let view = preflight(context, name, args.planned.0).await?;
+    show(
+        context,
+        &view,
+        &args.output,
+        args.fails.fails_preflight(&view),
+    )
 }

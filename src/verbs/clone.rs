@@ -10,6 +10,7 @@ use crate::backup::capture::BackupCapture;
 use crate::backup::capture::require_leaders_digest;
 use crate::cluster::Connection;
 use crate::engine::Context;
+use crate::engine::invocation::Invocation;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
@@ -26,6 +27,8 @@ use crate::rights::requirement::WHY_PROBE;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
+use crate::workflow::restore::new_ensemble;
+use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 
 const CHECKS_NAME: &str = "whether the new name is free";
 const CREATES_OBJECTS: &str = "the new ensemble's objects";
@@ -111,16 +114,10 @@ pub(crate) struct CloneArgs {
     timeout: Duration,
 }
 
-/// The captured data from which the clone is created.
-pub(crate) struct CloneSource {
-    pub(crate) backup: Backup,
-    pub(crate) allow_inexact: bool,
-}
-
 impl CloneArgs {
     /// Returns the connection settings for the new ensemble. Server and credential flags apply only
     /// to the source context.
-    pub(crate) fn destination(&self, original: Connection) -> Connection {
+    fn destination(&self, original: Connection) -> Connection {
         let namespace = self.to_namespace.clone().or(original.namespace.clone());
         match self.to_context.clone() {
             None => Connection {
@@ -138,13 +135,11 @@ impl CloneArgs {
     }
 }
 
-/// Captures the source ensemble and passes it to `create`, along with the timeout.
-pub(crate) async fn run(
-    from: &Context<'_>,
-    to: &Context<'_>,
-    args: CloneArgs,
-    create: impl AsyncFnOnce(&EnsembleName, CloneSource, EnsembleFlags, Duration) -> Result<Exit, Error>,
-) -> Result<Exit, Error> {
+pub(crate) async fn run(invocation: &Invocation<'_>, args: CloneArgs) -> Result<Exit, Error> {
+    let from = &invocation.context().await?;
+    let to = &invocation
+        .destination_context(args.destination(invocation.connection.clone()))
+        .await?;
     let place = |it: &Context<'_>| format!("{}/{}", it.cluster.context, it.cluster.namespace);
     if place(from) == place(to) && args.name == args.new {
         let error = Error::new(
@@ -155,11 +150,16 @@ pub(crate) async fn run(
     }
     // Fail if the source's settings cannot be fetched, because the clone would get different ones.
     from.cluster.intent(&args.name).await?;
-    let original = CloneSource {
-        backup: copy(from, &args).await?,
-        allow_inexact: args.allow_inexact,
-    };
-    let created = create(&args.new, original, args.desired, args.timeout).await;
+    let snapshot =
+        PreparedSnapshot::from_capture(from.ui, copy(from, &args).await?, args.allow_inexact)?;
+    let created = Box::pin(new_ensemble::create(
+        to,
+        &args.new,
+        snapshot,
+        args.desired,
+        args.timeout,
+    ))
+    .await;
     created.map_err(|error| with_context_flag(error, args.to_context.as_deref()))
 }
 
@@ -167,7 +167,7 @@ async fn copy(context: &Context<'_>, args: &CloneArgs) -> Result<Backup, Error> 
     let copying = BackupCapture {
         context,
         name: &args.name,
-        verb: &VERB,
+        needs: VERB.needs,
         folder: &std::env::temp_dir(),
         now: Timestamp::now(),
     };

@@ -1,36 +1,19 @@
 //! `create`: creates an ensemble, or completes a partial one, until its servers report a quorum.
 
-mod admission;
-mod apply;
-mod client_dry_run;
-pub mod discard_data;
-pub(crate) mod finish;
-pub(crate) mod options;
-pub(crate) mod preflight;
-pub(crate) mod reserve_name;
-mod restore_checks;
-mod resume;
-mod summary;
-mod verb;
-
-use std::path::Path;
 use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
 
-use crate::cluster::change::apply::options::ApplyOptions;
-use crate::cluster::observe::preflight::Preflight;
-use crate::engine::Context;
+use crate::cluster::Cluster;
 use crate::engine::cluster_defaults::with_cluster_defaults;
-use crate::engine::lease::ChangeLease;
+use crate::engine::identity::new_identity;
+use crate::engine::invocation::Invocation;
 use crate::engine::manifest_output;
-use crate::engine::quorum_wait;
-use crate::engine::service_address::client_address;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::intent::defaults::OmittedFlags;
+use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -38,20 +21,39 @@ use crate::flags::backup::BackupReadFlags;
 use crate::flags::dry_run::DryRun;
 use crate::flags::ensemble::EnsembleFlags;
 use crate::flags::parse::duration;
-use crate::health;
+use crate::manifest;
+use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::ui::Ui;
-use crate::ui::render;
-use crate::verbs::create::apply::apply_objects;
-pub use crate::verbs::create::client_dry_run::print;
-use crate::verbs::create::finish::add_missing_members;
-use crate::verbs::create::finish::exit_without_waiting;
-use crate::verbs::create::options::CreateOptions;
-use crate::verbs::create::reserve_name::reserve;
-use crate::verbs::create::restore_checks::require_restored_uuid;
-use crate::verbs::create::resume::require_sealed_and_idle;
-pub use crate::verbs::create::verb::VERB;
-use crate::view::status::EnsembleStatus;
+use crate::workflow::create::converge;
+use crate::workflow::create::options::CreateOptions;
+use crate::workflow::create::permissions::CREATE_NEEDS;
+use crate::workflow::restore::new_ensemble;
+
+/// Examples and required permissions of `create`.
+pub const VERB: VerbSpec = VerbSpec {
+    name: "create",
+    group: Group::Change,
+    place: 0,
+    examples: &[
+        ("Three servers with a disk each", "create zk"),
+        (
+            "Five servers with 2 GiB each, on disks of a class",
+            "create zk --replicas 5 --memory 2Gi --storage 20Gi --storage-class fast",
+        ),
+        (
+            "With the data and the settings of a backup",
+            "create zk2 --from zk.tgz",
+        ),
+        (
+            "The manifests, without creating anything",
+            "create zk --dry-run=client -o yaml",
+        ),
+    ],
+    needs: CREATE_NEEDS,
+    formats: &["json", "name", "yaml"],
+};
 
 /// Create an ensemble, and wait until its servers report a quorum
 ///
@@ -151,20 +153,16 @@ impl CreateArgs {
     }
 }
 
-/// Creates the ensemble. With `--from`, `restore` first writes the backup to the first disk and
-/// returns the desired state and its UUID.
-pub(crate) async fn run(
-    context: &Context<'_>,
-    mut args: CreateArgs,
-    restore: impl AsyncFnOnce(
-        &Context<'_>,
-        &EnsembleName,
-        &Path,
-        &BackupReadFlags,
-        EnsembleFlags,
-        Duration,
-    ) -> Result<(Ensemble, String), Error>,
-) -> Result<Exit, Error> {
+/// Creates the ensemble. With `--from`, the backup is written to the first disk beforehand.
+pub(crate) async fn run(invocation: &Invocation<'_>, mut args: CreateArgs) -> Result<Exit, Error> {
+    if args.dry_run == DryRun::Client {
+        let namespace = invocation.connection.namespace.as_deref();
+        return print(invocation.ui, args, namespace, async || {
+            invocation.connect().await
+        })
+        .await;
+    }
+    let context = &invocation.context().await?;
     let from = args
         .from
         .take()
@@ -172,7 +170,7 @@ pub(crate) async fn run(
     let reading = std::mem::take(&mut args.reading);
     let (mut ensemble, mut options) = args.into_intent(context.ui)?;
     if let Some((file, desired)) = from {
-        let (meant, uuid) = Box::pin(restore(
+        let (meant, uuid) = Box::pin(new_ensemble::from_file(
             context,
             &ensemble.name,
             &file,
@@ -188,87 +186,47 @@ pub(crate) async fn run(
     converge(context, ensemble, options).await
 }
 
-/// Creates or completes the ensemble for a known desired state.
-pub(crate) async fn converge(
-    context: &Context<'_>,
-    ensemble: Ensemble,
-    mut options: CreateOptions,
-) -> Result<Exit, Error> {
-    loop {
-        if let Some(exit) = Box::pin(attempt(context, &ensemble, &options)).await? {
-            return Ok(exit);
-        }
-        // The other command may not have created all missing objects.
-        Box::pin(require_sealed_and_idle(context, &ensemble.name)).await?;
-        (options.discard_data, options.must_exist) = (false, true);
-    }
-}
+/// How long to wait for the cluster, which is optional.
+const CLUSTER_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Returns `None` if another command ended the change before all objects were applied.
-async fn attempt(
-    context: &Context<'_>,
-    ensemble: &Ensemble,
-    options: &CreateOptions,
-) -> Result<Option<Exit>, Error> {
-    let making = ApplyOptions {
-        force: options.force_conflicts,
-        dry_run: options.dry_run == DryRun::Server,
-        ..ApplyOptions::default()
-    };
-    let settled = Box::pin(reserve(context, ensemble, options, making)).await?;
-    let Some(taken) = &settled.lease else {
-        apply_objects(context, &settled, options, making).await?;
-        return Ok(Some(Exit::Success));
-    };
-    let id = taken.id();
-    let making = ApplyOptions {
-        held: Some(taken.fence_token(&id)),
-        ..making
-    };
-    let work = async {
-        let Some(since) = apply_objects(context, &settled, options, making).await? else {
-            return Ok(None);
-        };
-        if !options.wait {
-            return exit_without_waiting(context, &settled.found, taken)
-                .await
-                .map(Some);
-        }
-        let finished = Box::pin(finish(context, &settled.found, since, options, taken));
-        finished.await.map(Some)
-    };
-    taken.abandon_on_error(Box::pin(work)).await
-}
-
-/// Waits for the quorum and prints the status. An existing quorum is verified by the first
-/// observation.
-async fn finish(
-    context: &Context<'_>,
-    found: &Preflight,
-    since: i64,
-    options: &CreateOptions,
-    taken: &ChangeLease<'_>,
+/// Prints the manifests for `--dry-run=client`. If only a name is given and `reach` connects to a
+/// cluster with that ensemble, prints the existing ensemble's manifests.
+///
+/// # Errors
+/// The flags are invalid, or the output cannot be written.
+pub async fn print(
+    ui: &Ui,
+    args: CreateArgs,
+    namespace: Option<&str>,
+    reach: impl AsyncFnOnce() -> Result<Cluster, Error>,
 ) -> Result<Exit, Error> {
-    let ensemble = &found.ensemble;
-    let seen = quorum_wait::wait(context, taken, &ensemble.name, since, options.timeout).await?;
-    if !taken.is_held_in(&seen) {
-        require_restored_uuid(context, &ensemble.name, options).await?;
+    let (mut ensemble, options) = args.into_intent(ui)?;
+    if options.name_only && !options.with_identity {
+        let name = ensemble.name.clone();
+        let look = async { Ok::<_, Error>(reach().await?.intent(&name).await?.0) };
+        match tokio::time::timeout(CLUSTER_TIMEOUT, Box::pin(look)).await {
+            Ok(Ok(Intent::Known(have))) => {
+                ui.status(&format!("ensemble {name} exists: these are its objects"));
+                ensemble = *have;
+            }
+            Ok(Ok(Intent::Absent)) => {}
+            _ => ui.status(&format!("the settings of an existing ensemble {name}, if there is one, could not be read: these are the defaults")),
+        }
     }
-    let mut seen = Box::pin(add_missing_members(context, taken, seen, options.timeout)).await?;
-    if found.existing.claims.values().any(|disk| disk.restored) {
-        context.cluster.clear_restored_mark(&ensemble.name).await?;
-    }
-    taken.release_and_update(&mut seen).await?;
-    if options.output.is_human_readable() {
-        let view = EnsembleStatus::new(&seen, &health::assess(&seen));
-        let text = render(&view, &Format::Table, true, context.ui.table_style())?;
-        let address = client_address(context, &ensemble.name, CLIENT_PORT)?;
-        let text = format!("{text}\nclients connect to {address}\n");
-        context.ui.data(&text)?;
+    let objects = manifest::build(&ensemble);
+    let secret = options
+        .with_identity
+        .then(|| new_identity(&ensemble, None))
+        .transpose()?;
+    let text = manifest_output::text(&objects, secret.as_ref(), namespace, &options.output)?;
+    ui.data(&text)?;
+    if secret.is_none() {
+        let there = namespace.map_or(String::new(), |namespace| format!(" -n {namespace}"));
+        ui.hint(&format!("the Secret {} is not printed: --with-identity prints a fresh one, and `kubectl zk create {}{there}` creates one", ensemble.name.identity(), ensemble.name));
     }
     Ok(Exit::Success)
 }
 
 // Released names.
 #[doc(hidden)]
-pub use self::discard_data as discard;
+pub use crate::workflow::create::discard_data as discard;

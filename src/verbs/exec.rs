@@ -97,7 +97,7 @@ struct Reply {
 pub async fn run(context: &Context<'_>, args: ExecArgs) -> Result<Exit, Error> {
     validate_args(&args)?;
     let Some(seen) = context.cluster.observe_pods(&args.name).await? else {
-        return Err(not_found_for_verb(context, &args.name, &VERB).await);
+        return Err(not_found_for_verb(context, &args.name, VERB.needs).await);
     };
     let servers = servers_with_pods(&seen, &args.ids)?;
     confirm(context, &args, &servers)?;

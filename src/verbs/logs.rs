@@ -1,6 +1,5 @@
 //! `logs`: prints the servers' logs, merged by time.
 
-mod line;
 mod merge;
 mod server_stream;
 
@@ -33,8 +32,8 @@ use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::ui::format::serialize;
-use crate::verbs::logs::line::Line;
 use crate::verbs::logs::merge::LogMerger;
+use crate::verbs::logs::server_stream::Line;
 use crate::verbs::logs::server_stream::ServerLog;
 use crate::view::log::LogLine;
 
@@ -117,7 +116,7 @@ pub async fn run(context: &Context<'_>, args: LogsArgs) -> Result<Exit, Error> {
         return Err(args.output.unsupported_error("json").into());
     }
     let Some(seen) = context.cluster.observe_pods(&args.name).await? else {
-        return Err(not_found_for_verb(context, &args.name, &VERB).await);
+        return Err(not_found_for_verb(context, &args.name, VERB.needs).await);
     };
     let ids = servers_with_pods(&seen, &args.ids)?;
     let faults = RefCell::new(Vec::new());

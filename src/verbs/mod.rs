@@ -21,26 +21,17 @@ pub mod status;
 pub mod update;
 pub mod version;
 
-use std::time::Duration;
-
 use clap::Subcommand;
 use futures::future::LocalBoxFuture;
 
-use crate::engine::Context;
-use crate::ensemble::Ensemble;
-use crate::ensemble::EnsembleName;
+use crate::engine::invocation::Invocation;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::flags::ensemble::EnsembleFlags;
+use crate::flags::dry_run::DryRun;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
-use crate::verbs::clone::CloneSource;
-use crate::verbs::create::options::CreateOptions;
-use crate::verbs::restore::full::PreparedSnapshot;
-use crate::verbs::restore::in_place::InPlaceRestore;
-use crate::verbs::restore::in_place::Others;
 
-/// What can be done.
+/// The verbs and their arguments.
 #[derive(Subcommand, Debug)]
 pub(crate) enum Command {
     Create(Box<create::CreateArgs>),
@@ -62,9 +53,6 @@ pub(crate) enum Command {
     ConnectionString(Box<connection_string::ConnectionStringArgs>),
     Rbac(rbac::RbacArgs),
     Version(version::VersionArgs),
-    Completion(completion::CompletionArgs),
-    /// Print the flags that every verb accepts
-    Options,
 }
 
 /// `options`, which prints the global flags.
@@ -102,45 +90,8 @@ pub const ALL: &[&VerbSpec] = &[
     &OPTIONS,
 ];
 
-/// The `backup` and `create` callbacks for an in-place restore.
-const FOR_RESTORE: Others = Others {
-    back_up: |context, name, folder, timeout| {
-        Box::pin(backup::run(
-            context,
-            backup::BackupArgs::for_safety_backup(name, folder, timeout),
-        ))
-    },
-    start: |context, name, uuid, timeout| {
-        let options = CreateOptions::for_resume(uuid, timeout);
-        Box::pin(create::converge(
-            context,
-            Ensemble::new(name.clone()),
-            options,
-        ))
-    },
-    needs: [restore::VERB.needs, create::VERB.needs],
-};
-
-/// Restores the captured data and creates the new ensemble for `clone`.
-async fn create_copy(
-    context: &Context<'_>,
-    name: &EnsembleName,
-    of: CloneSource,
-    desired: EnsembleFlags,
-    timeout: Duration,
-) -> Result<Exit, Error> {
-    let data = PreparedSnapshot::from_capture(context.ui, of.backup, of.allow_inexact)?;
-    let (ensemble, uuid) = Box::pin(restore::new_ensemble::restore_first_disk(
-        context, name, data, desired, timeout,
-    ))
-    .await?;
-    let options = CreateOptions {
-        name_only: false,
-        must_exist: false,
-        ..CreateOptions::for_resume(Some(uuid), timeout)
-    };
-    Box::pin(create::converge(context, ensemble, options)).await
-}
+/// The subcommands that have permissions of their own.
+const SUBCOMMANDS: &[&VerbSpec] = &[&backup::diff::SUBCOMMAND];
 
 impl Command {
     pub(crate) fn verb(&self) -> &'static VerbSpec {
@@ -151,7 +102,7 @@ impl Command {
             Self::Exec(_) => &exec::VERB,
             Self::Logs(_) => &logs::VERB,
             Self::Report(_) => &report::VERB,
-            Self::Backup(_) => &backup::VERB,
+            Self::Backup(args) => backup::spec(args),
             Self::Scale(_) => &scale::VERB,
             Self::Restart(_) => &restart::VERB,
             Self::Update(_) => &update::VERB,
@@ -164,69 +115,51 @@ impl Command {
             Self::ConnectionString(_) => &connection_string::VERB,
             Self::Rbac(_) => &rbac::VERB,
             Self::Version(_) => &version::VERB,
-            Self::Completion(_) => &completion::VERB,
-            Self::Options => &OPTIONS,
         }
     }
 
-    /// Runs the verb. `elsewhere` is the context in which `clone` creates its copy.
-    pub(crate) fn run<'a>(
-        self,
-        context: &'a Context<'_>,
-        elsewhere: &'a Context<'_>,
-    ) -> LocalBoxFuture<'a, Result<Exit, Error>> {
-        // A future of a concrete type is recompiled in every crate that awaits it, which takes
-        // minutes.
-        Box::pin(self.dispatch(context, elsewhere))
+    /// Returns whether a credential plugin may prompt. It may not if the cluster is optional.
+    pub(crate) fn may_prompt_for_login(&self) -> bool {
+        !matches!(self, Self::Create(args) if args.dry_run == DryRun::Client)
     }
 
-    async fn dispatch(self, context: &Context<'_>, elsewhere: &Context<'_>) -> Result<Exit, Error> {
+    /// Runs the verb. The future's type is erased, because otherwise every crate that awaits it
+    /// compiles it again, which takes minutes.
+    pub(crate) fn run<'a>(
+        self,
+        invocation: &'a Invocation<'_>,
+    ) -> LocalBoxFuture<'a, Result<Exit, Error>> {
+        Box::pin(self.dispatch(invocation))
+    }
+
+    async fn dispatch(self, invocation: &Invocation<'_>) -> Result<Exit, Error> {
+        let ui = invocation.ui;
+        let context = invocation.context();
         match self {
-            Self::Create(args) => {
-                Box::pin(create::run(
-                    context,
-                    *args,
-                    restore::new_ensemble::from_file,
-                ))
-                .await
+            Self::Create(args) => Box::pin(create::run(invocation, *args)).await,
+            Self::Backup(args) => Box::pin(backup::dispatch(invocation, *args)).await,
+            Self::Clone(args) => Box::pin(clone::run(invocation, *args)).await,
+            Self::Status(args) => Box::pin(status::run(&context.await?, args)).await,
+            Self::Check(args) => Box::pin(check::execute(&context.await?, *args)).await,
+            Self::Exec(args) => Box::pin(exec::run(&context.await?, args)).await,
+            Self::Logs(args) => Box::pin(logs::run(&context.await?, *args)).await,
+            Self::Report(args) => Box::pin(report::run(&context.await?, args)).await,
+            Self::Scale(args) => Box::pin(scale::run(&context.await?, *args)).await,
+            Self::Restart(args) => Box::pin(restart::run(&context.await?, *args)).await,
+            Self::Update(args) => Box::pin(update::run(&context.await?, *args)).await,
+            Self::Diff(args) => Box::pin(diff::run(&context.await?, *args)).await,
+            Self::Replace(args) => Box::pin(replace::run(&context.await?, *args)).await,
+            Self::Repair(args) => Box::pin(repair::run(&context.await?, *args)).await,
+            Self::Restore(args) => Box::pin(restore::run(&context.await?, *args)).await,
+            Self::Delete(args) => Box::pin(delete::run(&context.await?, args)).await,
+            Self::ConnectionString(args) => {
+                Box::pin(connection_string::run(&context.await?, *args)).await
             }
-            Self::Status(args) => status::run(context, args).await,
-            Self::Check(args) => {
-                Box::pin(check::run(context, *args, create::preflight::run_checks)).await
-            }
-            Self::Exec(args) => exec::run(context, args).await,
-            Self::Logs(args) => Box::pin(logs::run(context, *args)).await,
-            Self::Report(args) => Box::pin(report::run(context, args)).await,
-            Self::Backup(args) => Box::pin(backup::run(context, *args)).await,
-            Self::Scale(args) => Box::pin(scale::run(context, *args)).await,
-            Self::Restart(args) => Box::pin(restart::run(context, *args)).await,
-            Self::Update(args) => Box::pin(update::run(context, *args)).await,
-            Self::Diff(args) => Box::pin(diff::run(context, *args)).await,
-            Self::Replace(args) => Box::pin(replace::run(context, *args)).await,
-            Self::Repair(args) if args.quorum => {
-                let in_place = InPlaceRestore {
-                    context,
-                    name: &args.name,
-                    flags: &args.replacing,
-                    timeout: args.timeout,
-                    backs_up: true,
-                    others: &FOR_RESTORE,
-                };
-                in_place.repair(args.quorum_aim()).await
-            }
-            Self::Repair(args) => Box::pin(repair::run(context, *args)).await,
-            Self::Restore(args) => Box::pin(restore::run(context, *args, &FOR_RESTORE)).await,
-            Self::Clone(args) => {
-                let create = async |name: &_, original, desired, timeout| {
-                    create_copy(elsewhere, name, original, desired, timeout).await
-                };
-                Box::pin(clone::run(context, elsewhere, *args, create)).await
-            }
-            Self::Delete(args) => delete::run(context, args).await,
-            Self::ConnectionString(args) => connection_string::run(context, *args).await,
-            // `cli` handles these verbs, because they can run without a cluster.
-            Self::Rbac(_) | Self::Version(_) | Self::Completion(_) | Self::Options => {
-                Ok(Exit::Success)
+            Self::Rbac(args) => rbac::run(ui, args, &[ALL, SUBCOMMANDS].concat(), || {
+                invocation.namespace()
+            }),
+            Self::Version(args) => {
+                version::run(ui, &args, async || invocation.connect().await).await
             }
         }
     }
@@ -235,4 +168,22 @@ impl Command {
 /// Looks up a verb by name.
 pub fn named(name: &str) -> Option<&'static VerbSpec> {
     ALL.iter().copied().find(|verb| verb.name == name)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_role_of_a_verb_covers_its_subcommands() {
+        for subcommand in SUBCOMMANDS {
+            let verb = named(subcommand.name.split_once('.').unwrap().0).unwrap();
+            for need in subcommand.needs {
+                assert!(
+                    verb.needs.iter().any(|it| it.rule() == need.rule()),
+                    "{need:?}"
+                );
+            }
+        }
+    }
 }

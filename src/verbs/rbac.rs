@@ -97,9 +97,9 @@ pub fn run(
     let name = args.name.map(role_name).transpose()?;
     let namespace = namespace().map_err(Fault::from)?;
     let holder = holder.map(|(kind, name)| subject(kind, name, &namespace));
-    let with_rights = all.iter().filter(|verb| !verb.needs.is_empty());
+    let everything = resolve_verbs(&[], all)?;
     let grant = Grant {
-        all: verbs.len() == with_rights.count(),
+        all: everything.iter().all(|verb| verbs.contains(verb)),
         verbs,
         holder: holder.transpose()?,
         namespace: (!args.all_namespaces).then_some(namespace),
@@ -189,7 +189,11 @@ fn resolve_verbs(
     names: &[String],
     all: &[&'static VerbSpec],
 ) -> Result<Vec<&'static VerbSpec>, Error> {
-    let known = || all.iter().map(|verb| verb.name);
+    let known = || {
+        all.iter()
+            .filter(|verb| !verb.is_subcommand())
+            .map(|verb| verb.name)
+    };
     let verbs = rights::verbs(names, all).map_err(|unknown| {
         let error = Error::new(Kind::Usage, format!("unknown verb {unknown:?}"));
         match nearest(unknown, known()) {

@@ -40,6 +40,7 @@ use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::ui::Format;
+use crate::workflow::restore::in_place::InPlaceRestore;
 
 /// Examples and required permissions of `repair`.
 pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
@@ -96,7 +97,7 @@ pub struct RepairArgs {
     addresses: bool,
     /// Start an ensemble without a quorum again, from the disks that are left
     #[arg(long, conflicts_with_all = ["dry_run", "output"])]
-    pub(crate) quorum: bool,
+    quorum: bool,
     /// With --quorum, the servers whose disks are given up unread
     #[arg(
         long,
@@ -106,7 +107,7 @@ pub struct RepairArgs {
     )]
     lost: Vec<ServerId>,
     #[command(flatten)]
-    pub(crate) replacing: ReplaceDataFlags,
+    replacing: ReplaceDataFlags,
     /// Only show the steps that would be taken, and change nothing; not with --quorum
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     dry_run: DryRun,
@@ -121,21 +122,34 @@ pub struct RepairArgs {
     output: Format,
     /// How long it may take
     #[arg(long, default_value = "5m", value_name = "DURATION", value_parser = duration)]
-    pub(crate) timeout: Duration,
+    timeout: Duration,
 }
 
-impl RepairArgs {
-    /// Returns the change that `--quorum` announces.
-    pub(crate) fn quorum_aim(&self) -> ChangeGoal {
-        ChangeGoal {
-            servers: self.lost.iter().copied().collect(),
-            ..ChangeGoal::of(Operation::Quorum)
-        }
+/// Repairs the quorum or the addresses.
+pub async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error> {
+    if args.quorum {
+        Box::pin(repair_quorum(context, args)).await
+    } else {
+        Box::pin(repair_addresses(context, args)).await
     }
 }
 
-/// Runs `repair --addresses`.
-pub async fn run(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error> {
+async fn repair_quorum(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error> {
+    let goal = ChangeGoal {
+        servers: args.lost.iter().copied().collect(),
+        ..ChangeGoal::of(Operation::Quorum)
+    };
+    let restore = InPlaceRestore {
+        context,
+        name: &args.name,
+        flags: &args.replacing,
+        timeout: args.timeout,
+        backs_up: true,
+    };
+    restore.repair(goal).await
+}
+
+async fn repair_addresses(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "repair").await?;
     let announced = first.change.as_ref().map(|it| it.aim.verb);
     let next = match announced {

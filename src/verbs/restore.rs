@@ -4,20 +4,6 @@
 //! For a new ensemble, it leaves the data on the first server's disk as `delete` would have, and
 //! `create` continues from there.
 
-mod discard_old_data;
-mod existing_znodes;
-pub(crate) mod full;
-mod helper_pod;
-pub(crate) mod in_place;
-pub(crate) mod new_ensemble;
-mod preflight;
-mod requirements;
-mod seeding;
-mod subtree;
-mod surviving_disks;
-mod volume_claim;
-mod znode_counts;
-
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -27,7 +13,6 @@ use crate::backup::source::BackupSource;
 use crate::cluster::change::delete::Kind as Of;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::ensemble::Chroot;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
@@ -42,22 +27,16 @@ use crate::flags::backup::BackupReadFlags;
 use crate::flags::backup::ReplaceDataFlags;
 use crate::flags::parse;
 use crate::flags::parse::duration;
-use crate::plan::restore::sizing::Setting;
-use crate::rights::requirement::BUDGETS;
-use crate::rights::requirement::DISKS;
-use crate::rights::requirement::NETWORK_POLICIES;
-use crate::rights::requirement::PORT_FORWARD;
-use crate::rights::requirement::STATEFUL_SETS;
-use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
-use crate::verbs::restore::full::PreparedSnapshot;
-use crate::verbs::restore::in_place::InPlaceRestore;
-use crate::verbs::restore::in_place::Others;
-use crate::verbs::restore::requirements::ExplicitSettings;
-
-const CHECKS_NAME: &str = "whether the name is free";
-const SENDS: &str = "sends the data over a port-forward";
+use crate::workflow::restore::discard_old_data;
+use crate::workflow::restore::in_place::InPlaceRestore;
+use crate::workflow::restore::new_ensemble;
+use crate::workflow::restore::permissions::RESTORE_NEEDS;
+use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::workflow::restore::subtree;
+use crate::workflow::restore::subtree::SubtreeOptions;
 
 /// Examples and required permissions of `restore`.
 pub const VERB: VerbSpec = VerbSpec {
@@ -78,25 +57,8 @@ pub const VERB: VerbSpec = VerbSpec {
             "restore zk --from zk.tgz --path /app/config",
         ),
     ],
-    needs: &[
-        required("pods", "list", "the servers, with --path"),
-        required(STATEFUL_SETS, "list", CHECKS_NAME),
-        required("services", "list", CHECKS_NAME),
-        required(NETWORK_POLICIES, "list", CHECKS_NAME),
-        required(BUDGETS, "list", CHECKS_NAME),
-        required(DISKS, "list", CHECKS_NAME),
-        required("secrets", "get", CHECKS_NAME),
-        required("configmaps", "list", CHECKS_NAME),
-        required(DISKS, "create", "the disk"),
-        required(DISKS, "get", "whether an earlier run made the disk"),
-        required("pods", "get", "how far the pod is that fills the disk"),
-        required("pods", "create", "a pod that fills the disk"),
-        required(PORT_FORWARD, "get", SENDS),
-        required(PORT_FORWARD, "create", SENDS),
-        required("pods", "delete", "removes that pod"),
-        required(DISKS, "patch", "marks the disk as filled"),
-    ],
-    formats: &[],
+    needs: RESTORE_NEEDS,
+    formats: STEP_FORMATS,
 };
 
 /// Restore a backup, or a part of it
@@ -161,18 +123,13 @@ pub(crate) struct RestoreArgs {
 }
 
 /// Selects the restore mode from the flags and from whether the ensemble exists.
-pub(crate) async fn run(
-    context: &Context<'_>,
-    args: RestoreArgs,
-    others: &Others,
-) -> Result<Exit, Error> {
+pub(crate) async fn run(context: &Context<'_>, args: RestoreArgs) -> Result<Exit, Error> {
     let in_place = InPlaceRestore {
         context,
         name: &args.name,
         flags: &args.replacing,
         timeout: args.timeout,
         backs_up: !args.no_backup,
-        others,
     };
     if args.discard {
         return Box::pin(discard_old_data::run(context, &args.name)).await;
@@ -182,7 +139,14 @@ pub(crate) async fn run(
     };
     let from = BackupSource::new(context.ui, from, &args.reading.endpoint).await?;
     if let Some(path) = &args.path {
-        return subtree::run(context, &args, &from, path).await;
+        let options = SubtreeOptions {
+            name: args.name.clone(),
+            to: args.to.clone(),
+            overwrite: args.overwrite,
+            allow_inexact: args.reading.allow_inexact,
+            timeout: args.timeout,
+        };
+        return subtree::run(context, &options, &from, path).await;
     }
     let unpacked = PreparedSnapshot::new(context.ui, &from, args.reading.allow_inexact)?;
     let things = context.cluster.owned_objects(&args.name).await?;
@@ -210,22 +174,19 @@ pub(crate) async fn run(
     } else {
         unpacked.stored_settings(context.ui, &args.name)?
     };
-    let explicit = ExplicitSettings(args.storage.iter().map(|_| Setting::Storage).collect());
-    let ensemble = requirements::adapt_settings(
-        context.ui,
-        &unpacked.profile,
-        &apply_flags(&args, former),
-        &explicit,
-    )?;
-    // Only a warning, because no server starts before `create`.
-    if let Err(missing) = requirements::require_references(context, &ensemble).await {
-        context.ui.warning(&missing.message);
-    }
+    let ensemble = apply_flags(&args, former);
     let omitted = OmittedFlags {
         image: args.image.is_none(),
         user: true,
     };
-    let ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
+    let ensemble = new_ensemble::settings_for_data(
+        context,
+        &unpacked,
+        &ensemble,
+        omitted,
+        args.storage.is_some(),
+    )
+    .await?;
     unpacked.write(context, &ensemble, args.timeout).await?;
     let create = context.in_namespace(&format!("kubectl zk create {}", args.name));
     context

@@ -1,4 +1,4 @@
-//! A backup's `manifest.json`, which describes its source and contents.
+//! The output that describes a backup: its manifest, and the last scheduled backup.
 
 use jiff::SignedDuration;
 use schemars::JsonSchema;
@@ -10,17 +10,13 @@ use crate::ensemble::Observed;
 use crate::ui::format::units::age;
 use crate::ui::format::units::size;
 use crate::view::API_VERSION;
-use crate::zookeeper::snapshot::point_in_time::SnapshotSummary;
 use crate::zookeeper::snapshot::statistics::Contents;
 
 /// The `kind` of a backup manifest.
 pub const KIND: &str = "Backup";
 
-/// The number of largest top-level znodes that a manifest lists.
-const MAX_TOP_LEVEL: usize = 20;
-
 /// The manifest of a backup.
-#[derive(Clone, Debug, JsonSchema, Serialize, Deserialize)]
+#[derive(Clone, Debug, JsonSchema, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[schemars(rename = "Backup", deny_unknown_fields)]
 pub(crate) struct BackupView {
@@ -36,7 +32,6 @@ pub(crate) struct BackupView {
     pub namespace: String,
     /// Distinguishes ensembles of the same name: the UID of the ConfigMap, or else of the first
     /// pod's controller. Null if neither is known.
-    #[serde(default)]
     pub uid: Option<String>,
     /// The time of the backup, such as `2026-12-18T21:13:04Z`.
     pub taken_at: String,
@@ -46,7 +41,7 @@ pub(crate) struct BackupView {
     pub version: Option<String>,
     /// The member list stored in the data, one line per server. Omitted if it was not recorded or
     /// there is none, as before ZooKeeper 3.5.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub members: Vec<String>,
     /// The last transaction included, in hexadecimal.
     #[schemars(regex(pattern = "^0x[0-9a-f]+$"))]
@@ -58,7 +53,6 @@ pub(crate) struct BackupView {
     pub verified: Option<bool>,
     /// Whether the data is from a single point in time. If not, it is a fuzzy snapshot from the
     /// AdminServer that mixes older and newer znodes.
-    #[serde(default = "was_exact")]
     pub exact: bool,
     /// The number of znodes, including ZooKeeper's own.
     pub nodes: u64,
@@ -79,7 +73,7 @@ pub(crate) struct BackupView {
     #[schemars(with = "Option<std::collections::BTreeMap<String, Value>>")]
     pub ensemble: Option<Value>,
     /// The SHA-256 of all other fields as compact JSON with sorted keys, in hexadecimal. A backup without it is valid.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub checksum: Option<String>,
 }
 
@@ -170,58 +164,6 @@ impl<'a> Source<'a> {
             ensemble: None,
         }
     }
-}
-
-impl BackupView {
-    /// Creates the manifest for a written snapshot. `leader` is the leader's digest.
-    pub(crate) fn new(
-        source: Source<'_>,
-        exact: &SnapshotSummary,
-        leader: Option<u64>,
-        snapshot: FileView,
-    ) -> Self {
-        let contents = &exact.contents;
-        // A manifest has a size limit, but a znode path does not.
-        let is_short = |it: &Subtree| it.path.len() <= 4096;
-        Self {
-            api_version: API_VERSION.to_owned(),
-            kind: KIND.to_owned(),
-            name: source.name.to_owned(),
-            namespace: source.namespace.to_owned(),
-            uid: source.uid,
-            taken_at: source.taken_at,
-            made_by: env!("CARGO_PKG_VERSION").to_owned(),
-            version: source.version,
-            members: contents.members.clone(),
-            zxid: format!("{:#x}", exact.zxid),
-            digest: format!("{:x}", exact.digest),
-            verified: leader.map(|digest| digest == exact.digest),
-            exact: true,
-            nodes: contents.nodes,
-            ephemerals: contents.ephemerals,
-            sessions: exact.sessions,
-            bytes: contents.bytes,
-            largest: largest(contents).into_iter().filter(is_short).collect(),
-            top: parts(contents)
-                .into_iter()
-                .filter(is_short)
-                .take(MAX_TOP_LEVEL)
-                .collect(),
-            snapshot,
-            ensemble: source.ensemble,
-            checksum: None,
-        }
-    }
-
-    /// Returns whether the backup is exact and has not failed verification.
-    pub(crate) fn is_good(&self) -> bool {
-        self.exact && self.verified != Some(false)
-    }
-}
-
-/// All backups that predate the `exact` field are exact.
-fn was_exact() -> bool {
-    true
 }
 
 /// Returns the znodes with the most data, largest first.

@@ -1,7 +1,5 @@
 //! The output of `check`: the result of every rule.
 
-mod result;
-
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -12,6 +10,7 @@ use crate::health::checks::servers::SERVER_DOWN;
 use crate::health::evaluation::Outcome;
 use crate::health::evaluation::Reviewed;
 use crate::health::finding::Finding;
+use crate::health::finding::Severity;
 use crate::health::verdict::Summary;
 use crate::health::verdict::Verdict;
 use crate::ui::Cell;
@@ -24,8 +23,6 @@ use crate::view::API_VERSION;
 use crate::view::backup::LastBackupView;
 use crate::view::log::RecentWarnings;
 use crate::view::log::finding_details;
-
-pub use crate::view::check::result::CheckResult;
 
 /// The results of checking an ensemble.
 #[derive(Clone, Debug, JsonSchema, Serialize)]
@@ -268,5 +265,74 @@ impl View for CheckView {
         let (verdict, backup) = (line(&self.summary), backup.unwrap_or_default());
         let counts = line(&(counts(&self.checks) + more));
         format!("{verdict}{backup}{groups}\n{counts}")
+    }
+}
+
+/// The outcome of a check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, JsonSchema, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum CheckResult {
+    /// The check passed.
+    Ok,
+    /// Data or availability is at risk now.
+    Critical,
+    /// The next failure would cause harm, or the ensemble differs from its desired state.
+    Warning,
+    /// For information only.
+    Info,
+    /// No problem was found, but some input was unavailable.
+    Unknown,
+    /// The check does not apply to this ensemble.
+    Skipped,
+}
+
+impl CheckResult {
+    /// Returns the severity, if the result is a finding.
+    pub(crate) fn severity(self) -> Option<Severity> {
+        match self {
+            Self::Critical => Some(Severity::Critical),
+            Self::Warning => Some(Severity::Warning),
+            Self::Info => Some(Severity::Info),
+            Self::Ok | Self::Unknown | Self::Skipped => None,
+        }
+    }
+
+    const ALL: [Self; 6] = [
+        Self::Ok,
+        Self::Critical,
+        Self::Warning,
+        Self::Info,
+        Self::Unknown,
+        Self::Skipped,
+    ];
+
+    fn as_str(self) -> &'static str {
+        match self {
+            Self::Ok => "ok",
+            Self::Critical => "critical",
+            Self::Warning => "warning",
+            Self::Info => "info",
+            Self::Unknown => "unknown",
+            Self::Skipped => "skipped",
+        }
+    }
+
+    fn tone(self) -> Tone {
+        match self {
+            Self::Ok => Tone::Good,
+            Self::Critical => Tone::Bad,
+            Self::Warning | Self::Unknown => Tone::Warning,
+            Self::Info | Self::Skipped => Tone::Plain,
+        }
+    }
+}
+
+impl From<Severity> for CheckResult {
+    fn from(severity: Severity) -> Self {
+        match severity {
+            Severity::Critical => Self::Critical,
+            Severity::Warning => Self::Warning,
+            Severity::Info => Self::Info,
+        }
     }
 }

@@ -26,6 +26,7 @@ const LAYERS: &[&[&str]] = &[
     &["flags"],
     &["engine"],
     &["backup"],
+    &["workflow"],
     &["verbs"],
     &["cli", "compat"],
 ];

@@ -33,7 +33,7 @@ use crate::ensemble::observed::Intent;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
-use crate::rights::verb_spec::VerbSpec;
+use crate::rights::requirement::Need;
 use crate::view::backup::Source;
 
 /// The maximum number of attempts when the leader changes during a capture.
@@ -46,8 +46,8 @@ const ELECTION_TIMEOUT: Duration = Duration::from_secs(60);
 pub(crate) struct BackupCapture<'a> {
     pub(crate) context: &'a Context<'a>,
     pub(crate) name: &'a EnsembleName,
-    /// The verb that requested the capture.
-    pub(crate) verb: &'a VerbSpec,
+    /// The permissions of the verb that requested the capture.
+    pub(crate) needs: &'a [Need],
     /// A directory with space for twice the data.
     pub(crate) folder: &'a Path,
     /// The start time of the capture.
@@ -155,7 +155,7 @@ impl BackupCapture<'_> {
     async fn leader(&self) -> Result<Leader, Error> {
         match self.context.cluster.observe_pods(self.name).await? {
             Some(seen) => find_leader(self.context, &seen).await,
-            None => Err(not_found_for_verb(self.context, self.name, self.verb).await),
+            None => Err(not_found_for_verb(self.context, self.name, self.needs).await),
         }
     }
 
@@ -219,4 +219,16 @@ fn timeout_error(name: &EnsembleName) -> Error {
     let text = format!("could not copy the data of ensemble {name} in time");
     Error::new(Kind::Deadline, text)
         .hint("give it more time with --timeout, or run it closer to the cluster")
+}
+
+/// Fails for a backup that was saved but is not from a single point in time.
+pub(crate) fn require_exact(backup: &Backup) -> Result<(), Error> {
+    if backup.manifest.exact {
+        return Ok(());
+    }
+    let error = Error::new(
+        Kind::Cluster,
+        "the backup is kept, but an exact one is needed",
+    );
+    Err(error.hint("run the same command again"))
 }

@@ -47,9 +47,17 @@ impl Cluster {
         }
     }
 
-    /// Returns the size in bytes of the old data that a restore left on the pod's disk. With
-    /// `deletes`, deletes that data first.
-    pub(crate) async fn put_aside(&self, pod: &Pod, deletes: bool) -> Result<u64, Fault> {
+    /// Returns the size in bytes of the old data that a restore left on the pod's disk.
+    pub(crate) async fn old_data_size(&self, pod: &Pod) -> Result<u64, Fault> {
+        self.run_old_data_script(pod, false).await
+    }
+
+    /// Deletes that data, and returns the number of bytes that remain.
+    pub(crate) async fn delete_old_data(&self, pod: &Pod) -> Result<u64, Fault> {
+        self.run_old_data_script(pod, true).await
+    }
+
+    async fn run_old_data_script(&self, pod: &Pod, deletes: bool) -> Result<u64, Fault> {
         let flag = [deletes.to_string()];
         let said =
             tokio::time::timeout(OLD_DATA_TIMEOUT, self.shell(pod, OLD_DATA_SCRIPT, &flag)).await;

@@ -1,7 +1,6 @@
 //! Command-line arguments of `backup`.
 
 use std::num::NonZeroU32;
-use std::path::Path;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -11,6 +10,7 @@ use clap::Subcommand;
 use clap::ValueHint;
 
 use crate::backup::compression::Compression;
+use crate::backup::destination::DestinationOptions;
 use crate::cluster::bucket::address::Address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
@@ -71,9 +71,6 @@ pub struct BackupArgs {
     /// Note the backup where `status` finds it, as the jobs of a schedule do
     #[arg(long, hide = true, conflicts_with = "at")]
     pub(super) record: bool,
-    /// Whether the ensemble's data is replaced next: the backup must be exact then, and has a name that `--keep` leaves alone.
-    #[arg(skip)]
-    pub(super) is_last: bool,
 }
 
 /// Which backups stay: each that either flag keeps.
@@ -190,22 +187,6 @@ pub(crate) struct LegacyScheduleArgs {
 }
 
 impl BackupArgs {
-    /// Returns the arguments for the safety backup that is taken before an ensemble's data is
-    /// replaced.
-    pub(crate) fn for_safety_backup(
-        name: &EnsembleName,
-        folder: PathBuf,
-        timeout: Duration,
-    ) -> Self {
-        Self {
-            name: Some(name.clone()),
-            file: Some(folder),
-            timeout,
-            is_last: true,
-            ..Self::default()
-        }
-    }
-
     /// Returns the subcommand if it needs no cluster.
     pub(crate) fn offline(&self) -> Option<&BackupCommand> {
         self.offline
@@ -213,9 +194,19 @@ impl BackupArgs {
             .filter(|it| it.against_ensemble().is_none())
     }
 
-    /// Returns the output file or folder, if one was given.
-    pub(super) fn destination(&self) -> Option<&Path> {
-        self.file.as_deref().or(self.folder.as_deref())
+    pub(super) fn destination(&self) -> DestinationOptions {
+        DestinationOptions {
+            path: self
+                .file
+                .clone()
+                .or_else(|| self.folder.clone())
+                .unwrap_or_default(),
+            expects_folder: self.folder.is_some(),
+            retention_flag: self.keep.flag(),
+            suffix: "",
+            compression: self.compression,
+            endpoint: self.endpoint.clone(),
+        }
     }
 }
 

@@ -18,12 +18,27 @@ use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
+use crate::rights::requirement::DISCOVER_UNMANAGED;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::WHY_PROBE;
+use crate::rights::requirement::required;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Ui;
 use crate::ui::terminal::escape;
 use crate::verbs::backup::args::SourceArgs;
 use crate::zookeeper::message::record::Acl;
 use crate::zookeeper::snapshot::tree_records::Part;
+
+/// The permissions for comparing a backup with an ensemble.
+pub(crate) const SUBCOMMAND: VerbSpec = VerbSpec::subcommand(
+    "backup.diff",
+    &[
+        required("pods", "list", "the servers"),
+        required(PORT_FORWARD, "get", WHY_PROBE),
+        required(PORT_FORWARD, "create", WHY_PROBE),
+        DISCOVER_UNMANAGED,
+    ],
+);
 
 /// The member list, which is ignored because a restored ensemble has its own.
 const CONFIG_ZNODE: &str = "/zookeeper/config";
@@ -33,14 +48,14 @@ pub(super) async fn with_ensemble(
     context: &Context<'_>,
     before: &SourceArgs,
     name: &EnsembleName,
-    verb: &VerbSpec,
+
     timeout: Duration,
 ) -> Result<Exit, Error> {
     let before = BackupSource::new(context.ui, &before.file, &before.endpoint).await?;
     let copying = BackupCapture {
         context,
         name,
-        verb,
+        needs: SUBCOMMAND.needs,
         folder: &std::env::temp_dir(),
         now: Timestamp::now(),
     };

@@ -3,7 +3,7 @@
 use crate::backup::reader;
 use crate::backup::source::BackupSource;
 use crate::cluster::Fault;
-use crate::cluster::fault::config_error::BadConfig;
+use crate::engine::invocation::Invocation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
@@ -11,30 +11,30 @@ use crate::flags::file::is_standard_input;
 use crate::flags::parse;
 use crate::ui::Ui;
 use crate::ui::format::units::size;
-use crate::verbs::backup::args::BackupArgs;
+use crate::verbs::backup::VERB;
 use crate::verbs::backup::args::BackupCommand;
 use crate::verbs::backup::args::SourceArgs;
 use crate::verbs::backup::diff::diff;
 use crate::verbs::backup::schedule;
 use crate::verbs::backup::show::show;
 use crate::verbs::backup::txn_log::TxnLog;
-use crate::verbs::backup::verb::VERB;
 use crate::zookeeper::snapshot::profiler::Profiler;
 use crate::zookeeper::snapshot::statistics::Contents;
 
-/// Runs an offline subcommand. `namespace` is called only if the subcommand needs one.
-pub(crate) async fn offline(
-    ui: &Ui,
-    args: &BackupArgs,
-    namespace: impl FnOnce() -> Result<String, BadConfig>,
+pub(super) async fn run(
+    invocation: &Invocation<'_>,
+    command: &BackupCommand,
 ) -> Result<Exit, Error> {
+    let ui = invocation.ui;
     let given = async |it: &SourceArgs| BackupSource::new(ui, &it.file, &it.endpoint).await;
-    let Some(what) = args.offline() else {
-        return Ok(Exit::Success);
-    };
-    match what {
+    match command {
         BackupCommand::Schedule(args) => {
-            schedule::print(ui, args, &namespace().map_err(Fault::from)?, &VERB)?;
+            schedule::print(
+                ui,
+                args,
+                &invocation.namespace().map_err(Fault::from)?,
+                &VERB,
+            )?;
         }
         BackupCommand::Verify(named) => {
             let file = given(named).await?;

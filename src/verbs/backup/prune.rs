@@ -8,6 +8,10 @@ use std::num::NonZeroU32;
 use jiff::Timestamp;
 
 use crate::backup::archive;
+use crate::backup::destination::BackupDestination;
+use crate::backup::destination::Sink;
+use crate::backup::file_name::is_generated;
+use crate::backup::manifest::Manifest;
 use crate::backup::reader::Dataset;
 use crate::backup::source::BackupSource;
 use crate::backup::source::fetch;
@@ -17,16 +21,12 @@ use crate::error::Kind;
 use crate::poll::signal;
 use crate::ui::Ui;
 use crate::verbs::backup::args::RetentionFlags;
-use crate::verbs::backup::file_name::is_generated;
-use crate::verbs::backup::output::BackupDestination;
-use crate::verbs::backup::output::Sink;
-use crate::view::backup::BackupView;
 
 /// Deletes the backups that `keep` does not retain. `made` is the backup just written to `place`.
 pub(super) async fn prune(
     ui: &Ui,
     place: &BackupDestination<'_>,
-    made: &BackupView,
+    made: &Manifest,
     keep: RetentionFlags,
 ) -> Result<(), Error> {
     if keep.flag().is_none() {
@@ -62,8 +62,8 @@ pub(super) async fn prune(
 async fn expired_after_verifying(
     ui: &Ui,
     place: &BackupDestination<'_>,
-    mut older: Vec<(String, BackupView)>,
-    made: &BackupView,
+    mut older: Vec<(String, Manifest)>,
+    made: &Manifest,
     keep: RetentionFlags,
 ) -> Result<Vec<String>, BucketError> {
     if expired(older.clone(), made, keep).is_empty() {
@@ -109,26 +109,26 @@ async fn damage(
 }
 
 /// Puts the exact and complete backups first, and among equals the newest.
-fn rank(backups: &mut [(String, BackupView)]) {
+fn rank(backups: &mut [(String, Manifest)]) {
     backups.sort_by(|(name, it), (other_name, other)| {
         (other.is_good(), sort_key(other_name, other)).cmp(&(it.is_good(), sort_key(name, it)))
     });
 }
 
 /// Returns the sort key: the capture time, then the name to order backups within one second.
-fn sort_key<'a>(name: &'a str, backup: &'a BackupView) -> (&'a str, Option<&'a str>) {
+fn sort_key<'a>(name: &'a str, backup: &'a Manifest) -> (&'a str, Option<&'a str>) {
     (&backup.taken_at, name.split('.').next())
 }
 
 /// Returns the names of the backups to delete. Exact and complete backups are retained first,
 /// newest first. An inexact new backup never displaces a good one.
 fn expired(
-    mut others: Vec<(String, BackupView)>,
-    made: &BackupView,
+    mut others: Vec<(String, Manifest)>,
+    made: &Manifest,
     keep: RetentionFlags,
 ) -> Vec<String> {
     rank(&mut others);
-    let goes = |(before, (name, it)): (u32, (String, BackupView))| {
+    let goes = |(before, (name, it)): (u32, (String, Manifest))| {
         let newer = before + u32::from(made.exact || !it.is_good());
         (0 < newer && !is_retained(keep, newer, &it.taken_at, &made.taken_at)).then_some(name)
     };
@@ -150,9 +150,9 @@ fn is_retained(keep: RetentionFlags, newer: u32, taken_at: &str, now: &str) -> b
 async fn other_backups(
     ui: &Ui,
     place: &BackupDestination<'_>,
-    made: &BackupView,
-) -> Result<Vec<(String, BackupView)>, BucketError> {
-    let of = |it: &BackupView| (it.name.clone(), it.namespace.clone(), it.uid.clone());
+    made: &Manifest,
+) -> Result<Vec<(String, Manifest)>, BucketError> {
+    let of = |it: &Manifest| (it.name.clone(), it.namespace.clone(), it.uid.clone());
     let mut others = Vec::new();
     for name in names(place).await? {
         if is_generated(&name, &made.name) && !place.path.ends_with(&name) {
@@ -181,7 +181,7 @@ async fn names(place: &BackupDestination<'_>) -> Result<Vec<String>, BucketError
 async fn manifest(
     place: &BackupDestination<'_>,
     name: &str,
-) -> Result<Option<BackupView>, BucketError> {
+) -> Result<Option<Manifest>, BucketError> {
     if let Sink::Bucket { bucket, named, .. } = &place.sink {
         let begins = bucket
             .read_prefix(&named.join(name).key, archive::MANIFEST_PREFIX_SIZE)
@@ -237,7 +237,7 @@ mod tests {
             let taken_at = format!("2026-12-0{day}T00:00:00Z");
             (
                 day.to_string(),
-                BackupView {
+                Manifest {
                     taken_at,
                     exact,
                     ..any.clone()

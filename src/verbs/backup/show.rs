@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use crate::backup::manifest::Manifest;
 use crate::backup::reader;
 use crate::backup::source::BackupSource;
 use crate::ensemble::shell;
@@ -15,7 +16,6 @@ use crate::ui::format::serialize;
 use crate::ui::render;
 use crate::ui::terminal::escape;
 use crate::verbs::backup::args::ShowArgs;
-use crate::view::backup::BackupView;
 use crate::view::backup_contents::ContentsView;
 use crate::view::backup_contents::NodeView;
 use crate::view::backup_contents::SubtreeSizes;
@@ -30,7 +30,7 @@ struct RequestedZnode {
     node: StoredZnode,
     /// `None` if the ACL is missing from the file.
     acl: Option<Vec<Acl>>,
-    manifest: Option<BackupView>,
+    manifest: Option<Manifest>,
 }
 
 pub(super) fn show(ui: &Ui, file: &BackupSource, args: &ShowArgs) -> Result<(), Error> {
@@ -48,7 +48,7 @@ pub(super) fn show(ui: &Ui, file: &BackupSource, args: &ShowArgs) -> Result<(), 
         acl,
         manifest,
     } = walk(ui, file, path, |node| sizes.count(node))?;
-    let view = ContentsView::new(manifest, NodeView::new(&node, acl), sizes);
+    let view = ContentsView::new(manifest.map(Into::into), NodeView::new(&node, acl), sizes);
     print(ui, view, args.output.as_ref().unwrap_or(&Format::Table))
 }
 

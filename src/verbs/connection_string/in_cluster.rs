@@ -151,7 +151,7 @@ pub(crate) async fn client_service(
                 warn_of_standalone(context, &seen);
                 Ok(service)
             }
-            None => Err(not_found_for_verb(context, name, &VERB).await),
+            None => Err(not_found_for_verb(context, name, VERB.needs).await),
         },
     }
 }
@@ -221,7 +221,7 @@ pub(crate) async fn observe(
     }
     match cluster.observe_third_party(&args.name, asking).await? {
         Some(seen) => Ok(seen),
-        None => Err(not_found_for_verb(context, &args.name, &VERB).await),
+        None => Err(not_found_for_verb(context, &args.name, VERB.needs).await),
     }
 }
 

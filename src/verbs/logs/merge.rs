@@ -9,7 +9,7 @@ use futures::Stream;
 use futures::StreamExt as _;
 use tokio::time::timeout;
 
-use crate::verbs::logs::line::Line;
+use crate::verbs::logs::server_stream::Line;
 
 pub(super) struct LogMerger<S> {
     logs: Vec<BufferedStream<S>>,

@@ -21,7 +21,6 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
-use crate::verbs::logs::line::Line;
 
 /// The initial and the maximum delay before reopening a log.
 const REOPEN_BACKOFF: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(10)];
@@ -217,4 +216,16 @@ fn is_final(fault: &Fault) -> bool {
 
 fn pod_of(seen: &Observed, id: ServerId) -> Option<Pod> {
     seen.members.get(&id)?.pod.clone()
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Line {
+    pub(super) server: ServerId,
+    /// The timestamp, from the node's clock.
+    pub(super) time: Timestamp,
+    /// The timestamp of the message's first line. Sorting by it keeps multi-line messages together.
+    pub(super) message_start: Timestamp,
+    /// The level of the enclosing message, if known.
+    pub(super) level: Option<Level>,
+    pub(super) text: String,
 }

@@ -1,0 +1,311 @@
+//! Writes a backup to standard output, a device, a file or a bucket. A file gets its final name
+//! only when it is complete.
+
+use std::fs::File;
+use std::fs::OpenOptions;
+use std::io;
+use std::io::Seek as _;
+use std::io::Write;
+use std::path::Path;
+use std::path::PathBuf;
+
+use jiff::Timestamp;
+use tempfile::NamedTempFile;
+
+use crate::backup::archive;
+use crate::backup::archive::Backup;
+use crate::backup::bucket;
+use crate::backup::compression::Compression;
+use crate::backup::file_name;
+use crate::backup::manifest::Manifest;
+use crate::cluster::bucket::Bucket;
+use crate::cluster::bucket::address::Address;
+use crate::engine::output_file;
+use crate::engine::output_file::OutputKind;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::backup::S3EndpointFlags;
+use crate::flags::file::write_error;
+use crate::poll::signal;
+use crate::ui::Progress;
+use crate::ui::Ui;
+use crate::ui::UiError;
+use crate::ui::format::units::size;
+
+/// The requested location and form of a backup.
+#[derive(Default)]
+pub(crate) struct DestinationOptions {
+    /// A file, a folder or an `s3://` URL. An empty path is the current folder.
+    pub(crate) path: PathBuf,
+    /// Whether a name without an extension must be an existing folder.
+    pub(crate) expects_folder: bool,
+    /// A retention flag that was given, which requires a folder.
+    pub(crate) retention_flag: Option<&'static str>,
+    /// The end of a generated file name, before its extension.
+    pub(crate) suffix: &'static str,
+    pub(crate) compression: Option<Compression>,
+    pub(crate) endpoint: S3EndpointFlags,
+}
+
+pub(crate) struct BackupDestination<'a> {
+    ui: &'a Ui,
+    /// The path or URL shown in messages.
+    pub(crate) path: PathBuf,
+    /// The directory for temporary files. For a local file, this is its parent.
+    pub(crate) temp_dir: PathBuf,
+    pub(crate) sink: Sink,
+    compression: Compression,
+    /// The name used in a folder if the first is taken by a backup from the same second, possibly
+    /// of another namespace.
+    fallback_name: Option<String>,
+}
+
+pub(crate) enum Sink {
+    Stdout,
+    /// A device or pipe, which is written to and never replaced.
+    Stream,
+    File,
+    Bucket {
+        bucket: Box<Bucket>,
+        /// The address given by the user: a folder or the file itself.
+        named: Address,
+        file: Address,
+    },
+}
+
+impl<'a> BackupDestination<'a> {
+    /// Resolves the destination and checks that its temporary directory is writable. In a folder,
+    /// the file is named after the ensemble and the time.
+    pub(crate) async fn new(
+        ui: &'a Ui,
+        options: &DestinationOptions,
+        ensemble: &str,
+        now: Timestamp,
+    ) -> Result<Self, Error> {
+        let named = options.path.as_path();
+        let address = bucket::parse_address(named)?;
+        let is_folder = address
+            .as_ref()
+            .map_or_else(|| output_file::is_folder(named), |it| it.is_folder);
+        if let Some(flag) = options.retention_flag.filter(|_| !is_folder) {
+            let text = format!("{flag} needs an existing folder, not {}", named.display());
+            let hint = address.map(|_| "in a bucket, the name of a folder ends with /");
+            return Err(hint
+                .into_iter()
+                .fold(Error::new(Kind::Usage, text), Error::hint));
+        }
+        if address.is_none() {
+            output_file::check_local(named)?;
+        }
+        let is_bare = address.is_none() && named.extension().is_none() && named != Path::new("-");
+        if options.expects_folder && is_bare && !named.exists() && !is_folder {
+            let text = format!("there is no folder {}", named.display());
+            return Err(Error::new(Kind::Usage, text).hint("create it, or name a file with -o"));
+        }
+        let promised = (!is_folder).then(|| Compression::from_path(named));
+        let compression = options.compression.or(promised).unwrap_or_default();
+        let end = options.suffix;
+        let [name, second_name] = [
+            file_name::stem(ensemble, now),
+            file_name::shared_stem(ensemble, now),
+        ]
+        .map(|stem| is_folder.then(|| format!("{stem}{end}.{}", compression.extension())));
+        let (path, way) = match address {
+            Some(address) => bucket_sink(address, second_name.clone(), options).await?,
+            None => local_sink(
+                ui,
+                name.map_or_else(|| named.to_owned(), |it| named.join(it)),
+            )?,
+        };
+        let room = match &way {
+            Sink::File => output_file::folder_of(&path).to_owned(),
+            _ => std::env::temp_dir(),
+        };
+        let blamed = if matches!(way, Sink::File) {
+            &path
+        } else {
+            &room
+        };
+        tempfile::tempfile_in(&room).map_err(|error| write_error(blamed, error))?;
+        Ok(Self {
+            ui,
+            path,
+            temp_dir: room,
+            sink: way,
+            compression,
+            fallback_name: second_name,
+        })
+    }
+
+    /// Writes the backup and returns its size, which is 0 for a stream. Returns `None` rather than
+    /// replace an existing file that may be better.
+    pub(crate) async fn write(
+        &mut self,
+        backup: &mut Backup,
+        now: Timestamp,
+    ) -> Result<Option<u64>, Error> {
+        let lost = |error| self.write_error(error);
+        match &self.sink {
+            Sink::Stdout => self.pack(&mut Stdout(self.ui), backup, now).await?,
+            Sink::Stream => {
+                let file = OpenOptions::new().write(true).open(&self.path);
+                self.pack(&mut file.map_err(lost)?, backup, now).await?;
+            }
+            Sink::File => {
+                let mut file = output_file::temp_file_beside(&self.path).map_err(lost)?;
+                self.pack(&mut file, backup, now).await?;
+                return self
+                    .persist(file, &backup.manifest)
+                    .map_err(|it| self.write_error(it));
+            }
+            Sink::Bucket { bucket, file, .. } => {
+                let mut packed = tempfile::tempfile_in(&self.temp_dir).map_err(lost)?;
+                self.pack(&mut packed, backup, now).await?;
+                return self.upload(bucket, file, packed, &backup.manifest).await;
+            }
+        }
+        Ok(Some(0))
+    }
+
+    /// Reports the backup that was written.
+    pub(crate) fn print_summary(&self, manifest: &Manifest) {
+        let (nodes, data, zxid) = (manifest.nodes, size(manifest.bytes), &manifest.zxid);
+        let moment = if manifest.exact {
+            "as after"
+        } else {
+            "begun after"
+        };
+        self.ui.status(&format!(
+            "wrote {}: {nodes} nodes with {data} of data, {moment} transaction {zxid}",
+            self.path.display()
+        ));
+        if !manifest.exact {
+            self.ui.warning("this backup is not exact: clients wrote while it was made, or the server has no digest that would show it; restoring it needs --allow-inexact");
+        }
+    }
+
+    /// Renames the complete file and returns its size, or `None` if the existing file stays. Only a
+    /// file that the user named is ever replaced.
+    fn persist(&mut self, file: NamedTempFile, made: &Manifest) -> io::Result<Option<u64>> {
+        file.as_file().sync_all()?;
+        let size = file.as_file().metadata()?.len();
+        let Err(refused) = file.persist_noclobber(&self.path) else {
+            return Ok(Some(size));
+        };
+        // Some file systems reject `persist_noclobber` even if the name is free.
+        match (self.path.try_exists()?, &self.fallback_name) {
+            (true, Some(name)) => self.path.set_file_name(name),
+            (true, None) if !may_replace(made, self.existing()) => return Ok(None),
+            _ => {}
+        }
+        refused.file.persist(&self.path)?;
+        Ok(Some(size))
+    }
+
+    fn existing(&self) -> Option<Manifest> {
+        File::open(&self.path).ok().and_then(archive::read_manifest)
+    }
+
+    async fn pack(
+        &self,
+        to: &mut dyn Write,
+        backup: &mut Backup,
+        now: Timestamp,
+    ) -> Result<(), Error> {
+        let time = now.as_second().unsigned_abs();
+        tokio::select! {
+            done = archive::write(to, time, backup, self.compression) => done.map(drop).map_err(|it| self.write_error(it)),
+            ended = signal() => Err(ended.into()),
+        }
+    }
+
+    async fn upload(
+        &self,
+        bucket: &Bucket,
+        to: &Address,
+        mut file: File,
+        made: &Manifest,
+    ) -> Result<Option<u64>, Error> {
+        let failed = |why| bucket::to_error("write", to, why);
+        if !made.is_good() {
+            let begins = bucket
+                .read_prefix(&to.key, archive::MANIFEST_PREFIX_SIZE)
+                .await;
+            let there = begins.map_err(failed)?;
+            if there.is_some_and(|it| !may_replace(made, archive::read_manifest(&*it))) {
+                return Ok(None);
+            }
+        }
+        let all = file
+            .stream_position()
+            .and_then(|all| file.rewind().map(|()| all));
+        let (all, mut progress) = (
+            all.map_err(|it| self.write_error(it))?,
+            Progress::new(self.ui),
+        );
+        let sent = |bytes| progress.count("sent", || format!("{} of {}", size(bytes), size(all)));
+        let stopped = bucket
+            .put(&to.key, &file, sent, signal())
+            .await
+            .map_err(failed)?;
+        stopped.map_or(Ok(Some(all)), |ended| Err(ended.into()))
+    }
+
+    /// Unlike for other output, a broken pipe is an error, because the reader has no complete
+    /// backup.
+    fn write_error(&self, error: io::Error) -> Error {
+        if error.kind() != io::ErrorKind::BrokenPipe {
+            return write_error(&self.path, error);
+        }
+        let what = format!("cannot write {}: {error}", self.path.display());
+        Error::new(Kind::Cluster, what).hint("whatever was to read it has ended")
+    }
+}
+
+/// Returns true if the new backup may overwrite an existing file. One that may lack data overwrites
+/// nothing, and an inexact one never overwrites a good backup.
+fn may_replace(made: &Manifest, there: Option<Manifest>) -> bool {
+    made.is_good() || made.verified != Some(false) && !there.is_some_and(|it| it.is_good())
+}
+
+fn local_sink(ui: &Ui, path: PathBuf) -> Result<(PathBuf, Sink), Error> {
+    let way = match OutputKind::of(ui, &path, "a backup")? {
+        OutputKind::Stdout => Sink::Stdout,
+        OutputKind::Stream => Sink::Stream,
+        OutputKind::File => Sink::File,
+    };
+    Ok((path, way))
+}
+
+async fn bucket_sink(
+    named: Address,
+    name: Option<String>,
+    options: &DestinationOptions,
+) -> Result<(PathBuf, Sink), Error> {
+    let bucket = Box::new(Box::pin(bucket::open(&named, &options.endpoint)).await?);
+    let file = name.map_or_else(|| named.clone(), |it| named.join(&it));
+    Ok((
+        file.to_string().into(),
+        Sink::Bucket {
+            bucket,
+            named,
+            file,
+        },
+    ))
+}
+
+struct Stdout<'a>(&'a Ui);
+
+impl Write for Stdout<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        match self.0.bytes(bytes) {
+            Ok(()) => Ok(bytes.len()),
+            Err(UiError::BrokenPipe) => Err(io::ErrorKind::BrokenPipe.into()),
+            Err(UiError::Write(error)) => Err(error),
+        }
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}

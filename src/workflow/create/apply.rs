@@ -1,0 +1,107 @@
+//! Applies an ensemble's objects after its name is reserved.
+
+use k8s_openapi::api::core::v1::Secret;
+
+use crate::cluster::Cluster;
+use crate::cluster::Fault;
+use crate::cluster::change::apply::options::AppliedObject;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::apply::options::ApplyResult;
+use crate::cluster::observe::preflight::Preflight;
+use crate::engine::Context;
+use crate::engine::identity::identity_to_create;
+use crate::engine::manifest_output;
+use crate::engine::refusal_hints::create::partial_creation_error;
+use crate::ensemble::EnsembleName;
+use crate::error::Error;
+use crate::flags::dry_run::DryRun;
+use crate::workflow::create::options::CreateOptions;
+use crate::workflow::create::reserve_name::Reservation;
+
+/// Creates the missing objects and prints the result. Returns the Unix time at which the servers'
+/// dependencies existed, or `None` if the lease was lost.
+pub(super) async fn apply_objects(
+    context: &Context<'_>,
+    settled: &Reservation<'_>,
+    options: &CreateOptions,
+    making: ApplyOptions<'_>,
+) -> Result<Option<i64>, Error> {
+    let (begin, found) = (&settled.begin, &settled.found);
+    let name = &found.ensemble.name;
+    let secret = identity_to_create(&found.ensemble, begin)?;
+    let rest = apply_in_order(context.cluster, found, secret, begin.seal_first, making).await;
+    let (rest, since) = match rest {
+        Err(fault) if fault.is_stale() && context.cluster.has_ended(making.held).await => {
+            return Ok(None);
+        }
+        rest => rest.map_err(|fault| partial_creation_error(context, found, fault, making))?,
+    };
+    context.print_api_warnings();
+    let made: Vec<AppliedObject> = settled.created.iter().cloned().chain(rest).collect();
+    print_apply_summary(context, name, &made, options.dry_run);
+    if !options.output.is_human_readable() {
+        let namespace = Some(context.cluster.namespace.as_str());
+        let text = manifest_output::text(&found.objects, None, namespace, &options.output)?;
+        context.ui.data(&text)?;
+    }
+    Ok(Some(since))
+}
+
+/// Applies everything but the intent in dependency order. Also returns the time just before the
+/// StatefulSets were applied.
+async fn apply_in_order(
+    cluster: &Cluster,
+    found: &Preflight,
+    secret: Option<Secret>,
+    seal_first: bool,
+    making: ApplyOptions<'_>,
+) -> Result<(Vec<AppliedObject>, i64), Fault> {
+    let (objects, versions) = (&found.objects, &found.versions);
+    let mut made = cluster
+        .apply(&found.ensemble, objects, versions, making)
+        .await?;
+    let next = made.last().map_or(making, |last| making.after(last));
+    cluster.check_fence_before_apply(next).await?;
+    if let Some(secret) = secret {
+        made.push(cluster.create_identity(&secret, making).await?);
+    }
+    if seal_first {
+        made.push(cluster.seal(&found.ensemble, making).await?);
+    }
+    let since = cluster.now();
+    made.extend(cluster.apply_servers(objects, versions, making).await?);
+    // A delayed StatefulSet write may have overwritten the template of an `update`.
+    let next = made.last().map_or(making, |last| making.after(last));
+    cluster.check_fence_before_apply(next).await?;
+    Ok((made, since))
+}
+
+/// `ensemble/zk: 1 object created, 13 unchanged`
+pub(super) fn print_apply_summary(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    made: &[AppliedObject],
+    dry_run: DryRun,
+) {
+    let count = |change| made.iter().filter(|made| made.change == change).count();
+    let counts = [
+        (count(ApplyResult::Created), "created"),
+        (count(ApplyResult::Configured), "configured"),
+        (count(ApplyResult::Unchanged), "unchanged"),
+    ];
+    let some = counts.iter().filter(|(count, _)| 0 < *count);
+    let part = |(count, word): &(usize, &str)| match (count, *word) {
+        (count, "unchanged") => format!("{count} unchanged"),
+        (1, word) => format!("1 object {word}"),
+        (count, word) => format!("{count} objects {word}"),
+    };
+    let parts: Vec<String> = some.map(part).collect();
+    let untouched = counts[0].0 + counts[1].0 == 0;
+    let text = if untouched {
+        " unchanged".to_owned()
+    } else {
+        format!(": {}", parts.join(", "))
+    };
+    let text = format!("ensemble/{name}{text}{}", dry_run.suffix());
+    context.ui.status(&text);
+}

@@ -1,0 +1,184 @@
+//! Creates an ensemble, or completes a partial one, until its servers report a quorum.
+
+use std::time::Duration;
+
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::observe::preflight::Preflight;
+use crate::engine::Context;
+use crate::engine::driver::Drive;
+use crate::engine::lease::ChangeLease;
+use crate::engine::quorum_wait;
+use crate::engine::refusal_hints::Attempt;
+use crate::engine::service_address::client_address;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::connect_string::CLIENT_PORT;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::flags::dry_run::DryRun;
+use crate::health;
+use crate::plan::members::scale;
+use crate::plan::members::scale::Goal;
+use crate::plan::run_state::Run;
+use crate::plan::step::Next;
+use crate::ui::Format;
+use crate::ui::render;
+use crate::view::status::EnsembleStatus;
+use crate::workflow::create::apply::apply_objects;
+use crate::workflow::create::options::CreateOptions;
+use crate::workflow::create::reserve_name::reserve;
+use crate::workflow::create::restore_checks::require_restored_uuid;
+use crate::workflow::create::resume::require_sealed_and_idle;
+
+mod admission;
+mod apply;
+pub mod discard_data;
+pub(crate) mod options;
+pub(crate) mod permissions;
+pub(crate) mod preflight;
+mod reserve_name;
+mod restore_checks;
+mod resume;
+
+/// Creates or completes the ensemble for a known desired state.
+pub(crate) async fn converge(
+    context: &Context<'_>,
+    ensemble: Ensemble,
+    mut options: CreateOptions,
+) -> Result<Exit, Error> {
+    loop {
+        if let Some(exit) = Box::pin(attempt(context, &ensemble, &options)).await? {
+            return Ok(exit);
+        }
+        // The other command may not have created all missing objects.
+        Box::pin(require_sealed_and_idle(context, &ensemble.name)).await?;
+        (options.discard_data, options.must_exist) = (false, true);
+    }
+}
+
+/// Returns `None` if another command ended the change before all objects were applied.
+async fn attempt(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    options: &CreateOptions,
+) -> Result<Option<Exit>, Error> {
+    let making = ApplyOptions {
+        force: options.force_conflicts,
+        dry_run: options.dry_run == DryRun::Server,
+        ..ApplyOptions::default()
+    };
+    let settled = Box::pin(reserve(context, ensemble, options, making)).await?;
+    let Some(taken) = &settled.lease else {
+        apply_objects(context, &settled, options, making).await?;
+        return Ok(Some(Exit::Success));
+    };
+    let id = taken.id();
+    let making = ApplyOptions {
+        held: Some(taken.fence_token(&id)),
+        ..making
+    };
+    let work = async {
+        let Some(since) = apply_objects(context, &settled, options, making).await? else {
+            return Ok(None);
+        };
+        if !options.wait {
+            return exit_without_waiting(context, &settled.found, taken)
+                .await
+                .map(Some);
+        }
+        let finished = Box::pin(finish(context, &settled.found, since, options, taken));
+        finished.await.map(Some)
+    };
+    taken.abandon_on_error(Box::pin(work)).await
+}
+
+/// Waits for the quorum and prints the status. An existing quorum is verified by the first
+/// observation.
+async fn finish(
+    context: &Context<'_>,
+    found: &Preflight,
+    since: i64,
+    options: &CreateOptions,
+    taken: &ChangeLease<'_>,
+) -> Result<Exit, Error> {
+    let ensemble = &found.ensemble;
+    let seen = quorum_wait::wait(context, taken, &ensemble.name, since, options.timeout).await?;
+    if !taken.is_held_in(&seen) {
+        require_restored_uuid(context, &ensemble.name, options).await?;
+    }
+    let mut seen = Box::pin(add_missing_members(context, taken, seen, options.timeout)).await?;
+    if found.existing.claims.values().any(|disk| disk.restored) {
+        context.cluster.clear_restored_mark(&ensemble.name).await?;
+    }
+    taken.release_and_update(&mut seen).await?;
+    if options.output.is_human_readable() {
+        let view = EnsembleStatus::new(&seen, &health::assess(&seen));
+        let text = render(&view, &Format::Table, true, context.ui.table_style())?;
+        let address = client_address(context, &ensemble.name, CLIENT_PORT)?;
+        let text = format!("{text}\nclients connect to {address}\n");
+        context.ui.data(&text)?;
+    }
+    Ok(Exit::Success)
+}
+
+/// Scales the member list to the desired state, unless a step would remove something.
+async fn add_missing_members(
+    context: &Context<'_>,
+    taken: &ChangeLease<'_>,
+    seen: Observed,
+    timeout: Duration,
+) -> Result<Observed, Error> {
+    let have = seen.ensemble().cloned();
+    let unfinished = |have: &Ensemble| {
+        seen.committed()
+            .is_some_and(|it| it.roles() != have.roles())
+    };
+    let Some(have) = have.filter(unfinished) else {
+        return Ok(seen);
+    };
+    let goal = Goal {
+        voters: have.replicas,
+        observers: have.observers,
+        delete_data: false,
+    };
+    let drive = Drive {
+        context,
+        name: &seen.name,
+        attempt: Attempt::members(),
+        next: move |seen: &Observed, run: &Run| -> Next { scale::next(&goal, seen, run) },
+        desired: &Ensemble::clone,
+        apply_options: ApplyOptions::default(),
+        timeout,
+        output: &Format::Table,
+    };
+    let (now, plan) = drive
+        .preview(&ChangeGoal::of(Operation::Create), &seen)
+        .await?;
+    let steps = plan.steps;
+    if steps.is_empty() || steps.iter().any(|step| step.is_destructive(&now)) {
+        return Ok(seen);
+    }
+    let driven = drive.run(taken).await?;
+    quorum_wait::seal(context, &driven.seen).await
+}
+
+/// Exits without waiting for the quorum. A rerun continues the bootstrap.
+async fn exit_without_waiting(
+    context: &Context<'_>,
+    found: &Preflight,
+    taken: &ChangeLease<'_>,
+) -> Result<Exit, Error> {
+    if found.existing.sealed {
+        taken.release().await?;
+        return Ok(Exit::Success);
+    }
+    taken.abandon().await;
+    let name = &found.ensemble.name;
+    let again = context.in_namespace(&format!("kubectl zk create {name}"));
+    context.ui.hint(&format!(
+        "it will be sealed when its quorum is verified: {again}"
+    ));
+    Ok(Exit::Success)
+}

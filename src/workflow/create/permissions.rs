@@ -1,0 +1,77 @@
+//! The permissions that creating an ensemble requires.
+
+use crate::rights::requirement::BUDGETS;
+use crate::rights::requirement::DISKS;
+use crate::rights::requirement::NETWORK_POLICIES;
+use crate::rights::requirement::Need;
+use crate::rights::requirement::PORT_FORWARD;
+use crate::rights::requirement::STATEFUL_SETS;
+use crate::rights::requirement::WHY_PROBE;
+use crate::rights::requirement::optional;
+use crate::rights::requirement::required;
+
+/// The permissions, in request order.
+pub(crate) const CREATE_NEEDS: &[Need] = &[
+    required(
+        "configmaps",
+        "get",
+        "what exists already: intent, seal and configuration",
+    ),
+    required(DISKS, "list", "disks left by a deleted ensemble"),
+    required("secrets", "get", "the identity that kept disks belong to"),
+    required(
+        BUDGETS,
+        "get",
+        "whether an existing one belongs to this ensemble",
+    ),
+    required(NETWORK_POLICIES, "get", "the same, with --network-policy"),
+    required(
+        "services",
+        "list",
+        "other Services that would select the servers",
+    ),
+    required(
+        STATEFUL_SETS,
+        "list",
+        "whether existing ones belong to this ensemble",
+    ),
+    required(
+        "configmaps",
+        "create",
+        "the intent, which takes the name, and the seal",
+    ),
+    required(BUDGETS, "patch", "applied"),
+    required(BUDGETS, "create", "applied for the first time"),
+    required(NETWORK_POLICIES, "patch", "applied, with --network-policy"),
+    required(
+        NETWORK_POLICIES,
+        "create",
+        "applied for the first time, with --network-policy",
+    ),
+    required("services", "patch", "applied"),
+    required("services", "create", "applied for the first time"),
+    required(
+        "configmaps",
+        "patch",
+        "the servers' configuration, applied; the announced change",
+    ),
+    required("secrets", "create", "the identity"),
+    required(STATEFUL_SETS, "patch", "applied"),
+    required(STATEFUL_SETS, "create", "applied for the first time"),
+    required("pods", "list", "the progress of the servers"),
+    required(PORT_FORWARD, "get", WHY_PROBE),
+    required(PORT_FORWARD, "create", WHY_PROBE),
+    required(
+        DISKS,
+        "patch",
+        "marks the disks as those of a founded ensemble; writes to the disks that it reuses",
+    ),
+    optional("configmaps", "list", "the status shown at the end"),
+    optional(BUDGETS, "list", "the status shown at the end"),
+    optional("events", "list", "why a server does not come up"),
+    optional(
+        "pods/log",
+        "get",
+        "the end of the log of a server that crashed",
+    ),
+];

@@ -1,0 +1,296 @@
+//! `check --pre`: finds obstacles to `create` without creating anything.
+
+use std::collections::BTreeSet;
+
+use futures::StreamExt as _;
+use futures::join;
+use futures::stream;
+
+use crate::cluster::Fault;
+use crate::cluster::observe::preflight::Preflight;
+use crate::cluster::observe::preflight::network_policies::BlockingPolicies;
+use crate::engine::Context;
+use crate::engine::cluster_defaults::with_cluster_defaults;
+use crate::engine::cluster_defaults::with_existing_defaults;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::intent::Storage;
+use crate::ensemble::observed::Intent;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::ensemble::EnsembleFlags;
+use crate::manifest;
+use crate::plan::create::preconditions::effective_ensemble;
+use crate::plan::create::scheduling;
+use crate::rights::first_resource_name;
+use crate::rights::requirement::IfDenied;
+use crate::rights::requirement::NETWORK_POLICIES;
+use crate::rights::requirement::Need;
+use crate::view::check::CheckResult;
+use crate::view::check::CheckedView;
+use crate::view::preflight::PreflightView;
+use crate::workflow::create::admission::check_quotas;
+use crate::workflow::create::permissions::CREATE_NEEDS;
+use crate::workflow::create::reserve_name::check_create_conflict;
+use crate::workflow::create::reserve_name::exists;
+use crate::workflow::create::reserve_name::plan_creation;
+
+/// The number of concurrent access reviews.
+const CONCURRENT_REVIEWS: usize = 8;
+
+/// The desired ensemble, and its existing objects if the user may read them.
+struct PreflightChecks<'a> {
+    context: &'a Context<'a>,
+    ensemble: &'a Ensemble,
+    found: Option<&'a Preflight>,
+}
+
+/// Runs all preflight checks. Fails only on invalid flags or an API fault.
+pub(crate) async fn run_checks(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    desired: EnsembleFlags,
+) -> Result<PreflightView, Error> {
+    let name = name.as_str().parse();
+    let name = name.map_err(|why| Error::new(Kind::Usage, format!("{why}")))?;
+    let (says_nothing, omitted) = (desired.is_empty(), desired.omitted());
+    let desired = with_cluster_defaults(context, desired.intent(name)?, omitted).await?;
+    let meant = |there: &Intent| {
+        effective_ensemble(
+            &with_existing_defaults(&desired, omitted, there),
+            says_nothing,
+            there,
+        )
+    };
+    let (found, hidden) = match context.cluster.preflight(&desired.name, meant).await {
+        Ok(found) => (Some(found), None),
+        Err(fault) if fault.is_forbidden() => (None, Some(fault)),
+        Err(fault) => return Err(fault.into()),
+    };
+    let before = PreflightChecks {
+        context,
+        ensemble: found.as_ref().map_or(&desired, |found| &found.ensemble),
+        found: found.as_ref(),
+    };
+    let (rights, class, nodes, network) = join!(
+        before.permissions(),
+        before.class(),
+        before.nodes(),
+        before.network()
+    );
+    let mut checks = vec![rights, before.name(hidden).await];
+    checks.extend(before.admission().await);
+    checks.extend([class, nodes, network]);
+    checks.extend(before.settings());
+    let namespace = &context.cluster.namespace;
+    Ok(PreflightView::new(before.ensemble, namespace, checks))
+}
+
+impl PreflightChecks<'_> {
+    async fn permissions(&self) -> CheckedView {
+        let (id, fine) = ("rights", "you have the rights that `create` needs");
+        let is_needed = |need: &Need| {
+            let is_asked = need.resource != NETWORK_POLICIES || self.ensemble.network_policy;
+            need.without == IfDenied::Fails && is_asked
+        };
+        let ask = |need: &'static Need| {
+            let (right, on) = (need.right, need.group_and_resource());
+            let object = first_resource_name(&self.ensemble.name, right, on);
+            async move { (need, self.context.cluster.may(right, on, object).await) }
+        };
+        let asked = stream::iter(CREATE_NEEDS.iter().filter(|it| is_needed(it)).map(ask));
+        let answers: Vec<_> = asked.buffered(CONCURRENT_REVIEWS).collect().await;
+        let mut missing = Vec::new();
+        for (need, answer) in answers {
+            match answer {
+                Ok(true) => {}
+                Ok(false) => missing.push(need.rule()),
+                Err(fault) => return check_result(id, fine, Err(fault)),
+            }
+        }
+        if missing.is_empty() {
+            return check_result(id, fine, Ok(()));
+        }
+        let what = format!("these rights are missing: {}", missing.join(", "));
+        let role = self.context.in_namespace("kubectl zk rbac create");
+        CheckedView::before(id, CheckResult::Critical, what, Some(role))
+    }
+
+    /// Runs the checks that `create` itself performs before it creates anything.
+    async fn name(&self, hidden: Option<Fault>) -> CheckedView {
+        let (id, fine) = ("name", "the name is free, or the ensemble's own");
+        let Some(found) = self.found else {
+            return check_result(id, fine, hidden.map_or(Ok(()), Err));
+        };
+        if !found.terminating.is_empty() {
+            let going = found.terminating.join(", ");
+            let why = format!("{fine}: `create` waits until these are deleted: {going}");
+            return CheckedView::before(id, CheckResult::Unknown, why, None);
+        }
+        let begun = plan_creation(self.context, found).await;
+        match begun.and_then(|_| check_create_conflict(self.context, self.ensemble, found)) {
+            Ok(_) => check_result(id, fine, Ok(())),
+            Err(error) => critical_result(id, error),
+        }
+    }
+
+    /// Checks admission. Skipped for an existing ensemble, which was admitted and already counts
+    /// against quotas.
+    async fn admission(&self) -> Vec<CheckedView> {
+        let (pod, disk) = (
+            "Kubernetes accepts a server's pod",
+            "Kubernetes accepts a server's disk",
+        );
+        let objects = manifest::build(self.ensemble);
+        let Some(set) = objects.stateful_sets.first() else {
+            return Vec::new();
+        };
+        if self.found.is_some_and(exists) {
+            let why = "the ensemble exists";
+            return vec![skipped("pod", pod, why), skipped("disk", disk, why)];
+        }
+        let cluster = self.context.cluster;
+        let pod = check_result("pod", pod, cluster.admit_pod(set).await);
+        let disk = match self.has_no_new_disks() {
+            Some(why) => skipped("disk", disk, why),
+            None => check_result("disk", disk, cluster.admit_disk(set).await),
+        };
+        if let Some(found) = self.found
+            && let Err(error) = check_quotas(self.context, found).await
+        {
+            return vec![pod, disk, critical_result("quota", error)];
+        }
+        vec![pod, disk]
+    }
+
+    fn has_no_new_disks(&self) -> Option<&'static str> {
+        let kept = self.found.is_some_and(|it| !it.existing.claims.is_empty());
+        if self.ensemble.is_ephemeral() {
+            Some("with --ephemeral, there are none")
+        } else {
+            kept.then_some("there are some already")
+        }
+    }
+
+    /// Manually created volumes need only a class name, not a StorageClass object.
+    async fn class(&self) -> CheckedView {
+        let (id, fine) = ("storage-class", "the disks have a StorageClass");
+        if let Some(why) = self.has_no_new_disks() {
+            return skipped(id, fine, why);
+        }
+        let class = match &self.ensemble.storage {
+            Storage::Claim { class, .. } => class.as_deref(),
+            Storage::Ephemeral => None,
+        };
+        let what = match self
+            .context
+            .cluster
+            .storage_classes()
+            .await
+            .map(|all| scheduling::storage_class_problem(class, &all))
+        {
+            Ok(Some(what)) => what,
+            answer => return check_result(id, fine, answer.map(drop)),
+        };
+        let fix = "kubectl get storageclass".to_owned();
+        CheckedView::before(id, CheckResult::Warning, what, Some(fix))
+    }
+
+    /// Only warns, because an autoscaler may add nodes. Ignores the nodes' current workloads.
+    async fn nodes(&self) -> CheckedView {
+        let (id, fine) = ("nodes", "there are nodes for all servers");
+        let nodes = match self.context.cluster.nodes().await {
+            Ok(nodes) => nodes,
+            Err(fault) => return check_result(id, fine, Err(fault)),
+        };
+        let (places, servers) = (
+            scheduling::places(self.ensemble, &nodes),
+            self.ensemble.roles().len(),
+        );
+        let what = match scheduling::node_problem(self.ensemble, &nodes) {
+            Some(what) => what,
+            None if servers <= places => return check_result(id, fine, Ok(())),
+            None => format!(
+                "there are only {places} places to keep servers apart: some of the {servers} servers would fail together"
+            ),
+        };
+        let fix = "kubectl describe nodes".to_owned();
+        CheckedView::before(id, CheckResult::Warning, what, Some(fix))
+    }
+
+    /// Only warns, because not every cluster enforces network policies.
+    async fn network(&self) -> CheckedView {
+        let (id, fine) = (
+            "network",
+            "no NetworkPolicy keeps the servers from each other",
+        );
+        let objects = manifest::build(self.ensemble);
+        let BlockingPolicies {
+            ingress: inwards,
+            egress: outwards,
+        } = match self.context.cluster.blocking_policies(&objects).await {
+            Ok(barriers) => barriers,
+            Err(fault) => return check_result(id, fine, Err(fault)),
+        };
+        let fix = match (outwards.is_empty(), inwards.is_empty()) {
+            (true, true) => return check_result(id, fine, Ok(())),
+            (true, false) if self.found.is_some_and(exists) => {
+                let update = format!("kubectl zk update {} --network-policy", self.ensemble.name);
+                self.context.in_namespace(&update)
+            }
+            (true, false) => {
+                "add --network-policy: it lets the servers reach each other".to_owned()
+            }
+            (false, _) => {
+                let edit = format!("kubectl edit networkpolicy {}", outwards.join(" "));
+                self.context.in_namespace(&edit)
+            }
+        };
+        let names: BTreeSet<String> = inwards.into_iter().chain(outwards).collect();
+        let names = Vec::from_iter(names).join(", ");
+        let what = format!(
+            "no NetworkPolicy lets the servers reach each other at ports 2888 and 3888, so they would find no quorum: {names}"
+        );
+        CheckedView::before(id, CheckResult::Warning, what, Some(fix))
+    }
+
+    fn settings(&self) -> Vec<CheckedView> {
+        let (id, fine) = ("settings", "nothing is unwise about the settings");
+        let advice = self.ensemble.warnings().into_iter();
+        let warnings = advice.map(|what| CheckedView::before(id, CheckResult::Warning, what, None));
+        let warnings: Vec<CheckedView> = warnings.collect();
+        if warnings.is_empty() {
+            vec![check_result(id, fine, Ok(()))]
+        } else {
+            warnings
+        }
+    }
+}
+
+/// Converts an API response to a check result. Only a rejection would block `create`.
+fn check_result(id: &'static str, fine: &str, answer: Result<(), Fault>) -> CheckedView {
+    let unknown = |why: String| {
+        let why = format!("{fine}: {why}");
+        CheckedView::before(id, CheckResult::Unknown, why, None)
+    };
+    match answer {
+        Ok(()) => CheckedView::before(id, CheckResult::Ok, fine.to_owned(), None),
+        Err(Fault::Forbidden(denied)) if denied.right.is_named() => {
+            unknown(format!("this right is missing: {}", denied.right))
+        }
+        // "Already exists" means that an earlier object is still being deleted.
+        Err(fault) if fault.is_transient() || fault.is_already_exists() => {
+            unknown(fault.to_string())
+        }
+        Err(fault) => critical_result(id, fault.into()),
+    }
+}
+
+fn skipped(id: &'static str, fine: &str, why: &str) -> CheckedView {
+    CheckedView::before(id, CheckResult::Skipped, format!("{fine}: {why}"), None)
+}
+
+fn critical_result(id: &'static str, error: Error) -> CheckedView {
+    let fix = Some(error.hints.join("; ")).filter(|hints| !hints.is_empty());
+    CheckedView::before(id, CheckResult::Critical, error.message, fix)
+}

@@ -1,0 +1,314 @@
+//! The first phase of `create`: reads the existing objects, consults the planner, and reserves the
+//! name.
+
+use std::cell::RefCell;
+
+use crate::cluster::change::announcement::FenceScope;
+use crate::cluster::change::announcement::annotation;
+use crate::cluster::change::apply::options::AppliedObject;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::intent::Written;
+use crate::cluster::observe::preflight::Preflight;
+use crate::engine::Context;
+use crate::engine::cluster_defaults::with_existing_defaults;
+use crate::engine::label_check;
+use crate::engine::lease::ChangeLease;
+use crate::engine::lease::announcement_for;
+use crate::engine::refusal_hints::create::create_refusal_error;
+use crate::ensemble::Ensemble;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::observed::Intent;
+use crate::ensemble::observed::change_state::ChangeState;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::dry_run::DryRun;
+use crate::manifest::config_map;
+use crate::plan::conflict::Resolution;
+use crate::plan::conflict::resolve;
+use crate::plan::create::preconditions;
+use crate::plan::create::preconditions::Begin;
+use crate::poll;
+use crate::workflow::create::admission::check_admission;
+use crate::workflow::create::discard_data;
+use crate::workflow::create::options::CreateOptions;
+use crate::workflow::create::restore_checks::require_restored_disk;
+use crate::workflow::create::restore_checks::require_restored_settings;
+use crate::workflow::create::resume::require_not_deleted;
+
+/// The number of attempts when racing with other commands.
+const MAX_ATTEMPTS: usize = 5;
+
+/// The result of the first phase of `create`.
+pub(crate) struct Reservation<'a> {
+    /// The planner's decision.
+    pub(crate) begin: Begin,
+    /// The existing and the desired objects.
+    pub(crate) found: Preflight,
+    /// The intent, if this phase created it.
+    pub(crate) created: Vec<AppliedObject>,
+    /// The change lease, or `None` in a dry run.
+    pub(crate) lease: Option<ChangeLease<'a>>,
+}
+
+/// Observes, plans and reserves the name. Retries after losing a race.
+pub(crate) async fn reserve<'a>(
+    context: &'a Context<'a>,
+    desired: &'a Ensemble,
+    options: &CreateOptions,
+    making: ApplyOptions<'_>,
+) -> Result<Reservation<'a>, Error> {
+    for _ in 0..MAX_ATTEMPTS {
+        let found = preflight(context, desired, options).await?;
+        let ensemble = &found.ensemble;
+        require_not_deleted(context, &found, options).await?;
+        if options.discard_data
+            && discard_data::discard(context, &ensemble.name, &found.existing, options.dry_run)
+                .await?
+        {
+            continue;
+        }
+        let begin = plan_creation(context, &found).await?;
+        let turn = check_create_conflict(context, desired, &found)?;
+        report_disk_reuse(context, &begin);
+        let name = &desired.name;
+        let announced = found.existing.change.as_ref();
+        let exists = exists(&found);
+        if options.dry_run != DryRun::None {
+            let made = if exists {
+                Vec::new()
+            } else {
+                let intent = &found.objects.intent;
+                let made = context.cluster.create_intent(intent, making).await?;
+                check_admission(context, &found).await?;
+                vec![made]
+            };
+            return Ok(Reservation {
+                begin,
+                found,
+                created: made,
+                lease: None,
+            });
+        }
+        let change = announcement_for(
+            context,
+            &ChangeGoal::of(Operation::Create),
+            &turn,
+            announced,
+        )
+        .await?;
+        let Some(made) = announce(context, &found, &change, making).await? else {
+            continue;
+        };
+        let taken = ChangeLease::new(context, name, change, true);
+        let again = Box::pin(fence_and_replan(context, &taken, &found, desired, options));
+        let (begin, found) = taken
+            .abandon_on_error(again)
+            .await?
+            .unwrap_or((begin, found));
+        return Ok(Reservation {
+            begin,
+            found,
+            created: made,
+            lease: Some(taken),
+        });
+    }
+    Err(Error::new(
+        Kind::Cluster,
+        format!(
+            "ConfigMap {} keeps appearing and disappearing: is someone else creating or deleting this ensemble?",
+            desired.name
+        ),
+    ))
+}
+
+pub(super) fn exists(found: &Preflight) -> bool {
+    !matches!(found.existing.intent, Intent::Absent)
+}
+
+pub(super) async fn plan_creation(
+    context: &Context<'_>,
+    found: &Preflight,
+) -> Result<Begin, Error> {
+    let refusal = match preconditions::begin(&found.ensemble, &found.existing) {
+        Ok(begin) => return Ok(begin),
+        Err(refusal) => refusal,
+    };
+    if !found.existing.strangers.is_empty() {
+        label_check::refuse_relabelled(context, &found.ensemble.name, "create").await?;
+    }
+    Err(create_refusal_error(
+        context,
+        &found.ensemble,
+        exists(found),
+        refusal,
+    ))
+}
+
+/// Fails if the announced change conflicts with `create`.
+pub(super) fn check_create_conflict(
+    context: &Context<'_>,
+    desired: &Ensemble,
+    found: &Preflight,
+) -> Result<Resolution, Error> {
+    let now = context.cluster.now();
+    let stand = |change: &Announcement| {
+        if change.is_lease_held(now) {
+            ChangeState::Driven
+        } else {
+            ChangeState::Left
+        }
+    };
+    let announced = found.existing.change.as_ref();
+    let turn = resolve(&ChangeGoal::of(Operation::Create), announced, stand);
+    match (&turn, announced) {
+        (Resolution::Refused(why), Some(change)) => {
+            let name = &desired.name;
+            let told = change.describe(now);
+            let error = Error::new(
+                Kind::Refused,
+                format!("cannot create ensemble {name}: {told}: {why}"),
+            );
+            let finish = change.aim.command(name);
+            Err(finish.into_iter().fold(error, |error, command| {
+                let command = context.in_namespace(&command);
+                error.hint(format!("finish that first: {command}"))
+            }))
+        }
+        _ => Ok(turn),
+    }
+}
+
+/// Announces the change in a new or the existing intent. Returns `None` after losing a race.
+async fn announce(
+    context: &Context<'_>,
+    found: &Preflight,
+    change: &Announcement,
+    making: ApplyOptions<'_>,
+) -> Result<Option<Vec<AppliedObject>>, Error> {
+    let (cluster, name) = (context.cluster, &found.ensemble.name);
+    if exists(found) {
+        let announced = found.existing.change.as_ref();
+        return match cluster.announce(name, announced, Some(change)).await {
+            Ok(Written::Done) => Ok(Some(Vec::new())),
+            Ok(Written::Stale) => Ok(None),
+            Err(fault) if fault.is_not_found() => Ok(None),
+            Err(fault) => Err(fault.into()),
+        };
+    }
+    validate_pod_template(context, found, making).await?;
+    let intent = config_map::with_announcement(found.objects.intent.clone(), &annotation(change));
+    match cluster.create_intent(&intent, making).await {
+        Ok(made) => Ok(Some(vec![made])),
+        Err(fault) if fault.is_already_exists() => Ok(None),
+        Err(fault) => Err(fault.into()),
+    }
+}
+
+/// Validates a custom pod template with a server-side dry run before anything is created. Only the
+/// API server can validate it.
+async fn validate_pod_template(
+    context: &Context<'_>,
+    found: &Preflight,
+    making: ApplyOptions<'_>,
+) -> Result<(), Error> {
+    if found.ensemble.pod_template.is_none() {
+        return Ok(());
+    }
+    let dry = ApplyOptions {
+        dry_run: true,
+        ..making
+    };
+    let (objects, versions) = (&found.objects, &found.versions);
+    match context.cluster.apply_servers(objects, versions, dry).await {
+        Err(fault) if !fault.is_transient() => Err(fault.into()),
+        _ => Ok(()),
+    }
+}
+
+/// Fences the existing objects if another change may be unfinished or has left disks, then observes
+/// again, because decisions must rest on the state after the fence. Returns `None` if the first
+/// decision stands.
+async fn fence_and_replan(
+    context: &Context<'_>,
+    taken: &ChangeLease<'_>,
+    found: &Preflight,
+    desired: &Ensemble,
+    options: &CreateOptions,
+) -> Result<Option<(Begin, Preflight)>, Error> {
+    let (existed, disks) = (exists(found), &found.existing.claims);
+    if existed && found.existing.change.is_some() || !disks.is_empty() && !existed {
+        taken.fence(FenceScope::All).await?;
+    }
+    if !existed && disks.is_empty() {
+        return Ok(None);
+    }
+    let again = preflight(context, desired, options).await?;
+    if existed {
+        return Ok(Some((plan_creation(context, &again).await?, again)));
+    }
+    if again.existing.claims == *disks {
+        Ok(None)
+    } else {
+        Err(Error::new(
+            Kind::Refused,
+            format!("the disks of ensemble {} keep changing", desired.name),
+        )
+        .hint("run the same command again"))
+    }
+}
+
+/// Reads the existing objects, waiting until none of them is terminating.
+async fn preflight(
+    context: &Context<'_>,
+    desired: &Ensemble,
+    options: &CreateOptions,
+) -> Result<Preflight, Error> {
+    let going = RefCell::new(Vec::new());
+    let look = || async {
+        let remembered = RefCell::new(Intent::Absent);
+        let meant = |there: &Intent| {
+            remembered.replace(there.clone());
+            let desired = with_existing_defaults(desired, options.omitted, there);
+            preconditions::effective_ensemble(&desired, options.name_only, there)
+        };
+        let found = context.cluster.preflight(&desired.name, meant).await?;
+        if found.terminating.is_empty() {
+            require_restored_disk(context, &found, options)?;
+            require_restored_settings(context, &found, options, &remembered.into_inner())?;
+            return Ok(Some(found));
+        }
+        if going.replace(found.terminating.clone()) != found.terminating {
+            let text = format!("waiting for deletion: {}", found.terminating.join(", "));
+            context.ui.status(&text);
+        }
+        Ok(None)
+    };
+    // Not `until`: the user cannot be prompted once signal handlers are installed.
+    let result = poll::within(options.timeout, look).await;
+    result.map_err(|error: Error| match (error.kind, going.borrow().first()) {
+        (Kind::Deadline, Some(thing)) => {
+            Error::new(Kind::Deadline, format!("{thing} is still being deleted"))
+                .caused_by(error)
+                .hint(context.in_namespace(&format!("kubectl get {thing} -o yaml")))
+        }
+        _ => error,
+    })
+}
+
+fn report_disk_reuse(context: &Context<'_>, begin: &Begin) {
+    if !begin.taken_back.is_empty() {
+        context.ui.status(&format!(
+            "reusing the disks of {} with their data",
+            servers(begin.taken_back.iter().copied())
+        ));
+    }
+    if !begin.lost.is_empty() {
+        context.ui.warning(&format!(
+            "the disks of {} are gone: their new disks are filled from the other servers",
+            servers(begin.lost.iter().copied())
+        ));
+    }
+}

@@ -1,0 +1,5 @@
+//! The procedures that several verbs share. A verb parses its flags and prints the result, and a
+//! workflow runs the checks and the planners.
+
+pub(crate) mod create;
+pub(crate) mod restore;

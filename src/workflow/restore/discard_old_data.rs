@@ -1,0 +1,75 @@
+//! `restore --discard`: deletes the pre-restore data from the first disk. Must not touch data that
+//! a server uses.
+
+use crate::cluster::Fault;
+use crate::engine::Context;
+use crate::engine::target::require_managed;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::observed::Pod;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::error::Kind;
+use crate::ui::format::units::size;
+
+/// Deletes the old data after confirmation. Fails unless server 1 is serving the new data.
+pub(crate) async fn run(context: &Context<'_>, name: &EnsembleName) -> Result<Exit, Error> {
+    let seen = require_managed(context, name, "discard the old data of").await?;
+    let (cluster, pod) = (context.cluster, serving_first_pod(context, &seen)?);
+    let bytes = cluster.old_data_size(pod).await.map_err(exec_error)?;
+    if bytes == 0 {
+        context.ui.status(&format!(
+            "ensemble/{name} keeps no data from before a restore"
+        ));
+        return Ok(Exit::Success);
+    }
+    let (data, namespace) = (size(bytes), &seen.namespace);
+    let question = format!(
+        "Delete the {data} that ensemble {name} in namespace {namespace}, context {}, keeps from before its last restore?",
+        cluster.context
+    );
+    if !context.ui.confirm(&question)? {
+        return Err(Error::new(Kind::Refused, "nothing was deleted"));
+    }
+    // A restore during the prompt would have set different data aside.
+    let now = require_managed(context, name, "discard the old data of").await?;
+    if serving_first_pod(context, &now)?.uid != pod.uid || 0 < cluster.delete_old_data(pod).await? {
+        let error = Error::new(Kind::Cluster, "the old data is still there");
+        return Err(error.hint("run the same command again"));
+    }
+    context
+        .ui
+        .status(&format!("ensemble/{name}: {data} of old data deleted"));
+    Ok(Exit::Success)
+}
+
+/// Returns the pod of server 1. Fails until the new data is known to be served.
+fn serving_first_pod<'a>(context: &Context<'_>, seen: &'a Observed) -> Result<&'a Pod, Error> {
+    let serves = seen
+        .members
+        .get(&ServerId::any(1))
+        .filter(|it| it.answer().is_some());
+    let why = match serves.and_then(|it| it.pod.as_ref()) {
+        Some(pod) if seen.change.is_none() => return Ok(pod),
+        Some(_) => "a change is not finished",
+        None => "server 1 does not serve",
+    };
+    let text = format!(
+        "cannot discard the old data of ensemble {}: {why}",
+        seen.name
+    );
+    let status = context.in_namespace(&format!("kubectl zk status {}", seen.name));
+    Err(Error::new(Kind::Refused, text).hint(status))
+}
+
+/// Omits the `rbac` hint, because none of its Roles grants `pods/exec`.
+fn exec_error(fault: Fault) -> Error {
+    if !fault.is_forbidden() {
+        return fault.into();
+    }
+    Error::new(
+        Kind::Cluster,
+        "nothing was deleted; this right is missing: get and create pods/exec",
+    )
+}

@@ -1,0 +1,350 @@
+//! Replaces an existing ensemble's data with a backup or the newest surviving disk. Orders the
+//! confirmation, the change lease, the seeding and the restart.
+
+use std::time::Duration;
+
+use crate::cluster::change::announcement::FenceScope;
+use crate::engine::Context;
+use crate::engine::lease;
+use crate::engine::lease::ChangeLease;
+use crate::engine::refusal_hints::Attempt;
+use crate::engine::refusal_hints::RUN_AGAIN;
+use crate::engine::target::require_managed;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::announcement::Announcement;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::announcement::Operation;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::error::Kind;
+use crate::flags::backup::ReplaceDataFlags;
+use crate::plan::restore;
+use crate::plan::restore::Data;
+use crate::plan::restore::Refusal;
+use crate::plan::restore::resumable_uuid;
+use crate::plan::restore::sizing::Severity;
+use crate::workflow::create::converge;
+use crate::workflow::create::options::CreateOptions;
+use crate::workflow::restore::executor::Seeding;
+use crate::workflow::restore::executor::hand_over_to_create;
+use crate::workflow::restore::helper_pod::DiskHelper;
+use crate::workflow::restore::helper_pod::Ownership;
+use crate::workflow::restore::preflight;
+use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::workflow::restore::requirements;
+use crate::workflow::restore::safety_backup;
+
+/// The cleanup timeout. It is short because the user who interrupted the command is waiting.
+const CLEANUP_TIMEOUT: Duration = Duration::from_secs(3);
+
+/// An in-place restore or quorum repair.
+pub(crate) struct InPlaceRestore<'a> {
+    pub(crate) context: &'a Context<'a>,
+    pub(crate) name: &'a EnsembleName,
+    pub(crate) flags: &'a ReplaceDataFlags,
+    pub(crate) timeout: Duration,
+    /// Whether to back up a serving ensemble first.
+    pub(crate) backs_up: bool,
+}
+
+impl InPlaceRestore<'_> {
+    /// Restarts the ensemble from the newest disk that is not listed in `--lost`.
+    pub(crate) async fn repair(&self, aim: ChangeGoal) -> Result<Exit, Error> {
+        Box::pin(self.run(aim, None, "repair")).await
+    }
+
+    /// Replaces the ensemble's data with a backup.
+    pub(crate) async fn restore(&self, backup: PreparedSnapshot) -> Result<Exit, Error> {
+        let aim = ChangeGoal {
+            desired: Some(backup.file.sha256.clone()),
+            ..ChangeGoal::of(Operation::Restore)
+        };
+        Box::pin(self.run(aim, Some(backup), "restore")).await
+    }
+
+    async fn run(
+        &self,
+        aim: ChangeGoal,
+        backup: Option<PreparedSnapshot>,
+        what: &str,
+    ) -> Result<Exit, Error> {
+        let (context, attempt) = (
+            self.context,
+            Attempt {
+                action: what,
+                ..Attempt::deletion()
+            },
+        );
+        let seen = require_managed(context, self.name, what).await?;
+        let site = context
+            .cluster
+            .restore_objects(self.name)
+            .await?
+            .restore_state();
+        if let Some(uuid) = resumable_uuid(&aim, &seen, &site) {
+            context.ui.status(
+                "an earlier run has replaced the data: continuing with the start of the servers",
+            );
+            return self.start_with_new_data(uuid).await;
+        }
+        lease::check_conflict(context, &seen, &aim, &attempt).await?;
+        // Prompt even when resuming, because the servers may have served clients since.
+        let seeded = seen
+            .change
+            .as_ref()
+            .filter(|it| it.aim == aim)
+            .and_then(|it| it.seeded.clone())
+            .filter(|it| it.aim == aim);
+        if seeded.is_none() {
+            self.prepare(&aim, &seen, backup.as_ref(), what).await?;
+        } else {
+            preflight::check_refusal(context, restore::unreachable_refusal(&seen), &seen, what)?;
+            let cost = preflight::resume_warning(self.backs_up(&seen));
+            self.confirm_and_back_up(&aim, &seen, &cost).await?;
+        }
+        let taken = lease::acquire(context, self.name, &aim, FenceScope::All, &attempt).await?;
+        let work = async {
+            let now = require_managed(context, self.name, what).await?;
+            if seeded.is_none() {
+                preflight::check_refusal(context, restore::refusal(&aim, &now), &now, what)?;
+            }
+            let is_other = seeded.is_some() && taken.change().seeded != seeded;
+            if is_other || seen.leader().is_none() && now.leader().is_some() {
+                let text = format!(
+                    "nothing was changed: ensemble {} is not as it was when the command began",
+                    self.name
+                );
+                return Err(Error::new(Kind::Refused, text)
+                    .hint(context.in_namespace(&format!("kubectl zk status {}", self.name))));
+            }
+            self.seed(&taken, &now, backup).await
+        };
+        let uuid = taken.abandon_on_error(Box::pin(work)).await?;
+        self.start_with_new_data(uuid).await
+    }
+
+    async fn seed(
+        &self,
+        taken: &ChangeLease<'_>,
+        seen: &Observed,
+        source: Option<PreparedSnapshot>,
+    ) -> Result<String, Error> {
+        let epoch = seen
+            .serving()
+            .map(|(_, it)| it.zxid.epoch())
+            .max()
+            .unwrap_or(0);
+        let fill = &self.disk_helper(seen, taken)?;
+        taken.mark_begun();
+        let seeded = Seeding {
+            folder: &self.flags.save_to,
+            helper: fill,
+            lease: taken,
+            source,
+            epoch,
+            data: Data::Unread,
+        }
+        .run()
+        .await;
+        let Err(error) = seeded else {
+            return seeded;
+        };
+        let tidy_up = async {
+            // A leftover helper pod would block the server's disk. If this fails, the next run
+            // deletes it.
+            drop(fill.delete_pod().await);
+            let id = taken.id();
+            self.context
+                .cluster
+                .has_ended(Some(taken.fence_token(&id)))
+                .await
+        };
+        let is_overtaken = tokio::time::timeout(CLEANUP_TIMEOUT, tidy_up).await == Ok(true);
+        Err(self.with_recovery_hints(error, &taken.change(), seen, is_overtaken))
+    }
+
+    fn with_recovery_hints(
+        &self,
+        mut error: Error,
+        change: &Announcement,
+        seen: &Observed,
+        is_overtaken: bool,
+    ) -> Error {
+        error.hints.retain(|it| !RUN_AGAIN.starts_with(it));
+        if error.kind != Kind::Refused {
+            error = error.hint(RUN_AGAIN);
+        }
+        // After a preemption, `--undo` would discard the other command's work.
+        if change.seeded.is_some() || is_overtaken {
+            return error;
+        }
+        let disks = seen.disks.difference(&change.aim.servers).count();
+        if change.aim.verb == Operation::Quorum && error.kind == Kind::Deadline && 1 < disks {
+            error = error.hint("if a disk can never be mounted again, and another disk has the data, add its server to --lost: it is then deleted unread");
+        }
+        let undo = self
+            .context
+            .in_namespace(&format!("kubectl zk restore {} --undo", self.name));
+        error.hint(format!("or start the servers with their old data: {undo}"))
+    }
+
+    /// Runs the preflight checks, prompts, and takes the safety backup.
+    async fn prepare(
+        &self,
+        aim: &ChangeGoal,
+        seen: &Observed,
+        backup: Option<&PreparedSnapshot>,
+        what: &str,
+    ) -> Result<(), Error> {
+        let (context, folder) = (self.context, &self.flags.save_to);
+        preflight::check_refusal(context, restore::refusal(aim, seen), seen, what)?;
+        if let Some(backup) = backup {
+            let data = &backup.profile;
+            let fits =
+                requirements::require_settings(context, data, intent(seen)?, Severity::Unusable);
+            fits.map_err(|it| it.hint("or restore under another name: a new ensemble gets the settings that its data needs"))?;
+            Box::pin(requirements::require_free_space(context, data, seen)).await?;
+            requirements::warn_of_applications(context.ui, data);
+        } else if let Some(update) = seen.max_buffer_fix().filter(|_| aim.servers.is_empty()) {
+            let text = format!(
+                "cannot repair ensemble {}: its data is larger than jute.maxbuffer allows, and not damaged",
+                self.name
+            );
+            return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&update)));
+        }
+        requirements::require_references(context, intent(seen)?).await?;
+        preflight::check_can_finish(context, intent(seen)?, folder).await?;
+        let cost = match backup {
+            Some(it) => {
+                preflight::restore_warning(context, seen, &it.manifest, self.backs_up(seen)).await
+            }
+            None => preflight::repair_warning(context, seen, aim).await,
+        };
+        self.confirm_and_back_up(aim, seen, &cost).await
+    }
+
+    fn backs_up(&self, seen: &Observed) -> bool {
+        self.backs_up && seen.leader().is_some()
+    }
+
+    async fn confirm_and_back_up(
+        &self,
+        aim: &ChangeGoal,
+        seen: &Observed,
+        cost: &str,
+    ) -> Result<(), Error> {
+        let (context, folder) = (self.context, &self.flags.save_to);
+        preflight::confirm_by_name(context, seen, cost, self.flags.confirm.as_deref())?;
+        if self.backs_up(seen) {
+            let backup = Box::pin(safety_backup::take(
+                context,
+                self.name,
+                folder,
+                self.timeout,
+            ))
+            .await;
+            let hint = match aim.verb {
+                Operation::Quorum => "nothing was changed",
+                _ => "nothing was changed; to go ahead without this backup, add --no-backup",
+            };
+            backup.map_err(|error| error.hint(hint))?;
+        }
+        Ok(())
+    }
+
+    /// Starts the servers with their old data.
+    pub(crate) async fn undo(&self) -> Result<Exit, Error> {
+        let (context, name) = (self.context, self.name);
+        let seen = require_managed(context, name, "restore").await?;
+        let refused = |why: &str, hint: &str| {
+            Error::new(
+                Kind::Refused,
+                format!("cannot undo a restore of ensemble {name}: {why}"),
+            )
+            .hint(context.in_namespace(hint))
+        };
+        // An earlier run has already handed over to `create`.
+        if seen
+            .change
+            .as_ref()
+            .is_some_and(|it| it.aim.verb == Operation::Create && it.seeded.is_none())
+        {
+            return Err(refused(
+                "only the start of its servers is left to do",
+                &format!("kubectl zk create {name}"),
+            ));
+        }
+        let Some(change) = seen.change.clone().filter(|it| it.aim.verb.reseeds_data()) else {
+            return Err(refused(
+                "none is under way",
+                &format!("kubectl zk status {name}"),
+            ));
+        };
+        if change.seeded.is_some() {
+            let finish = format!(
+                "finish it: {}",
+                change.aim.command(name).unwrap_or_default()
+            );
+            return Err(refused("its data is already being replaced", &finish));
+        }
+        // Pin the UUID, because another restore may finish before the servers are started.
+        let old = context
+            .cluster
+            .restore_objects(name)
+            .await?
+            .restore_state()
+            .uuid();
+        let taken = ChangeLease::new(context, name, change, true);
+        if context.cluster.helper_pod(name).await?.is_some() {
+            // The restore may still be running. Preempt its lease before deleting its pod.
+            taken.reannounce(taken.change()).await?;
+            self.disk_helper(&seen, &taken)?
+                .delete_pod_and_wait()
+                .await?;
+        }
+        hand_over_to_create(&taken).await?;
+        self.start(old).await
+    }
+
+    fn disk_helper<'a>(
+        &'a self,
+        seen: &'a Observed,
+        taken: &'a ChangeLease<'a>,
+    ) -> Result<DiskHelper<'a>, Error> {
+        let ownership = Ownership::Change(taken);
+        Ok(DiskHelper::new(
+            self.context,
+            intent(seen)?,
+            ownership,
+            self.timeout,
+        ))
+    }
+
+    async fn start_with_new_data(&self, uuid: String) -> Result<Exit, Error> {
+        self.start(Some(uuid))
+            .await
+            .map_err(|error| match error.kind {
+                Kind::Cluster | Kind::Deadline => {
+                    error.hint("the data was replaced; only the start of the servers is left to do")
+                }
+                _ => error,
+            })
+    }
+
+    async fn start(&self, uuid: Option<String>) -> Result<Exit, Error> {
+        let options = CreateOptions::for_resume(uuid, self.timeout);
+        Box::pin(converge(
+            self.context,
+            Ensemble::new(self.name.clone()),
+            options,
+        ))
+        .await
+    }
+}
+
+fn intent(seen: &Observed) -> Result<&Ensemble, Error> {
+    seen.ensemble()
+        .ok_or_else(|| Error::new(Kind::Refused, Refusal::NoDisks.to_string()))
+}

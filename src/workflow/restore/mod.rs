@@ -1,0 +1,17 @@
+//! Restores data to a new ensemble, over an existing one (`in_place`), or in part (`subtree`).
+
+pub(crate) mod discard_old_data;
+mod executor;
+mod existing_znodes;
+mod helper_pod;
+pub(crate) mod in_place;
+pub(crate) mod new_ensemble;
+pub(crate) mod permissions;
+mod preflight;
+pub(crate) mod prepared_snapshot;
+mod requirements;
+mod safety_backup;
+pub(crate) mod subtree;
+mod surviving_disks;
+mod volume_claim;
+mod znode_counts;

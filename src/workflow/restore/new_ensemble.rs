@@ -1,0 +1,136 @@
+//! Restores data to the first disk for `create --from` and `clone`.
+
+use std::path::Path;
+use std::time::Duration;
+
+use crate::backup::source::BackupSource;
+use crate::engine::Context;
+use crate::engine::cluster_defaults::with_cluster_defaults;
+use crate::engine::cluster_defaults::with_existing_defaults;
+use crate::engine::refusal_hints::create::create_refusal_error;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::intent::defaults::OmittedFlags;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::error::Kind;
+use crate::flags::backup::BackupReadFlags;
+use crate::flags::ensemble::EnsembleFlags;
+use crate::flags::file::is_standard_input;
+use crate::plan::create::preconditions::object_conflict;
+use crate::plan::restore::sizing::Setting;
+use crate::workflow::create::converge;
+use crate::workflow::create::options::CreateOptions;
+use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::workflow::restore::requirements;
+use crate::workflow::restore::requirements::ExplicitSettings;
+
+/// Reads the backup of `create --from` and passes it to `restore_first_disk`.
+pub(crate) async fn from_file(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    file: &Path,
+    reading: &BackupReadFlags,
+    desired: EnsembleFlags,
+    timeout: Duration,
+) -> Result<(Ensemble, String), Error> {
+    let ui = context.ui;
+    let texts = [&desired.change.config_file, &desired.change.pod_template];
+    if is_standard_input(file) && texts.into_iter().flatten().any(|it| is_standard_input(it)) {
+        return Err(Error::new(
+            Kind::Usage,
+            "only one flag can read standard input",
+        ));
+    }
+    let given = BackupSource::new(ui, file, &reading.endpoint).await?;
+    let unpacked = PreparedSnapshot::new(ui, &given, reading.allow_inexact)?;
+    let restored = Box::pin(restore_first_disk(
+        context, name, unpacked, desired, timeout,
+    ))
+    .await;
+    // Suggest the Role of `restore`, because that of `create` would not help.
+    restored.map_err(|error| Error {
+        lacks: None,
+        ..error.with_role("restore", true)
+    })
+}
+
+/// Writes the data to the first disk, unless an earlier run did. Returns the desired state and the
+/// UUID on the disk.
+async fn restore_first_disk(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    unpacked: PreparedSnapshot,
+    desired: EnsembleFlags,
+    timeout: Duration,
+) -> Result<(Ensemble, String), Error> {
+    let (ui, omitted) = (context.ui, desired.omitted());
+    let explicit = ExplicitSettings::of(&desired.change);
+    let ensemble = desired
+        .over(unpacked.stored_settings(ui, name)?)?
+        .with_single_bootstrap_server();
+    let ensemble = requirements::adapt_settings(ui, &unpacked.profile, &ensemble, &explicit)?;
+    let ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
+    requirements::require_references(context, &ensemble).await?;
+    ensemble.warnings().iter().for_each(|it| ui.warning(it));
+    let preflight = context
+        .cluster
+        .preflight(name, |there| {
+            with_existing_defaults(&ensemble, omitted, there)
+        })
+        .await?;
+    let ensemble = preflight.ensemble;
+    if let Some(refusal) = object_conflict(&ensemble, &preflight.existing) {
+        return Err(create_refusal_error(context, &ensemble, false, refusal));
+    }
+    if let Some(uuid) = context
+        .cluster
+        .awaits_create(&ensemble, &unpacked.mark)
+        .await?
+    {
+        ui.status("an earlier run filled the disk of server 1: continuing with that disk");
+        return Ok((ensemble, uuid));
+    }
+    let uuid = unpacked.write(context, &ensemble, timeout).await?;
+    Ok((ensemble, uuid))
+}
+
+/// Completes the settings for a `restore` that fills the first disk and starts no server.
+pub(crate) async fn settings_for_data(
+    context: &Context<'_>,
+    snapshot: &PreparedSnapshot,
+    ensemble: &Ensemble,
+    omitted: OmittedFlags,
+    is_storage_explicit: bool,
+) -> Result<Ensemble, Error> {
+    let explicit = ExplicitSettings(Vec::from_iter(
+        is_storage_explicit.then_some(Setting::Storage),
+    ));
+    let ensemble =
+        requirements::adapt_settings(context.ui, &snapshot.profile, ensemble, &explicit)?;
+    // Only a warning, because no server starts before `create`.
+    if let Err(missing) = requirements::require_references(context, &ensemble).await {
+        context.ui.warning(&missing.message);
+    }
+    with_cluster_defaults(context, ensemble, omitted).await
+}
+
+/// Creates an ensemble with this data, and waits for its quorum.
+pub(crate) async fn create(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    snapshot: PreparedSnapshot,
+    desired: EnsembleFlags,
+    timeout: Duration,
+) -> Result<Exit, Error> {
+    let (ensemble, uuid) = Box::pin(restore_first_disk(
+        context, name, snapshot, desired, timeout,
+    ))
+    .await?;
+    let options = CreateOptions {
+        name_only: false,
+        must_exist: false,
+        ..CreateOptions::for_resume(Some(uuid), timeout)
+    };
+    Box::pin(converge(context, ensemble, options)).await
+}

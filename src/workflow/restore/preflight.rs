@@ -1,0 +1,294 @@
+//! Checks and confirmation before all servers are stopped. Changes nothing.
+
+use std::path::Path;
+
+use futures::future::join_all;
+
+use crate::backup::manifest::Manifest;
+use crate::cluster::change::apply::options::ApplyOptions;
+use crate::engine::Context;
+use crate::engine::refusal_hints::create::create_refusal_error;
+use crate::engine::server_log::fold_log;
+use crate::ensemble::Ensemble;
+use crate::ensemble::Observed;
+use crate::ensemble::ServerId;
+use crate::ensemble::announcement::ChangeGoal;
+use crate::ensemble::formatting::count;
+use crate::ensemble::formatting::servers;
+use crate::ensemble::observed::Probe;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::file::write_error;
+use crate::manifest::restore;
+use crate::plan::create::preconditions::object_conflict;
+use crate::plan::restore::Refusal;
+use crate::rights::first_resource_name;
+use crate::rights::requirement::IfDenied;
+use crate::rights::requirement::NETWORK_POLICIES;
+use crate::rights::requirement::Need;
+use crate::workflow::create::permissions::CREATE_NEEDS;
+use crate::workflow::restore::permissions::IN_PLACE_NEEDS;
+use crate::workflow::restore::permissions::RESTORE_NEEDS;
+use crate::workflow::restore::znode_counts;
+use crate::zookeeper::election_log;
+use crate::zookeeper::election_log::Vote;
+
+/// Converts the planner's refusal, if any, into an error with hints.
+pub(super) fn check_refusal(
+    context: &Context<'_>,
+    refusal: Option<Refusal>,
+    seen: &Observed,
+    what: &str,
+) -> Result<(), Error> {
+    let Some(refusal) = refusal else {
+        return Ok(());
+    };
+    let name = &seen.name;
+    let status = format!("kubectl zk status {name}");
+    let force = |id| {
+        format!(
+            "if its node is gone, make sure that the machine is off, and then: kubectl delete pod {} --force",
+            name.pod(id)
+        )
+    };
+    let hints = match refusal {
+        Refusal::Runs(id) => vec![
+            format!(
+                "stop it: kubectl scale statefulset {} --replicas 0",
+                name.stateful_set(id)
+            ),
+            force(id),
+        ],
+        Refusal::Unreachable(id) => vec![status, force(id)],
+        Refusal::NoneLeft => vec![format!("kubectl zk restore {name} --from FILE")],
+        _ => vec![status],
+    };
+    let error = Error::new(
+        Kind::Refused,
+        format!("cannot {what} ensemble {name}: {refusal}"),
+    );
+    Err(hints
+        .iter()
+        .map(|it| context.in_namespace(it))
+        .fold(error, Error::hint))
+}
+
+/// Checks that the user can save copies to `folder` and start the servers again after stopping
+/// them.
+pub(super) async fn check_can_finish(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+
+    folder: &Path,
+) -> Result<(), Error> {
+    tempfile::tempfile_in(folder).map_err(|why| write_error(folder, why))?;
+    let is_needed = |it: &Need| {
+        it.without == IfDenied::Fails
+            && (it.resource != NETWORK_POLICIES || ensemble.network_policy)
+    };
+    for need in [RESTORE_NEEDS, CREATE_NEEDS, IN_PLACE_NEEDS]
+        .into_iter()
+        .flatten()
+        .filter(|it| is_needed(it))
+    {
+        let on = need.group_and_resource();
+        if !context
+            .cluster
+            .may(
+                need.right,
+                on,
+                first_resource_name(&ensemble.name, need.right, on),
+            )
+            .await?
+        {
+            let role = context.in_namespace("kubectl zk rbac create restore update delete");
+            let error = Error::new(
+                Kind::Refused,
+                format!(
+                    "nothing was changed; this right is missing: {}",
+                    need.rule()
+                ),
+            );
+            return Err(error.hint(format!("this Role has all that it takes: {role}")));
+        }
+    }
+    Box::pin(check_can_start(context, ensemble)).await
+}
+
+/// Checks for anything that would block `create` or the helper pods.
+async fn check_can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+    let preflight = context
+        .cluster
+        .preflight(&ensemble.name, |_| ensemble.clone())
+        .await?;
+    if let Some(refusal) = object_conflict(ensemble, &preflight.existing) {
+        return Err(create_refusal_error(context, ensemble, true, refusal));
+    }
+    let dry = ApplyOptions {
+        dry_run: true,
+        ..ApplyOptions::default()
+    };
+    match context
+        .cluster
+        .apply(ensemble, &preflight.objects, &preflight.versions, dry)
+        .await
+    {
+        Err(fault) if fault.is_conflict() => {
+            let back = context.in_namespace(&format!(
+                "first take the fields back: kubectl zk create {} --force-conflicts --no-wait",
+                ensemble.name
+            ));
+            return Err(Error::new(Kind::Refused, fault.to_string()).hint(back));
+        }
+        applied => applied?,
+    };
+    match context.cluster.admit(restore::swap_pod(ensemble, "")).await {
+        // Stopping the servers frees their share of the quota.
+        Err(fault) if fault.is_already_exists() || fault.to_string().contains("exceeded quota") => {
+            Ok(())
+        }
+        admitted => Ok(admitted?),
+    }
+}
+
+/// Describes the consequences of a restore for the confirmation prompt.
+pub(super) async fn restore_warning(
+    context: &Context<'_>,
+    seen: &Observed,
+    backup: &Manifest,
+    backs_up: bool,
+) -> String {
+    let mut top: Vec<_> = backup.top.iter().collect();
+    top.sort_by_key(|it| &it.path);
+    let top = top
+        .iter()
+        .map(|it| format!("  {}: {}\n", it.path, count(it.nodes, "node")));
+    let clients: u64 = seen.serving().map(|(_, it)| it.connections).sum();
+    let now = match seen.leader() {
+        Some((_, it)) => format!(
+            "the ensemble has {} nodes, as after transaction {}, and {}\n{}",
+            // A server counts the root twice.
+            it.znodes.saturating_sub(1),
+            it.zxid,
+            count(clients, "client"),
+            Box::pin(znode_counts::describe(context, seen)).await
+        ),
+        None => "no server leads\n".to_owned(),
+    };
+    let first = backup_notice(backs_up);
+    let when = Some(&backup.taken_at)
+        .filter(|it| !it.is_empty())
+        .map(|it| format!(" at {it}"))
+        .unwrap_or_default();
+    format!(
+        "the backup of {}{when} has {} nodes, as after transaction {}\n{}{now}{first}\nall servers stop, and all sessions end; server 1 keeps its old data aside, and the other disks are deleted\nALL THAT IS NOT IN THE BACKUP IS LOST.",
+        backup.name,
+        backup.nodes,
+        backup.zxid,
+        top.collect::<Vec<_>>().concat()
+    )
+}
+
+/// Describes the consequences of resuming after the point of no return. There is no way to tell
+/// whether servers have run since.
+pub(super) fn resume_warning(backs_up: bool) -> String {
+    format!(
+        "an earlier run was interrupted after the new data had arrived\n{}\nIF SERVERS HAVE RUN WITH THEIR OLD DATA SINCE, WHAT WAS WRITTEN TO THEM IS LOST.",
+        backup_notice(backs_up)
+    )
+}
+
+fn backup_notice(backs_up: bool) -> &'static str {
+    if backs_up {
+        "the ensemble is backed up to this machine first"
+    } else {
+        "NO BACKUP IS TAKEN FIRST"
+    }
+}
+
+/// Describes the consequences of `repair --quorum`.
+pub(super) async fn repair_warning(
+    context: &Context<'_>,
+    seen: &Observed,
+    aim: &ChangeGoal,
+) -> String {
+    let left = &seen.disks - &aim.servers;
+    let far = join_all(
+        left.iter()
+            .map(|id| describe_last_transaction(context, seen, *id)),
+    )
+    .await
+    .concat();
+    let left = servers(left.into_iter());
+    let lost = if aim.servers.is_empty() {
+        String::new()
+    } else {
+        format!(
+            "given up, with all data: {}\n",
+            servers(aim.servers.iter().copied())
+        )
+    };
+    format!(
+        "{far}{lost}all servers stop, and the data of {left} is copied to this machine; the ensemble continues with the newest, and all sessions end\nnothing can stop servers that still run behind a broken network: make sure that none does\nWRITES THAT ARE ON NONE OF THESE DISKS ARE LOST."
+    )
+}
+
+/// Describes a server's last transaction according to its log. Only the disk is authoritative, but
+/// it cannot be read until the server has stopped.
+async fn describe_last_transaction(context: &Context<'_>, seen: &Observed, id: ServerId) -> String {
+    let looking = seen
+        .members
+        .get(&id)
+        .filter(|it| matches!(it.probe, Probe::NotServing));
+    // An isolated server logs its vote once, followed only by connection failures.
+    let vote = async {
+        fold_log(context, looking?.pod.as_ref()?, |last, line| {
+            election_log::update_vote(last, id, line)
+        })
+        .await
+    };
+    match vote.await {
+        // A leader votes with the first zxid of its epoch, which belongs to no transaction.
+        Some(Vote { epoch, zxid }) if zxid.counter() == 0 => {
+            format!("server {id} is at epoch {epoch}, before its first transaction, by its log\n")
+        }
+        Some(Vote { epoch, zxid }) => {
+            format!("server {id} is at epoch {epoch}, transaction {zxid}, by its log\n")
+        }
+        None => {
+            format!("the last transaction of server {id} is not known until its disk is read\n")
+        }
+    }
+}
+
+/// Requires the user to type the ensemble's name. `--yes` alone is not enough.
+pub(super) fn confirm_by_name(
+    context: &Context<'_>,
+    seen: &Observed,
+    cost: &str,
+    confirm: Option<&str>,
+) -> Result<(), Error> {
+    let name = seen.name.as_str();
+    context.ui.warning(&format!(
+        "this replaces the data of ensemble {name} in namespace {}, context {}:\n{cost}",
+        seen.namespace, context.cluster.context
+    ));
+    let typed = match confirm {
+        Some(typed) => Some(typed.to_owned()),
+        None => context
+            .ui
+            .prompt("To go ahead, type the ensemble's name:")?,
+    };
+    match typed {
+        Some(typed) if typed == name => Ok(()),
+        Some(typed) => Err(Error::new(
+            Kind::Refused,
+            format!("nothing was changed: {typed:?} is not the ensemble's name"),
+        )),
+        None => Err(
+            Error::new(Kind::Refused, "nothing was changed").hint(format!(
+                "to go ahead without a question, add --yes --confirm {name}"
+            )),
+        ),
+    }
+}

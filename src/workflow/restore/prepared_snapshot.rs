@@ -1,0 +1,176 @@
+//! Prepares a full backup as a snapshot and writes it to an ensemble's first disk.
+
+use std::collections::BTreeMap;
+use std::fs::File;
+use std::time::Duration;
+
+use crate::backup::archive::Backup;
+use crate::backup::checksum;
+use crate::backup::error::ReadError;
+use crate::backup::manifest::Manifest;
+use crate::backup::reader::Dataset;
+use crate::backup::reader::Summary;
+use crate::backup::source::BackupSource;
+use crate::backup::temp_file::TempFile;
+use crate::engine::Context;
+use crate::engine::identity::new_uuid;
+use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::data_profile::DataProfile;
+use crate::ensemble::intent::defaults;
+use crate::ensemble::intent::service::Exposure;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::manifest::restore::FillParams;
+use crate::poll;
+use crate::ui::Ui;
+use crate::view::backup::FileView;
+use crate::view::backup::Source;
+use crate::workflow::restore::helper_pod::DiskHelper;
+use crate::workflow::restore::helper_pod::Ownership;
+use crate::workflow::restore::helper_pod::claim_lost_error;
+use crate::workflow::restore::helper_pod::with_rerun_hint;
+use crate::workflow::restore::volume_claim::prepare_claim;
+use crate::workflow::restore::volume_claim::require_name_free;
+use crate::zookeeper::snapshot::point_in_time::SnapshotSummary;
+use crate::zookeeper::snapshot::profiler::Profiler;
+use crate::zookeeper::snapshot::strip_sessions::SessionStripper;
+
+/// The snapshot that is written to the disk: the data without its sessions and ephemerals.
+pub(crate) struct PreparedSnapshot {
+    pub(super) manifest: Manifest,
+    pub(super) summary: Summary,
+    pub(super) profile: DataProfile,
+    digest: u64,
+    snapshot: File,
+    pub(super) file: FileView,
+    /// Identifies this data, so that a later run recognises a disk that already has it.
+    pub(super) mark: String,
+}
+
+impl PreparedSnapshot {
+    /// Reads the data, and refuses it unless it is exact and complete, or `allow_inexact` is set.
+    pub(crate) fn new(ui: &Ui, from: &BackupSource, allow_inexact: bool) -> Result<Self, Error> {
+        let unpacked = Dataset::open(ui, from).and_then(|it| Self::read(&it));
+        let unpacked = unpacked.map_err(|why| from.unrestorable(why))?;
+        unpacked.summary.require_restorable(ui, allow_inexact)?;
+        Ok(unpacked)
+    }
+
+    /// Like `new`, for a fresh capture. The mark is the tree's digest, because each capture of the
+    /// same znodes yields a different file.
+    pub(crate) fn from_capture(ui: &Ui, copy: Backup, allow_inexact: bool) -> Result<Self, Error> {
+        let from = BackupSource::from_path(copy.manifest.name.as_ref());
+        let unpacked =
+            Self::read(&Dataset::of_backup(ui, copy)).map_err(|why| from.unrestorable(why))?;
+        unpacked.summary.require_restorable(ui, allow_inexact)?;
+        let mark = format!("digest {:x}", unpacked.digest);
+        Ok(Self { mark, ..unpacked })
+    }
+
+    pub(super) fn read(dataset: &Dataset<'_>) -> Result<Self, ReadError> {
+        let mut profiler = Profiler::default();
+        let ((summary, digest), output) = checksum::write_hashed(TempFile::new()?, |output| {
+            let mut stripper = SessionStripper::new(output);
+            let summary = dataset.try_scan(|part| {
+                profiler.add(&part);
+                stripper.add(part)
+            })?;
+            Ok::<_, ReadError>((summary, stripper.finish()?))
+        })?;
+        let (snapshot, file) = output.into_file(format!("snapshot.{:x}", summary.zxid));
+        let manifest = summary.manifest.clone().unwrap_or_else(|| {
+            let exact = SnapshotSummary {
+                contents: summary.contents.clone(),
+                sessions: 0,
+                zxid: summary.zxid,
+                digest,
+            };
+            Manifest::new(Source::of_file(&summary.name), &exact, None, file.clone())
+        });
+        Ok(Self {
+            manifest,
+            profile: DataProfile {
+                largest_transaction: summary.diagnosis.largest_transaction,
+                ..profiler.finish()
+            },
+            summary,
+            digest,
+            snapshot: snapshot.finish()?,
+            mark: file.sha256.clone(),
+            file,
+        })
+    }
+
+    /// Returns the settings stored in the backup. Drops the exposure and annotations, so that the
+    /// original's clients do not reach the new ensemble under the same names and addresses.
+    pub(crate) fn stored_settings(&self, ui: &Ui, name: &EnsembleName) -> Result<Ensemble, Error> {
+        let Some(known) = self.manifest.ensemble.clone() else {
+            ui.warning("the settings of the former ensemble are not in the backup: those of `create` are taken");
+            return Ok(Ensemble::new(name.clone()));
+        };
+        let known: Ensemble = serde_json::from_value(known).map_err(|why| {
+            let error = Error::new(Kind::Usage, "cannot read the settings in the backup");
+            error
+                .caused_by(why)
+                .hint("leave them out: `restore` with --default-settings")
+        })?;
+        Ok(Ensemble {
+            name: name.clone(),
+            image: defaults::image_from_backup(&known.image).to_owned(),
+            service: Exposure::default(),
+            annotations: BTreeMap::new(),
+            ..known
+        })
+    }
+
+    /// Sends the snapshot to the first disk. With `beside`, it is staged next to the existing data.
+    pub(super) async fn send(
+        &self,
+        fill: &DiskHelper<'_>,
+        uuid: &str,
+        beside: Option<u32>,
+    ) -> Result<(), Error> {
+        let filling = FillParams {
+            uuid,
+            beside,
+            zxid: self.summary.zxid,
+            now: fill.context.cluster.now(),
+            size: self.file.size,
+            sha256: &self.file.sha256,
+        };
+        Box::pin(fill.upload(&filling, &self.snapshot)).await
+    }
+
+    /// Creates, fills and marks the first disk. Returns the new ensemble's UUID.
+    pub(crate) async fn write(
+        self,
+        context: &Context<'_>,
+        ensemble: &Ensemble,
+        timeout: Duration,
+    ) -> Result<String, Error> {
+        let uuid = new_uuid()?;
+        let fill = DiskHelper::new(context, ensemble, Ownership::Claim(&uuid), timeout);
+        let claim = prepare_claim(&fill, &uuid).await?;
+        self.send(&fill, &uuid, None).await?;
+        // A `create` that started before the disk existed has not seen it.
+        require_name_free(context, &ensemble.name, &claim).await?;
+        let mark = || async {
+            let marked = context
+                .cluster
+                .mark_filled(&claim, ensemble, &uuid, &self.mark);
+            Ok::<_, Error>(marked.await?)
+        };
+        if !poll::until(fill.time_left(), mark)
+            .await
+            .map_err(with_rerun_hint)?
+        {
+            return Err(claim_lost_error(&claim));
+        }
+        context.ui.status(&format!(
+            "the disk of server 1 has {} nodes of {}, as after transaction {}",
+            self.profile.znodes, self.manifest.name, self.manifest.zxid
+        ));
+        Ok(uuid)
+    }
+}

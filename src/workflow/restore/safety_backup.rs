@@ -1,0 +1,46 @@
+//! Backs an ensemble up before its data is replaced.
+
+use std::path::Path;
+use std::time::Duration;
+
+use jiff::Timestamp;
+
+use crate::backup::capture::BackupCapture;
+use crate::backup::capture::require_exact;
+use crate::backup::capture::require_leaders_digest;
+use crate::backup::destination::BackupDestination;
+use crate::backup::destination::DestinationOptions;
+use crate::engine::Context;
+use crate::ensemble::EnsembleName;
+use crate::error::Error;
+use crate::workflow::restore::permissions::RESTORE_NEEDS;
+
+/// Writes an exact backup to `folder`, under a name that `backup --keep` never deletes.
+pub(super) async fn take(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    folder: &Path,
+    timeout: Duration,
+) -> Result<(), Error> {
+    let now = Timestamp::now();
+    let options = DestinationOptions {
+        path: folder.to_owned(),
+        suffix: "-before-restore",
+        ..DestinationOptions::default()
+    };
+    let mut destination = BackupDestination::new(context.ui, &options, name.as_str(), now).await?;
+    let capture = BackupCapture {
+        context,
+        name,
+        needs: RESTORE_NEEDS,
+        folder: &destination.temp_dir,
+        now,
+    };
+    let mut backup = capture.copy_leader(timeout).await?;
+    // Only a backup that fails the checks below is ever left unwritten.
+    if destination.write(&mut backup, now).await?.is_some() {
+        destination.print_summary(&backup.manifest);
+    }
+    require_leaders_digest(&backup)?;
+    require_exact(&backup)
+}

@@ -1,0 +1,341 @@
+//! `restore --path`: restores a znode and its descendants into a running ensemble.
+
+use std::time::Duration;
+
+use crate::backup::reader;
+use crate::backup::source::BackupSource;
+use crate::cluster::server::access::ServerSession;
+use crate::engine::Context;
+use crate::engine::session;
+use crate::engine::target::not_found_for_verb;
+use crate::ensemble::Chroot;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::data_profile::DataProfile;
+use crate::ensemble::formatting;
+use crate::ensemble::observed::Intent;
+use crate::ensemble::shell;
+use crate::error::Error;
+use crate::error::Exit;
+use crate::error::Kind;
+use crate::plan::restore::sizing::Severity;
+use crate::poll;
+use crate::ui::Progress;
+use crate::workflow::restore::existing_znodes::ZnodeScanner;
+use crate::workflow::restore::helper_pod::with_rerun_hint;
+use crate::workflow::restore::permissions::RESTORE_NEEDS;
+use crate::workflow::restore::requirements;
+use crate::zookeeper::error::Code;
+use crate::zookeeper::error::SessionError;
+use crate::zookeeper::message::multi::Batch;
+use crate::zookeeper::snapshot::profiler::Profiler;
+use crate::zookeeper::snapshot::subtree_restore::DesiredZnode;
+use crate::zookeeper::snapshot::subtree_restore::Op;
+use crate::zookeeper::snapshot::subtree_restore::SubtreeSelector;
+use crate::zookeeper::snapshot::subtree_restore::ZnodeState;
+use crate::zookeeper::snapshot::subtree_restore::is_below;
+use crate::zookeeper::snapshot::subtree_restore::plan_ops;
+use crate::zookeeper::snapshot::znode::parent;
+
+/// The batch size in bytes, unless a single znode is larger. Servers accept at most 1 MiB by
+/// default.
+const MAX_BATCH_BYTES: usize = 256 << 10;
+
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The largest gap in a sequential znode counter that is filled. A larger one takes minutes and
+/// uses space on the servers' disks.
+const MAX_SEQUENCE_GAP: u32 = 1_000_000;
+
+pub(crate) struct SubtreeOptions {
+    pub(crate) name: EnsembleName,
+    /// The destination path, if it differs from the path in the backup.
+    pub(crate) to: Option<Chroot>,
+    pub(crate) overwrite: bool,
+    pub(crate) allow_inexact: bool,
+    pub(crate) timeout: Duration,
+}
+
+pub(crate) async fn run(
+    context: &Context<'_>,
+    options: &SubtreeOptions,
+    backup: &BackupSource,
+    from: &Chroot,
+) -> Result<Exit, Error> {
+    let to = options.to.as_ref().unwrap_or(from);
+    let wanted = read_desired_znodes(context, options, backup, [from, to])?;
+    let mut session = open(context, options).await?;
+    let mut look = ZnodeScanner {
+        session: &mut session,
+        progress: Progress::new(context.ui),
+        with_data: options.overwrite,
+        ephemeral: None,
+    };
+    let there = look.scan(&wanted).await.map_err(scan_error)?;
+    let ephemeral = look.ephemeral.take();
+    drop(look);
+    require_parent(context, options, &mut session, &wanted[0], there[0]).await?;
+    // The session would expire while the user considers the prompt.
+    let _ = session.close().await;
+    if let Some(path) = ephemeral {
+        let text = format!(
+            "nothing was restored: node {path} is ephemeral now, and its data would end with a client's session"
+        );
+        return Err(Error::new(Kind::Refused, text).hint("stop that client first, or use --to"));
+    }
+    let others = count(&there, |it| matches!(it, ZnodeState::Differs(..)));
+    let deeds = skip_large_sequence_gaps(context, plan_ops(&wanted, &there));
+    require_max_buffer(context, options, &deeds).await?;
+    confirm_overwrite(context, options, others)?;
+    let work = async {
+        let mut session = open(context, options).await?;
+        apply_ops(context, &mut session, &deeds).await?;
+        // A failure to close the session does not affect the result.
+        let _ = session.close().await;
+        Ok::<_, Error>(())
+    };
+    let done = tokio::select! {
+        done = tokio::time::timeout(options.timeout, work) => done,
+        ended = poll::signal() => return Err(with_rerun_hint(ended.into())),
+    };
+    let late = |_| Error::new(Kind::Deadline, "could not restore all nodes in time");
+    done.map_err(late).map_err(with_rerun_hint)??;
+    let created = count(&there, |it| *it == ZnodeState::Missing);
+    let is_root = usize::from(wanted[0].path.is_empty());
+    let rest = there.len() - created - others - is_root;
+    context.ui.status(&format!(
+        "ensemble/{}: nodes created: {created}, overwritten: {others}, left as they are: {rest}",
+        options.name
+    ));
+    Ok(Exit::Success)
+}
+
+fn count(there: &[ZnodeState], is: impl Fn(&ZnodeState) -> bool) -> usize {
+    there.iter().filter(|it| is(it)).count()
+}
+
+/// Reads the znodes to restore from the backup, mapped to their destination paths.
+fn read_desired_znodes(
+    context: &Context<'_>,
+    options: &SubtreeOptions,
+    backup: &BackupSource,
+    paths: [&Chroot; 2],
+) -> Result<Vec<DesiredZnode>, Error> {
+    let [from, to] = paths.map(|it| it.path().unwrap_or_default());
+    if from != to && format!("{to}/").starts_with("/zookeeper/") {
+        let text = format!("{to} is ZooKeeper's own: nothing is restored there");
+        return Err(Error::new(Kind::Refused, text));
+    }
+    let mut picker = SubtreeSelector::new(from, to);
+    let mut profiler = Profiler::default();
+    let summary = reader::scan(context.ui, backup, |part| {
+        profiler.add(&part);
+        picker.part(part);
+    })?;
+    summary.require_restorable(context.ui, options.allow_inexact)?;
+    let name = backup.name();
+    if picker.nodes.iter().all(|node| node.is_ancestor) {
+        let node = if from.is_empty() { "/" } else { from };
+        let has_root = picker.nodes.iter().any(|node| node.path.is_empty());
+        let below = if has_root { "below " } else { "" };
+        let text = format!("{name} has no node {below}{node} to restore");
+        return Err(Error::new(Kind::NotFound, text)
+            .hint("nodes that end with their session, and ZooKeeper's own, are never restored"));
+    }
+    if 0 < picker.ephemerals {
+        let count = picker.ephemerals;
+        context.ui.status(&format!(
+            "nodes left out, as they end with their session: {count}"
+        ));
+    }
+    if from.is_empty() && picker.has_quotas {
+        context
+            .ui
+            .warning("the quotas below /zookeeper/quota are not restored with --path");
+    }
+    for application in profiler.finish().applications {
+        let root = application.path().trim_end_matches('/');
+        if let Some(text) = application
+            .partial_restore_warning()
+            .filter(|_| is_below(to, root) || is_below(root, to))
+        {
+            context.ui.warning(&text);
+        }
+    }
+    Ok(picker.nodes)
+}
+
+/// Refuses before the first write if a request would exceed `jute.maxbuffer`. That is known only for the plugin's own ensembles.
+async fn require_max_buffer(
+    context: &Context<'_>,
+    options: &SubtreeOptions,
+    deeds: &[Op<'_>],
+) -> Result<(), Error> {
+    let Some(largest) = deeds
+        .iter()
+        .max_by_key(|it| it.size())
+        .filter(|it| MAX_BATCH_BYTES < it.size())
+    else {
+        return Ok(());
+    };
+    let Ok((Intent::Known(ensemble), _)) = context.cluster.intent(&options.name).await else {
+        return Ok(());
+    };
+    let data = DataProfile {
+        largest_znode: (largest.size() as u64, formatting::abridged(largest.path())),
+        ..DataProfile::default()
+    };
+    requirements::require_settings(context, &data, &ensemble, Severity::Unusable)
+}
+
+/// Opens a session, as the superuser if the password is readable, because ACLs may exclude everyone
+/// else.
+async fn open(context: &Context<'_>, options: &SubtreeOptions) -> Result<ServerSession, Error> {
+    let seen = context.cluster.observe_pods(&options.name).await?;
+    let Some(seen) = seen else {
+        return Err(not_found_for_verb(context, &options.name, RESTORE_NEEDS).await);
+    };
+    let password = match context.cluster.password(&options.name).await {
+        Err(fault) if !fault.is_forbidden() && !fault.is_not_found() => return Err(fault.into()),
+        password => password.ok(),
+    };
+    // Only the plugin's own ensembles have that password, and their servers never run standalone.
+    if password.is_none() || seen.maker.is_some() {
+        let action = format!("restore nodes to ensemble {}", options.name);
+        session::refuse_standalone(context, &seen, &action).await?;
+    }
+    session::open_any_session(context, &seen, password.as_ref(), REQUEST_TIMEOUT).await
+}
+
+/// With `--to`, the parent znode must already exist, because the backup does not define it.
+async fn require_parent(
+    context: &Context<'_>,
+    options: &SubtreeOptions,
+    session: &mut ServerSession,
+    first: &DesiredZnode,
+    there: ZnodeState,
+) -> Result<(), Error> {
+    let above = parent(&first.path).unwrap_or_default();
+    if there != ZnodeState::Missing || above.is_empty() {
+        return Ok(());
+    }
+    if session.exists(above).await.map_err(scan_error)?.is_some() {
+        return Ok(());
+    }
+    let create = format!(
+        "kubectl zk connection-string {} --chroot {} --create-chroot",
+        options.name,
+        shell::quote(above)
+    );
+    let error = Error::new(Kind::NotFound, format!("the node {above} does not exist"));
+    Err(error.hint(format!("create it: {}", context.in_namespace(&create))))
+}
+
+fn confirm_overwrite(
+    context: &Context<'_>,
+    options: &SubtreeOptions,
+    others: usize,
+) -> Result<(), Error> {
+    if others == 0 {
+        return Ok(());
+    }
+    let question = format!(
+        "Overwrite the data of {} of ensemble {} in namespace {}, context {}, with older data? Access lists stay.",
+        formatting::count(others, "node"),
+        options.name,
+        context.cluster.namespace,
+        context.cluster.context
+    );
+    if context.ui.confirm(&question)? {
+        Ok(())
+    } else {
+        Err(Error::new(Kind::Refused, "nothing was restored"))
+    }
+}
+
+/// Drops, with a warning, the sequence counter adjustments that would take too long.
+fn skip_large_sequence_gaps<'a>(context: &Context<'_>, mut deeds: Vec<Op<'a>>) -> Vec<Op<'a>> {
+    deeds.retain(|deed| {
+        let times = deed.times();
+        if MAX_SEQUENCE_GAP < times {
+            let above = parent(deed.path()).filter(|above| !above.is_empty());
+            context.ui.warning(&format!(
+                "the numbers of sequential nodes below {} begin again: {times} are missing, which would take too long",
+                above.unwrap_or("/")
+            ));
+        }
+        times <= MAX_SEQUENCE_GAP
+    });
+    deeds
+}
+
+/// Sends the operations in batches that fit the server's request limit.
+async fn apply_ops(
+    context: &Context<'_>,
+    session: &mut ServerSession,
+    deeds: &[Op<'_>],
+) -> Result<(), Error> {
+    let mut progress = Progress::new(context.ui);
+    let all: u64 = deeds.iter().map(|deed| u64::from(deed.times())).sum();
+    let (mut batch, mut paths, mut done) = (Batch::default(), Vec::new(), 0_u64);
+    for deed in deeds {
+        for _ in 0..deed.times() {
+            if MAX_BATCH_BYTES < batch.size() + deed.size() {
+                send(session, &batch, &paths).await?;
+                (batch, paths) = (Batch::default(), Vec::new());
+                progress.count("written", || format!("{}%", done * 100 / all));
+            }
+            deed.add(&mut batch);
+            paths.resize(batch.count(), deed.path());
+            done += 1;
+        }
+    }
+    send(session, &batch, &paths).await
+}
+
+/// `paths` holds the znode path of each request in the batch.
+async fn send(session: &mut ServerSession, batch: &Batch, paths: &[&str]) -> Result<(), Error> {
+    if paths.is_empty() {
+        return Ok(());
+    }
+    match session.multi(batch).await {
+        Ok(None) => Ok(()),
+        Ok(Some((index, code))) => {
+            let path = paths.get(index).copied().unwrap_or_default();
+            Err(rejected_znode_error(path, code))
+        }
+        Err(why) => {
+            let text = "not all nodes were restored; those that were stay";
+            let error =
+                Error::new(Kind::Cluster, text).caused_by(session::describe_session_error(why));
+            let error = with_rerun_hint(error);
+            Err(match batch.count() {
+                2.. => error,
+                _ => error.hint(format!(
+                    "node {} is large: do the servers have the jute.maxbuffer that the others had?",
+                    paths[0]
+                )),
+            })
+        }
+    }
+}
+
+/// Builds the error for a rejected znode, which fails its whole batch.
+fn rejected_znode_error(path: &str, code: Code) -> Error {
+    let text = format!("cannot restore node {path}; what was restored before stays");
+    let error = Error::new(Kind::Cluster, text).caused_by(SessionError::from(code));
+    match code {
+        Code::NodeExists | Code::NoNode | Code::BadVersion => {
+            error.hint("someone changed it meanwhile: run the same command again")
+        }
+        Code::NoAuth => error.hint(
+            "the superuser may write it: its password is read with the right to get secrets, and servers learn a new one when they restart",
+        ),
+        Code::InvalidAcl => error.hint("these servers do not know a scheme of its ACL, such as sasl: see \"Logins\" in docs/backup.md"),
+        _ => error,
+    }
+}
+
+fn scan_error(why: SessionError) -> Error {
+    let text = "cannot see which nodes exist; nothing was changed";
+    Error::new(Kind::Cluster, text).caused_by(session::describe_session_error(why))
+}

@@ -1,0 +1,221 @@
+//! Selects the newest data from the disks of stopped servers, and saves a local copy of each disk.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::path::PathBuf;
+
+use jiff::Timestamp;
+use tempfile::NamedTempFile;
+
+use crate::backup::error::ReadError;
+use crate::backup::flaw::Flaw;
+use crate::backup::format::Format;
+use crate::backup::reader::Dataset;
+use crate::backup::source::BackupSource;
+use crate::ensemble::ServerId;
+use crate::ensemble::shell;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::flags::file::write_error;
+use crate::manifest::restore;
+use crate::plan::restore::sizing::Severity;
+use crate::plan::restore::surviving_disks;
+use crate::plan::restore::surviving_disks::DiskState;
+use crate::plan::restore::surviving_disks::Logs;
+use crate::workflow::restore::helper_pod::DiskHelper;
+use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::workflow::restore::requirements;
+
+/// The data read from one server's disk.
+pub(super) struct Survivor {
+    id: ServerId,
+    pub(super) epoch: u32,
+    pub(super) data: PreparedSnapshot,
+    copy: PathBuf,
+}
+
+enum Disk {
+    Empty,
+    Unreadable(Error),
+    Data(Box<Survivor>),
+}
+
+impl Survivor {
+    fn state(&self) -> DiskState {
+        let zxid = self.data.summary.zxid;
+        // A restored server has no log before its first client. A restore raises the epoch far beyond that of its data.
+        let is_restored = (zxid >> 32) + restore::EPOCH_MARGIN <= i64::from(self.epoch);
+        let logs = match &self.data.summary.diagnosis.flaws[..] {
+            [] => Logs::Complete,
+            [Flaw::NoLog] if is_restored => Logs::Plausible,
+            flaws if 0 < zxid && flaws.iter().all(Flaw::follows_from_crash) => Logs::Plausible,
+            _ => Logs::Damaged,
+        };
+        DiskState {
+            id: self.id,
+            epoch: self.epoch,
+            zxid,
+            logs,
+        }
+    }
+}
+
+/// Returns the newest data by epoch and then zxid, as an election would (ZooKeeper:
+/// `FastLeaderElection.totalOrderPredicate`).
+pub(super) async fn newest_survivor(
+    fill: &DiskHelper<'_>,
+    ids: &BTreeSet<ServerId>,
+    folder: &Path,
+) -> Result<Survivor, Error> {
+    let uuid = fill.context.cluster.uuid(&fill.ensemble.name).await?;
+    let mut states: Vec<DiskState> = Vec::new();
+    let mut newest: Option<Survivor> = None;
+    let mut unreadable: Option<(ServerId, Error)> = None;
+    for &id in ids {
+        match read_disk(fill, id, &uuid, folder).await? {
+            Disk::Empty => fill.context.ui.status(&format!("server {id} has no data")),
+            Disk::Unreadable(error) => unreadable = unreadable.or(Some((id, error))),
+            Disk::Data(survivor) => {
+                states.push(survivor.state());
+                newest = [*survivor]
+                    .into_iter()
+                    .chain(newest)
+                    .max_by_key(|it| (it.epoch, it.data.summary.zxid));
+            }
+        }
+    }
+    // Giving up a disk deletes it, so that is offered only if another disk has complete data.
+    let with_ways_on = |error: Error, id: ServerId| {
+        let has_other = states
+            .iter()
+            .any(|it| it.id != id && it.logs == Logs::Complete);
+        let give_up = has_other.then(|| {
+            format!("or keep its copy, and continue with another server's data: add --lost {id}")
+        });
+        give_up.into_iter().fold(error, Error::hint)
+    };
+    if let Some((id, error)) = unreadable {
+        return Err(with_ways_on(error, id));
+    }
+    let newest =
+        newest.ok_or_else(|| Error::new(Kind::Refused, "no disk that is left has any data"))?;
+    if let Some(id) = surviving_disks::in_doubt(&newest.state(), &states) {
+        let text = format!(
+            "server {id} may have had the newest data, but its logs are missing or damaged"
+        );
+        let partial = "a copy that may lack data needs --allow-inexact";
+        return Err(with_ways_on(
+            manual_choice_error(fill, &text).hint(partial),
+            id,
+        ));
+    }
+    let (context, profile) = (fill.context, &newest.data.profile);
+    requirements::require_settings(context, profile, fill.ensemble, Severity::Fatal).map_err(|error| {
+        let inexact = if newest.state().logs == Logs::Complete { "" } else { " --allow-inexact" };
+        let create = format!(
+            "a new ensemble gets the default settings, and those that the data needs: kubectl zk create NAME --from {}{inexact}",
+            shell::quote(&newest.copy.to_string_lossy())
+        );
+        // `update` is refused while the repair is unfinished.
+        let undo = context.in_namespace(&format!("kubectl zk restore {} --undo", fill.ensemble.name));
+        let update = format!("to keep this ensemble, run {undo}, which may report that the servers crash, and then: {}", requirements::update_command(context, profile, fill.ensemble));
+        Error { hints: vec![context.in_namespace(&create), update], ..error }
+    })?;
+    requirements::warn_of_applications(context.ui, profile);
+    fill.context.ui.status(&format!(
+        "the ensemble continues with the data of server {}",
+        newest.id
+    ));
+    Ok(newest)
+}
+
+/// Builds the error for cases in which only the user can decide which data is correct.
+pub(super) fn manual_choice_error(fill: &DiskHelper<'_>, why: &str) -> Error {
+    let restore = fill.context.in_namespace(&format!(
+        "kubectl zk restore {} --from FILE",
+        fill.ensemble.name
+    ));
+    Error::new(Kind::Refused, why).hint(format!(
+        "choose one of the copies, or a backup, yourself: {restore}"
+    ))
+}
+
+/// Copies a disk into `folder`, and reads the copy.
+async fn read_disk(
+    fill: &DiskHelper<'_>,
+    id: ServerId,
+    uuid: &str,
+    folder: &Path,
+) -> Result<Disk, Error> {
+    let (ui, time) = (fill.context.ui, Timestamp::now().strftime("%Y%m%d-%H%M%S"));
+    let path = folder.join(format!(
+        "{}-{time}.tgz",
+        fill.ensemble.name.stateful_set(id)
+    ));
+    let mut copy = NamedTempFile::new_in(folder).map_err(|why| write_error(&path, why))?;
+    fill.download(id, uuid, copy.as_file_mut()).await?;
+    let source =
+        BackupSource::from_file(&path, copy.reopen().map_err(|why| write_error(&path, why))?);
+    let data = Dataset::open(ui, &source).and_then(|it| PreparedSnapshot::read(&it));
+    let is_empty = match &data {
+        Ok(it) => {
+            it.summary.zxid == 0
+                && it.summary.diagnosis.current_epoch == 0
+                && it.summary.diagnosis.flaws == [Flaw::NoLog]
+        }
+        // A tar archive without entries is only zeros.
+        Err(why) => matches!(
+            why,
+            ReadError::NoData(_) | ReadError::Content(_, Format::Zeros)
+        ),
+    };
+    if is_empty {
+        return Ok(Disk::Empty);
+    }
+    copy.persist(&path)
+        .map_err(|why| write_error(&path, why.error))?;
+    let what = format!(
+        "cannot read the data of server {id}, of which a copy is in {}",
+        path.display()
+    );
+    let data = match data {
+        Ok(data) => data,
+        Err(why) if why.is_damage() => {
+            let restore = format!(
+                "to restore other data: kubectl zk restore {} --from FILE",
+                fill.ensemble.name
+            );
+            let error = why
+                .explain(what, &path)
+                .hint(fill.context.in_namespace(&restore));
+            return Ok(Disk::Unreadable(Error {
+                kind: Kind::Refused,
+                ..error
+            }));
+        }
+        Err(why) => return Err(why.explain(what, &path)),
+    };
+    let diagnosis = &data.summary.diagnosis;
+    for remark in diagnosis
+        .warnings
+        .iter()
+        .cloned()
+        .chain(diagnosis.flaws.iter().map(Flaw::to_string))
+    {
+        ui.warning(&format!("the disk of server {id}: {remark}"));
+    }
+    let epoch = diagnosis
+        .current_epoch
+        .max(u32::try_from(data.summary.zxid >> 32).unwrap_or(0));
+    let (zxid, nodes) = (&data.manifest.zxid, data.manifest.nodes);
+    ui.status(&format!(
+        "server {id} is at epoch {epoch}, transaction {zxid}, with {nodes} nodes; a copy is in {}",
+        path.display()
+    ));
+    Ok(Disk::Data(Box::new(Survivor {
+        id,
+        epoch,
+        data,
+        copy: path,
+    })))
+}

@@ -1,0 +1,98 @@
+//! Creates the claim that a backup is restored to, or takes over the claim of an interrupted run.
+
+use crate::cluster::change::restore::RestoreClaimState;
+use crate::engine::Context;
+use crate::ensemble::EnsembleName;
+use crate::error::Error;
+use crate::error::Kind;
+use crate::manifest::restore;
+use crate::poll;
+use crate::workflow::restore::helper_pod::DiskHelper;
+use crate::workflow::restore::helper_pod::with_rerun_hint;
+
+/// Creates or takes over the first claim and returns its name. Fails if any other object has the
+/// ensemble's name.
+pub(super) async fn prepare_claim(fill: &DiskHelper<'_>, uuid: &str) -> Result<String, Error> {
+    let (context, name) = (fill.context, &fill.ensemble.name);
+    let Some(claim) = restore::claim(fill.ensemble, uuid) else {
+        let why = "its data was not on disks, but in its pods";
+        return Err(refused(name, why).hint("give it disks: --storage SIZE"));
+    };
+    let disk = claim.metadata.name.clone().unwrap_or_default();
+    require_name_free(context, name, &disk).await?;
+    let prepare = || async {
+        let prepared = context.cluster.prepare_disk(&claim).await?;
+        if prepared == RestoreClaimState::Changing {
+            context.cluster.release_deleted_claim(name).await?;
+        }
+        Ok::<_, Error>(Some(prepared).filter(|it| *it != RestoreClaimState::Changing))
+    };
+    let prepared = poll::until(fill.time_left(), prepare)
+        .await
+        .map_err(with_rerun_hint)?;
+    let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
+    match prepared {
+        RestoreClaimState::Acquired | RestoreClaimState::Changing => {
+            // A concurrent `create` either sees the disk or is detected here.
+            require_name_free(context, name, &disk).await?;
+            Ok(disk)
+        }
+        RestoreClaimState::Filled => {
+            let create = context.in_namespace(&format!("kubectl zk create {name}"));
+            Err(refused(name, &format!("its disk {disk} has data already"))
+                .hint(format!("create the ensemble from it: {create}"))
+                .hint("or choose another name")
+                .hint(format!("or, if nobody needs that data any more: {delete}")))
+        }
+        RestoreClaimState::Mismatched => {
+            let why = format!("its disk {disk} was begun with another size or StorageClass");
+            let mut error = refused(name, &why);
+            // The pod may belong to a restore that is still running, so deleting it is left to the user.
+            if context.cluster.helper_pod(name).await?.is_some() {
+                let pod =
+                    context.in_namespace(&format!("kubectl delete pod {}", name.restore_pod()));
+                error = error.hint(format!(
+                    "if no other restore is running, first delete the pod that uses the disk: {pod}"
+                ));
+            }
+            Err(error.hint(format!(
+                "delete it, and run the same command again: {delete}"
+            )))
+        }
+        RestoreClaimState::Unknown => {
+            let why = format!("PersistentVolumeClaim {disk} exists, and is not known to be empty");
+            Err(refused(name, &why).hint("choose another name"))
+        }
+    }
+}
+
+/// Fails if the ensemble has any object other than `disk`.
+pub(super) async fn require_name_free(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    disk: &str,
+) -> Result<(), Error> {
+    let things = context.cluster.owned_objects(name).await?;
+    let Some(other) = things.iter().find(|thing| thing.name != disk) else {
+        return Ok(());
+    };
+    let why = format!("{other} exists, and no existing data is replaced");
+    let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
+    let change = context.cluster.announced(name).await.ok().flatten();
+    if let Some(finish) = change.and_then(|it| it.aim.command(name)) {
+        let finish = context.in_namespace(&finish);
+        return Err(refused(name, &why)
+            .hint(format!(
+                "a change of it is not finished; to finish that: {finish}"
+            ))
+            .hint("or choose another name"));
+    }
+    Err(refused(name, &why)
+        .hint("choose another name")
+        .hint(format!("or, if nobody needs its data any more: {delete}")))
+}
+
+fn refused(name: &EnsembleName, why: &str) -> Error {
+    let text = format!("cannot restore ensemble {name}: {why}");
+    Error::new(Kind::Refused, text)
+}
