@@ -1,6 +1,7 @@
-//! The driver: observes the ensemble, gets the next step from a planner, performs it, and repeats.
-//! It prints each step before performing it, and the reason for each wait.
+//! The driver: previews and runs the planners that change a running ensemble, and prints the reason
+//! for each wait. `control_loop` is the part that a restore shares.
 
+pub(crate) mod control_loop;
 mod endpoints;
 mod observation;
 mod state;
@@ -15,6 +16,9 @@ use crate::cluster::change::announcement::FenceScope;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::observe::poller::Decided;
 use crate::engine::Context;
+use crate::engine::driver::control_loop::Decision;
+use crate::engine::driver::control_loop::Reconciler;
+use crate::engine::driver::control_loop::reconcile;
 use crate::engine::driver::observation::DriverPoller;
 use crate::engine::driver::state::DriverState;
 use crate::engine::driver::state::show_wait_reason;
@@ -51,9 +55,6 @@ use crate::view::steps::StepsView;
 
 /// How long a transient refusal is retried, for example during an election or a server's restart.
 const TRANSIENT_GRACE: Duration = Duration::from_secs(10);
-
-/// The delay after an unconfirmed step. Each attempt opens a session, which is a write.
-const RETRY_DELAY: Duration = Duration::from_secs(1);
 
 /// The maximum age of an observation on which a reconfig is based. It is shorter than the time for
 /// which the member list must be stable before a server is stopped, so by then any reconfig decided
@@ -127,74 +128,33 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
     }
 
     /// Runs the plan until it completes or another change preempts it.
-    pub(crate) async fn run(&self, taken: &ChangeLease<'_>) -> Result<DriveResult, Error> {
-        let began = Instant::now();
-        let progress = RefCell::new(Progress::new(self.context.ui));
-        let memory = RefCell::new(DriverState::default());
+    pub(crate) async fn run(&self, lease: &ChangeLease<'_>) -> Result<DriveResult, Error> {
+        let state = RefCell::new(DriverState::default());
         let pace = Pace::with_notifications(self.context.cluster.watch_pods(self.name));
-        let look = DriverPoller::new(self.context, self.name);
-        let decide = |seen: &Observed| {
-            let memory = &mut *memory.borrow_mut();
-            memory.record_observation(seen, began);
-            (self.next)(seen, &memory.run)
+        let reconciler = EnsembleReconciler {
+            drive: self,
+            lease,
+            pace: &pace,
+            state: &state,
+            poller: DriverPoller::new(self.context, self.name),
+            progress: RefCell::new(Progress::new(self.context.ui)),
+            began: Instant::now(),
         };
-        let step = || async {
-            let Some(decided) = look
-                .observe_and_decide(&memory, pace.is_quiet(), decide)
-                .await?
-            else {
-                return Ok(None);
-            };
-            let Decided { seen, looked, next } = decided;
-            pace.record_state(stage_fingerprint(&seen));
-            let next = self.check_lease(taken, &seen, next).await;
-            if !matches!(next, Next::Refuse(_)) {
-                memory.borrow_mut().refused_since = None;
-            }
-            match next {
-                Next::Done => Ok(Some(seen)),
-                Next::Wait(reason) => {
-                    require_probe_permission(self.context, &seen).await?;
-                    if reason.may_end_soon(&seen) {
-                        pace.expect_change();
-                    }
-                    show_wait_reason(&memory, &progress, &seen, reason.to_string());
-                    Ok(None)
-                }
-                Next::Refuse(refusal) => {
-                    show_wait_reason(&memory, &progress, &seen, refusal.to_string());
-                    let since = *memory
-                        .borrow_mut()
-                        .refused_since
-                        .get_or_insert_with(Instant::now);
-                    if refusal.is_transient() && since.elapsed() < TRANSIENT_GRACE {
-                        Ok(None)
-                    } else {
-                        Err(refusal_error(self.context, &seen, &refusal, &self.attempt).await)
-                    }
-                }
-                Next::Do(step) => {
-                    taken.mark_begun();
-                    pace.record_state(step.to_string());
-                    let is_new = memory.borrow().last_attempt.as_ref() != Some(&step);
-                    if is_new && step.is_immediate() {
-                        pace.skip_wait();
-                    }
-                    self.perform_step(&memory, taken, &seen, step, looked)
-                        .await?;
-                    Ok(None)
-                }
-            }
-        };
-        let result = poll::until_with_pace(&pace, self.timeout, step).await;
-        drop(progress);
-        let memory = memory.into_inner();
+        let result = Box::pin(reconcile(
+            self.context.ui,
+            lease,
+            &pace,
+            self.timeout,
+            reconciler,
+        ))
+        .await;
+        let state = state.into_inner();
         match result {
             Ok(seen) => Ok(DriveResult {
                 seen,
-                steps: memory.steps,
+                steps: state.steps,
             }),
-            Err(error) => Err(self.report_failure(error, memory)),
+            Err(error) => Err(self.report_failure(error, state)),
         }
     }
 
@@ -224,53 +184,6 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
             Next::Refuse(_) => next,
             _ => Next::Refuse(lease::preempted_refusal(other, seen.now)),
         }
-    }
-
-    /// Prints and performs a step. A retry prints neither the step nor an unchanged reason again.
-    async fn perform_step(
-        &self,
-        memory: &RefCell<DriverState>,
-        taken: &ChangeLease<'_>,
-        seen: &Observed,
-        step: Step,
-        looked: Instant,
-    ) -> Result<(), Error> {
-        let Some(have) = seen.ensemble() else {
-            return Ok(());
-        };
-        let again = memory.borrow_mut().last_attempt.replace(step.clone());
-        if again.as_ref() != Some(&step) {
-            let place = memory.borrow_mut().step_prefix(seen, &self.next);
-            self.context.ui.status(&format!("{place}{step}"));
-        }
-        let desired = (self.desired)(have);
-        let id = taken.id();
-        let making = ApplyOptions {
-            held: Some(taken.fence_token(&id)),
-            ..self.apply_options
-        };
-        let how = StepOptions {
-            apply_options: making,
-            deadline: looked + MAX_OBSERVATION_AGE,
-        };
-        match perform(self.context, seen, &desired, &step, how).await? {
-            StepOutcome::Done => {
-                memory.borrow_mut().record_step(step.clone());
-                let warning = endpoints::remove(self.context, seen, &step).await;
-                if let Some(warning) = warning.filter(|_| !memory.borrow().warned_of_endpoints) {
-                    memory.borrow_mut().warned_of_endpoints = true;
-                    self.context.ui.warning(&warning);
-                }
-            }
-            StepOutcome::Unconfirmed(why) => {
-                if memory.borrow().last != why {
-                    self.context.ui.status(&format!("  looking again: {why}"));
-                }
-                memory.borrow_mut().record_retry(step, why);
-                tokio::time::sleep(RETRY_DELAY).await;
-            }
-        }
-        Ok(())
     }
 
     fn timeout_message(&self, last: &str) -> String {
@@ -324,5 +237,121 @@ impl DriveResult {
             seen,
             steps: Vec::new(),
         }
+    }
+}
+
+/// One run of a `Drive`.
+struct EnsembleReconciler<'a, N> {
+    drive: &'a Drive<'a, N>,
+    lease: &'a ChangeLease<'a>,
+    pace: &'a Pace,
+    state: &'a RefCell<DriverState>,
+    poller: DriverPoller<'a>,
+    progress: RefCell<Progress<'a>>,
+    began: Instant,
+}
+
+impl<N: Fn(&Observed, &Run) -> Next> Reconciler for EnsembleReconciler<'_, N> {
+    /// The ensemble, and the time at which it was observed.
+    type Observation = (Observed, Instant);
+    type Step = Step;
+    type Output = Observed;
+
+    async fn decide(&mut self) -> Result<Decision<Self>, Error> {
+        let Self {
+            drive, pace, state, ..
+        } = *self;
+        let plan = |seen: &Observed| {
+            let state = &mut *state.borrow_mut();
+            state.record_observation(seen, self.began);
+            (drive.next)(seen, &state.run)
+        };
+        let decided = self.poller.observe_and_decide(state, pace.is_quiet(), plan);
+        let Some(Decided { seen, looked, next }) = decided.await? else {
+            return Ok(Decision::Wait);
+        };
+        pace.record_state(stage_fingerprint(&seen));
+        let next = drive.check_lease(self.lease, &seen, next).await;
+        if !matches!(next, Next::Refuse(_)) {
+            state.borrow_mut().refused_since = None;
+        }
+        match next {
+            Next::Done => Ok(Decision::Done(seen)),
+            Next::Do(step) => Ok(Decision::Do(step, (seen, looked))),
+            Next::Wait(reason) => {
+                require_probe_permission(drive.context, &seen).await?;
+                if reason.may_end_soon(&seen) {
+                    pace.expect_change();
+                }
+                show_wait_reason(state, &self.progress, &seen, reason.to_string());
+                Ok(Decision::Wait)
+            }
+            Next::Refuse(refusal) => {
+                show_wait_reason(state, &self.progress, &seen, refusal.to_string());
+                let since = *state
+                    .borrow_mut()
+                    .refused_since
+                    .get_or_insert_with(Instant::now);
+                if refusal.is_transient() && since.elapsed() < TRANSIENT_GRACE {
+                    Ok(Decision::Wait)
+                } else {
+                    Err(refusal_error(drive.context, &seen, &refusal, &drive.attempt).await)
+                }
+            }
+        }
+    }
+
+    fn is_immediate(step: &Step) -> bool {
+        step.is_immediate()
+    }
+
+    fn describe(&mut self, step: &Step, (seen, _): &Self::Observation) -> String {
+        let position = self.state.borrow_mut().step_prefix(seen, &self.drive.next);
+        format!("{position}{step}")
+    }
+
+    async fn perform(
+        &mut self,
+        step: Step,
+        (seen, observed_at): Self::Observation,
+    ) -> Result<StepOutcome, Error> {
+        let Self {
+            drive,
+            lease,
+            state,
+            ..
+        } = *self;
+        let Some(current) = seen.ensemble() else {
+            return Ok(StepOutcome::Unconfirmed(
+                "the intent cannot be read".to_owned(),
+            ));
+        };
+        let desired = (drive.desired)(current);
+        let id = lease.id();
+        let options = StepOptions {
+            apply_options: ApplyOptions {
+                held: Some(lease.fence_token(&id)),
+                ..drive.apply_options
+            },
+            deadline: observed_at + MAX_OBSERVATION_AGE,
+        };
+        let outcome = perform(drive.context, &seen, &desired, &step, options).await?;
+        match &outcome {
+            StepOutcome::Done => {
+                state.borrow_mut().record_step(step.clone());
+                let warning = endpoints::remove(drive.context, &seen, &step).await;
+                if let Some(warning) = warning.filter(|_| !state.borrow().warned_of_endpoints) {
+                    state.borrow_mut().warned_of_endpoints = true;
+                    drive.context.ui.warning(&warning);
+                }
+            }
+            StepOutcome::Unconfirmed(why) => {
+                if state.borrow().last != *why {
+                    drive.context.ui.status(&format!("  looking again: {why}"));
+                }
+                state.borrow_mut().record_retry(step, why.clone());
+            }
+        }
+        Ok(outcome)
     }
 }

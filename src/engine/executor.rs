@@ -266,7 +266,7 @@ fn outcome_of(result: Result<(), Fault>) -> Result<StepOutcome, Error> {
 fn outcome_of_intent_write(result: Result<Written, Fault>) -> Result<StepOutcome, Error> {
     match result {
         Ok(Written::Stale) => {
-            let why = "someone else has changed the ensemble's intent: looking again";
+            let why = "someone else has changed the ensemble's intent";
             Ok(StepOutcome::Unconfirmed(why.to_owned()))
         }
         result => outcome_of(result.map(|_| ())),

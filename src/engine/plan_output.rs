@@ -39,7 +39,7 @@ pub(crate) fn print_dry_run(
     (what, dry_run): (&str, DryRun),
 ) -> Result<(), Error> {
     let what = format!("{}{}", result_word(&steps, what), dry_run.suffix());
-    show(context, output, &StepsView::new(seen, steps, true))?;
+    print_view(context, output, &StepsView::new(seen, steps, true))?;
     print_summary(context, seen, &what);
     Ok(())
 }
@@ -56,9 +56,9 @@ pub(crate) fn print_result(
     print_summary(context, seen, result_word(steps, what));
     if output.is_human_readable() {
         let status = EnsembleStatus::new(seen, &health::assess(seen));
-        show(context, output, &status)
+        print_view(context, output, &status)
     } else {
-        show(context, output, &StepsView::new(seen, steps.clone(), false))
+        print_view(context, output, &StepsView::new(seen, steps.clone(), false))
     }
 }
 
@@ -71,7 +71,11 @@ fn print_summary(context: &Context<'_>, seen: &Observed, what: &str) {
     context.ui.status(&format!("ensemble/{name} {what}"));
 }
 
-fn show(context: &Context<'_>, output: &Format, view: &impl View) -> Result<(), Error> {
+pub(crate) fn print_view(
+    context: &Context<'_>,
+    output: &Format,
+    view: &impl View,
+) -> Result<(), Error> {
     let text = render(view, output, true, context.ui.table_style())?;
     Ok(context.ui.data(&text)?)
 }

@@ -1,5 +1,7 @@
 //! The `--dry-run` flag.
 
+use crate::ui::Format;
+
 /// How objects are changed, if at all (kubectl's `--dry-run`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
 pub enum DryRun {
@@ -21,4 +23,21 @@ impl DryRun {
             Self::Server => " (server dry run)",
         }
     }
+}
+
+/// The flags that preview and report the steps of a change.
+#[derive(clap::Args, Debug)]
+pub(crate) struct StepFlags {
+    /// Only show the steps that would be taken, and change nothing
+    #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
+    pub(crate) dry_run: DryRun,
+    /// Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name
+    #[arg(
+        short = 'o',
+        long,
+        default_value = "table",
+        hide_default_value = true,
+        value_name = "FORMAT"
+    )]
+    pub(crate) output: Format,
 }

@@ -4,11 +4,14 @@
 //! No surviving data is changed or deleted until the new data is complete on the first disk and the
 //! announcement records that. No server runs until all disks with the old UUID are deleted.
 
+pub(crate) mod simulate;
 pub(crate) mod sizing;
+pub(crate) mod step;
 pub(crate) mod surviving_disks;
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
+use std::fmt;
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -20,6 +23,7 @@ use crate::ensemble::announcement::Seeded;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::change_state::ChangeState;
 use crate::ensemble::observed::change_state::classify_change;
+use crate::plan::restore::step::RestoreStep;
 
 /// The time after an interruption, in seconds, during which rerunning the command resumes a restore
 /// that finished by itself instead of starting a new one.
@@ -103,6 +107,44 @@ pub enum Next {
     GiveUp,
 }
 
+impl Next {
+    /// Returns the step that this decision is reported as, or `None` if it does no work.
+    pub(crate) fn step(&self, operation: Operation) -> Option<RestoreStep> {
+        Some(match self {
+            Self::Stop => RestoreStep::StopAll,
+            Self::Read(ids) if operation == Operation::Quorum => RestoreStep::ReadDisks {
+                servers: ids.clone(),
+            },
+            Self::Drop(ids) => RestoreStep::DeleteDisks {
+                servers: ids.clone(),
+            },
+            Self::Make => RestoreStep::CreateDisk,
+            Self::Send(_) => RestoreStep::WriteData,
+            Self::Commit(_) => RestoreStep::Commit,
+            Self::Swap(_) => RestoreStep::SwapData,
+            Self::Fence(_) => RestoreStep::RotateUuid,
+            Self::Start(_) => RestoreStep::StartWithNewData,
+            Self::Read(_) | Self::Wait(_) | Self::GiveUp => return None,
+        })
+    }
+}
+
+impl fmt::Display for Next {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::GiveUp => f.write_str("the disk of server 1 is gone"),
+            Self::Wait(object) => write!(f, "waiting until {object} is gone"),
+            Self::Read(_) => f.write_str("all servers have stopped"),
+            Self::Commit(_) => {
+                f.write_str("the data has arrived: from now on, --undo is not possible")
+            }
+            _ => self
+                .step(Operation::Restore)
+                .map_or(Ok(()), |step| step.fmt(f)),
+        }
+    }
+}
+
 /// Decides the next step.
 pub fn next(change: &Announcement, site: &RestoreState, data: &Data) -> Next {
     let first = site.disks.get(&ServerId::any(1));
@@ -163,16 +205,73 @@ fn delete_disks(site: &RestoreState, ids: BTreeSet<ServerId>) -> Next {
     }
 }
 
+/// How far an earlier run of the same command came.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Phase {
+    /// The old data is still in place, so this run starts from the beginning.
+    Fresh,
+    /// The point of no return has been passed.
+    Committed(Seeded),
+    /// The data has been replaced under this UUID, and only the servers remain to be started.
+    Replaced(String),
+}
+
+impl Phase {
+    pub(crate) fn of(goal: &ChangeGoal, seen: &Observed, state: &RestoreState) -> Self {
+        if let Some(uuid) = resumable_uuid(goal, seen, state) {
+            return Self::Replaced(uuid);
+        }
+        let change = seen.change.as_ref().filter(|it| it.aim == *goal);
+        let seeded = change.and_then(|it| it.seeded.clone());
+        seeded
+            .filter(|it| it.aim == *goal)
+            .map_or(Self::Fresh, Self::Committed)
+    }
+
+    /// Returns whether what the user confirmed still holds under the lease. A quorum that has formed
+    /// since may have acknowledged writes that no backup has.
+    pub(crate) fn still_holds(
+        &self,
+        change: &Announcement,
+        confirmed: &Observed,
+        now: &Observed,
+    ) -> bool {
+        let is_superseded =
+            matches!(self, Self::Committed(seeded) if change.seeded.as_ref() != Some(seeded));
+        let has_new_quorum = confirmed.leader().is_none() && now.leader().is_some();
+        !is_superseded && !has_new_quorum
+    }
+}
+
+/// A reason why `restore --undo` is not possible.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub(crate) enum UndoRefusal {
+    /// An earlier run has already handed over to `create`.
+    #[error("only the start of its servers is left to do")]
+    Starting,
+    #[error("none is under way")]
+    NoRestore,
+    #[error("its data is already being replaced")]
+    Committed(ChangeGoal),
+}
+
+/// Returns the announced restore or quorum repair if it can still be undone.
+pub(crate) fn undoable(change: Option<&Announcement>) -> Result<&Announcement, UndoRefusal> {
+    let change = change.ok_or(UndoRefusal::NoRestore)?;
+    match (change.aim.verb, &change.seeded) {
+        (Operation::Create, None) => Err(UndoRefusal::Starting),
+        (operation, _) if !operation.reseeds_data() => Err(UndoRefusal::NoRestore),
+        (_, Some(_)) => Err(UndoRefusal::Committed(change.aim.clone())),
+        (_, None) => Ok(change),
+    }
+}
+
 /// Returns the new UUID if the same command already handed over to an unfinished `create` and the
 /// data still exists. Restoring again could lose client writes.
 ///
 /// A single server finishes by itself, so a rerun then counts as a new restore only after
 /// `RESUME_WINDOW`.
-pub(crate) fn resumable_uuid(
-    aim: &ChangeGoal,
-    seen: &Observed,
-    site: &RestoreState,
-) -> Option<String> {
+fn resumable_uuid(aim: &ChangeGoal, seen: &Observed, site: &RestoreState) -> Option<String> {
     let change = seen
         .change
         .as_ref()

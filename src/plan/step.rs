@@ -35,6 +35,7 @@ pub enum Next {
 /// A single, fully specified action on the ensemble.
 #[derive(Clone, Debug, PartialEq, Eq, JsonSchema, Serialize)]
 #[serde(tag = "action", rename_all = "camelCase")]
+#[schemars(inline)]
 pub enum Step {
     /// Create the seal, which records that bootstrap has completed, and mark the disks.
     Seal,

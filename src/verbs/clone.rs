@@ -15,6 +15,7 @@ use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::dry_run::StepFlags;
 use crate::flags::ensemble::EnsembleFlags;
 use crate::flags::parse;
 use crate::flags::parse::duration;
@@ -26,9 +27,11 @@ use crate::rights::requirement::STATEFUL_SETS;
 use crate::rights::requirement::WHY_PROBE;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
+use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
 use crate::workflow::restore::new_ensemble;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::workflow::restore::step_report::StepReport;
 
 const CHECKS_NAME: &str = "whether the new name is free";
 const CREATES_OBJECTS: &str = "the new ensemble's objects";
@@ -82,7 +85,7 @@ pub const VERB: VerbSpec = VerbSpec {
         required(STATEFUL_SETS, "patch", CREATES_OBJECTS),
         required(STATEFUL_SETS, "create", CREATES_OBJECTS),
     ],
-    formats: &[],
+    formats: STEP_FORMATS,
 };
 
 /// Create an ensemble with the data and the settings of another
@@ -109,6 +112,8 @@ pub(crate) struct CloneArgs {
     /// Accept a copy that is not exact, from a server that takes no observer
     #[arg(long)]
     allow_inexact: bool,
+    #[command(flatten)]
+    steps: StepFlags,
     /// How long each of these may take: the copy, filling the disk, and the start of the servers
     #[arg(long, default_value = "10m", value_name = "DURATION", value_parser = duration)]
     timeout: Duration,
@@ -152,15 +157,19 @@ pub(crate) async fn run(invocation: &Invocation<'_>, args: CloneArgs) -> Result<
     from.cluster.intent(&args.name).await?;
     let snapshot =
         PreparedSnapshot::from_capture(from.ui, copy(from, &args).await?, args.allow_inexact)?;
+    let report = StepReport::new(&args.steps);
     let created = Box::pin(new_ensemble::create(
         to,
         &args.new,
         snapshot,
         args.desired,
         args.timeout,
+        &report,
     ))
     .await;
-    created.map_err(|error| with_context_flag(error, args.to_context.as_deref()))
+    report
+        .print(to, &args.new, "created", created)
+        .map_err(|error| with_context_flag(error, args.to_context.as_deref()))
 }
 
 async fn copy(context: &Context<'_>, args: &CloneArgs) -> Result<Backup, Error> {

@@ -145,7 +145,7 @@ impl CreateArgs {
                 dry_run,
                 with_identity,
                 force_conflicts,
-                output,
+                output: Some(output),
                 wait: !no_wait,
                 timeout,
             },
@@ -200,6 +200,7 @@ pub async fn print(
     namespace: Option<&str>,
     reach: impl AsyncFnOnce() -> Result<Cluster, Error>,
 ) -> Result<Exit, Error> {
+    let output = args.output.clone();
     let (mut ensemble, options) = args.into_intent(ui)?;
     if options.name_only && !options.with_identity {
         let name = ensemble.name.clone();
@@ -218,7 +219,7 @@ pub async fn print(
         .with_identity
         .then(|| new_identity(&ensemble, None))
         .transpose()?;
-    let text = manifest_output::text(&objects, secret.as_ref(), namespace, &options.output)?;
+    let text = manifest_output::text(&objects, secret.as_ref(), namespace, &output)?;
     ui.data(&text)?;
     if secret.is_none() {
         let there = namespace.map_or(String::new(), |namespace| format!(" -n {namespace}"));

@@ -24,6 +24,7 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::backup::ReplaceDataFlags;
 use crate::flags::dry_run::DryRun;
+use crate::flags::dry_run::StepFlags;
 use crate::flags::parse;
 use crate::flags::parse::duration;
 use crate::plan::members::addresses;
@@ -39,8 +40,8 @@ use crate::rights::requirement::required;
 use crate::rights::verb_spec;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
-use crate::ui::Format;
 use crate::workflow::restore::in_place::InPlaceRestore;
+use crate::workflow::restore::step_report::StepReport;
 
 /// Examples and required permissions of `repair`.
 pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
@@ -96,7 +97,7 @@ pub struct RepairArgs {
     #[arg(long, conflicts_with = "confirm")]
     addresses: bool,
     /// Start an ensemble without a quorum again, from the disks that are left
-    #[arg(long, conflicts_with_all = ["dry_run", "output"])]
+    #[arg(long)]
     quorum: bool,
     /// With --quorum, the servers whose disks are given up unread
     #[arg(
@@ -108,18 +109,8 @@ pub struct RepairArgs {
     lost: Vec<ServerId>,
     #[command(flatten)]
     replacing: ReplaceDataFlags,
-    /// Only show the steps that would be taken, and change nothing; not with --quorum
-    #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
-    dry_run: DryRun,
-    /// Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name
-    #[arg(
-        short = 'o',
-        long,
-        default_value = "table",
-        hide_default_value = true,
-        value_name = "FORMAT"
-    )]
-    output: Format,
+    #[command(flatten)]
+    steps: StepFlags,
     /// How long it may take
     #[arg(long, default_value = "5m", value_name = "DURATION", value_parser = duration)]
     timeout: Duration,
@@ -139,14 +130,17 @@ async fn repair_quorum(context: &Context<'_>, args: RepairArgs) -> Result<Exit, 
         servers: args.lost.iter().copied().collect(),
         ..ChangeGoal::of(Operation::Quorum)
     };
+    let report = StepReport::new(&args.steps);
     let restore = InPlaceRestore {
+        report: &report,
         context,
         name: &args.name,
         flags: &args.replacing,
         timeout: args.timeout,
         backs_up: true,
     };
-    restore.repair(goal).await
+    let result = restore.repair(goal).await;
+    report.print(context, &args.name, "repaired", result)
 }
 
 async fn repair_addresses(context: &Context<'_>, args: RepairArgs) -> Result<Exit, Error> {
@@ -164,20 +158,20 @@ async fn repair_addresses(context: &Context<'_>, args: RepairArgs) -> Result<Exi
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout: args.timeout,
-        output: &args.output,
+        output: &args.steps.output,
     };
     let aim = ChangeGoal::of(Operation::Repair);
     let (seen, plan) = drive.preview(&aim, &first).await?;
-    if args.dry_run != DryRun::None {
+    if args.steps.dry_run != DryRun::None {
         let steps = require_complete_plan(context, &seen, plan)?;
-        let what = ("repaired", args.dry_run);
-        print_dry_run(context, &args.output, &seen, steps, what)?;
+        let what = ("repaired", args.steps.dry_run);
+        print_dry_run(context, &args.steps.output, &seen, steps, what)?;
         return Ok(Exit::Success);
     }
     if is_idle(&seen, &plan) {
         print_result(
             context,
-            &args.output,
+            &args.steps.output,
             &DriveResult::unchanged(seen),
             "repaired",
         )?;
@@ -185,9 +179,9 @@ async fn repair_addresses(context: &Context<'_>, args: RepairArgs) -> Result<Exi
     }
     let taken = drive.acquire_lease(&aim, FenceScope::Disks).await?;
     let work = async {
-        let mut driven = drive.run(&taken).await?;
+        let mut driven = Box::pin(drive.run(&taken)).await?;
         taken.release_and_update(&mut driven.seen).await?;
-        print_result(context, &args.output, &driven, "repaired")?;
+        print_result(context, &args.steps.output, &driven, "repaired")?;
         Ok(Exit::Success)
     };
     taken.abandon_on_error(Box::pin(work)).await

@@ -137,7 +137,7 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
     }
     let taken = drive.acquire_lease(&aim, FenceScope::Disks).await?;
     let work = async {
-        let driven = drive.run(&taken).await?;
+        let driven = Box::pin(drive.run(&taken)).await?;
         finish(context, &args, &taken, driven).await
     };
     taken.abandon_on_error(Box::pin(work)).await

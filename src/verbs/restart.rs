@@ -141,7 +141,7 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
     warn_of_outage(context, &first, &plan.steps);
     let taken = drive.acquire_lease(&aim, FenceScope::Servers).await?;
     let work = async {
-        let mut driven = drive.run(&taken).await?;
+        let mut driven = Box::pin(drive.run(&taken)).await?;
         taken.release_and_update(&mut driven.seen).await?;
         print_result(context, &args.how.output, &driven, "restarted")?;
         Ok(Exit::Success)

@@ -25,6 +25,7 @@ use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::BackupReadFlags;
 use crate::flags::backup::ReplaceDataFlags;
+use crate::flags::dry_run::StepFlags;
 use crate::flags::parse;
 use crate::flags::parse::duration;
 use crate::rights::verb_spec::Group;
@@ -35,6 +36,7 @@ use crate::workflow::restore::in_place::InPlaceRestore;
 use crate::workflow::restore::new_ensemble;
 use crate::workflow::restore::permissions::RESTORE_NEEDS;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
+use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::restore::subtree;
 use crate::workflow::restore::subtree::SubtreeOptions;
 
@@ -117,14 +119,34 @@ pub(crate) struct RestoreArgs {
     /// StorageClass of the disks; that of the former ensemble if not given
     #[arg(long, value_name = "NAME")]
     storage_class: Option<String>,
+    #[command(flatten)]
+    steps: StepFlags,
     /// How long it may take
     #[arg(long, default_value = "30m", value_name = "DURATION", value_parser = duration)]
     timeout: Duration,
 }
 
-/// Selects the restore mode from the flags and from whether the ensemble exists.
 pub(crate) async fn run(context: &Context<'_>, args: RestoreArgs) -> Result<Exit, Error> {
+    let report = StepReport::new(&args.steps);
+    let result = Box::pin(restore(context, &args, &report)).await;
+    let outcome = if args.discard {
+        "cleaned up"
+    } else if args.undo {
+        "started"
+    } else {
+        "restored"
+    };
+    report.print(context, &args.name, outcome, result)
+}
+
+/// Selects the restore mode from the flags and from whether the ensemble exists.
+async fn restore(
+    context: &Context<'_>,
+    args: &RestoreArgs,
+    report: &StepReport,
+) -> Result<Exit, Error> {
     let in_place = InPlaceRestore {
+        report,
         context,
         name: &args.name,
         flags: &args.replacing,
@@ -132,7 +154,7 @@ pub(crate) async fn run(context: &Context<'_>, args: RestoreArgs) -> Result<Exit
         backs_up: !args.no_backup,
     };
     if args.discard {
-        return Box::pin(discard_old_data::run(context, &args.name)).await;
+        return Box::pin(discard_old_data::run(context, &args.name, report)).await;
     }
     let Some(from) = &args.from else {
         return Box::pin(in_place.undo()).await;
@@ -146,7 +168,7 @@ pub(crate) async fn run(context: &Context<'_>, args: RestoreArgs) -> Result<Exit
             allow_inexact: args.reading.allow_inexact,
             timeout: args.timeout,
         };
-        return subtree::run(context, &options, &from, path).await;
+        return subtree::run(context, &options, &from, path, report).await;
     }
     let unpacked = PreparedSnapshot::new(context.ui, &from, args.reading.allow_inexact)?;
     let things = context.cluster.owned_objects(&args.name).await?;
@@ -154,7 +176,7 @@ pub(crate) async fn run(context: &Context<'_>, args: RestoreArgs) -> Result<Exit
         .iter()
         .any(|it| it.kind == Of::ConfigMap && it.name == args.name.intent())
     {
-        reject_settings_flags(&args)?;
+        reject_settings_flags(args)?;
         return in_place.restore(unpacked).await;
     }
     if let Some(other) = context
@@ -174,7 +196,7 @@ pub(crate) async fn run(context: &Context<'_>, args: RestoreArgs) -> Result<Exit
     } else {
         unpacked.stored_settings(context.ui, &args.name)?
     };
-    let ensemble = apply_flags(&args, former);
+    let ensemble = apply_flags(args, former);
     let omitted = OmittedFlags {
         image: args.image.is_none(),
         user: true,
@@ -187,7 +209,12 @@ pub(crate) async fn run(context: &Context<'_>, args: RestoreArgs) -> Result<Exit
         args.storage.is_some(),
     )
     .await?;
-    unpacked.write(context, &ensemble, args.timeout).await?;
+    unpacked
+        .write(context, &ensemble, args.timeout, report)
+        .await?;
+    if report.is_dry_run() {
+        return Ok(Exit::Success);
+    }
     let create = context.in_namespace(&format!("kubectl zk create {}", args.name));
     context
         .ui

@@ -224,7 +224,7 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     tried.or_else(|fault| fault.is_transient().then_some(()).ok_or(fault))?;
     let taken = drive.acquire_lease(&aim, FenceScope::All).await?;
     let work = async {
-        let driven = drive.run(&taken).await?;
+        let driven = Box::pin(drive.run(&taken)).await?;
         finish(context, &args, goal, &taken, driven).await
     };
     taken.abandon_on_error(Box::pin(work)).await

@@ -247,7 +247,7 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
     let work = async {
         let fresh = recompute_changes(context, &args, &changes, &desired).await?;
         changes.replace(fresh);
-        let mut driven = drive.run(&taken).await?;
+        let mut driven = Box::pin(drive.run(&taken)).await?;
         finalize::record_completion(context, &args, &desired, &mut driven.seen).await?;
         finish(context, &args, &desired, &taken, driven).await
     };

@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
+use crate::plan::restore::step::RestoreStep;
 use crate::plan::step::Step;
 use crate::ui::Cell;
 use crate::ui::Table;
@@ -42,9 +43,35 @@ pub(crate) struct StepsView {
 #[schemars(rename = "Step", deny_unknown_fields)]
 pub(crate) struct StepView {
     #[serde(flatten)]
-    step: Step,
+    action: Action,
     /// A human-readable description of the step.
     what: String,
+}
+
+/// What a step does.
+#[derive(Clone, Debug, JsonSchema, Serialize)]
+#[serde(untagged)]
+enum Action {
+    Change(Step),
+    Restore(RestoreStep),
+}
+
+impl From<Step> for StepView {
+    fn from(step: Step) -> Self {
+        Self {
+            what: step.to_string(),
+            action: Action::Change(step),
+        }
+    }
+}
+
+impl From<RestoreStep> for StepView {
+    fn from(step: RestoreStep) -> Self {
+        Self {
+            what: step.to_string(),
+            action: Action::Restore(step),
+        }
+    }
 }
 
 impl StepsView {
@@ -59,20 +86,16 @@ impl StepsView {
     pub(crate) fn done(
         name: &EnsembleName,
         namespace: &str,
-        steps: Vec<Step>,
+        steps: Vec<impl Into<StepView>>,
         error: Option<String>,
     ) -> Self {
-        let view = |step: Step| StepView {
-            what: step.to_string(),
-            step,
-        };
         Self {
             api_version: API_VERSION,
             kind: "Steps",
             name: name.to_string(),
             namespace: namespace.to_owned(),
             dry_run: false,
-            steps: steps.into_iter().map(view).collect(),
+            steps: steps.into_iter().map(Into::into).collect(),
             error,
         }
     }

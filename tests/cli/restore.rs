@@ -3,6 +3,7 @@
 mod create_from;
 mod damaged_disks;
 mod data_limits;
+mod dry_run;
 mod in_place;
 mod preempted;
 mod repair_quorum;

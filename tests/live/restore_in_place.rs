@@ -63,9 +63,12 @@ fn restored(zk: &Ensemble<'_>) {
     let clients = SessionHolder::both(&format!("{}:2181", zk.address(1)));
     plugin(&format!("backup zk -o {from}"));
     let (later, old) = (acknowledged(&write(zk, "/undone")), zk.identity());
-    plugin(&format!(
-        "restore zk --from {from} --confirm zk --save-to {to}"
-    ));
+    let restore =
+        format!("restore zk --from {from} --save-to {to} -o jsonpath='{{.steps[*].action}}'");
+    let planned = plugin(&format!("{restore} --dry-run")).stdout;
+    assert!(planned.starts_with("backUp stopAll writeData"), "{planned}");
+    assert_eq!(zk.identity(), old);
+    assert_eq!(plugin(&format!("{restore} --confirm zk")).stdout, planned);
     assert_exact(
         &saved
             .path()
@@ -90,6 +93,7 @@ fn restored(zk: &Ensemble<'_>) {
         zk.in_pod(1, &["cat", "/data/before/ensemble"]).ok(),
         format!("{old} 1\n")
     );
+    plugin("restore zk --discard --dry-run").stderr_contains("cleaned up (dry run)");
     plugin("restore zk --discard --yes").stderr_contains("of old data deleted");
     plugin("restore zk --discard --yes").stderr_contains("keeps no data");
 }

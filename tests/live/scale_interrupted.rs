@@ -65,7 +65,12 @@ fn killed(zk: &Ensemble<'_>, voters: u8, moment: Duration) {
         killed.code, status["summary"]
     );
     assert!(status["summary"].is_string(), "status tells how it is");
-    let said = |words: &str| killed.stderr.lines().any(|line| line.starts_with(words));
+    let said = |words: &str| {
+        killed
+            .stderr
+            .lines()
+            .any(|line| line.starts_with(words) || line.contains(&format!(") {words}")))
+    };
     let begun = said("start servers") || said("reconfigure: ");
     let unfinished = findings(&status)
         .iter()

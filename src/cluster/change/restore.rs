@@ -79,6 +79,23 @@ impl Cluster {
         Ok(found)
     }
 
+    /// Returns the state that `prepare_disk` would find. The API server validates the claim and
+    /// stores nothing.
+    pub(crate) async fn preview_disk(
+        &self,
+        claim: &PersistentVolumeClaim,
+    ) -> Result<RestoreClaimState, Fault> {
+        if let Some(existing) = self.get(&claim.name_any()).await? {
+            return Ok(classify_claim(&existing, claim));
+        }
+        let params = PostParams {
+            dry_run: true,
+            ..PostParams::default()
+        };
+        self.api().create(&params, claim).await?;
+        Ok(RestoreClaimState::Acquired)
+    }
+
     /// Annotates a claim. Returns false if it has changed since it was read.
     async fn annotate(&self, claim: &PersistentVolumeClaim, marks: &Value) -> Result<bool, Fault> {
         let patch = json!({"metadata": {

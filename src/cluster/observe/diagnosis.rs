@@ -163,7 +163,7 @@ impl Cluster {
             };
             return self.last_event(namespace, about, failed).await?.message;
         }
-        if !pod.awaits_container() || !pod.is_overdue(now) || pod.fails_to_pull() {
+        if !pod.is_container_pending() || !pod.is_overdue(now) || pod.fails_to_pull() {
             return None;
         }
         let of_node = |it: &Event| it.reason.as_deref() != Some("FailedScheduling");
@@ -184,7 +184,7 @@ impl Cluster {
         }
         pod.event = Box::pin(self.start_event(namespace, pod, now)).await;
         let begins = !pod.has_started() && !pod.is_overdue(now);
-        let mute = (silent || pod.awaits_container()) && !begins;
+        let mute = (silent || pod.is_container_pending()) && !begins;
         if let Some(node) = pod.node.as_ref().filter(|_| mute) {
             let nodes: Api<Node> = Api::all(self.client.clone());
             let node = nodes.get(node).await.ok();

@@ -23,8 +23,7 @@ pub(crate) struct DriverState {
     printed_steps: usize,
     /// A reconfig with an unknown outcome, and the member list's version before it.
     pub(crate) pending: Option<(Step, Option<u64>)>,
-    /// The step that was tried last.
-    pub(crate) last_attempt: Option<Step>,
+
     pub(crate) refused_since: Option<Instant>,
     /// The most recent reason for waiting.
     pub(crate) last: String,

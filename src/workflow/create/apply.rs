@@ -39,9 +39,9 @@ pub(super) async fn apply_objects(
     context.print_api_warnings();
     let made: Vec<AppliedObject> = settled.created.iter().cloned().chain(rest).collect();
     print_apply_summary(context, name, &made, options.dry_run);
-    if !options.output.is_human_readable() {
+    if let Some(output) = options.output.as_ref().filter(|it| !it.is_human_readable()) {
         let namespace = Some(context.cluster.namespace.as_str());
-        let text = manifest_output::text(&found.objects, None, namespace, &options.output)?;
+        let text = manifest_output::text(&found.objects, None, namespace, output)?;
         context.ui.data(&text)?;
     }
     Ok(Some(since))

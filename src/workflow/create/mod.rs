@@ -113,7 +113,11 @@ async fn finish(
         context.cluster.clear_restored_mark(&ensemble.name).await?;
     }
     taken.release_and_update(&mut seen).await?;
-    if options.output.is_human_readable() {
+    if options
+        .output
+        .as_ref()
+        .is_some_and(Format::is_human_readable)
+    {
         let view = EnsembleStatus::new(&seen, &health::assess(&seen));
         let text = render(&view, &Format::Table, true, context.ui.table_style())?;
         let address = client_address(context, &ensemble.name, CLIENT_PORT)?;
@@ -160,7 +164,7 @@ async fn add_missing_members(
     if steps.is_empty() || steps.iter().any(|step| step.is_destructive(&now)) {
         return Ok(seen);
     }
-    let driven = drive.run(taken).await?;
+    let driven = Box::pin(drive.run(taken)).await?;
     quorum_wait::seal(context, &driven.seen).await
 }
 

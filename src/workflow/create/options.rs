@@ -20,14 +20,19 @@ pub(crate) struct CreateOptions {
     pub(crate) dry_run: DryRun,
     pub(crate) with_identity: bool,
     pub(crate) force_conflicts: bool,
-    pub(crate) output: Format,
+    /// The output format, or `None` to print nothing to standard output.
+    pub(crate) output: Option<Format>,
     pub(crate) wait: bool,
     pub(crate) timeout: Duration,
 }
 
 impl CreateOptions {
     /// Returns the options for resuming with a plain `create NAME`.
-    pub(crate) fn for_resume(restored: Option<String>, timeout: Duration) -> Self {
+    pub(crate) fn for_resume(
+        restored: Option<String>,
+        output: Option<Format>,
+        timeout: Duration,
+    ) -> Self {
         Self {
             name_only: true,
             omitted: OmittedFlags::default(),
@@ -37,7 +42,7 @@ impl CreateOptions {
             dry_run: DryRun::None,
             with_identity: false,
             force_conflicts: false,
-            output: Format::Table,
+            output,
             wait: true,
             timeout,
         }

@@ -11,10 +11,16 @@ use crate::ensemble::observed::Pod;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::plan::restore::step::RestoreStep;
 use crate::ui::format::units::size;
+use crate::workflow::restore::step_report::StepReport;
 
 /// Deletes the old data after confirmation. Fails unless server 1 is serving the new data.
-pub(crate) async fn run(context: &Context<'_>, name: &EnsembleName) -> Result<Exit, Error> {
+pub(crate) async fn run(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    report: &StepReport,
+) -> Result<Exit, Error> {
     let seen = require_managed(context, name, "discard the old data of").await?;
     let (cluster, pod) = (context.cluster, serving_first_pod(context, &seen)?);
     let bytes = cluster.old_data_size(pod).await.map_err(exec_error)?;
@@ -22,6 +28,11 @@ pub(crate) async fn run(context: &Context<'_>, name: &EnsembleName) -> Result<Ex
         context.ui.status(&format!(
             "ensemble/{name} keeps no data from before a restore"
         ));
+        return Ok(Exit::Success);
+    }
+    let step = RestoreStep::DeleteOldData { bytes };
+    if report.is_dry_run() {
+        report.record([step]);
         return Ok(Exit::Success);
     }
     let (data, namespace) = (size(bytes), &seen.namespace);
@@ -41,6 +52,7 @@ pub(crate) async fn run(context: &Context<'_>, name: &EnsembleName) -> Result<Ex
     context
         .ui
         .status(&format!("ensemble/{name}: {data} of old data deleted"));
+    report.record([step]);
     Ok(Exit::Success)
 }
 

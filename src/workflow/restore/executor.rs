@@ -1,4 +1,4 @@
-//! Performs the steps of `plan::seed` until `create` can start the servers.
+//! Performs the steps of `plan::restore` until `create` can start the servers.
 
 use std::path::Path;
 use std::time::Duration;
@@ -7,80 +7,72 @@ use crate::cluster::Fault;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::restore::in_place::RestoreObjects;
 use crate::cluster::server::probe_options::ProbeOptions;
+use crate::engine::driver::control_loop::Decision;
+use crate::engine::driver::control_loop::Reconciler;
+use crate::engine::driver::control_loop::reconcile;
+use crate::engine::executor::StepOutcome;
 use crate::engine::identity::new_uuid;
 use crate::engine::lease::ChangeLease;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::announcement::Seeded;
-use crate::ensemble::formatting::servers;
 use crate::error::Error;
 use crate::plan::restore;
 use crate::plan::restore::Data;
 use crate::plan::restore::Next;
-use crate::poll;
-use crate::poll::Ended;
+use crate::poll::Pace;
 use crate::workflow::restore::helper_pod::DiskHelper;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::surviving_disks::manual_choice_error;
+use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::restore::surviving_disks::newest_survivor;
-
-/// The delay before repeating an unchanged step.
-const RETRY_DELAY: Duration = Duration::from_millis(500);
+use crate::workflow::restore::surviving_disks::stale_disks_error;
 
 /// The interval at which the lease is checked for renewal.
 const RENEW_INTERVAL: Duration = Duration::from_secs(15);
 
-/// The state of one seeding run.
-pub(super) struct Seeding<'a> {
+/// The state of one in-place restore.
+pub(super) struct RestoreReconciler<'a> {
     pub(super) helper: &'a DiskHelper<'a>,
     pub(super) lease: &'a ChangeLease<'a>,
+    pub(super) report: &'a StepReport,
     pub(super) folder: &'a Path,
     /// The backup, or the survivor's data once it is read.
     pub(super) source: Option<PreparedSnapshot>,
     /// The highest epoch that was seen.
     pub(super) epoch: u32,
     pub(super) data: Data,
+    /// Whether earlier runs have been preempted and the ensemble is sealed.
+    pub(super) is_prepared: bool,
+    /// The new UUID, once the change has been handed over to `create`.
+    pub(super) finished: Option<String>,
 }
 
-impl Seeding<'_> {
-    /// Seeds the first disk and returns the new UUID.
-    pub(super) async fn run(mut self) -> Result<String, Error> {
-        let (fill, taken, left) = (self.helper, self.lease, self.helper.time_left());
+impl RestoreReconciler<'_> {
+    /// Replaces the data and returns the new UUID.
+    pub(super) async fn run(self, timeout: Duration) -> Result<String, Error> {
+        let Self { helper, lease, .. } = self;
+        let pace = Pace::default();
+
+        // A transfer can outlast the lease, so it is renewed beside the steps.
         tokio::select! {
             biased;
-            ended = poll::signal() => Err(ended.into()),
-            () = tokio::time::sleep(left) => Err(Ended::Deadline(Duration::from_secs(left.as_secs())).into()),
-            uuid = Box::pin(self.steps()) => uuid,
-            never = Box::pin(renew_forever(fill, taken)) => never,
+            uuid = Box::pin(reconcile(helper.context.ui, lease, &pace, timeout, self)) => uuid,
+            never = Box::pin(renew_forever(helper, lease)) => never,
         }
     }
 
-    async fn steps(&mut self) -> Result<String, Error> {
-        let (context, ensemble) = (self.helper.context, self.helper.ensemble);
+    async fn prepare(&mut self) -> Result<(), Error> {
         // Preempt any earlier run of the same command.
         self.lease.reannounce(self.lease.change()).await?;
         // Seal first, so that servers with empty disks join instead of bootstrapping.
-        context
-            .cluster
-            .seal(ensemble, ApplyOptions::default())
+        let cluster = self.helper.context.cluster;
+        cluster
+            .seal(self.helper.ensemble, ApplyOptions::default())
             .await?;
         self.helper.delete_pod_and_wait().await?;
-        let mut last = None;
-        loop {
-            let found = context.cluster.restore_objects(&ensemble.name).await?;
-            self.helper.check_ownership().await?;
-            let next = restore::next(&self.lease.change(), &found.restore_state(), &self.data);
-            if last.replace(next.clone()).as_ref() == Some(&next) {
-                tokio::time::sleep(RETRY_DELAY).await;
-            } else {
-                context.ui.status(&describe_step(&next));
-            }
-            self.step(&next, &found).await?;
-            if let Next::Start(uuid) = next {
-                return Ok(uuid);
-            }
-        }
+        self.is_prepared = true;
+        Ok(())
     }
 
     async fn step(&mut self, next: &Next, found: &RestoreObjects) -> Result<(), Error> {
@@ -104,9 +96,9 @@ impl Seeding<'_> {
                 self.data = Data::Made;
             }
             Next::GiveUp => {
-                return Err(manual_choice_error(
-                    self.helper,
-                    "the other disks may have older data",
+                return Err(stale_disks_error(
+                    self.helper.context,
+                    &self.helper.ensemble.name,
                 ));
             }
             Next::Send(disk) => self.data = self.send(disk.clone(), change).await?,
@@ -146,6 +138,40 @@ impl Seeding<'_> {
     }
 }
 
+impl Reconciler for RestoreReconciler<'_> {
+    type Observation = RestoreObjects;
+    type Step = Next;
+    type Output = String;
+
+    async fn decide(&mut self) -> Result<Decision<Self>, Error> {
+        if let Some(uuid) = self.finished.take() {
+            return Ok(Decision::Done(uuid));
+        }
+        if !self.is_prepared {
+            self.prepare().await?;
+        }
+        let cluster = self.helper.context.cluster;
+        let objects = cluster.restore_objects(&self.helper.ensemble.name).await?;
+        self.helper.check_ownership().await?;
+        let next = restore::next(&self.lease.change(), &objects.restore_state(), &self.data);
+        Ok(Decision::Do(next, objects))
+    }
+
+    fn is_immediate(_: &Next) -> bool {
+        true
+    }
+
+    async fn perform(&mut self, next: Next, objects: RestoreObjects) -> Result<StepOutcome, Error> {
+        self.step(&next, &objects).await?;
+        match next {
+            // This step is recorded once the servers have started.
+            Next::Start(uuid) => self.finished = Some(uuid),
+            next => self.report.record(next.step(self.lease.change().aim.verb)),
+        }
+        Ok(StepOutcome::Done)
+    }
+}
+
 /// Turns the announcement into that of an unfinished `create`.
 pub(super) async fn hand_over_to_create(taken: &ChangeLease<'_>) -> Result<(), Error> {
     taken
@@ -174,20 +200,4 @@ async fn renew_forever<T>(fill: &DiskHelper<'_>, taken: &ChangeLease<'_>) -> T {
 /// Ignores a write conflict, because the next observation replans.
 fn ignore_stale(done: Result<(), Fault>) -> Result<(), Fault> {
     done.or_else(|fault| if fault.is_stale() { Ok(()) } else { Err(fault) })
-}
-
-fn describe_step(next: &Next) -> String {
-    match next {
-        Next::GiveUp => "the disk of server 1 is gone".to_owned(),
-        Next::Stop => "stop all servers".to_owned(),
-        Next::Wait(what) => format!("waiting until {what} is gone"),
-        Next::Read(_) => "all servers have stopped".to_owned(),
-        Next::Drop(ids) => format!("delete the data of {}", servers(ids.iter().copied())),
-        Next::Make => "create a disk for server 1".to_owned(),
-        Next::Send(_) => "write the data to the disk of server 1".to_owned(),
-        Next::Commit(_) => "the data has arrived: from now on, --undo is not possible".to_owned(),
-        Next::Swap(_) => "move the old data of server 1 to /data/before".to_owned(),
-        Next::Fence(_) => "give the ensemble a new UUID, so that no old disk can join".to_owned(),
-        Next::Start(_) => "start server 1, and let the others join".to_owned(),
-    }
 }

@@ -41,6 +41,8 @@ use crate::ui::format::units::bytes;
 /// not exist.
 const UNBOUND: &str = "unbound immediate PersistentVolumeClaims";
 
+pub(super) const RERUN_HINT: &str = "run the same command again";
+
 const CHUNK_BYTES: usize = 64 << 10;
 
 /// The minimum timeout for connecting to the pod. Abandoning a connection costs more than waiting
@@ -425,6 +427,6 @@ pub(super) fn claim_lost_error(claim: &str) -> Error {
 pub(super) fn with_rerun_hint(error: Error) -> Error {
     match error.lacks {
         Some(_) => error,
-        None => error.hint("run the same command again"),
+        None => error.hint(RERUN_HINT),
     }
 }

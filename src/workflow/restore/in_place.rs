@@ -20,21 +20,29 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::ReplaceDataFlags;
+use crate::plan::conflict;
 use crate::plan::restore;
 use crate::plan::restore::Data;
+use crate::plan::restore::Phase;
 use crate::plan::restore::Refusal;
-use crate::plan::restore::resumable_uuid;
+use crate::plan::restore::RestoreState;
+use crate::plan::restore::UndoRefusal;
+use crate::plan::restore::simulate::predict_steps;
 use crate::plan::restore::sizing::Severity;
+use crate::plan::restore::step::RestoreStep;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
-use crate::workflow::restore::executor::Seeding;
+use crate::workflow::restore::executor::RestoreReconciler;
 use crate::workflow::restore::executor::hand_over_to_create;
 use crate::workflow::restore::helper_pod::DiskHelper;
 use crate::workflow::restore::helper_pod::Ownership;
+use crate::workflow::restore::helper_pod::RERUN_HINT;
 use crate::workflow::restore::preflight;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::workflow::restore::requirements;
 use crate::workflow::restore::safety_backup;
+use crate::workflow::restore::step_report::StepReport;
+use crate::workflow::restore::surviving_disks::stale_disks_error;
 
 /// The cleanup timeout. It is short because the user who interrupted the command is waiting.
 const CLEANUP_TIMEOUT: Duration = Duration::from_secs(3);
@@ -45,6 +53,7 @@ pub(crate) struct InPlaceRestore<'a> {
     pub(crate) name: &'a EnsembleName,
     pub(crate) flags: &'a ReplaceDataFlags,
     pub(crate) timeout: Duration,
+    pub(crate) report: &'a StepReport,
     /// Whether to back up a serving ensemble first.
     pub(crate) backs_up: bool,
 }
@@ -70,48 +79,43 @@ impl InPlaceRestore<'_> {
         backup: Option<PreparedSnapshot>,
         what: &str,
     ) -> Result<Exit, Error> {
-        let (context, attempt) = (
-            self.context,
-            Attempt {
-                action: what,
-                ..Attempt::deletion()
-            },
-        );
+        let context = self.context;
+        let attempt = Attempt {
+            action: what,
+            ..Attempt::deletion()
+        };
         let seen = require_managed(context, self.name, what).await?;
         let site = context
             .cluster
             .restore_objects(self.name)
             .await?
             .restore_state();
-        if let Some(uuid) = resumable_uuid(&aim, &seen, &site) {
+        let phase = Phase::of(&aim, &seen, &site);
+        if let Phase::Replaced(uuid) = phase {
             context.ui.status(
                 "an earlier run has replaced the data: continuing with the start of the servers",
             );
             return self.start_with_new_data(uuid).await;
         }
         lease::check_conflict(context, &seen, &aim, &attempt).await?;
-        // Prompt even when resuming, because the servers may have served clients since.
-        let seeded = seen
-            .change
-            .as_ref()
-            .filter(|it| it.aim == aim)
-            .and_then(|it| it.seeded.clone())
-            .filter(|it| it.aim == aim);
-        if seeded.is_none() {
-            self.prepare(&aim, &seen, backup.as_ref(), what).await?;
+        let consequences = if phase == Phase::Fresh {
+            self.preflight(&aim, &seen, backup.as_ref(), what).await?
         } else {
             preflight::check_refusal(context, restore::unreachable_refusal(&seen), &seen, what)?;
-            let cost = preflight::resume_warning(self.backs_up(&seen));
-            self.confirm_and_back_up(&aim, &seen, &cost).await?;
+            preflight::resume_warning(self.backs_up(&seen))
+        };
+        if self.report.is_dry_run() {
+            return self.preview(&aim, &seen, site, &consequences).await;
         }
+        // Prompt even when resuming, because the servers may have served clients since.
+        self.confirm_and_back_up(&aim, &seen, &consequences).await?;
         let taken = lease::acquire(context, self.name, &aim, FenceScope::All, &attempt).await?;
         let work = async {
             let now = require_managed(context, self.name, what).await?;
-            if seeded.is_none() {
+            if phase == Phase::Fresh {
                 preflight::check_refusal(context, restore::refusal(&aim, &now), &now, what)?;
             }
-            let is_other = seeded.is_some() && taken.change().seeded != seeded;
-            if is_other || seen.leader().is_none() && now.leader().is_some() {
+            if !phase.still_holds(&taken.change(), &seen, &now) {
                 let text = format!(
                     "nothing was changed: ensemble {} is not as it was when the command began",
                     self.name
@@ -123,6 +127,33 @@ impl InPlaceRestore<'_> {
         };
         let uuid = taken.abandon_on_error(Box::pin(work)).await?;
         self.start_with_new_data(uuid).await
+    }
+
+    /// Records the steps that a real run would take under the announcement that it would make.
+    async fn preview(
+        &self,
+        goal: &ChangeGoal,
+        seen: &Observed,
+        state: RestoreState,
+        consequences: &str,
+    ) -> Result<Exit, Error> {
+        let context = self.context;
+        let resolution = conflict::resolve_observed(goal, seen);
+        let change =
+            lease::announcement_for(context, goal, &resolution, seen.change.as_ref()).await?;
+        let steps =
+            predict_steps(change, state).ok_or_else(|| stale_disks_error(context, self.name))?;
+        preflight::warn(context, seen, "would replace", consequences);
+        self.report
+            .record(self.backs_up(seen).then(|| self.backup_step()));
+        self.report.record(steps);
+        Ok(Exit::Success)
+    }
+
+    fn backup_step(&self) -> RestoreStep {
+        RestoreStep::BackUp {
+            folder: self.flags.save_to.display().to_string(),
+        }
     }
 
     async fn seed(
@@ -138,15 +169,18 @@ impl InPlaceRestore<'_> {
             .unwrap_or(0);
         let fill = &self.disk_helper(seen, taken)?;
         taken.mark_begun();
-        let seeded = Seeding {
+        let seeded = RestoreReconciler {
             folder: &self.flags.save_to,
             helper: fill,
             lease: taken,
             source,
             epoch,
             data: Data::Unread,
+            report: self.report,
+            is_prepared: false,
+            finished: None,
         }
-        .run()
+        .run(self.timeout)
         .await;
         let Err(error) = seeded else {
             return seeded;
@@ -172,7 +206,7 @@ impl InPlaceRestore<'_> {
         seen: &Observed,
         is_overtaken: bool,
     ) -> Error {
-        error.hints.retain(|it| !RUN_AGAIN.starts_with(it));
+        error.hints.retain(|it| it != RERUN_HINT);
         if error.kind != Kind::Refused {
             error = error.hint(RUN_AGAIN);
         }
@@ -190,14 +224,14 @@ impl InPlaceRestore<'_> {
         error.hint(format!("or start the servers with their old data: {undo}"))
     }
 
-    /// Runs the preflight checks, prompts, and takes the safety backup.
-    async fn prepare(
+    /// Runs the preflight checks, and returns a description of the consequences.
+    async fn preflight(
         &self,
         aim: &ChangeGoal,
         seen: &Observed,
         backup: Option<&PreparedSnapshot>,
         what: &str,
-    ) -> Result<(), Error> {
+    ) -> Result<String, Error> {
         let (context, folder) = (self.context, &self.flags.save_to);
         preflight::check_refusal(context, restore::refusal(aim, seen), seen, what)?;
         if let Some(backup) = backup {
@@ -216,13 +250,12 @@ impl InPlaceRestore<'_> {
         }
         requirements::require_references(context, intent(seen)?).await?;
         preflight::check_can_finish(context, intent(seen)?, folder).await?;
-        let cost = match backup {
+        Ok(match backup {
             Some(it) => {
                 preflight::restore_warning(context, seen, &it.manifest, self.backs_up(seen)).await
             }
             None => preflight::repair_warning(context, seen, aim).await,
-        };
-        self.confirm_and_back_up(aim, seen, &cost).await
+        })
     }
 
     fn backs_up(&self, seen: &Observed) -> bool {
@@ -250,6 +283,7 @@ impl InPlaceRestore<'_> {
                 _ => "nothing was changed; to go ahead without this backup, add --no-backup",
             };
             backup.map_err(|error| error.hint(hint))?;
+            self.report.record([self.backup_step()]);
         }
         Ok(())
     }
@@ -258,36 +292,20 @@ impl InPlaceRestore<'_> {
     pub(crate) async fn undo(&self) -> Result<Exit, Error> {
         let (context, name) = (self.context, self.name);
         let seen = require_managed(context, name, "restore").await?;
-        let refused = |why: &str, hint: &str| {
-            Error::new(
-                Kind::Refused,
-                format!("cannot undo a restore of ensemble {name}: {why}"),
-            )
-            .hint(context.in_namespace(hint))
-        };
-        // An earlier run has already handed over to `create`.
-        if seen
-            .change
-            .as_ref()
-            .is_some_and(|it| it.aim.verb == Operation::Create && it.seeded.is_none())
-        {
-            return Err(refused(
-                "only the start of its servers is left to do",
-                &format!("kubectl zk create {name}"),
-            ));
-        }
-        let Some(change) = seen.change.clone().filter(|it| it.aim.verb.reseeds_data()) else {
-            return Err(refused(
-                "none is under way",
-                &format!("kubectl zk status {name}"),
-            ));
-        };
-        if change.seeded.is_some() {
-            let finish = format!(
-                "finish it: {}",
-                change.aim.command(name).unwrap_or_default()
-            );
-            return Err(refused("its data is already being replaced", &finish));
+        let change = restore::undoable(seen.change.as_ref()).map_err(|why| {
+            let hint = match &why {
+                UndoRefusal::Starting => format!("kubectl zk create {name}"),
+                UndoRefusal::NoRestore => format!("kubectl zk status {name}"),
+                UndoRefusal::Committed(goal) => {
+                    format!("finish it: {}", goal.command(name).unwrap_or_default())
+                }
+            };
+            let text = format!("cannot undo a restore of ensemble {name}: {why}");
+            Error::new(Kind::Refused, text).hint(context.in_namespace(&hint))
+        })?;
+        if self.report.is_dry_run() {
+            self.report.record([RestoreStep::StartWithOldData]);
+            return Ok(Exit::Success);
         }
         // Pin the UUID, because another restore may finish before the servers are started.
         let old = context
@@ -296,7 +314,7 @@ impl InPlaceRestore<'_> {
             .await?
             .restore_state()
             .uuid();
-        let taken = ChangeLease::new(context, name, change, true);
+        let taken = ChangeLease::new(context, name, change.clone(), true);
         if context.cluster.helper_pod(name).await?.is_some() {
             // The restore may still be running. Preempt its lease before deleting its pod.
             taken.reannounce(taken.change()).await?;
@@ -305,7 +323,7 @@ impl InPlaceRestore<'_> {
                 .await?;
         }
         hand_over_to_create(&taken).await?;
-        self.start(old).await
+        self.start(old, RestoreStep::StartWithOldData).await
     }
 
     fn disk_helper<'a>(
@@ -314,16 +332,18 @@ impl InPlaceRestore<'_> {
         taken: &'a ChangeLease<'a>,
     ) -> Result<DiskHelper<'a>, Error> {
         let ownership = Ownership::Change(taken);
+        // The driver's deadline passes first, so that the error names the user's timeout.
+        let timeout = self.timeout + Duration::from_secs(1);
         Ok(DiskHelper::new(
             self.context,
             intent(seen)?,
             ownership,
-            self.timeout,
+            timeout,
         ))
     }
 
     async fn start_with_new_data(&self, uuid: String) -> Result<Exit, Error> {
-        self.start(Some(uuid))
+        self.start(Some(uuid), RestoreStep::StartWithNewData)
             .await
             .map_err(|error| match error.kind {
                 Kind::Cluster | Kind::Deadline => {
@@ -333,14 +353,19 @@ impl InPlaceRestore<'_> {
             })
     }
 
-    async fn start(&self, uuid: Option<String>) -> Result<Exit, Error> {
-        let options = CreateOptions::for_resume(uuid, self.timeout);
-        Box::pin(converge(
-            self.context,
-            Ensemble::new(self.name.clone()),
-            options,
-        ))
-        .await
+    async fn start(&self, uuid: Option<String>, step: RestoreStep) -> Result<Exit, Error> {
+        if !self.report.is_dry_run() {
+            let options =
+                CreateOptions::for_resume(uuid, self.report.status_format(), self.timeout);
+            Box::pin(converge(
+                self.context,
+                Ensemble::new(self.name.clone()),
+                options,
+            ))
+            .await?;
+        }
+        self.report.record([step]);
+        Ok(Exit::Success)
     }
 }
 

@@ -11,6 +11,7 @@ mod preflight;
 pub(crate) mod prepared_snapshot;
 mod requirements;
 mod safety_backup;
+pub(crate) mod step_report;
 pub(crate) mod subtree;
 mod surviving_disks;
 mod volume_claim;

@@ -15,15 +15,20 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::BackupReadFlags;
+use crate::flags::dry_run::DryRun;
+use crate::flags::dry_run::StepFlags;
 use crate::flags::ensemble::EnsembleFlags;
 use crate::flags::file::is_standard_input;
 use crate::plan::create::preconditions::object_conflict;
 use crate::plan::restore::sizing::Setting;
+use crate::plan::restore::step::RestoreStep;
+use crate::ui::Format;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::workflow::restore::requirements;
 use crate::workflow::restore::requirements::ExplicitSettings;
+use crate::workflow::restore::step_report::StepReport;
 
 /// Reads the backup of `create --from` and passes it to `restore_first_disk`.
 pub(crate) async fn from_file(
@@ -44,8 +49,13 @@ pub(crate) async fn from_file(
     }
     let given = BackupSource::new(ui, file, &reading.endpoint).await?;
     let unpacked = PreparedSnapshot::new(ui, &given, reading.allow_inexact)?;
+    // `create` prints its objects, not these steps.
+    let report = StepReport::new(&StepFlags {
+        dry_run: DryRun::None,
+        output: Format::Table,
+    });
     let restored = Box::pin(restore_first_disk(
-        context, name, unpacked, desired, timeout,
+        context, name, unpacked, desired, timeout, &report,
     ))
     .await;
     // Suggest the Role of `restore`, because that of `create` would not help.
@@ -63,6 +73,7 @@ async fn restore_first_disk(
     unpacked: PreparedSnapshot,
     desired: EnsembleFlags,
     timeout: Duration,
+    report: &StepReport,
 ) -> Result<(Ensemble, String), Error> {
     let (ui, omitted) = (context.ui, desired.omitted());
     let explicit = ExplicitSettings::of(&desired.change);
@@ -91,7 +102,7 @@ async fn restore_first_disk(
         ui.status("an earlier run filled the disk of server 1: continuing with that disk");
         return Ok((ensemble, uuid));
     }
-    let uuid = unpacked.write(context, &ensemble, timeout).await?;
+    let uuid = unpacked.write(context, &ensemble, timeout, report).await?;
     Ok((ensemble, uuid))
 }
 
@@ -122,15 +133,20 @@ pub(crate) async fn create(
     snapshot: PreparedSnapshot,
     desired: EnsembleFlags,
     timeout: Duration,
+    report: &StepReport,
 ) -> Result<Exit, Error> {
     let (ensemble, uuid) = Box::pin(restore_first_disk(
-        context, name, snapshot, desired, timeout,
+        context, name, snapshot, desired, timeout, report,
     ))
     .await?;
     let options = CreateOptions {
         name_only: false,
         must_exist: false,
-        ..CreateOptions::for_resume(Some(uuid), timeout)
+        ..CreateOptions::for_resume(Some(uuid), report.status_format(), timeout)
     };
-    Box::pin(converge(context, ensemble, options)).await
+    if !report.is_dry_run() {
+        Box::pin(converge(context, ensemble, options)).await?;
+    }
+    report.record([RestoreStep::StartWithNewData]);
+    Ok(Exit::Success)
 }

@@ -269,10 +269,7 @@ pub(super) fn confirm_by_name(
     confirm: Option<&str>,
 ) -> Result<(), Error> {
     let name = seen.name.as_str();
-    context.ui.warning(&format!(
-        "this replaces the data of ensemble {name} in namespace {}, context {}:\n{cost}",
-        seen.namespace, context.cluster.context
-    ));
+    warn(context, seen, "replaces", cost);
     let typed = match confirm {
         Some(typed) => Some(typed.to_owned()),
         None => context
@@ -291,4 +288,12 @@ pub(super) fn confirm_by_name(
             )),
         ),
     }
+}
+
+/// Prints the consequences. `action` completes "this ACTION the data of ensemble zk".
+pub(super) fn warn(context: &Context<'_>, seen: &Observed, action: &str, consequences: &str) {
+    context.ui.warning(&format!(
+        "this {action} the data of ensemble {} in namespace {}, context {}:\n{consequences}",
+        seen.name, seen.namespace, context.cluster.context
+    ));
 }

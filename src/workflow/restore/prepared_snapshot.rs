@@ -22,6 +22,7 @@ use crate::ensemble::intent::service::Exposure;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore::FillParams;
+use crate::plan::restore::step::RestoreStep;
 use crate::poll;
 use crate::ui::Ui;
 use crate::view::backup::FileView;
@@ -30,6 +31,7 @@ use crate::workflow::restore::helper_pod::DiskHelper;
 use crate::workflow::restore::helper_pod::Ownership;
 use crate::workflow::restore::helper_pod::claim_lost_error;
 use crate::workflow::restore::helper_pod::with_rerun_hint;
+use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::restore::volume_claim::prepare_claim;
 use crate::workflow::restore::volume_claim::require_name_free;
 use crate::zookeeper::snapshot::point_in_time::SnapshotSummary;
@@ -148,10 +150,16 @@ impl PreparedSnapshot {
         context: &Context<'_>,
         ensemble: &Ensemble,
         timeout: Duration,
+        report: &StepReport,
     ) -> Result<String, Error> {
         let uuid = new_uuid()?;
         let fill = DiskHelper::new(context, ensemble, Ownership::Claim(&uuid), timeout);
-        let claim = prepare_claim(&fill, &uuid).await?;
+        let claim = prepare_claim(&fill, &uuid, report.is_dry_run()).await?;
+        report.record([RestoreStep::CreateDisk]);
+        if report.is_dry_run() {
+            report.record([RestoreStep::WriteData]);
+            return Ok(uuid);
+        }
         self.send(&fill, &uuid, None).await?;
         // A `create` that started before the disk existed has not seen it.
         require_name_free(context, &ensemble.name, &claim).await?;
@@ -167,6 +175,7 @@ impl PreparedSnapshot {
         {
             return Err(claim_lost_error(&claim));
         }
+        report.record([RestoreStep::WriteData]);
         context.ui.status(&format!(
             "the disk of server 1 has {} nodes of {}, as after transaction {}",
             self.profile.znodes, self.manifest.name, self.manifest.zxid

@@ -18,12 +18,14 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::plan::restore::sizing::Severity;
+use crate::plan::restore::step::RestoreStep;
 use crate::poll;
 use crate::ui::Progress;
 use crate::workflow::restore::existing_znodes::ZnodeScanner;
 use crate::workflow::restore::helper_pod::with_rerun_hint;
 use crate::workflow::restore::permissions::RESTORE_NEEDS;
 use crate::workflow::restore::requirements;
+use crate::workflow::restore::step_report::StepReport;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::multi::Batch;
@@ -60,6 +62,7 @@ pub(crate) async fn run(
     options: &SubtreeOptions,
     backup: &BackupSource,
     from: &Chroot,
+    report: &StepReport,
 ) -> Result<Exit, Error> {
     let to = options.to.as_ref().unwrap_or(from);
     let wanted = read_desired_znodes(context, options, backup, [from, to])?;
@@ -85,6 +88,23 @@ pub(crate) async fn run(
     let others = count(&there, |it| matches!(it, ZnodeState::Differs(..)));
     let deeds = skip_large_sequence_gaps(context, plan_ops(&wanted, &there));
     require_max_buffer(context, options, &deeds).await?;
+    let created = count(&there, |it| *it == ZnodeState::Missing);
+    let skipped: u64 = deeds
+        .iter()
+        .filter(|it| matches!(it, Op::AdvanceCounter(..)))
+        .map(|it| u64::from(it.times()))
+        .sum();
+    let steps = [
+        (0 < created).then_some(RestoreStep::CreateZnodes { znodes: created }),
+        (0 < others).then_some(RestoreStep::OverwriteZnodes { znodes: others }),
+        (0 < skipped).then_some(RestoreStep::AdvanceCounters { skipped }),
+    ]
+    .into_iter()
+    .flatten();
+    if report.is_dry_run() {
+        report.record(steps);
+        return Ok(Exit::Success);
+    }
     confirm_overwrite(context, options, others)?;
     let work = async {
         let mut session = open(context, options).await?;
@@ -99,7 +119,8 @@ pub(crate) async fn run(
     };
     let late = |_| Error::new(Kind::Deadline, "could not restore all nodes in time");
     done.map_err(late).map_err(with_rerun_hint)??;
-    let created = count(&there, |it| *it == ZnodeState::Missing);
+    report.record(steps);
+
     let is_root = usize::from(wanted[0].path.is_empty());
     let rest = there.len() - created - others - is_root;
     context.ui.status(&format!(

@@ -12,6 +12,8 @@ use crate::backup::flaw::Flaw;
 use crate::backup::format::Format;
 use crate::backup::reader::Dataset;
 use crate::backup::source::BackupSource;
+use crate::engine::Context;
+use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::shell;
 use crate::error::Error;
@@ -105,7 +107,7 @@ pub(super) async fn newest_survivor(
         );
         let partial = "a copy that may lack data needs --allow-inexact";
         return Err(with_ways_on(
-            manual_choice_error(fill, &text).hint(partial),
+            manual_choice_error(fill.context, &fill.ensemble.name, &text).hint(partial),
             id,
         ));
     }
@@ -129,12 +131,14 @@ pub(super) async fn newest_survivor(
     Ok(newest)
 }
 
+/// Builds the error for a repair whose disk with the newest data has disappeared.
+pub(super) fn stale_disks_error(context: &Context<'_>, name: &EnsembleName) -> Error {
+    manual_choice_error(context, name, "the other disks may have older data")
+}
+
 /// Builds the error for cases in which only the user can decide which data is correct.
-pub(super) fn manual_choice_error(fill: &DiskHelper<'_>, why: &str) -> Error {
-    let restore = fill.context.in_namespace(&format!(
-        "kubectl zk restore {} --from FILE",
-        fill.ensemble.name
-    ));
+fn manual_choice_error(context: &Context<'_>, name: &EnsembleName, why: &str) -> Error {
+    let restore = context.in_namespace(&format!("kubectl zk restore {name} --from FILE"));
     Error::new(Kind::Refused, why).hint(format!(
         "choose one of the copies, or a backup, yourself: {restore}"
     ))

@@ -11,8 +11,12 @@ use crate::workflow::restore::helper_pod::DiskHelper;
 use crate::workflow::restore::helper_pod::with_rerun_hint;
 
 /// Creates or takes over the first claim and returns its name. Fails if any other object has the
-/// ensemble's name.
-pub(super) async fn prepare_claim(fill: &DiskHelper<'_>, uuid: &str) -> Result<String, Error> {
+/// ensemble's name. A dry run fails in the same cases, and changes nothing.
+pub(super) async fn prepare_claim(
+    fill: &DiskHelper<'_>,
+    uuid: &str,
+    is_dry_run: bool,
+) -> Result<String, Error> {
     let (context, name) = (fill.context, &fill.ensemble.name);
     let Some(claim) = restore::claim(fill.ensemble, uuid) else {
         let why = "its data was not on disks, but in its pods";
@@ -21,6 +25,9 @@ pub(super) async fn prepare_claim(fill: &DiskHelper<'_>, uuid: &str) -> Result<S
     let disk = claim.metadata.name.clone().unwrap_or_default();
     require_name_free(context, name, &disk).await?;
     let prepare = || async {
+        if is_dry_run {
+            return Ok(Some(context.cluster.preview_disk(&claim).await?));
+        }
         let prepared = context.cluster.prepare_disk(&claim).await?;
         if prepared == RestoreClaimState::Changing {
             context.cluster.release_deleted_claim(name).await?;

@@ -10,7 +10,7 @@ use crate::restore::in_place::changes;
 
 /// An ensemble in which no server serves. Each disk has an epoch and a number of transactions after
 /// its snapshot.
-async fn without_quorum(disks: [(u32, i64); 3]) -> World {
+pub(super) async fn without_quorum(disks: [(u32, i64); 3]) -> World {
     let world = World::with_zk().await;
     for (id, (epoch, later)) in (1..).zip(disks) {
         let disk = packed(&files("version-2", epoch, later).await);

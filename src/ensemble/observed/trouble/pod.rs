@@ -207,7 +207,7 @@ impl Pod {
                     fix: Some(self.inspect_container_command(other)),
                 });
             }
-            let late = !patient && self.awaits_container();
+            let late = !patient && self.is_container_pending();
             let place = self.node.as_ref().filter(|_| late)?;
             let what = format!("node {place} has not created its container yet");
             return Some(self.transient_trouble(match &self.event {
@@ -238,7 +238,7 @@ impl Pod {
     }
 
     /// Whether the pod is scheduled but its container has never run.
-    pub(crate) fn awaits_container(&self) -> bool {
+    pub(crate) fn is_container_pending(&self) -> bool {
         self.node.is_some() && self.never_ran()
     }
 }
