@@ -297,7 +297,7 @@ async fn query_serving<T>(
         context.cluster.deadline(),
     );
     let answers = seen.serving().map(|(member, answer)| async {
-        let server = Access::observed_pod(&*dial, member.pod.as_ref()?, deadline);
+        let server = Access::new(&*dial, member.pod.as_ref()?, deadline);
         Some((member.id, ask(&server, answer).await?))
     });
     join_all(answers).await.into_iter().flatten().collect()

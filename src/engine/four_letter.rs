@@ -133,7 +133,7 @@ pub(crate) async fn require_probe_permission(
     let asker = FourLetterClient {
         seen,
         context,
-        server: Access::observed_pod(
+        server: Access::new(
             &*dial,
             pod,
             context.cluster.patience.of(STARTUP_PROBE_TIMEOUT),

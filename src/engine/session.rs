@@ -57,7 +57,7 @@ pub(crate) async fn refuse_standalone(
     );
     let standalone = async |member: &Member| {
         let mode = if matches!(member.probe, Probe::NotAsked) {
-            let server = Access::observed_pod(&*dial, member.pod.as_ref()?, deadline);
+            let server = Access::new(&*dial, member.pod.as_ref()?, deadline);
             let said = query_word(server.client().await.ok()?, Word::Srvr, deadline).await;
             Srvr::parse(&String::from_utf8_lossy(&said.ok()?)).mode?
         } else {
@@ -100,10 +100,7 @@ pub(crate) async fn open_any_session(
     // Try unready pods last, because a hung server costs the whole deadline.
     pods.sort_by_key(|(_, pod)| !pod.ready);
     for (id, pod) in pods {
-        let mut server = Access::observed_pod(&*dial, pod, deadline);
-        if let Some(password) = password {
-            server = server.as_superuser(password);
-        }
+        let server = Access::new(&*dial, pod, deadline).with_login(password);
         match server.session().await {
             Ok(session) => return Ok(session),
             Err(OpenSessionError::Unreachable(Unreachable::Forbidden(denied))) => {

@@ -8,9 +8,6 @@ use std::net::Ipv6Addr;
 use crate::ensemble::Chroot;
 use crate::ensemble::ServerId;
 
-/// The default client port.
-pub(crate) const CLIENT_PORT: u16 = 2181;
-
 /// A host and a port.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Address {

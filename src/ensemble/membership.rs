@@ -11,6 +11,9 @@ use serde::Serialize;
 
 use crate::ensemble::ServerId;
 use crate::ensemble::membership::hierarchical_quorum::Votes;
+use crate::ensemble::security::CLIENT_PORT;
+use crate::ensemble::security::ELECTION_PORT;
+use crate::ensemble::security::PEER_PORT;
 use crate::ensemble::zxid::parse_hex;
 
 /// The wildcard host that a server may use for itself in its own configuration. Peers cannot
@@ -68,7 +71,7 @@ pub enum InvalidMembership {
     Id(String),
     /// The addresses are not in the form of a server line.
     #[error(
-        "server line {0:?} is not of the form server.N=host:2888:3888[:participant|:observer][;[host:]2181]"
+        "server line {0:?} is not of the form server.N=host:{PEER_PORT}:{ELECTION_PORT}[:participant|:observer][;[host:]{CLIENT_PORT}]"
     )]
     Line(String),
     /// Two lines for one id.
@@ -176,10 +179,10 @@ impl ServerLine {
     pub(crate) fn with_default_ports(host: String) -> Self {
         Self {
             host,
-            peer_port: 2888,
-            election_port: 3888,
+            peer_port: PEER_PORT,
+            election_port: ELECTION_PORT,
             role: Role::Participant,
-            client: Some("2181".to_owned()),
+            client: Some(CLIENT_PORT.to_string()),
         }
     }
 

@@ -17,6 +17,7 @@ pub(crate) mod max_buffer;
 pub mod membership;
 pub mod observed;
 pub mod permission;
+pub(crate) mod security;
 pub mod server_id;
 pub mod server_mode;
 pub(crate) mod shell;

@@ -48,6 +48,7 @@ pub(crate) use crate::ensemble::observed::probe::Probe;
 pub use crate::ensemble::observed::probe::ProbeResponse;
 pub(crate) use crate::ensemble::observed::service_routing::Route;
 pub(crate) use crate::ensemble::observed::third_party::ManagedBy;
+use crate::ensemble::security::Security;
 
 /// The observed state of one ensemble.
 #[derive(Clone, Debug)]
@@ -240,6 +241,11 @@ impl Observed {
     pub(crate) fn has_digest_mismatches(&self) -> bool {
         let counted = |it: &Member| it.answer()?.monitor.as_ref()?.digest_mismatches;
         self.members.values().any(|it| Some(0) < counted(it))
+    }
+
+    /// The security settings of the intent, or the defaults if it is unknown.
+    pub(crate) fn security(&self) -> Security {
+        self.ensemble().map(Security::of).unwrap_or_default()
     }
 
     /// The intent, if it is known.

@@ -11,7 +11,7 @@ use crate::ensemble::intent::pod_template;
 use crate::ensemble::intent::pod_template::InvalidTemplate;
 use crate::ensemble::intent::pod_template::PodTemplate;
 use crate::ensemble::intent::pod_template::SERVER;
-use crate::ensemble::intent::setting::keys::RESERVED_PORTS;
+use crate::ensemble::security::RESERVED_PORTS;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file;

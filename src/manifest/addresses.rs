@@ -9,7 +9,8 @@ use k8s_openapi::api::core::v1::ConfigMap;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
-use crate::manifest::services;
+use crate::ensemble::security::ELECTION_PORT;
+use crate::ensemble::security::PEER_PORT;
 
 /// The data key, which is also the name of the mounted file.
 pub(crate) const ADDRESSES: &str = "addresses";
@@ -24,12 +25,11 @@ pub type Addresses = BTreeMap<ServerId, String>;
 /// Builds the ConfigMap with the namespace and the convention's variables, one per line.
 pub fn config_map(ensemble: &Ensemble, namespace: &str, addresses: &Addresses) -> ConfigMap {
     let name = &ensemble.name;
-    let ((_, peer), (_, election)) = (services::PEER, services::ELECTION);
     let mut text = format!("{NAMESPACE}{namespace}\n");
     for (id, host) in addresses {
         let _ = writeln!(text, "ZK_PEER_{id}_SERVICE_HOST={host}");
-        let _ = writeln!(text, "ZK_PEER_{id}_SERVICE_PORT={peer}");
-        let _ = writeln!(text, "ZK_ELECTION_{id}_SERVICE_PORT={election}");
+        let _ = writeln!(text, "ZK_PEER_{id}_SERVICE_PORT={PEER_PORT}");
+        let _ = writeln!(text, "ZK_ELECTION_{id}_SERVICE_PORT={ELECTION_PORT}");
     }
     ConfigMap {
         metadata: labels::tracked_metadata(ensemble, name.addresses(), labels::common(name)),

@@ -13,6 +13,7 @@ use sha1::Sha1;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
+use crate::ensemble::security::SUPERUSER;
 
 /// The key of the ensemble's UUID.
 pub const ENSEMBLE: &str = "ensemble";
@@ -63,8 +64,8 @@ pub fn secret(ensemble: &Ensemble, uuid: &str, password: &str) -> Secret {
 
 /// `super:BASE64(SHA1("super:PASSWORD"))` (ZooKeeper, `DigestAuthenticationProvider.generateDigest`).
 fn super_digest(password: &str) -> String {
-    let digest = Sha1::digest(format!("super:{password}"));
-    format!("super:{}", BASE64_STANDARD.encode(digest))
+    let digest = Sha1::digest(format!("{SUPERUSER}:{password}"));
+    format!("{SUPERUSER}:{}", BASE64_STANDARD.encode(digest))
 }
 
 /// Formats ids for an annotation: `1,2,3`.

@@ -27,20 +27,14 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::pod_template::SERVER;
+use crate::ensemble::security::Security;
 use crate::manifest::addresses;
 use crate::manifest::environment;
 use crate::manifest::pod_overrides;
 use crate::manifest::scheduling;
-use crate::manifest::services;
 
 /// The volume with the data; the claim's template has the same name.
 pub const DATA: &str = "data";
-
-/// The readiness probe, which succeeds if `srvr` reports a mode. A server that is looking for a
-/// quorum is live but not ready. The probe needs one process while the server is serving. Otherwise
-/// it retries for up to 4 s, which outlasts an election and makes a starting server ready without
-/// delay.
-const READINESS_SCRIPT: &str = "while ((SECONDS < 4)); do exec 3<>/dev/tcp/127.0.0.1/2181 && printf srvr >&3 && while read -r line <&3; do [[ $line != Mode:* ]] || exit 0; done; sleep 0.3; done; exit 1";
 
 /// The writable volumes other than the data disk, with their mount paths.
 const SCRATCH: [(&str, &str); 2] = [("tmp", "/tmp"), ("logs", "/logs")];
@@ -134,12 +128,7 @@ pub(super) fn helper_metadata(ensemble: &Ensemble) -> ObjectMeta {
 }
 
 fn container(ensemble: &Ensemble, role: &ServerParams<'_>) -> Container {
-    let ports = [
-        services::CLIENT,
-        services::PEER,
-        services::ELECTION,
-        services::METRICS,
-    ];
+    let security = Security::of(ensemble);
     Container {
         name: container_name(role.id),
         image: Some(ensemble.image.clone()),
@@ -148,24 +137,24 @@ fn container(ensemble: &Ensemble, role: &ServerParams<'_>) -> Container {
             .map(|policy| format!("{policy:?}")),
         command: Some(["bash", "/zk/start"].map(str::to_owned).to_vec()),
         env: Some(environment::build(ensemble, role.id, role.founders)),
-        ports: Some(ports.map(container_port).to_vec()),
+        ports: Some(security.container_ports().map(container_port).to_vec()),
         resources: Some(resources(ensemble)),
         security_context: Some(container_security()),
         startup_probe: Some(Probe {
-            tcp_socket: Some(tcp_probe_action()),
+            tcp_socket: Some(tcp_probe_action(security)),
             period_seconds: Some(1),
             failure_threshold: Some(3600),
             ..Probe::default()
         }),
         readiness_probe: Some(Probe {
-            exec: Some(readiness_action()),
+            exec: Some(readiness_action(security)),
             period_seconds: Some(5),
             timeout_seconds: Some(7),
             failure_threshold: Some(1),
             ..Probe::default()
         }),
         liveness_probe: Some(Probe {
-            tcp_socket: Some(tcp_probe_action()),
+            tcp_socket: Some(tcp_probe_action(security)),
             period_seconds: Some(15),
             timeout_seconds: Some(5),
             failure_threshold: Some(8),
@@ -200,16 +189,24 @@ fn resources(ensemble: &Ensemble) -> ResourceRequirements {
     }
 }
 
-fn tcp_probe_action() -> TCPSocketAction {
+fn tcp_probe_action(security: Security) -> TCPSocketAction {
     TCPSocketAction {
-        port: IntOrString::String(services::CLIENT.0.to_owned()),
+        port: IntOrString::String(security.client().0.to_owned()),
         host: None,
     }
 }
 
-fn readiness_action() -> ExecAction {
+/// The readiness probe, which succeeds if `srvr` reports a mode. A server that is looking for a
+/// quorum is live but not ready. The probe needs one process while the server is serving. Otherwise
+/// it retries for up to 4 s, which outlasts an election and makes a starting server ready without
+/// delay.
+fn readiness_action(security: Security) -> ExecAction {
+    let port = security.client_port;
+    let script = format!(
+        "while ((SECONDS < 4)); do exec 3<>/dev/tcp/127.0.0.1/{port} && printf srvr >&3 && while read -r line <&3; do [[ $line != Mode:* ]] || exit 0; done; sleep 0.3; done; exit 1"
+    );
     ExecAction {
-        command: Some(["bash", "-c", READINESS_SCRIPT].map(str::to_owned).to_vec()),
+        command: Some(["bash", "-c", &script].map(str::to_owned).to_vec()),
     }
 }
 

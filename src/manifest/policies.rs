@@ -11,7 +11,10 @@ use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels;
-use crate::manifest::services;
+use crate::ensemble::security::ELECTION;
+use crate::ensemble::security::NamedPort;
+use crate::ensemble::security::PEER;
+use crate::ensemble::security::Security;
 
 /// Builds a budget that keeps all but one of `servers` available. `maxUnavailable: 1` would count
 /// only the controllers whose pod exists.
@@ -39,9 +42,10 @@ pub(crate) fn network_policy(ensemble: &Ensemble) -> Option<NetworkPolicy> {
         pod_selector: Some(labels::matching(labels::selector(&ensemble.name))),
         ..NetworkPolicyPeer::default()
     };
-    let open = rule(None, &[services::CLIENT, services::METRICS]);
-    let closed = rule(Some(members), &[services::PEER, services::ELECTION]);
-    ensemble.network_policy.then(|| NetworkPolicy {
+    let security = Security::of(ensemble);
+    let open = rule(None, &security.open_ports());
+    let closed = rule(Some(members), &[PEER, ELECTION]);
+    security.restricts_quorum_ports.then(|| NetworkPolicy {
         metadata: labels::applied_metadata(
             ensemble,
             ensemble.name.intent(),
@@ -56,8 +60,8 @@ pub(crate) fn network_policy(ensemble: &Ensemble) -> Option<NetworkPolicy> {
     })
 }
 
-fn rule(from: Option<NetworkPolicyPeer>, ports: &[(&str, i32)]) -> NetworkPolicyIngressRule {
-    let port = |(name, _): &(&str, i32)| NetworkPolicyPort {
+fn rule(from: Option<NetworkPolicyPeer>, ports: &[NamedPort]) -> NetworkPolicyIngressRule {
+    let port = |(name, _): &NamedPort| NetworkPolicyPort {
         port: Some(IntOrString::String((*name).to_owned())),
         protocol: Some("TCP".to_owned()),
         end_port: None,

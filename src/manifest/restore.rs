@@ -13,6 +13,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
+use crate::ensemble::security::RESTORE_PORT;
 use crate::manifest;
 use crate::manifest::pod::DATA;
 use crate::manifest::pod::helper_metadata;
@@ -23,7 +24,7 @@ const READ_SCRIPT: &str = include_str!("files/read.sh");
 const SWAP_SCRIPT: &str = include_str!("files/swap.sh");
 
 /// The loopback port on which the helper pod listens.
-pub const PORT: u16 = 9000;
+pub const PORT: u16 = RESTORE_PORT;
 
 /// The helper pod's greeting. Its last message is the new UUID, after which the data is complete
 /// and the pod no longer touches the disk.

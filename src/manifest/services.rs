@@ -12,15 +12,10 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::intent::service::ServiceType;
-
-/// The name and number of the client port, in both containers and Services.
-pub(crate) const CLIENT: (&str, i32) = ("client", 2181);
-/// The port on which followers connect to the leader.
-pub(crate) const PEER: (&str, i32) = ("peer", 2888);
-/// The leader election port.
-pub(crate) const ELECTION: (&str, i32) = ("election", 3888);
-/// The Prometheus metrics port.
-pub(crate) const METRICS: (&str, i32) = ("metrics", 7000);
+use crate::ensemble::security::ELECTION;
+use crate::ensemble::security::NamedPort;
+use crate::ensemble::security::PEER;
+use crate::ensemble::security::Security;
 
 /// Builds `zk-peer-N`. It has both the peer and election ports, because a server line has only one
 /// host, and the client port for clients that follow the dynamic configuration. `peer` comes first
@@ -30,7 +25,7 @@ pub fn peer(ensemble: &Ensemble, id: ServerId) -> Service {
         ensemble,
         id,
         ensemble.name.peer_service(id),
-        &[PEER, ELECTION, CLIENT],
+        &[PEER, ELECTION, Security::of(ensemble).client()],
     )
 }
 
@@ -58,7 +53,7 @@ pub fn client(ensemble: &Ensemble) -> Service {
                 ensemble,
                 labels::selector(&ensemble.name),
             )),
-            ports: Some(vec![port(CLIENT)]),
+            ports: Some(vec![port(Security::of(ensemble).client())]),
             load_balancer_source_ranges: non_empty(exposure.source_ranges.clone()),
             ..ServiceSpec::default()
         },
@@ -75,12 +70,7 @@ pub fn client(ensemble: &Ensemble) -> Service {
 
 /// Builds a per-server Service. It publishes unready addresses because servers must reach each
 /// other to become ready.
-fn server_service(
-    ensemble: &Ensemble,
-    id: ServerId,
-    name: String,
-    ports: &[(&str, i32)],
-) -> Service {
+fn server_service(ensemble: &Ensemble, id: ServerId, name: String, ports: &[NamedPort]) -> Service {
     let mut labels = labels::versioned(ensemble);
     labels.insert(labels::SERVER.to_owned(), id.to_string());
     service(
@@ -108,7 +98,7 @@ fn service(ensemble: &Ensemble, name: String, labels: Labels, spec: ServiceSpec)
     }
 }
 
-fn port((name, number): (&str, i32)) -> ServicePort {
+fn port((name, number): NamedPort) -> ServicePort {
     ServicePort {
         name: Some(name.to_owned()),
         port: number,

@@ -172,11 +172,7 @@ async fn query_all(
             let asker = FourLetterClient {
                 seen,
                 context,
-                server: Access::observed_pod(
-                    &*dial,
-                    &pod,
-                    context.cluster.patience.of(QUERY_TIMEOUT),
-                ),
+                server: Access::new(&*dial, &pod, context.cluster.patience.of(QUERY_TIMEOUT)),
                 id,
             };
             Reply {

@@ -202,11 +202,7 @@ impl Report<'_> {
                 let asker = FourLetterClient {
                     seen: self.seen,
                     context,
-                    server: Access::observed_pod(
-                        &*dial,
-                        pod,
-                        context.cluster.patience.of(QUERY_TIMEOUT),
-                    ),
+                    server: Access::new(&*dial, *pod, context.cluster.patience.of(QUERY_TIMEOUT)),
                     id: *id,
                 };
                 async move { (word, asker.query(word).await) }

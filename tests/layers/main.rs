@@ -164,6 +164,28 @@ fn one_place_for_each_thing() {
     });
 }
 
+/// Comments, tests, fixtures and example URLs may mention port numbers.
+#[test]
+fn port_numbers_have_one_owner() {
+    const OWNER: &str = "src/ensemble/security.rs";
+    fn numbers(source: &Source) -> impl Iterator<Item = u16> {
+        let lines = source.code.lines();
+        lines
+            .filter(|line| !line.trim_start().starts_with("//") && !line.contains(".example.com:"))
+            .flat_map(|line| line.split(|c: char| !c.is_ascii_alphanumeric()))
+            .filter_map(|word| word.parse().ok())
+    }
+    let sources = sources();
+    let owner = sources.iter().filter(|it| it.path == OWNER);
+    let ports: BTreeSet<u16> = owner.flat_map(numbers).filter(|it| *it > 1024).collect();
+    assert!(ports.contains(&2181), "{ports:?}");
+    refuse(|source| {
+        let is_exempt = source.path == OWNER || source.path.ends_with("/fixture.rs");
+        let port = numbers(source).find(|it| !is_exempt && ports.contains(it))?;
+        Some(format!("must not contain port {port}: only {OWNER} may"))
+    });
+}
+
 #[test]
 fn every_file_says_what_it_is() {
     refuse(|source| {

@@ -18,6 +18,7 @@ use crate::backup::capture::observer::ReceivedData;
 use crate::backup::compression::decompress;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
+use crate::cluster::server::login::LoginPolicy;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
@@ -67,7 +68,10 @@ pub(super) async fn snapshot(
     let says = "the server takes no observer: asking its AdminServer for a snapshot";
     context.ui.status(says);
     sync(server).await;
-    let password = context.cluster.password(name).await.ok();
+    let login = context
+        .cluster
+        .superuser_login(name, LoginPolicy::BestEffort);
+    let password = login.await.unwrap_or_default();
     let mut last = fetch_snapshot(server, password.as_ref(), folder).await?;
     for _ in 1..TRIES {
         if last.is_exact == Some(true) {

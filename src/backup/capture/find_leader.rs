@@ -42,7 +42,7 @@ pub(super) async fn find_leader(context: &Context<'_>, seen: &Observed) -> Resul
         let pod = seen.members[&id].pod.clone().unwrap_or_default();
         let dial = dial.clone();
         async move {
-            let server = Access::observed_pod(&*dial, &pod, context.cluster.deadline());
+            let server = Access::new(&*dial, &pod, context.cluster.deadline());
             let answer = FourLetterClient {
                 context,
                 seen,

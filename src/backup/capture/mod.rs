@@ -118,7 +118,7 @@ impl BackupCapture<'_> {
         let dial = context.cluster.dial(&context.cluster.namespace);
         let mut leader = self.leader().await?;
         loop {
-            let server = Access::observed_pod(&*dial, &leader.pod, context.cluster.deadline());
+            let server = Access::new(&*dial, &leader.pod, context.cluster.deadline());
             let why = match receive(context.ui, server, &leader, self.folder).await {
                 Ok(received) => return Ok((leader, received)),
                 Err(why) => why,

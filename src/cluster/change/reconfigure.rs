@@ -1,19 +1,19 @@
 //! Changes the member list and commits barrier writes in a superuser session with one server, and
 //! classifies failures as transient or permanent.
 
-use k8s_openapi::api::core::v1::Secret;
-use secrecy::SecretString;
 use tokio::time::Instant;
 
 use crate::cluster::Cluster;
 use crate::cluster::Unreachable;
 use crate::cluster::fault::Fault;
 use crate::cluster::server::access::Access;
+use crate::cluster::server::access::Destination;
 use crate::cluster::server::access::OpenSessionError;
 use crate::cluster::server::access::ServerSession;
+use crate::cluster::server::login::LoginPolicy;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
-use crate::manifest::identity;
+use crate::ensemble::security::Security;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::CreateMode;
@@ -89,19 +89,6 @@ impl From<SessionError> for ReconfigError {
 }
 
 impl Cluster {
-    /// Returns the superuser's password.
-    ///
-    /// # Errors
-    /// [`Fault::Answer`] if the Secret contains none.
-    pub async fn password(&self, name: &EnsembleName) -> Result<SecretString, Fault> {
-        let secret: Secret = self.api().get(&name.identity()).await?;
-        let data = secret.data.unwrap_or_default();
-        let bytes = data.get(identity::PASSWORD).map(|bytes| &bytes.0);
-        let text = bytes.and_then(|bytes| String::from_utf8(bytes.clone()).ok());
-        let missing = || Fault::Answer(format!("Secret {} contains no password", name.identity()));
-        text.map(SecretString::from).ok_or_else(missing)
-    }
-
     /// Changes the member list through server `via`, with the deadline `by`.
     ///
     /// # Errors
@@ -113,8 +100,21 @@ impl Cluster {
         change: &Reconfig,
         by: Instant,
     ) -> Result<(), ReconfigError> {
+        self.reconfigure_with(name, Security::default(), via, change, by)
+            .await
+    }
+
+    /// Like [`Cluster::reconfigure`], for a caller that knows the ensemble's security settings.
+    pub(crate) async fn reconfigure_with(
+        &self,
+        name: &EnsembleName,
+        security: Security,
+        via: ServerId,
+        change: &Reconfig,
+        by: Instant,
+    ) -> Result<(), ReconfigError> {
         with_deadline(by, async {
-            let mut session = self.superuser_session(name, via).await?;
+            let mut session = self.superuser_session(name, security, via).await?;
             session.reconfig(change).await?;
             // A failure to close the session does not affect the result.
             let _ = session.close().await;
@@ -128,11 +128,12 @@ impl Cluster {
     pub(crate) async fn barrier(
         &self,
         name: &EnsembleName,
+        security: Security,
         via: ServerId,
         by: Instant,
     ) -> Result<(), ReconfigError> {
         with_deadline(by, async {
-            let mut session = self.superuser_session(name, via).await?;
+            let mut session = self.superuser_session(name, security, via).await?;
             let acl = [Acl::world(Acl::ALL)];
             let mode = CreateMode::EphemeralSequential;
             let path = session.create(BARRIER, &[], &acl, mode).await?;
@@ -146,13 +147,15 @@ impl Cluster {
     async fn superuser_session(
         &self,
         name: &EnsembleName,
+        security: Security,
         via: ServerId,
     ) -> Result<ServerSession, ReconfigError> {
-        let password = self.password(name).await.map_err(ReconfigError::Password)?;
+        let login = self.superuser_login(name, LoginPolicy::Required).await;
+        let password = login.map_err(ReconfigError::Password)?;
         let dial = self.dial(&self.namespace);
         let (pod, deadline) = (name.pod(via), ConnectOptions::default().deadline);
-        let server = Access::pod(&*dial, &pod, deadline).as_superuser(&password);
-        Ok(server.session().await?)
+        let server = Access::new(&*dial, Destination::Managed(&pod, security), deadline);
+        Ok(server.with_login(password.as_ref()).session().await?)
     }
 }
 

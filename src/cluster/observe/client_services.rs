@@ -18,8 +18,8 @@ use crate::cluster::observe::facts;
 use crate::cluster::observe::lists;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
-use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::intent::labels;
+use crate::ensemble::security::CLIENT_PORT;
 
 /// A Service through which clients reach servers.
 #[derive(Clone, Debug, PartialEq)]

@@ -47,7 +47,8 @@ use crate::cluster::observe::probe_all::probe_all;
 use crate::cluster::observe::relabelled::with_original_labels;
 use crate::cluster::observe::summary::Pod;
 use crate::cluster::observe::summary::Summary;
-use crate::cluster::server::probe;
+use crate::cluster::server::access::Access;
+use crate::cluster::server::probe::probe_at;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -269,10 +270,11 @@ impl Cluster {
         let asking = self.effective_probe_options(asking);
         let dial = self.dial(&seen.namespace);
         let again = seen.members.values_mut().filter_map(|member| {
-            let pod = member.pod.as_ref().filter(|pod| pod.running)?.name.clone();
-            let dial = dial.clone();
+            let pod = member.pod.as_ref().filter(|pod| pod.running)?;
+            let server = Access::new(&*dial, pod, asking.deadline);
+            let result = &mut member.probe;
             Some(async move {
-                member.probe = probe::probe(&*dial, &pod, asking.depth, asking.deadline).await;
+                *result = probe_at(server, asking.depth).await;
             })
         });
         join_all(again).await;

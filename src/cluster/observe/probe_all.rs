@@ -10,9 +10,11 @@ use tokio::time::Instant;
 use crate::cluster::Dial;
 use crate::cluster::observe::summary::Pod;
 use crate::cluster::observe::summary::Summary;
-use crate::cluster::server::probe;
+use crate::cluster::server::access::Access;
+use crate::cluster::server::probe::probe_at;
 use crate::cluster::server::probe_options::Depth;
 use crate::cluster::server::probe_options::ProbeOptions;
+use crate::ensemble::observed;
 use crate::ensemble::observed::Probe;
 
 /// The maximum number of concurrent probes. Each costs the API server one to three forwarded ports,
@@ -24,9 +26,8 @@ const CONCURRENCY: usize = 64;
 const MAX_NODE_TIMEOUTS: usize = 3;
 
 /// A server to probe.
-struct Target {
-    uid: String,
-    pod: String,
+struct Target<'a> {
+    pod: &'a observed::Pod,
     node: String,
     dial: Arc<dyn Dial>,
 }
@@ -55,7 +56,7 @@ pub(crate) async fn probe_all(
                 .get(&target.node)
                 .and_then(|node| node.skipped_result(asking))
             {
-                Some(probe) => drop(probes.insert(target.uid, probe)),
+                Some(probe) => drop(probes.insert(target.pod.uid.clone(), probe)),
                 None => asked.push(probe_target(target, asking)),
             }
         }
@@ -63,7 +64,7 @@ pub(crate) async fn probe_all(
             return probes;
         };
         nodes.entry(target.node).or_default().record(in_time);
-        probes.insert(target.uid, probe);
+        probes.insert(target.pod.uid.clone(), probe);
     }
 }
 
@@ -72,9 +73,9 @@ fn targets(
     pods: &[Summary<Pod>],
     dial: impl Fn(&str) -> Arc<dyn Dial>,
     depth: Depth,
-) -> Vec<Target> {
+) -> Vec<Target<'_>> {
     let mut counts = BTreeMap::<String, usize>::new();
-    let mut targets: Vec<(usize, Target)> = Vec::new();
+    let mut targets: Vec<(usize, Target<'_>)> = Vec::new();
     for pod in pods.iter().filter(|_| depth != Depth::Nothing) {
         let facts = &pod.fact.facts;
         if !facts.running {
@@ -84,12 +85,10 @@ fn targets(
         let count = counts.entry(node.clone()).or_default();
         *count += 1;
         let dial = dial(&pod.meta.namespace);
-        let (uid, pod) = (facts.uid.clone(), facts.name.clone());
         targets.push((
             *count,
             Target {
-                uid,
-                pod,
+                pod: facts,
                 node,
                 dial,
             },
@@ -100,9 +99,10 @@ fn targets(
 }
 
 /// Probes a server and reports whether it finished within the timeout, which starts now.
-async fn probe_target(target: Target, asking: ProbeOptions) -> (Target, Probe, bool) {
+async fn probe_target(target: Target<'_>, asking: ProbeOptions) -> (Target<'_>, Probe, bool) {
     let began = Instant::now();
-    let probe = probe::probe(&*target.dial, &target.pod, asking.depth, asking.deadline).await;
+    let server = Access::new(&*target.dial, target.pod, asking.deadline);
+    let probe = probe_at(server, asking.depth).await;
     (target, probe, began.elapsed() < asking.deadline)
 }
 
@@ -144,15 +144,17 @@ mod tests {
     #[derive(Default)]
     struct FakeDialer {
         open: Mutex<(usize, usize)>,
+        ports: Mutex<Vec<u16>>,
     }
 
     impl Dial for FakeDialer {
         fn dial<'a>(
             &'a self,
             pod: &'a str,
-            _: &'a [u16],
+            ports: &'a [u16],
             deadline: Duration,
         ) -> BoxFuture<'a, Result<Vec<Box<dyn Stream>>, Unreachable>> {
+            self.ports.lock().unwrap().extend(ports);
             Box::pin(async move {
                 {
                     let mut open = self.open.lock().unwrap();
@@ -220,5 +222,20 @@ mod tests {
         assert!(node.skipped_result(ProbeOptions::default()).is_some());
         node.record(true);
         assert!(node.skipped_result(ProbeOptions::default()).is_none());
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_full_probe_uses_the_given_admin_port() {
+        for (given, expected) in [(None, 8080), (Some(9990), 9990)] {
+            let mut pods: Vec<Summary<Pod>> = pods("n", 1).collect();
+            pods[0].fact.facts.admin_port = given;
+            let dialer = Arc::new(FakeDialer::default());
+            let options = ProbeOptions {
+                depth: Depth::Full,
+                ..ProbeOptions::default()
+            };
+            probe_all(&pods, |_| dialer.clone(), options).await;
+            assert_eq!(*dialer.ports.lock().unwrap(), [2181, 2181, 2181, expected]);
+        }
     }
 }

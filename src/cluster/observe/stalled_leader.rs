@@ -37,7 +37,7 @@ impl Cluster {
             return false;
         };
         let (dial, usual) = (self.dial(&seen.namespace), ProbeOptions::default().deadline);
-        let leader = Access::observed_pod(&*dial, pod, self.patience.of(usual).max(usual));
+        let leader = Access::new(&*dial, pod, self.patience.of(usual).max(usual));
         session_times_out(leader).await
             && made_no_progress(before, &probe_at(leader, Depth::Sparing).await)
     }

@@ -32,10 +32,10 @@ use crate::ensemble::observed;
 use crate::ensemble::observed::EditScope;
 use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::Workload;
+use crate::ensemble::security;
 use crate::manifest::addresses;
 use crate::manifest::backup_job;
 use crate::manifest::config_map;
-use crate::manifest::services;
 
 /// The ConfigMap keys that a summary retains.
 const RETAINED_KEYS: [&str; 3] = [
@@ -255,7 +255,7 @@ impl Fact for Budget {
 /// Returns the port's number if it targets the same container port, by number or by the
 /// convention's name (`client`, `peer` or `election`).
 fn direct_port(port: &ServicePort) -> Option<i32> {
-    let named = [services::CLIENT, services::PEER, services::ELECTION];
+    let named = [security::CLIENT, security::PEER, security::ELECTION];
     let leads = match &port.target_port {
         None => true,
         Some(IntOrString::Int(number)) => *number == port.port,

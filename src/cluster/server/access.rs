@@ -12,19 +12,16 @@ use crate::cluster::server::multiplexing::Multiplexing;
 use crate::cluster::server::stream::Stream;
 use crate::cluster::server::stream::Unreachable;
 use crate::cluster::server::tls;
-use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::observed::Pod;
-use crate::ensemble::observed::third_party::ADMIN_PORT;
 use crate::ensemble::observed::tls::Tls;
+use crate::ensemble::security::ADMIN_PORT;
+use crate::ensemble::security::CLIENT_PORT;
+use crate::ensemble::security::PEER_PORT;
+use crate::ensemble::security::SUPERUSER;
+use crate::ensemble::security::Security;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::session::ConnectOptions;
 use crate::zookeeper::session::Session;
-
-/// The quorum port, where a leader accepts followers and observers. Only the leader listens on it.
-const PEER_PORT: u16 = 2888;
-
-/// The user with all permissions (ZooKeeper: `DigestAuthenticationProvider.superDigest`).
-const SUPERUSER: &str = "super";
 
 /// A session over a port-forward or TCP.
 pub(crate) type ServerSession = Session<Box<dyn Stream>>;
@@ -39,6 +36,25 @@ pub(crate) struct Access<'a> {
     tls: Option<&'a Tls>,
     deadline: Duration,
     password: Option<&'a SecretString>,
+}
+
+/// The server to connect to.
+#[derive(Clone, Copy)]
+pub(crate) enum Destination<'a> {
+    /// A pod with its observed ports and TLS settings, which include `--admin-port`.
+    Observed(&'a Pod),
+    /// A managed server's pod by name, for client sessions.
+    Managed(&'a str, Security),
+    /// A given port of a pod, such as a Service's endpoint.
+    PodPort(&'a str, u16),
+    /// A host and client port, dialled directly from this machine.
+    Host(&'a str, u16),
+}
+
+impl<'a> From<&'a Pod> for Destination<'a> {
+    fn from(pod: &'a Pod) -> Self {
+        Self::Observed(pod)
+    }
 }
 
 #[derive(Clone, Copy)]
@@ -61,36 +77,36 @@ pub(crate) enum OpenSessionError {
 }
 
 impl<'a> Access<'a> {
-    /// Targets a pod that uses the convention's ports.
-    pub(crate) fn pod(dial: &'a dyn Dial, pod: &'a str, deadline: Duration) -> Self {
+    /// Resolves the ports and TLS settings of a destination.
+    pub(crate) fn new(
+        dial: &'a dyn Dial,
+        destination: impl Into<Destination<'a>>,
+        deadline: Duration,
+    ) -> Self {
+        let (endpoint, client_port, observed) = match destination.into() {
+            Destination::Observed(pod) => (
+                Endpoint::Pod(&pod.name),
+                pod.client_port.unwrap_or(CLIENT_PORT),
+                Some(pod),
+            ),
+            Destination::Managed(pod, security) => (Endpoint::Pod(pod), security.client_port, None),
+            Destination::PodPort(pod, port) => (Endpoint::Pod(pod), port, None),
+            Destination::Host(host, port) => (Endpoint::Host(host), port, None),
+        };
         Self {
             dial,
-            endpoint: Endpoint::Pod(pod),
-            client_port: CLIENT_PORT,
-            admin_port: ADMIN_PORT,
-            tls: None,
+            endpoint,
+            client_port,
+            admin_port: observed
+                .and_then(|pod| pod.admin_port)
+                .unwrap_or(ADMIN_PORT),
+            tls: observed.and_then(|pod| pod.tls.as_ref()),
             deadline,
             password: None,
         }
     }
 
-    /// Targets a pod with its observed ports and TLS settings.
-    pub(crate) fn observed_pod(dial: &'a dyn Dial, pod: &'a Pod, deadline: Duration) -> Self {
-        let port = pod.client_port.unwrap_or(CLIENT_PORT);
-        Self::pod(dial, &pod.name, deadline)
-            .with_client_port(port)
-            .with_admin_port(pod.admin_port)
-            .with_tls(pod.tls.as_ref())
-    }
-
-    /// Targets a server outside the cluster, or an external address of a server.
-    pub(crate) fn host(dial: &'a dyn Dial, host: &'a str, deadline: Duration) -> Self {
-        Self {
-            endpoint: Endpoint::Host(host),
-            ..Self::pod(dial, host, deadline)
-        }
-    }
-
+    /// Tries another client port, for a third-party server whose port is not known yet.
     pub(crate) fn with_client_port(self, client_port: u16) -> Self {
         Self {
             client_port,
@@ -128,13 +144,10 @@ impl<'a> Access<'a> {
         Self { tls, ..self }
     }
 
-    /// Authenticates sessions as the superuser. Servers accept any password; a wrong one fails only
-    /// at the first request.
-    pub(crate) fn as_superuser(self, password: &'a SecretString) -> Self {
-        Self {
-            password: Some(password),
-            ..self
-        }
+    /// Authenticates sessions as the superuser, if there is a password. Servers accept any
+    /// password; a wrong one fails only at the first request.
+    pub(crate) fn with_login(self, password: Option<&'a SecretString>) -> Self {
+        Self { password, ..self }
     }
 
     /// Returns AdminServer credentials: the superuser's, or else an arbitrary user's, which suffice

@@ -5,6 +5,7 @@ pub(crate) mod admin_report;
 pub(crate) mod connection_limit;
 pub mod dial;
 mod disk_usage;
+pub(crate) mod login;
 pub mod multiplexing;
 pub mod port_forward;
 pub mod probe;

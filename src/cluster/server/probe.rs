@@ -6,7 +6,6 @@ mod responses;
 
 use std::time::Duration;
 
-use crate::cluster::Dial;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::connection_limit::check_connection_limit;
@@ -31,11 +30,6 @@ use crate::zookeeper::four_letter::query::query_word;
 use crate::zookeeper::four_letter::short_responses::Dirs;
 use crate::zookeeper::four_letter::srvr::Srvr;
 use crate::zookeeper::four_letter::word::Word;
-
-/// Probes the server in a pod that uses the convention's ports.
-pub(crate) async fn probe(dial: &dyn Dial, pod: &str, depth: Depth, deadline: Duration) -> Probe {
-    probe_at(Access::pod(dial, pod, deadline), depth).await
-}
 
 /// Probes a server within its timeout. If multiplexing is disabled meanwhile, an unreachable server
 /// is retried with a fresh timeout; that happens at most once in a run.

@@ -22,7 +22,11 @@ pub(super) async fn reconfigure(
     by: Instant,
 ) -> Result<StepOutcome, Error> {
     let (cluster, name) = (context.cluster, &seen.name);
-    let ask = async |via| cluster.reconfigure(name, via, change, by).await;
+    let ask = async |via| {
+        cluster
+            .reconfigure_with(name, seen.security(), via, change, by)
+            .await
+    };
     send_as_superuser(context, seen, via, ask).await
 }
 
@@ -34,7 +38,7 @@ pub(super) async fn barrier(
     by: Instant,
 ) -> Result<StepOutcome, Error> {
     let (cluster, name) = (context.cluster, &seen.name);
-    let ask = async |via| cluster.barrier(name, via, by).await;
+    let ask = async |via| cluster.barrier(name, seen.security(), via, by).await;
     send_as_superuser(context, seen, via, ask).await
 }
 

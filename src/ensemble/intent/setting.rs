@@ -12,8 +12,8 @@ use crate::ensemble::intent::setting::keys::NUMERIC_KEYS;
 use crate::ensemble::intent::setting::keys::PORT_KEYS;
 use crate::ensemble::intent::setting::keys::PREREQUISITES;
 use crate::ensemble::intent::setting::keys::PROVIDER_PREFIXES;
-use crate::ensemble::intent::setting::keys::RESERVED_PORTS;
 use crate::ensemble::intent::setting::keys::SYSTEM_PROPERTIES;
+use crate::ensemble::security::RESERVED_PORTS;
 use strsim::osa_distance;
 
 /// An error from validating a setting. The message suggests an alternative.

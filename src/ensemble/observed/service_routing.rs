@@ -6,9 +6,10 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::security::QUORUM_PORTS;
 
 /// The peer and election ports.
-pub const PORTS: [i32; 2] = [2888, 3888];
+pub const PORTS: [i32; 2] = QUORUM_PORTS;
 
 /// A Service and its backends.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

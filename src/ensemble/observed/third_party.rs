@@ -6,9 +6,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels::Labels;
-
-/// ZooKeeper's default for `admin.serverPort`.
-pub(crate) const ADMIN_PORT: u16 = 8080;
+use crate::ensemble::security::ADMIN_PORT;
 
 /// The managing tool and layout of an ensemble that neither is managed by the plugin nor follows
 /// the convention.

@@ -67,13 +67,7 @@ async fn connect(context: &Context<'_>, seen: &Observed) -> Result<ServerSession
     let dial = context.cluster.dial(&seen.namespace);
     let mut last = "no server serves".to_owned();
     for (_, pod) in serving {
-        match session::open(Access::observed_pod(
-            &*dial,
-            pod,
-            context.cluster.deadline(),
-        ))
-        .await
-        {
+        match session::open(Access::new(&*dial, pod, context.cluster.deadline())).await {
             Ok(session) => return Ok(session),
             Err(why) => last = format!("pod {}: {why}", pod.name),
         }

@@ -3,12 +3,13 @@
 use crate::cluster::Cluster;
 use crate::cluster::observe::client_services::Endpoint;
 use crate::cluster::server::access::Access;
+use crate::cluster::server::access::Destination;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::probe::probe_at;
 use crate::cluster::server::probe_options::Depth;
 use crate::engine::session::open;
-use crate::ensemble::connect_string::CLIENT_PORT;
 use crate::ensemble::observed::Probe;
+use crate::ensemble::security::CLIENT_PORT;
 
 /// Opens a session with the endpoint's pod. The error has the same diagnosis as `status`.
 pub(crate) async fn open_at_endpoint(
@@ -16,8 +17,11 @@ pub(crate) async fn open_at_endpoint(
     endpoint: &Endpoint,
 ) -> Result<ServerSession, String> {
     let dial = cluster.dial(&cluster.namespace);
-    let server =
-        Access::pod(&*dial, &endpoint.pod, cluster.deadline()).with_client_port(endpoint.port);
+    let server = Access::new(
+        &*dial,
+        Destination::PodPort(&endpoint.pod, endpoint.port),
+        cluster.deadline(),
+    );
     let why = match open(server).await {
         Err(why) => why,
         opened => return opened,

@@ -10,6 +10,7 @@ use futures::future::join_all;
 
 use crate::cluster::observe::client_services::ClientService;
 use crate::cluster::server::access::Access;
+use crate::cluster::server::access::Destination;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
 use crate::engine::session;
@@ -142,7 +143,11 @@ impl Check {
 async fn check_directly(context: &Context<'_>, found: &Resolved, route: &Route) -> Check {
     let dial = context.cluster.dial(&context.cluster.namespace);
     let (host, port) = (route.address.host(), route.address.port());
-    let server = Access::host(&*dial, host, context.cluster.deadline()).with_client_port(port);
+    let server = Access::new(
+        &*dial,
+        Destination::Host(host, port),
+        context.cluster.deadline(),
+    );
     let opened = session::open(server).await;
     Check {
         address: route.address.to_string(),

@@ -16,6 +16,8 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::security::ELECTION_PORT;
+use crate::ensemble::security::PEER_PORT;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::ensemble::EnsembleFlags;
@@ -249,7 +251,7 @@ impl PreflightChecks<'_> {
         let names: BTreeSet<String> = inwards.into_iter().chain(outwards).collect();
         let names = Vec::from_iter(names).join(", ");
         let what = format!(
-            "no NetworkPolicy lets the servers reach each other at ports 2888 and 3888, so they would find no quorum: {names}"
+            "no NetworkPolicy lets the servers reach each other at ports {PEER_PORT} and {ELECTION_PORT}, so they would find no quorum: {names}"
         );
         CheckedView::before(id, CheckResult::Warning, what, Some(fix))
     }

@@ -19,6 +19,7 @@ use tokio::time::Instant;
 use crate::cluster::Unreachable;
 use crate::cluster::change::restore::HelperPodState;
 use crate::cluster::server::access::Access;
+use crate::cluster::server::access::Destination;
 use crate::cluster::server::stream::Stream;
 use crate::engine::Context;
 use crate::engine::lease::ChangeLease;
@@ -361,7 +362,7 @@ impl<'a> DiskHelper<'a> {
         let dial = cluster.dial(&cluster.namespace);
         let deadline = cluster.deadline().max(CONNECT_TIMEOUT);
         let pod = restore::pod_name(&self.ensemble.name);
-        let server = Access::pod(&*dial, &pod, deadline).with_client_port(restore::PORT);
+        let server = Access::new(&*dial, Destination::PodPort(&pod, restore::PORT), deadline);
         let mut stream = match server.client().await {
             Ok(stream) => stream,
             Err(why @ Unreachable::Forbidden(_)) => return Err(self.forbidden(&why)),

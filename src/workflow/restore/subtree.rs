@@ -5,6 +5,7 @@ use std::time::Duration;
 use crate::backup::reader;
 use crate::backup::source::BackupSource;
 use crate::cluster::server::access::ServerSession;
+use crate::cluster::server::login::LoginPolicy;
 use crate::engine::Context;
 use crate::engine::session;
 use crate::engine::target::not_found_for_verb;
@@ -215,10 +216,10 @@ async fn open(context: &Context<'_>, options: &SubtreeOptions) -> Result<ServerS
     let Some(seen) = seen else {
         return Err(not_found_for_verb(context, &options.name, RESTORE_NEEDS).await);
     };
-    let password = match context.cluster.password(&options.name).await {
-        Err(fault) if !fault.is_forbidden() && !fault.is_not_found() => return Err(fault.into()),
-        password => password.ok(),
-    };
+    let password = context
+        .cluster
+        .superuser_login(&options.name, LoginPolicy::IfAccessible)
+        .await?;
     // Only the plugin's own ensembles have that password, and their servers never run standalone.
     if password.is_none() || seen.maker.is_some() {
         let action = format!("restore nodes to ensemble {}", options.name);

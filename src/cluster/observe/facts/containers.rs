@@ -11,6 +11,10 @@ use k8s_openapi::api::core::v1::Volume;
 use crate::cluster::observe::facts::server_detection;
 use crate::ensemble::Quantity;
 use crate::ensemble::observed::FailingContainer;
+use crate::ensemble::security::CLIENT_PORT;
+use crate::ensemble::security::KNOWN_CLIENT_PORTS;
+use crate::ensemble::security::KNOWN_TLS_PORTS;
+use crate::ensemble::security::QUORUM_PORTS;
 
 /// The prefix of the server container's name in the convention. The id follows it.
 pub(crate) const CONTAINER: &str = "zookeeper-server-";
@@ -24,23 +28,16 @@ pub(super) fn limit(container: &Container, resource: &str) -> Option<Quantity> {
 /// The waiting reasons that are part of a normal startup.
 const STARTUP_REASONS: [&str; 2] = ["PodInitializing", "ContainerCreating"];
 
-/// The quorum port and the election port.
-const QUORUM_PORTS: [i32; 2] = [2888, 3888];
-
-/// Third-party names for the client port, and its usual numbers. Stackable uses `zk`, Strimzi
-/// `tcp-clients`.
+/// Third-party names for the client port. Stackable uses `zk`, Strimzi `tcp-clients`.
 const CLIENT_NAMES: [&str; 4] = ["client", "tcp-client", "tcp-clients", "zk"];
-const CLIENT_PORTS: [u16; 2] = [2181, 2282];
 
-/// Names and numbers of the TLS client port: ZooKeeper's guide uses 2281, Bitnami's chart 3181,
-/// Adobe's operator 2182.
+/// Third-party names for the TLS client port.
 const TLS_NAMES: [&str; 4] = [
     "client-tls",
     "tcp-client-tls",
     "secure-client",
     "client-ssl",
 ];
-const TLS_PORTS: [u16; 3] = [2281, 3181, 2182];
 
 /// Returns the server container: the one named by the convention, else one that looks like a
 /// server, else the first.
@@ -115,7 +112,7 @@ pub(crate) fn client_ports(container: &Container) -> Vec<u16> {
     let named = named.filter_map(|port| u16::try_from(port.container_port).ok());
     let mut found: Vec<u16> = named.collect();
     let declared = |number: &u16| ports().any(|it| it.container_port == i32::from(*number));
-    found.extend(CLIENT_PORTS.iter().filter(|it| declared(it)));
+    found.extend(KNOWN_CLIENT_PORTS.iter().filter(|it| declared(it)));
     found.dedup();
     found
 }
@@ -140,7 +137,7 @@ pub(crate) fn candidate_ports(container: &Container) -> Vec<u16> {
     if !declares_clients(container) {
         add_client_ports(&mut ports, server_detection::client_ports(container));
     }
-    add_client_ports(&mut ports, others.chain([CLIENT_PORTS[0]]));
+    add_client_ports(&mut ports, others.chain([CLIENT_PORT]));
     ports
 }
 
@@ -160,7 +157,7 @@ pub(crate) fn tls_ports(container: &Container) -> Vec<u16> {
             port.name.as_deref().unwrap_or_default(),
             u16::try_from(port.container_port).ok()?,
         );
-        (TLS_NAMES.contains(&name) || TLS_PORTS.contains(&number)).then_some(number)
+        (TLS_NAMES.contains(&name) || KNOWN_TLS_PORTS.contains(&number)).then_some(number)
     });
     ports.collect()
 }

@@ -5,6 +5,8 @@ use k8s_openapi::api::core::v1::Container;
 use k8s_openapi::api::core::v1::Probe;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
+use crate::ensemble::security::SERVER_LINE_CLIENT_PREFIX;
+
 /// Commands that start a server: ZooKeeper's, Kafka's, Pulsar's, and that of Kubernetes' tutorial.
 const START_COMMANDS: [&str; 6] = [
     "zkServer.sh start",
@@ -26,7 +28,13 @@ const VARIABLES: [&str; 5] = [
 
 /// The text that precedes a port in a setting or variable, normalised as in `numbers_after`. A
 /// `server.N` line ends with `;PORT`.
-const CLIENT_KEYS: [&str; 5] = ["clientport", "zooport", "zooportnumber", ";0000:", "3888;"];
+const CLIENT_KEYS: [&str; 5] = [
+    "clientport",
+    "zooport",
+    "zooportnumber",
+    ";0000:",
+    SERVER_LINE_CLIENT_PREFIX,
+];
 const ADMIN_KEYS: [&str; 2] = ["adminserverport", "adminserverportnumber"];
 
 /// The hosts that precede a port in a probe's command.

@@ -18,9 +18,9 @@ use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::ensemble::intent::labels::Labels;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::security::ELECTION;
+use crate::ensemble::security::PEER;
 use crate::manifest::Objects;
-use crate::manifest::services::ELECTION;
-use crate::manifest::services::PEER;
 
 /// The names of the policies that block traffic between servers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -28,7 +28,9 @@ use tokio_tungstenite::tungstenite::handshake::derive_accept_key;
 use tokio_tungstenite::tungstenite::protocol::Role;
 use tower::ServiceExt as _;
 
-use crate::cluster::server::probe::probe;
+use crate::cluster::server::access::Access;
+use crate::cluster::server::access::Destination;
+use crate::cluster::server::probe::probe_at;
 use crate::cluster::server::probe_options::Depth;
 use crate::ensemble::observed::Probe;
 
@@ -137,7 +139,8 @@ fn answer(word: &[u8]) -> &'static [u8] {
 
 /// Probes the leader, whose answer must be complete. Returns the upgrades that it took.
 async fn probed(forward: &PortForward, upgrades: &Upgrades, proxy: Proxy) -> Vec<String> {
-    let said = probe(forward, "zk-0", Depth::Brief, DEADLINE).await;
+    let server = Access::new(forward, Destination::PodPort("zk-0", 2181), DEADLINE);
+    let said = probe_at(server, Depth::Brief).await;
     let is_complete =
         matches!(&said, Probe::Answered(it) if it.config.is_some() && it.monitor.is_some());
     assert!(is_complete, "{proxy:?}: {said:?}");
@@ -188,7 +191,8 @@ async fn the_runtimes_complaint_ends_the_waiting_at_once() {
 #[tokio::test(start_paused = true)]
 async fn a_silent_server_costs_one_deadline_and_is_not_blamed_on_a_proxy() {
     let ((forward, upgrades), began) = (through(Proxy::FrozenServer), Instant::now());
-    let said = probe(&forward, "zk-0", Depth::Brief, DEADLINE).await;
+    let server = Access::new(&forward, Destination::PodPort("zk-0", 2181), DEADLINE);
+    let said = probe_at(server, Depth::Brief).await;
     assert_eq!(said.failure_reason(), Some("no answer within 3s"));
     assert_eq!(began.elapsed(), DEADLINE);
     assert_eq!(*upgrades.lock().unwrap(), ["2181,2181,2181", "2181"]);

@@ -10,6 +10,9 @@ use tokio::io::AsyncReadExt as _;
 use tokio::io::AsyncWriteExt as _;
 use tokio::io::DuplexStream;
 
+use crate::cluster::Dial;
+use crate::cluster::server::access::Destination;
+
 const DEADLINE: Duration = Duration::from_secs(3);
 
 /// A fake server with a connection limit. It is the leader by default.
@@ -108,7 +111,8 @@ impl Server {
     }
 
     async fn probed(&self, depth: Depth) -> Box<ProbeResponse> {
-        match probe(self, "zk-server-1-0", depth, DEADLINE).await {
+        let pod = Destination::PodPort("zk-server-1-0", 2181);
+        match probe_at(Access::new(self, pod, DEADLINE), depth).await {
             Probe::Answered(answer) => answer,
             other => panic!("{other:?}"),
         }

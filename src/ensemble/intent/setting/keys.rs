@@ -1,11 +1,12 @@
 //! Tables of `zoo.cfg` keys, which `setting` uses for validation.
 
+use crate::ensemble::security::ADMIN_PORT_TEXT;
+use crate::ensemble::security::FIXED_CLIENT_PORT_REASON;
+use crate::ensemble::security::METRICS_PORT_TEXT;
+
 /// Keys that users cannot set, each with the reason or an alternative.
 pub(crate) const FIXED: &[(&str, &str)] = &[
-    (
-        "clientPort",
-        "the client port is always 2181; expose another with --service-type",
-    ),
+    ("clientPort", FIXED_CLIENT_PORT_REASON),
     (
         "clientPortAddress",
         "the client port listens on every address of the pod",
@@ -69,7 +70,7 @@ pub(crate) const DEFAULTS: &[(&str, &str)] = &[
     ),
     ("admin.enableServer", "true"),
     ("admin.serverAddress", "127.0.0.1"),
-    ("admin.serverPort", "8080"),
+    ("admin.serverPort", ADMIN_PORT_TEXT),
     ("autopurge.purgeInterval", "1"),
     ("autopurge.snapRetainCount", "3"),
     // During an election, a server doubles its wait each round, up to a minute, and waits once more
@@ -81,7 +82,7 @@ pub(crate) const DEFAULTS: &[(&str, &str)] = &[
         "metricsProvider.className",
         "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider",
     ),
-    ("metricsProvider.httpPort", "7000"),
+    ("metricsProvider.httpPort", METRICS_PORT_TEXT),
     ("syncLimit", "5"),
     ("tickTime", "2000"),
 ];
@@ -125,9 +126,6 @@ pub(crate) const PORT_KEYS: &[&str] = &[
     "observerMasterPort",
     "secureClientPort",
 ];
-
-/// The client, peer and election ports.
-pub(crate) const RESERVED_PORTS: [i64; 3] = [2181, 2888, 3888];
 
 /// Settings for which any value but `true` or `false` prevents startup (`QuorumPeerConfig`).
 pub(crate) const BOOLEAN_KEYS: &[&str] = &[

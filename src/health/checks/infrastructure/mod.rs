@@ -6,6 +6,8 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::security::ELECTION_PORT;
+use crate::ensemble::security::PEER_PORT;
 use crate::health::checks::workloads::has_majority_without;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
@@ -57,7 +59,7 @@ fn blocked_peers(seen: &Observed) -> Vec<Case> {
         _ => return Vec::new(),
     };
     let what = format!(
-        "no NetworkPolicy lets the servers reach each other at ports 2888 and 3888: {}",
+        "no NetworkPolicy lets the servers reach each other at ports {PEER_PORT} and {ELECTION_PORT}: {}",
         names.join(", ")
     );
     let describe = format!("kubectl describe networkpolicy {}", names.join(" "));
