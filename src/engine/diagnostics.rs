@@ -56,30 +56,27 @@ const MAX_DEPTH: usize = 2;
 const SYSTEM_SUBTREE: &str = "/zookeeper";
 
 /// Adds diagnostics about the ensemble's data, clients and environment to an observation.
-pub(crate) async fn with_diagnostics(context: &Context<'_>, mut seen: Observed) -> Observed {
+pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) {
     let pods = seen.members.values_mut().filter_map(|it| it.pod.as_mut());
     let ports = pods.filter(|pod| pod.running).map(async |pod| {
         pod.admin_port = context.cluster.admin_port_of(&seen.namespace, pod).await;
     });
     join_all(ports).await;
     let (znodes, admins, maker, zones, barriers) = join!(
-        znodes(context, &seen),
-        query_serving(context, &seen, async |server, said| admin_report(
-            server, said, &seen
+        znodes(context, seen),
+        query_serving(context, seen, async |server, said| admin_report(
+            server, said, seen
         )
         .await),
-        third_party_details(context, &seen),
-        context.cluster.zones(&seen),
-        barriers(context, &seen)
+        third_party_details(context, seen),
+        context.cluster.zones(seen),
+        barriers(context, seen)
     );
-    Observed {
-        znodes,
-        admins: Fact::Known(with_client_pod_names(context, admins).await),
-        maker,
-        zones,
-        barriers,
-        ..seen
-    }
+    seen.znodes = znodes;
+    seen.admins = Fact::Known(with_client_pod_names(context, admins).await);
+    seen.maker = maker;
+    seen.zones = zones;
+    seen.barriers = barriers;
 }
 
 /// Without an intent, only the server knows its `jute.maxbuffer`.
@@ -96,13 +93,9 @@ async fn admin_report(
 }
 
 /// Adds volume usage if `always` is set or the file sizes suggest that a disk is half full.
-pub(crate) async fn with_volume_usage(
-    context: &Context<'_>,
-    seen: Observed,
-    always: bool,
-) -> Observed {
+pub(super) async fn add_volume_usage(context: &Context<'_>, seen: &mut Observed, always: bool) {
     if !always && !seen.members.values().any(looks_half_full) {
-        return seen;
+        return;
     }
     let all = seen.members.values().map(async |member| {
         let volumes = match member.pod.as_ref().filter(|pod| pod.running) {
@@ -112,8 +105,7 @@ pub(crate) async fn with_volume_usage(
         };
         (member.id, volumes)
     });
-    let volumes = Some(join_all(all).await.into_iter().collect());
-    Observed { volumes, ..seen }
+    seen.volumes = Some(join_all(all).await.into_iter().collect());
 }
 
 fn looks_half_full(member: &Member) -> bool {

@@ -11,6 +11,7 @@ pub(crate) mod invocation;
 pub(crate) mod label_check;
 pub(crate) mod lease;
 pub mod manifest_output;
+pub(crate) mod observe;
 pub(crate) mod output_file;
 pub(crate) mod plan_output;
 pub mod quorum_wait;

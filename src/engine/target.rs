@@ -1,12 +1,8 @@
 //! Finds the ensemble that a verb targets, with the same errors for all verbs.
 
-use futures::join;
-
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::server::probe_options::Depth;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::diagnostics::with_diagnostics;
 use crate::engine::unmanaged;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -76,49 +72,6 @@ pub(crate) async fn unless_deleted(
         Ok(None) => not_found(context, name).await,
         Err(fault) => fault.into(),
     }
-}
-
-/// Observes a managed or unmanaged ensemble, including its identity.
-pub(crate) async fn observe_with_identity(
-    context: &Context<'_>,
-    name: &EnsembleName,
-    asking: ProbeOptions,
-) -> Result<Observed, Error> {
-    let cluster = context.cluster;
-    let (seen, identity) = join!(
-        cluster.observe_any(name, asking),
-        cluster.identity(&cluster.namespace, name)
-    );
-    let Some(mut seen) = seen? else {
-        return Err(not_found(context, name).await);
-    };
-    let one = std::slice::from_mut(&mut seen);
-    cluster.add_stalled(one).await;
-    cluster.add_exceptions(one).await;
-    if seen.maker.is_some() {
-        return Ok(seen);
-    }
-    if seen.has_backup_schedule() {
-        seen.backups = cluster.backups(&cluster.namespace, name).await;
-    }
-    seen.evictions = Box::pin(cluster.evictions(&seen)).await;
-    Ok(Observed { identity, ..seen })
-}
-
-/// Observes an ensemble with all diagnostics.
-pub(crate) async fn observe_fully(
-    context: &Context<'_>,
-    name: &EnsembleName,
-) -> Result<Observed, Error> {
-    let asking = ProbeOptions {
-        depth: Depth::Whole,
-        ..ProbeOptions::default()
-    };
-    let (seen, backups) = join!(
-        observe_with_identity(context, name, asking),
-        context.cluster.backups(&context.cluster.namespace, name)
-    );
-    Ok(with_diagnostics(context, Observed { backups, ..seen? }).await)
 }
 
 /// Builds the "not found" error, suggesting a similar name or listing the existing ensembles.

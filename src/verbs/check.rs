@@ -5,9 +5,9 @@ use clap::Args;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::diagnostics::with_volume_usage;
+use crate::engine::observe::Depth;
+use crate::engine::observe::observe;
 use crate::engine::server_log::down_server_warnings;
-use crate::engine::target::observe_fully;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
@@ -94,8 +94,7 @@ pub(crate) async fn execute(context: &Context<'_>, args: CheckArgs) -> Result<Ex
             args.fails.fails_preflight(&view),
         );
     }
-    let seen = observe_fully(context, &name).await?;
-    let seen = with_volume_usage(context, seen, args.df).await;
+    let seen = observe(context, &name, Depth::Volumes { always: args.df }).await?;
     let (reviewed, mut health) = (review(&seen), assess(&seen));
     let found = reviewed.iter().filter_map(|it| match &it.outcome {
         Outcome::Found(findings) => Some(findings.clone()),

@@ -17,9 +17,10 @@ use crate::cluster::observe::logs::Tail;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
 use crate::engine::four_letter::FourLetterClient;
+use crate::engine::observe::Depth;
+use crate::engine::observe::observe;
 use crate::engine::output_file::OutputKind;
 use crate::engine::target::missing_permissions_hint;
-use crate::engine::target::observe_fully;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
@@ -104,7 +105,7 @@ pub struct ReportArgs {
 /// # Errors
 /// The pods cannot be listed, the ensemble does not exist, or the file cannot be written.
 pub async fn run(context: &Context<'_>, args: ReportArgs) -> Result<Exit, Error> {
-    let seen = observe_fully(context, &args.name).await?;
+    let seen = observe(context, &args.name, Depth::Diagnostics).await?;
     let now = Timestamp::from_second(seen.now).unwrap_or_default();
     let folder = format!("{}-report-{}", args.name, now.strftime("%Y%m%d-%H%M%S"));
     let (path, target) = output::destination(

@@ -5,17 +5,17 @@ mod wait;
 use std::time::Duration;
 
 use clap::Args;
-use futures::join;
 use jiff::Timestamp;
 
 use crate::cluster::observe::lists::CHUNK;
 use crate::cluster::observe::lists::Scope;
-use crate::cluster::server::probe_options::Depth;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
+use crate::engine::observe::Depth;
+use crate::engine::observe::observe;
+use crate::engine::observe::observe_all;
 use crate::engine::server_log::down_server_warnings;
 use crate::engine::target::missing_permissions_hint;
-use crate::engine::target::observe_with_identity;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::error::Error;
@@ -166,13 +166,10 @@ pub async fn run(context: &Context<'_>, args: StatusArgs) -> Result<Exit, Error>
 }
 
 async fn show(context: &Context<'_>, args: &StatusArgs) -> Result<Exit, Error> {
-    let asking = ProbeOptions {
-        depth: depth(&args.output),
-        ..ProbeOptions::default()
-    };
+    let depth = depth(&args.output);
     let (text, judged) = match &args.name {
-        Some(name) => render_one(context, args, name, asking).await?,
-        None => render_all(context, args, asking).await?,
+        Some(name) => render_one(context, args, name, depth).await?,
+        None => render_all(context, args, depth).await?,
     };
     context.print_api_warnings();
     context.ui.data(&text)?;
@@ -187,9 +184,9 @@ async fn render_one(
     context: &Context<'_>,
     args: &StatusArgs,
     name: &EnsembleName,
-    asking: ProbeOptions,
+    depth: Depth,
 ) -> Result<(String, Vec<Health>), Error> {
-    let seen = observe_with_identity(context, name, asking).await?;
+    let seen = observe(context, name, depth).await?;
     let (view, health) = assess_status(&seen);
     let view = if args.no_logs || !args.output.is_human_readable() {
         view
@@ -221,7 +218,7 @@ fn header_line(context: &Context<'_>, args: &StatusArgs, seen: &Observed) -> Str
 async fn render_all(
     context: &Context<'_>,
     args: &StatusArgs,
-    asking: ProbeOptions,
+    depth: Depth,
 ) -> Result<(String, Vec<Health>), Error> {
     let namespace = (!args.all_namespaces).then(|| context.cluster.namespace.clone());
     let scope = Scope {
@@ -230,21 +227,8 @@ async fn render_all(
         selector: args.selector.clone().filter(|text| !text.is_empty()),
         chunk: args.chunk_size,
     };
-    let (seen, others, identities) = join!(
-        context.cluster.observe_all(&scope, asking),
-        context.cluster.observe_all_third_party(&scope, asking),
-        context.cluster.identities(&scope)
-    );
-    let (mut seen, others) = (seen?, others?);
-    context
-        .cluster
-        .add_restricted_facts(&mut seen, identities.as_ref())
-        .await;
+    let seen = observe_all(context, &scope, depth).await?;
     warn_of_missing_permissions(context, args, &scope, &seen).await?;
-    seen.extend(others);
-    context.cluster.add_stalled(&mut seen).await;
-    context.cluster.add_exceptions(&mut seen).await;
-    seen.sort_by(|one, other| (&one.namespace, &one.name).cmp(&(&other.namespace, &other.name)));
     let (views, judged): (Vec<_>, Vec<_>) =
         seen.into_iter().map(|seen| assess_status(&seen)).unzip();
     if views.is_empty() && args.output.is_human_readable() {
@@ -282,7 +266,8 @@ async fn warn_of_missing_permissions(
     if !args.output.is_human_readable() {
         return Ok(());
     }
-    let missing = match seen {
+    let conventional: Vec<&Observed> = seen.iter().filter(|it| it.maker.is_none()).collect();
+    let missing = match conventional.as_slice() {
         [] => context.cluster.missing_list_permissions(scope).await?,
         seen => seen
             .iter()
@@ -303,7 +288,7 @@ fn assess_status(seen: &Observed) -> (EnsembleStatus, Health) {
 /// Queries `mntr` only for formats that show its data.
 fn depth(format: &Format) -> Depth {
     match format {
-        Format::Table | Format::Name => Depth::Brief,
-        _ => Depth::Full,
+        Format::Table | Format::Name => Depth::Status,
+        _ => Depth::Metrics,
     }
 }

@@ -9,12 +9,12 @@ use crate::cluster::observe::poller::Decided;
 use crate::cluster::observe::poller::Poller;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
+use crate::engine::observe;
 use crate::engine::quorum_wait::progress_lines;
 use crate::engine::quorum_wait::stage_fingerprint;
 use crate::engine::target::not_found;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
-use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::quorum::Unverified;
 use crate::error::Error;
 use crate::error::Kind;
@@ -95,11 +95,7 @@ pub(super) async fn wait(
             Err(fault) => return Err(fault.into()),
         };
         if goal == Goal::Healthy && next.0 {
-            let one = std::slice::from_mut(&mut seen);
-            context.cluster.add_restricted_facts(one, None).await;
-            context.cluster.add_stalled(one).await;
-            // Ignore backup findings, which waiting cannot fix.
-            seen.backups = Fact::Unknown;
+            observe::add_details(context, &mut seen, observe::Depth::Health).await;
             next = summed(&seen);
         }
         pace.record_state(stage_fingerprint(&seen));
@@ -150,6 +146,7 @@ mod tests {
     use super::*;
     use crate::ensemble::Member;
     use crate::ensemble::Mode;
+    use crate::ensemble::observed::Fact;
     use crate::ensemble::observed::fixture;
 
     fn reached(seen: &Observed) -> [bool; 3] {

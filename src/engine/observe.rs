@@ -1,0 +1,148 @@
+//! Observes ensembles for the verbs that report on them. The fields of [`Observed`] that cost extra
+//! requests are filled in here, according to a [`Depth`].
+
+use std::slice;
+
+use futures::future::OptionFuture;
+use futures::join;
+
+use crate::cluster::observe::identity::UneditedIdentities;
+use crate::cluster::observe::lists::Scope;
+use crate::cluster::server::probe_options::Depth as ProbeDepth;
+use crate::cluster::server::probe_options::ProbeOptions;
+use crate::engine::Context;
+use crate::engine::diagnostics::add_diagnostics;
+use crate::engine::diagnostics::add_volume_usage;
+use crate::engine::target::not_found;
+use crate::ensemble::EnsembleName;
+use crate::ensemble::Observed;
+use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::backup_schedule::Backups;
+use crate::ensemble::observed::identity::Identity;
+use crate::error::Error;
+
+/// The amount of detail in an observation. Each depth includes the ones before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Depth {
+    /// The identity, evictions, and whether the leader is stalled. Omits the backup schedule, whose
+    /// findings waiting cannot fix.
+    Health,
+    /// The backup schedule, and exceptions in the logs of servers that cannot join.
+    Status,
+    /// The metrics of every server.
+    Metrics,
+    /// Znodes, AdminServer reports, zones, network policies and third-party details.
+    Diagnostics,
+    /// Volume usage, if `always` is set or a disk looks half full.
+    Volumes { always: bool },
+}
+
+impl Depth {
+    fn probe_options(self) -> ProbeOptions {
+        let depth = match self {
+            Self::Health | Self::Status => ProbeDepth::Brief,
+            Self::Metrics => ProbeDepth::Full,
+            Self::Diagnostics | Self::Volumes { .. } => ProbeDepth::Whole,
+        };
+        ProbeOptions {
+            depth,
+            ..ProbeOptions::default()
+        }
+    }
+}
+
+/// Objects that were requested concurrently with the basic observation, to save a round trip.
+enum Prefetched {
+    /// The objects of one named ensemble.
+    Named {
+        identity: Fact<Option<Identity>>,
+        backups: Option<Fact<Option<Backups>>>,
+    },
+    /// The identities in a scope, if they were listed.
+    Listed(Option<UneditedIdentities>),
+}
+
+/// Observes one ensemble of any origin.
+pub(crate) async fn observe(
+    context: &Context<'_>,
+    name: &EnsembleName,
+    depth: Depth,
+) -> Result<Observed, Error> {
+    let cluster = context.cluster;
+    let backups = (depth >= Depth::Diagnostics).then(|| cluster.backups(&cluster.namespace, name));
+    let (seen, identity, backups) = join!(
+        cluster.observe_any(name, depth.probe_options()),
+        cluster.identity(&cluster.namespace, name),
+        OptionFuture::from(backups)
+    );
+    let Some(mut seen) = seen? else {
+        return Err(not_found(context, name).await);
+    };
+    let prefetched = Prefetched::Named { identity, backups };
+    fill(context, slice::from_mut(&mut seen), depth, prefetched).await;
+    Ok(seen)
+}
+
+/// Observes the ensembles of any origin in a scope, sorted by namespace and name.
+pub(crate) async fn observe_all(
+    context: &Context<'_>,
+    scope: &Scope,
+    depth: Depth,
+) -> Result<Vec<Observed>, Error> {
+    let cluster = context.cluster;
+    let (all, third_party, identities) = join!(
+        cluster.observe_all(scope, depth.probe_options()),
+        cluster.observe_all_third_party(scope, depth.probe_options()),
+        cluster.identities(scope)
+    );
+    let mut all = all?;
+    all.extend(third_party?);
+    fill(context, &mut all, depth, Prefetched::Listed(identities)).await;
+    all.sort_by(|one, other| (&one.namespace, &one.name).cmp(&(&other.namespace, &other.name)));
+    Ok(all)
+}
+
+/// Adds the details of `depth` to a basic observation, such as a poller's. Keeps its probe results.
+pub(crate) async fn add_details(context: &Context<'_>, seen: &mut Observed, depth: Depth) {
+    fill(
+        context,
+        slice::from_mut(seen),
+        depth,
+        Prefetched::Listed(None),
+    )
+    .await;
+}
+
+async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetched: Prefetched) {
+    let cluster = context.cluster;
+    if let Prefetched::Listed(identities) = &prefetched {
+        cluster.add_restricted_facts(all, identities.as_ref()).await;
+    }
+    cluster.add_stalled(all).await;
+    if depth >= Depth::Status {
+        cluster.add_exceptions(all).await;
+    }
+    if let (Prefetched::Named { identity, backups }, [seen]) = (prefetched, &mut *all) {
+        if seen.maker.is_none() {
+            if seen.has_backup_schedule() {
+                seen.backups = cluster.backups(&seen.namespace, &seen.name).await;
+            }
+            seen.evictions = Box::pin(cluster.evictions(seen)).await;
+            seen.identity = identity;
+        }
+        if let Some(backups) = backups {
+            seen.backups = backups;
+        }
+    }
+    for seen in all {
+        if depth < Depth::Status {
+            seen.backups = Fact::Unknown;
+        }
+        if depth >= Depth::Diagnostics {
+            Box::pin(add_diagnostics(context, seen)).await;
+        }
+        if let Depth::Volumes { always } = depth {
+            add_volume_usage(context, seen, always).await;
+        }
+    }
+}
