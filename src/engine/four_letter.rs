@@ -6,8 +6,10 @@ use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
 use crate::ensemble::Member;
+use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
+use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::error::Error;
 use crate::error::Kind;
@@ -88,8 +90,9 @@ impl FourLetterClient<'_> {
             .members
             .get(&self.id)
             .and_then(|it| it.pod.as_ref());
-        let ours = format!("statefulset/{}", name.stateful_set(self.id));
-        if self.seen.maker.is_some() || pod.and_then(|pod| pod.owner.as_ref()) != Some(&ours) {
+        let set = name.stateful_set(self.id);
+        let ours = ObjectRef::new("statefulset", &set);
+        if self.seen.is_third_party() || pod.and_then(Pod::owner_ref) != Some(ours) {
             return "add the word to 4lw.commands.whitelist in zoo.cfg".to_owned();
         }
         let update = format!("kubectl zk update {name} --config '4lw.commands.whitelist=*'");

@@ -123,7 +123,7 @@ async fn fill(context: &Context<'_>, all: &mut [Observed], depth: Depth, prefetc
         cluster.add_exceptions(all).await;
     }
     if let (Prefetched::Named { identity, backups }, [seen]) = (prefetched, &mut *all) {
-        if seen.maker.is_none() {
+        if !seen.is_third_party() {
             if seen.has_backup_schedule() {
                 seen.backups = cluster.backups(&seen.namespace, &seen.name).await;
             }

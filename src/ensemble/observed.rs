@@ -125,6 +125,17 @@ pub struct Observed {
     pub missing_rights: Vec<Permission>,
 }
 
+/// How an ensemble was created.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Origin {
+    /// By the plugin: it has an intent, even if that is unreadable.
+    Managed,
+    /// Manually, following the convention. A managed ensemble that lost its intent looks the same.
+    Manual,
+    /// With another layout, usually by a Helm chart or an operator.
+    ThirdParty,
+}
+
 /// The result of reading the intent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Intent {
@@ -231,9 +242,21 @@ impl Observed {
         matches!(&self.config_maps, Fact::Known(all) if all.contains(&self.name.backup_job()))
     }
 
+    pub(crate) fn origin(&self) -> Origin {
+        match (&self.maker, &self.intent) {
+            (Some(_), _) => Origin::ThirdParty,
+            (None, Intent::Absent) => Origin::Manual,
+            (None, Intent::Known(_) | Intent::Unreadable(_)) => Origin::Managed,
+        }
+    }
+
+    pub(crate) fn is_third_party(&self) -> bool {
+        self.origin() == Origin::ThirdParty
+    }
+
     /// Whether the plugin manages the ensemble.
     pub(crate) fn is_managed(&self) -> bool {
-        !matches!(self.intent, Intent::Absent)
+        self.origin() == Origin::Managed
     }
 
     /// Whether any server has counted a transaction after which its digest differed from the

@@ -8,6 +8,7 @@ use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::observed::Origin;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::LargestSession;
@@ -48,7 +49,7 @@ pub enum Outcome {
 
 /// Evaluates all rules. Third-party rules are included only for third-party ensembles.
 pub fn review(seen: &Observed) -> Vec<Reviewed> {
-    let applies = |it: &Reviewed| seen.maker.is_some() || !it.rule.sees.contains(&Source::Maker);
+    let applies = |it: &Reviewed| seen.is_third_party() || !it.rule.sees.contains(&Source::Maker);
     let of_group = |group: &'static Group| {
         group.rules.iter().map(move |rule| Reviewed {
             group: group.title,
@@ -64,16 +65,18 @@ fn outcome(group: &Group, rule: &Rule, seen: &Observed) -> Outcome {
     if !findings.is_empty() {
         return Outcome::Found(findings);
     }
-    if seen.maker.is_some()
-        && (group.is_of_hand_made || rule.sees.iter().any(|it| it.is_managed_only()))
-    {
-        return Outcome::Skipped("another tool made the ensemble");
-    }
-    if group.is_of_hand_made && seen.is_managed() {
-        return Outcome::Skipped("kubectl zk created the ensemble");
-    }
-    if !seen.is_managed() && rule.sees.iter().any(|it| it.is_managed_only()) {
-        return Outcome::Skipped("the ensemble was made by hand");
+    let is_managed_only = rule.sees.iter().any(|it| it.is_managed_only());
+    match seen.origin() {
+        Origin::ThirdParty if group.is_of_hand_made || is_managed_only => {
+            return Outcome::Skipped("another tool made the ensemble");
+        }
+        Origin::Managed if group.is_of_hand_made => {
+            return Outcome::Skipped("kubectl zk created the ensemble");
+        }
+        Origin::Manual if is_managed_only => {
+            return Outcome::Skipped("the ensemble was made by hand");
+        }
+        _ => {}
     }
     if rule.sees.contains(&Source::Backups) && seen.backups.is(&None) && !seen.has_backup_schedule()
     {

@@ -107,7 +107,7 @@ pub(crate) fn summarize(seen: &Observed) -> Summary {
         Err(_) if led => with_voters_elsewhere(seen).unwrap_or(Verdict::Degraded),
         Err(_) => Verdict::Unknown,
     };
-    let counted = seen.maker.is_some() && seen.standalone().is_none();
+    let counted = seen.is_third_party() && seen.standalone().is_none();
     let counted = counted && seen.committed().is_none_or(|list| list.version.is_none());
     let least = weights.map_or(quorum(voters), |_| 1);
     let in_sync = InSync::of(seen, (unseen_leader && !lost).then_some(least));

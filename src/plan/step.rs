@@ -9,6 +9,7 @@ use serde::Serialize;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
+use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::formatting::format_member_counts;
@@ -307,7 +308,7 @@ fn applied(objects: &[String]) -> String {
     }
     let kinds = objects
         .iter()
-        .map(|it| it.split('/').next().unwrap_or_default());
+        .map(|it| ObjectRef::parse(it).map_or(it.as_str(), |object| object.kind));
     let mut counts: Vec<(&str, usize)> = Vec::new();
     for kind in kinds {
         match counts.iter_mut().find(|(counted, _)| *counted == kind) {

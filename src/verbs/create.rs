@@ -14,7 +14,6 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::defaults::OmittedFlags;
 use crate::ensemble::observed::Intent;
-use crate::ensemble::security::CLIENT_PORT;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;

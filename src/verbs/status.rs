@@ -266,7 +266,7 @@ async fn warn_of_missing_permissions(
     if !args.output.is_human_readable() {
         return Ok(());
     }
-    let conventional: Vec<&Observed> = seen.iter().filter(|it| it.maker.is_none()).collect();
+    let conventional: Vec<&Observed> = seen.iter().filter(|it| !it.is_third_party()).collect();
     let missing = match conventional.as_slice() {
         [] => context.cluster.missing_list_permissions(scope).await?,
         seen => seen

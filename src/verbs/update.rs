@@ -387,7 +387,7 @@ async fn disks_to_grow(
 
 /// Adds a hint if the StorageClass does not allow resizing (Kubernetes: `allowVolumeExpansion`).
 fn resize_error(fault: Fault, size: &Quantity) -> Error {
-    let fixed = fault.to_string().contains("must support resize");
+    let fixed = fault.is_resize_unsupported();
     let error = Error::from(fault);
     if fixed {
         error.hint(format!(

@@ -143,6 +143,17 @@ impl Fault {
         matches!(self, Self::Forbidden(_))
     }
 
+    /// Whether a `ResourceQuota` rejected the request. Admission plugins give no machine-readable
+    /// reason, only a message.
+    pub(crate) fn is_quota_exceeded(&self) -> bool {
+        matches!(self, Self::Forbidden(denied) if denied.message.contains("exceeded quota"))
+    }
+
+    /// Whether a claim cannot grow because its StorageClass lacks `allowVolumeExpansion`.
+    pub(crate) fn is_resize_unsupported(&self) -> bool {
+        matches!(self, Self::Forbidden(denied) if denied.message.contains("must support resize"))
+    }
+
     pub(crate) fn is_conflict(&self) -> bool {
         matches!(self, Self::Conflict { .. })
     }

@@ -21,6 +21,7 @@ use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
 use crate::cluster::observe::facts::containers::server;
 use crate::ensemble::EnsembleName;
+use crate::ensemble::ObjectRef;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
@@ -181,8 +182,8 @@ pub(crate) fn owner(metadata: &ObjectMeta) -> Option<String> {
         .strip_suffix(hash)
         .and_then(|name| name.strip_suffix('-'));
     Some(match (owner.kind.as_str(), deployment) {
-        ("ReplicaSet", Some(name)) => format!("deployment/{name}"),
-        (kind, _) => format!("{}/{}", kind.to_lowercase(), owner.name),
+        ("ReplicaSet", Some(name)) => ObjectRef::new("deployment", name).to_string(),
+        (kind, _) => ObjectRef::new(&kind.to_lowercase(), &owner.name).to_string(),
     })
 }
 
@@ -268,10 +269,11 @@ pub(crate) type Versions = BTreeMap<String, String>;
 /// Names an object as `-o name` does: `service/zk-client`, `statefulset.apps/zk-server-1`.
 pub(crate) fn qualified_name<K: Resource<DynamicType = ()>>(object: &K) -> String {
     let kind = K::kind(&()).to_lowercase();
-    match K::group(&()) {
-        group if group.is_empty() => format!("{kind}/{}", object.name_any()),
-        group => format!("{kind}.{group}/{}", object.name_any()),
-    }
+    let kind = match K::group(&()) {
+        group if group.is_empty() => kind,
+        group => format!("{kind}.{group}"),
+    };
+    ObjectRef::new(&kind, &object.name_any()).to_string()
 }
 
 #[cfg(test)]

@@ -1,13 +1,10 @@
-//! Observes the objects that the Role for `status` does not cover: the identity Secret and the
-//! backup CronJob. Each is unknown without permission.
+//! Observes the identity Secret. The Role for `status` does not cover it, so it may be unknown.
 
 use std::collections::BTreeMap;
 
 use futures::StreamExt as _;
 use futures::stream;
-use k8s_openapi::api::batch::v1::CronJob;
 use k8s_openapi::api::core::v1::Secret;
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::Api;
 use kube::core::ObjectMeta;
 
@@ -19,8 +16,6 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Fact;
-use crate::ensemble::observed::backup_schedule::Backups;
-use crate::ensemble::observed::backup_schedule::max_schedule_interval;
 use crate::ensemble::observed::identity::Identity;
 use crate::manifest::identity::DIGEST;
 use crate::manifest::identity::ENSEMBLE;
@@ -94,34 +89,6 @@ impl Cluster {
         });
         each.await;
     }
-
-    /// Returns the status of scheduled backups, if there is a schedule.
-    pub(crate) async fn backups(
-        &self,
-        namespace: &str,
-        name: &EnsembleName,
-    ) -> Fact<Option<Backups>> {
-        let jobs: Api<CronJob> = Api::namespaced(self.client.clone(), namespace);
-        let job = jobs.get_opt(&name.backup_job()).await;
-        job.map_or(Fact::Unknown, |job| Fact::Known(job.map(backups)))
-    }
-}
-
-fn backups(job: CronJob) -> Backups {
-    let status = job.status.unwrap_or_default();
-    let due = seconds(status.last_schedule_time.as_ref());
-    let pause = job
-        .spec
-        .as_ref()
-        .and_then(|it| max_schedule_interval(&it.schedule));
-    let last = due.or(facts::created(&job.metadata));
-    Backups {
-        next: last.zip(pause).map(|(last, pause)| last + pause),
-        suspended: job.spec.and_then(|spec| spec.suspend) == Some(true),
-        active: status.active.is_some_and(|jobs| !jobs.is_empty()),
-        due,
-        made: seconds(status.last_successful_time.as_ref()),
-    }
 }
 
 fn unedited_entry(metadata: ObjectMeta) -> Option<((String, String), Identity)> {
@@ -161,7 +128,7 @@ fn edited_identity(secret: &Secret) -> Identity {
     let uuid = uuid.map(|it| String::from_utf8_lossy(&it.0).into_owned());
     let has = |key: &str| secret.data.as_ref().is_some_and(|it| it.contains_key(key));
     let keys = [ENSEMBLE, PASSWORD, DIGEST].into_iter();
-    let changed = editor.and_then(|it| seconds(it.time.as_ref()));
+    let changed = editor.and_then(|it| Some(it.time.as_ref()?.0.as_second()));
     Identity {
         lacks: keys.filter(|key| !has(key)).collect(),
         since: made.since.max(changed.unwrap_or(0)),
@@ -172,8 +139,4 @@ fn edited_identity(secret: &Secret) -> Identity {
             )
         }),
     }
-}
-
-fn seconds(time: Option<&Time>) -> Option<i64> {
-    time.map(|time| time.0.as_second())
 }

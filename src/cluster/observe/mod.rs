@@ -3,6 +3,7 @@
 
 pub(crate) mod access_review;
 pub(crate) mod assemble;
+pub(crate) mod backup_schedule;
 pub mod client_services;
 pub(crate) mod diagnosis;
 pub(crate) mod drift;

@@ -89,10 +89,10 @@ fn names(list: &Value) -> Vec<String> {
 /// as a Service that selects a manually created ensemble's pods.
 fn belongs_to_ensemble(seen: &Observed, metadata: &ObjectMeta, object: &Value) -> bool {
     let (name, spec) = (metadata.name.as_deref(), &object["spec"]);
-    let mut relabelled = seen.relabelled.iter().map(|it| it.object.split('/').nth(1));
+    let mut relabelled = seen.relabelled.iter().map(|it| Some(it.object_ref()?.name));
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     let is_pod = pods.any(|pod| name == Some(&pod.name)) && spec["containers"].is_array();
-    let is_set = seen.maker.is_some() && name == Some(seen.name.as_str());
+    let is_set = seen.is_third_party() && name == Some(seen.name.as_str());
     let leads = !seen.is_managed() && spec["selector"][labels::NAME] == labels::POD;
     let is_named = is_pod || is_set || relabelled.any(|it| it == name);
     facts::is_ours(metadata, &seen.name)

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use crate::cluster::observe::lists::ObjectLists;
 use crate::cluster::observe::summary::Metadata;
 use crate::cluster::observe::summary::Summary;
+use crate::ensemble::ObjectRef;
 use crate::ensemble::observed::Relabelled;
 
 /// The suffixes that follow an ensemble's name in its object names.
@@ -99,7 +100,7 @@ fn relabelled_objects<'a, T: 'a>(
         .filter(|about| of_it(about))
         .filter_map(move |about| {
             Some(Relabelled {
-                object: format!("{kind}/{}", about.name),
+                object: ObjectRef::new(kind, &about.name).to_string(),
                 label: about.relabelled.clone()?,
             })
         })

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::ensemble::Member;
+use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
@@ -22,6 +23,12 @@ pub struct ExternalEdit {
     pub by: String,
     /// The time of that manager's last change to the object, in Unix seconds.
     pub since: Option<i64>,
+}
+
+impl ExternalEdit {
+    pub(crate) fn object_ref(&self) -> Option<ObjectRef<'_>> {
+        ObjectRef::parse(&self.object)
+    }
 }
 
 /// The category of an externally edited field.
@@ -52,6 +59,12 @@ pub struct Relabelled {
     pub object: String,
     /// The label's current value, or empty if it was removed.
     pub label: String,
+}
+
+impl Relabelled {
+    pub(crate) fn object_ref(&self) -> Option<ObjectRef<'_>> {
+        ObjectRef::parse(&self.object)
+    }
 }
 
 impl Observed {

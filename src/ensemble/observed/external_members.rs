@@ -49,7 +49,7 @@ impl Observed {
     /// hosts. They cannot be probed, but may be up. For an ambiguous host, the leader's follower
     /// count decides.
     pub(crate) fn external_members(&self) -> BTreeMap<ServerId, &str> {
-        let Some(list) = self.committed().filter(|_| self.maker.is_some()) else {
+        let Some(list) = self.committed().filter(|_| self.is_third_party()) else {
             return BTreeMap::new();
         };
         let has_pod = |id: &ServerId| self.members.get(id).is_some_and(|it| it.pod.is_some());

@@ -1,5 +1,6 @@
 //! The state of a server's pod as reported by Kubernetes.
 
+use crate::ensemble::ObjectRef;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::pod_template::references::Reference;
 use crate::ensemble::observed::tls;
@@ -89,6 +90,12 @@ pub struct Pod {
     pub owner: Option<String>,
     /// The controller's UID.
     pub owner_uid: Option<String>,
+}
+
+impl Pod {
+    pub(crate) fn owner_ref(&self) -> Option<ObjectRef<'_>> {
+        ObjectRef::parse(self.owner.as_ref()?)
+    }
 }
 
 /// A failing container other than the server's, such as an injected sidecar.

@@ -10,6 +10,7 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
+use crate::ensemble::ObjectRef;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
@@ -68,10 +69,10 @@ fn foreign_field(seen: &Observed) -> Vec<Case> {
 /// quorum. That edit is then the first one to revert.
 fn escalate_service_edit(mut case: Case, fields: &[&ExternalEdit], seen: &Observed) -> Case {
     let services = |id: &ServerId| [seen.name.peer_service(*id), seen.name.election_service(*id)];
-    let is_changed = |name| {
+    let is_changed = |name: String| {
         fields
             .iter()
-            .any(|it| it.object == format!("service/{name}"))
+            .any(|it| it.object_ref() == Some(ObjectRef::new("service", &name)))
     };
     let all_look = seen.members.values().all(|it| it.stage() == Stage::Looking);
     if !all_look || !seen.members.keys().flat_map(services).any(is_changed) {
@@ -154,7 +155,7 @@ fn relabelled(seen: &Observed) -> Vec<Case> {
 /// Returns whether `owner` is a shell-safe reference to a workload with an editable template, such
 /// as `deployment/web`.
 fn is_editable_workload(owner: &str) -> bool {
-    let Some((kind, name)) = owner.split_once('/') else {
+    let Some(ObjectRef { kind, name }) = ObjectRef::parse(owner) else {
         return false;
     };
     let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "-.".contains(c);

@@ -2,6 +2,7 @@
 
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
+use crate::ensemble::observed::Origin;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;
@@ -85,9 +86,9 @@ fn members_unknown(seen: &Observed) -> Vec<Case> {
     if seen.knows_voters() || !seen.serving().any(|(_, answer)| lists(answer.mode)) {
         return Vec::new();
     }
-    let what = match seen.maker {
-        Some(_) => "no server reports its member list, so the voters are unknown",
-        None => {
+    let what = match seen.origin() {
+        Origin::ThirdParty => "no server reports its member list, so the voters are unknown",
+        Origin::Managed | Origin::Manual => {
             "no server reports its member list, so the voters are unknown: add conf to 4lw.commands.whitelist in zoo.cfg"
         }
     };

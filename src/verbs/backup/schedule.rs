@@ -60,7 +60,7 @@ pub(super) async fn run(
                 ephemeral_storage: flags.ephemeral_storage.as_ref(),
                 flags: job_flags(args)?,
             };
-            apply_schedule(context, &schedule, verb, flags.dry_run).await
+            apply_schedule(context, &schedule, verb, args).await
         }
         _ => Err(usage("--schedule needs --to and --image")),
     };
@@ -98,8 +98,9 @@ async fn apply_schedule(
     context: &Context<'_>,
     schedule: &Schedule<'_>,
     verb: &'static VerbSpec,
-    dry_run: DryRun,
+    args: &BackupArgs,
 ) -> Result<(), Error> {
+    let dry_run = args.schedule.dry_run;
     parse::check_image(schedule.image)?;
     let name = schedule.ensemble;
     let settings = settings(context, name, dry_run == DryRun::Client).await?;
@@ -129,7 +130,7 @@ async fn apply_schedule(
     context.ui.status(&format!(
         "ensemble/{name}: backups are scheduled at {at:?} to {store}, with {flags}"
     ));
-    if matches!(store, Store::Bucket(_)) && !flags.contains("--s3-endpoint") {
+    if matches!(store, Store::Bucket(_)) && args.endpoint.url.is_none() {
         context.ui.hint("the jobs do not get your AWS settings: they write to AWS, unless you add --s3-endpoint, or their Secret has AWS_ENDPOINT_URL");
     }
     context.ui.hint(&format!(

@@ -49,12 +49,12 @@ pub(crate) async fn resolve_servers(
 ) -> Result<Resolved, Error> {
     let seen = observe(context, args).await?;
     let are_separate = !seen.standalone_servers().is_empty() && seen.committed().is_none();
-    if seen.maker.is_some() && (seen.standalone().is_some() || are_separate) {
+    if seen.is_third_party() && (seen.standalone().is_some() || are_separate) {
         return resolve_client_service(context, args).await;
     }
     let ids = member_ids(context, &seen)?;
     warn_of_standalone(context, &seen);
-    if seen.maker.is_some() {
+    if seen.is_third_party() {
         return resolve_third_party_servers(context, args, &ids, seen).await;
     }
     let mut services = context.cluster.peer_services(&args.name).await?;

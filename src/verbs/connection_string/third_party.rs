@@ -83,7 +83,7 @@ fn infer_host(seen: &Observed, id: ServerId) -> Option<String> {
 /// Returns true if `pod` runs the route's server. A third-party ensemble's Service also selects the
 /// other servers' pods.
 pub(crate) fn is_route_pod(found: &Resolved, route: &Route, pod: &str) -> bool {
-    let seen = found.seen.as_ref().filter(|seen| seen.maker.is_some());
+    let seen = found.seen.as_ref().filter(|seen| seen.is_third_party());
     let Some((seen, id)) = seen.zip(route.server) else {
         return true;
     };

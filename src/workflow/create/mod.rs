@@ -14,7 +14,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
-use crate::ensemble::connect_string::CLIENT_PORT;
+use crate::ensemble::security::CLIENT_PORT;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::dry_run::DryRun;

@@ -144,9 +144,7 @@ async fn check_can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(
     };
     match context.cluster.admit(restore::swap_pod(ensemble, "")).await {
         // Stopping the servers frees their share of the quota.
-        Err(fault) if fault.is_already_exists() || fault.to_string().contains("exceeded quota") => {
-            Ok(())
-        }
+        Err(fault) if fault.is_already_exists() || fault.is_quota_exceeded() => Ok(()),
         admitted => Ok(admitted?),
     }
 }

@@ -22,7 +22,7 @@ pub(crate) const OTHER_CONFIG: Rule = Rule {
 
 fn other_config(seen: &Observed) -> Vec<Case> {
     let case = |edit: &ExternalEdit| {
-        let name = edit.object.strip_prefix("configmap/")?;
+        let name = edit.object_ref()?.name_if("configmap")?;
         let mut sets = seen.members.values().filter_map(|it| it.workload.as_ref());
         let is_used = sets.any(|set| set.config_maps.iter().any(|it| it == name));
         let what = format!(
