@@ -17,8 +17,11 @@ pub struct ServerId(u8);
 
 /// An error from parsing a server id.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a server id must be a number from 0 to 255, not {0:?}")]
-pub struct InvalidServerId(String);
+#[error("a server id must be a number from {min} to 255, not {text:?}")]
+pub struct InvalidServerId {
+    text: String,
+    min: u8,
+}
 
 impl ServerId {
     /// Creates an id from any number, including 0, as a server or a member list may report it.
@@ -37,7 +40,10 @@ impl TryFrom<u8> for ServerId {
 
     fn try_from(number: u8) -> Result<Self, InvalidServerId> {
         match number {
-            0 => Err(InvalidServerId(number.to_string())),
+            0 => Err(InvalidServerId {
+                text: number.to_string(),
+                min: 1,
+            }),
             _ => Ok(Self(number)),
         }
     }
@@ -49,9 +55,10 @@ impl FromStr for ServerId {
     fn from_str(text: &str) -> Result<Self, InvalidServerId> {
         let digits = !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit());
         let number = text.parse::<u8>().ok().filter(|_| digits);
-        number
-            .map(Self)
-            .ok_or_else(|| InvalidServerId(text.to_owned()))
+        number.map(Self).ok_or_else(|| InvalidServerId {
+            text: text.to_owned(),
+            min: 0,
+        })
     }
 }
 
@@ -73,5 +80,13 @@ mod tests {
         for text in ["", "256", "-1", "+1", "one", " 1", "1 "] {
             assert!(text.parse::<ServerId>().is_err(), "{text:?}");
         }
+    }
+
+    #[test]
+    fn an_error_states_the_range_that_applies() {
+        let error = ServerId::try_from(0).unwrap_err().to_string();
+        assert!(error.ends_with(r#"from 1 to 255, not "0""#), "{error}");
+        let error = "256".parse::<ServerId>().unwrap_err().to_string();
+        assert!(error.ends_with(r#"from 0 to 255, not "256""#), "{error}");
     }
 }

@@ -29,11 +29,11 @@ type LabelChanges = BTreeMap<(String, Option<String>), BTreeSet<String>>;
 pub(crate) fn with_original_labels(mut listed: ObjectLists) -> ObjectLists {
     let moved = label_changes(&listed);
     if !moved.is_empty() {
-        restore(&mut listed.stateful_sets, &moved);
-        restore(&mut listed.services, &moved);
-        restore(&mut listed.claims, &moved);
-        restore(listed.config_maps.iter_mut().flatten(), &moved);
-        restore(listed.budgets.iter_mut().flatten(), &moved);
+        restore(&mut listed.stateful_sets, "", &moved);
+        restore(&mut listed.services, "", &moved);
+        restore(&mut listed.claims, "data-", &moved);
+        restore(listed.config_maps.iter_mut().flatten(), "", &moved);
+        restore(listed.budgets.iter_mut().flatten(), "", &moved);
     }
     listed
 }
@@ -68,11 +68,17 @@ fn label_changes(listed: &ObjectLists) -> LabelChanges {
     moved
 }
 
-fn restore<'a, T: 'a>(objects: impl IntoIterator<Item = &'a mut Summary<T>>, moved: &LabelChanges) {
+/// `prefix` precedes the ensemble's name in the names of this kind of object.
+fn restore<'a, T: 'a>(
+    objects: impl IntoIterator<Item = &'a mut Summary<T>>,
+    prefix: &str,
+    moved: &LabelChanges,
+) {
     for about in objects.into_iter().map(|object| &mut object.meta) {
         let key = (about.namespace.clone(), about.instance.clone());
         let ensembles = moved.get(&key).into_iter().flatten();
-        let own = ensembles.filter(|name| is_named_for(&about.name, name));
+        let object = about.name.strip_prefix(prefix).unwrap_or(&about.name);
+        let own = ensembles.filter(|name| is_named_for(object, name));
         if let Some(own) = own.max_by_key(|name| name.len()) {
             let label = about.instance.replace(own.clone());
             about.relabelled = Some(label.unwrap_or_default());
@@ -80,10 +86,8 @@ fn restore<'a, T: 'a>(objects: impl IntoIterator<Item = &'a mut Summary<T>>, mov
     }
 }
 
-/// Whether an object is named after the ensemble, as `zk`, `zk-peer-1` and `data-zk-server-1-0` are
-/// after `zk`.
+/// Whether an object is named after the ensemble, as `zk` and `zk-peer-1` are after `zk`.
 fn is_named_for(object: &str, ensemble: &str) -> bool {
-    let object = object.strip_prefix("data-").unwrap_or(object);
     let rest = object.strip_prefix(ensemble);
     rest.is_some_and(|rest| {
         rest.is_empty() || NAME_SUFFIXES.iter().any(|part| rest.starts_with(part))
@@ -178,5 +182,24 @@ mod tests {
         let expected = [told("statefulset/zk-server-1"), told("service/zk-client")];
         assert_eq!(objects_of(&listed, &of_zk), expected);
         assert!(objects_of(&listed, &|about| about.instance.as_deref() == Some("well")).is_empty());
+    }
+
+    #[test]
+    fn only_claims_have_the_data_prefix() {
+        let listed = with_original_labels(ObjectLists {
+            stateful_sets: vec![
+                set("x-server-1", "app", "x"),
+                set("data-x-server-1", "app", "data-x"),
+            ],
+            claims: vec![
+                object("data-x-server-1-0", "app", &json!({})),
+                object("data-data-x-server-1-0", "app", &json!({})),
+            ],
+            ..ObjectLists::default()
+        });
+        for (index, name) in [Some("x"), Some("data-x")].into_iter().enumerate() {
+            assert_eq!(listed.stateful_sets[index].meta.instance.as_deref(), name);
+            assert_eq!(listed.claims[index].meta.instance.as_deref(), name);
+        }
     }
 }

@@ -45,15 +45,17 @@ pub(crate) struct Mismatch {
 
 /// Returns at most one mismatch for each setting.
 pub(crate) fn mismatches(data: &DataProfile, ensemble: &Ensemble) -> Vec<Mismatch> {
-    // An argument file or the pod template may pass additional JVM flags.
-    let has_unseen_flags = ensemble
+    // An argument file or the pod template may pass additional JVM flags. A template that
+    // mentions `jute.maxbuffer` says nothing about the heap.
+    let has_argument_file = ensemble
         .jvm_flags
         .split_whitespace()
-        .any(|it| it.starts_with('@'))
+        .any(|it| it.starts_with('@'));
+    let may_set_max_buffer = has_argument_file
         || serde_json::json!(ensemble.pod_template)
             .to_string()
             .contains("jute.maxbuffer");
-    let unless_unseen = |(severity, problem): (Severity, String)| {
+    let unless_unseen = |(severity, problem): (Severity, String), has_unseen_flags: bool| {
         if has_unseen_flags {
             (
                 Severity::Tight,
@@ -66,11 +68,11 @@ pub(crate) fn mismatches(data: &DataProfile, ensemble: &Ensemble) -> Vec<Mismatc
     let all = [
         (
             Setting::MaxBuffer,
-            check_max_buffer(data, ensemble).map(unless_unseen),
+            check_max_buffer(data, ensemble).map(|it| unless_unseen(it, may_set_max_buffer)),
         ),
         (
             Setting::Memory,
-            check_heap(data, ensemble).map(unless_unseen),
+            check_heap(data, ensemble).map(|it| unless_unseen(it, has_argument_file)),
         ),
         (Setting::Storage, check_disk(data, ensemble)),
         (Setting::Ttl, check_ttl(data, ensemble)),
@@ -306,6 +308,32 @@ mod tests {
                 found.first().map(|it| it.severity),
                 expected,
                 "{znode} {transaction}"
+            );
+        }
+    }
+
+    #[test]
+    fn max_buffer_in_the_pod_template_does_not_excuse_a_small_heap() {
+        let data = DataProfile {
+            largest_znode: (3_000_000, "/big".to_owned()),
+            heap_bytes: 6 << 30,
+            ..DataProfile::default()
+        };
+        let sidecar = serde_json::json!({"name": "a", "args": ["-Djute.maxbuffer=9000000"]});
+        let template = serde_json::json!({"spec": {"containers": [sidecar]}});
+        for (flags, heap) in [("", Severity::Fatal), ("@/jvm/flags", Severity::Tight)] {
+            let ensemble = Ensemble {
+                pod_template: serde_json::from_value(template.clone()).unwrap(),
+                ..ensemble(flags)
+            };
+            let found = mismatches(&data, &ensemble);
+            let found: Vec<_> = found.iter().map(|it| (it.setting, it.severity)).collect();
+            assert_eq!(
+                found,
+                [
+                    (Setting::MaxBuffer, Severity::Tight),
+                    (Setting::Memory, heap)
+                ]
             );
         }
     }

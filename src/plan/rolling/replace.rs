@@ -106,7 +106,7 @@ fn check_preconditions(id: ServerId, seen: &Observed) -> Option<Next> {
             lasting,
         });
     }
-    if synced - ending.len() < voter_count::quorum(voters) {
+    if synced - going.union(&ending).count() < voter_count::quorum(voters) {
         return refuse(Refusal::Ending { id, ending });
     }
     let Some(followers) = leader.voting_followers() else {

@@ -98,6 +98,23 @@ fn who_is_about_to_go_is_no_part_of_a_majority() {
 }
 
 #[test]
+fn lost_disks_and_terminating_pods_are_counted_together() {
+    let decision = |loses_disk, terminates| {
+        after(&world(5, 0), |seen| {
+            let member = seen.members.get_mut(&id(loses_disk)).unwrap();
+            member.claim.as_mut().unwrap().deleting = true;
+            pod(seen, terminates).deleting = true;
+        })
+    };
+    let expected = Refusal::Ending {
+        id: id(3),
+        ending: ids(&[5]),
+    };
+    assert_eq!(refused(decision(4, 5)), expected);
+    assert_eq!(decision(5, 5), empty(3, false));
+}
+
+#[test]
 fn who_cannot_be_asked_must_not_be_counted() {
     let mut world = world(3, 1);
     world.mute.extend(ids(&[3, 4]));
