@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """What `make bench` holds backups and logs against. Speaks ZooKeeper's wire itself, so that no client library is measured.
 
-fill HOST PORT PATH NODES BYTES  creates so many nodes of random bytes, a thousand to a folder
+fill HOST PORT PATH NODES BYTES  creates so many znodes of random bytes, a thousand to a folder
 raw HOST PORT                    reads all data as a new observer does, and keeps none
-walk HOST PORT                   reads data and access list of every node, with 64 requests in flight
-write HOST PORT SECONDS          writes one node again and again; prints the 99th percentile in ms
+walk HOST PORT                   reads data and ACL of every znode, with 64 requests in flight
+write HOST PORT SECONDS          writes one znode again and again; prints the 99th percentile in ms
 txnlog FILE CHILDREN             writes a transaction log that creates /list with so many children of 100 bytes
 logs                             reads `logs -o json`; prints lines, those out of order, and the longest delay in s
 """

@@ -39,9 +39,9 @@ backup() { "$plugin" backup bench --namespace "$space" --file "$1" --quiet; }
 upload() { kubectl exec --stdin bench-server-1-0 --namespace "$space" -- sh -c 'cat >/data/upload && sync /data/upload' <"$1"; }
 seconds() { echo "$(scaled "$1" 1000000 2) s"; }
 
-# bench_copy FILE: 100,000 nodes of 50 bytes.
+# bench_copy FILE: 100,000 znodes of 50 bytes.
 bench_copy() {
-    local i forward said ports=() ours=() raws=() calms=() walk ratio calm during what="\`backup\` of 100,000 nodes"
+    local i forward said ports=() ours=() raws=() calms=() walk ratio calm during what="\`backup\` of 100,000 znodes"
     exec {said}< <(exec timeout 900 kubectl port-forward "bench-server-$(leader_of)-0" --namespace "$space" --address 127.0.0.1 :2181 :2888 2>/dev/null)
     forward=$!
     while ((${#ports[@]} < 2)) && IFS=': ' read -r -u "$said" _ _ _ i _; do ports+=("$i"); done
@@ -132,17 +132,17 @@ bench_reader() {
     took remove >/dev/null
 }
 
-# A million nodes, small ones and then with 1 GB in all. It takes minutes: part of `make soak`, not of `make bench`.
+# A million znodes, small ones and then with 1 GB in all. It takes minutes: part of `make soak`, not of `make bench`.
 bench_million() {
     local work verb cost large=("$plugin" create bench --namespace "$space" --storage 8Gi --memory 4Gi)
-    say "a million nodes"
+    say "a million znodes"
     work=$(mktemp -d)
     took remove_plain >/dev/null
     took remove >/dev/null
     took "${large[@]}" --replicas 1 >/dev/null
     inside fill /small 1000000 50
     cost=$(peak backup bench --file "$work/zk.tgz")
-    row "\`backup\` of a million nodes" "${cost% *} s, ${cost#* } MB" "" "" "≤ 64 MB" "${cost#* }" "<=" 64
+    row "\`backup\` of a million znodes" "${cost% *} s, ${cost#* } MB" "" "" "≤ 64 MB" "${cost#* }" "<=" 64
     for verb in verify show; do
         cost=$(peak backup "$verb" "$work/zk.tgz")
         row "\`backup $verb\` of it" "${cost% *} s, ${cost#* } MB" "" "" "≤ 3 s" "${cost% *}" "<=" 3
@@ -153,7 +153,7 @@ bench_million() {
     took remove >/dev/null
     cost=$(took "${large[@]}" --replicas 3 --from "$work/zk.tgz")
     verb=$("$plugin" backup diff "$work/zk.tgz" bench --namespace "$space" --quiet | wc --lines)
-    row "\`create --from\` of a million nodes, three servers" "$(seconds "$cost")" "nodes that differ afterwards: $verb" "" "0" "$verb" "<=" 0
+    row "\`create --from\` of a million znodes, three servers" "$(seconds "$cost")" "znodes that differ afterwards: $verb" "" "0" "$verb" "<=" 0
     rm -r "$work"
     took remove >/dev/null
 }

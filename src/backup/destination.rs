@@ -176,8 +176,12 @@ impl<'a> BackupDestination<'a> {
             "begun after"
         };
         self.ui.status(&format!(
-            "wrote {}: {nodes} nodes with {data} of data, {moment} transaction {zxid}",
-            self.path.display()
+            "wrote {}: {nodes} znodes with {data} of data, {moment} transaction {zxid}",
+            if self.path.as_os_str() == "-" {
+                "to standard output".into()
+            } else {
+                self.path.to_string_lossy()
+            }
         ));
         if !manifest.exact {
             self.ui.warning("this backup is not exact: clients wrote while it was made, or the server has no digest that would show it; restoring it needs --allow-inexact");

@@ -31,7 +31,7 @@ pub(crate) enum Flaw {
     Digest,
     #[error("when it was made, the digests differed or the server's logs were incomplete")]
     Unverified,
-    #[error("it lacks the access list of znode {0:?}")]
+    #[error("it lacks the ACL of znode {0:?}")]
     MissingAcl(String),
     #[error(
         "its manifest.json has no checksum, and says replicas: {0} while the member list in the data has {1}"

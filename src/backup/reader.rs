@@ -294,7 +294,7 @@ impl Summary {
         }
         match &self.manifest {
             Some(manifest) if self.is_fuzzy && !allow_inexact => {
-                let text = format!("the copy of {} is not exact: it may mix older and newer nodes", manifest.name);
+                let text = format!("the copy of {} is not exact: it may mix older and newer znodes", manifest.name);
                 return Err(Error::new(Kind::Refused, text).hint(ANYWAY));
             }
             Some(_) => {}

@@ -89,10 +89,16 @@ impl BackupSource {
 
     /// The error of a verb that only reads.
     pub(crate) fn unreadable(&self, why: ReadError) -> Error {
-        why.explain(
+        let error = why.explain(
             format!("cannot read the backup {}", self.name()),
             &self.path,
-        )
+        );
+        if self.open_file.is_none() && self.path.extension().is_none() && !self.path.exists() {
+            return error.hint(
+                "expected a backup file; if this is the name of an ensemble, back it up first",
+            );
+        }
+        error
     }
 
     /// The error of a verb that restores.

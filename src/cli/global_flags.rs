@@ -29,7 +29,7 @@ pub(crate) struct Globals {
     /// The kubeconfig user to use
     #[arg(long, global = true, value_name = "NAME")]
     user: Option<String>,
-    /// The namespace
+    /// Namespace to use
     #[arg(short = 'n', long, global = true, value_name = "NAME", value_parser = namespace)]
     namespace: Option<String>,
     /// Address and port of the API server
@@ -65,13 +65,13 @@ pub(crate) struct Globals {
     /// Do not check the API server's certificate
     #[arg(long, global = true)]
     insecure_skip_tls_verify: bool,
-    /// How long one request to the API server may take; 0 for no limit
+    /// Timeout of a single request to the API server; 0 for no limit
     #[arg(long, global = true, value_name = "DURATION", value_parser = request_timeout)]
     request_timeout: Option<Duration>,
-    /// How long each server may take to answer [default: 3s; longer if the API server is slow]
+    /// Time to wait for each server's response [default: 3s; longer if the API server is slow]
     #[arg(long, global = true, value_name = "DURATION", value_parser = probe_timeout)]
     pub(crate) probe_timeout: Option<Duration>,
-    /// Port of the servers' AdminServer [default: what their pods say, or 8080]
+    /// Port of the servers' AdminServer [default: detected from their pods, or 8080]
     #[arg(long, global = true, value_name = "PORT", value_parser = port)]
     pub(crate) admin_port: Option<u16>,
     /// Do not request compressed responses
@@ -91,7 +91,7 @@ pub(crate) struct Globals {
         value_parser = level
     )]
     pub(crate) verbosity: u8,
-    /// Colour: auto, always or never
+    /// When to use colour: auto, always or never
     #[arg(
         long,
         global = true,
@@ -103,7 +103,7 @@ pub(crate) struct Globals {
     /// Print only the requested output
     #[arg(short = 'q', long, global = true)]
     pub(crate) quiet: bool,
-    /// Answer yes to every question
+    /// Answer yes to all prompts
     #[arg(short = 'y', long, global = true)]
     pub(crate) yes: bool,
 }

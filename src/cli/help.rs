@@ -9,8 +9,8 @@ use crate::verbs;
 
 /// The headings of the verb list, in order.
 const GROUPS: [(&str, Group); 3] = [
-    ("Create, change and delete ensembles", Group::Change),
-    ("Inspect and use ensembles", Group::Look),
+    ("Management commands", Group::Change),
+    ("Inspection and client commands", Group::Look),
     ("Other commands", Group::Other),
 ];
 
@@ -73,12 +73,10 @@ fn with_help_flag(part: Command) -> Command {
         .after_help(OPTIONS)
 }
 
-/// Strips a trailing default, such as `; 8Gi if not given`, from a flag's help.
+/// Strips a trailing default, such as `[default: 8Gi]`, from a flag's help.
 fn without_default(flag: Arg) -> Arg {
     let help = flag.get_help().map(ToString::to_string);
-    let ends = |it: &str| it.ends_with(" if not given");
-    let kept = help.as_deref().and_then(|help| help.rsplit_once("; "));
-    match kept.filter(|(_, default)| ends(default)) {
+    match help.as_deref().and_then(|it| it.rsplit_once(" [default: ")) {
         Some((kept, _)) => flag.help(kept.to_owned()),
         None => flag,
     }

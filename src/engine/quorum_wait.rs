@@ -251,6 +251,7 @@ pub(crate) fn progress_lines(seen: &Observed) -> Vec<Line> {
             (Stage::Unreachable(_), _) if ends => "stopping".to_owned(),
             (Stage::Serving(_) | Stage::Looking | Stage::Starting | Stage::Stopping, _)
             | (_, None) => stage.to_string(),
+            (Stage::NoPod, Some(trouble)) => trouble.what.clone(),
             (_, Some(trouble)) => format!("{stage}: {}", trouble.what),
         };
         Line {

@@ -26,7 +26,8 @@ pub(crate) struct RollingFlags {
     /// Only show the steps that would be taken, and change nothing
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     dry_run: DryRun,
-    /// Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name
+    /// Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the
+    /// status by default
     #[arg(
         short = 'o',
         long,
@@ -35,7 +36,7 @@ pub(crate) struct RollingFlags {
         value_name = "FORMAT"
     )]
     pub(crate) output: Format,
-    /// How long it may take
+    /// Maximum time for the operation
     #[arg(long, default_value = "15m", value_name = "DURATION", value_parser = duration)]
     pub(crate) timeout: Duration,
 }

@@ -33,7 +33,7 @@ pub(crate) fn wait_reason(seen: &Observed, why: &Unverified) -> String {
     match (why, cause) {
         (_, None) => why.to_string(),
         (Unverified::Missing(_), Some((_, what))) => format!("{why}: {what}"),
-        (_, Some((id, what))) => format!("{why}: server {id}: {what}"),
+        (_, Some((id, what))) => format!("{why}; server {id}: {what}"),
     }
 }
 
@@ -51,7 +51,7 @@ pub(crate) async fn startup_error(
     let mut error = Error::new(
         Kind::Cluster,
         format!(
-            "ensemble {} cannot come up: {}",
+            "ensemble {} cannot come up; {}",
             seen.name,
             causes.join("; ")
         ),

@@ -19,10 +19,10 @@ pub enum InvalidChroot {
     #[error("a path must not end with /")]
     TrailingSlash,
     /// The path has two consecutive slashes.
-    #[error("a path must not contain an empty node (// at {0})")]
+    #[error("a path must not contain an empty znode (// at {0})")]
     EmptyNode(usize),
     /// A path segment is `.` or `..`.
-    #[error("a path must not contain a node named {node} (at {at})")]
+    #[error("a path must not contain a znode named {node} (at {at})")]
     DotNode {
         /// The segment.
         node: &'static str,
@@ -141,13 +141,13 @@ mod tests {
             (" /a", "a path must begin with /"),
             ("/a/", "a path must not end with /"),
             ("//", "a path must not end with /"),
-            ("//a", "a path must not contain an empty node (// at 2)"),
-            ("/a//b", "a path must not contain an empty node (// at 4)"),
-            ("/.", "a path must not contain a node named . (at 2)"),
-            ("/./a", "a path must not contain a node named . (at 2)"),
-            ("/a/.", "a path must not contain a node named . (at 4)"),
-            ("/..", "a path must not contain a node named .. (at 2)"),
-            ("/é/../b", "a path must not contain a node named .. (at 4)"),
+            ("//a", "a path must not contain an empty znode (// at 2)"),
+            ("/a//b", "a path must not contain an empty znode (// at 4)"),
+            ("/.", "a path must not contain a znode named . (at 2)"),
+            ("/./a", "a path must not contain a znode named . (at 2)"),
+            ("/a/.", "a path must not contain a znode named . (at 4)"),
+            ("/..", "a path must not contain a znode named .. (at 2)"),
+            ("/é/../b", "a path must not contain a znode named .. (at 4)"),
             (
                 "/a\0",
                 "ZooKeeper does not accept the character U+0000 (at 3)",

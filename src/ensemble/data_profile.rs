@@ -64,7 +64,7 @@ impl Application {
                 "Kafka uses {path}: stop all its brokers first, or restart them all afterwards. Running brokers ignore a controller with an older epoch, and topics that are newer than the data are lost"
             ),
             Self::Patroni(path) => format!(
-                "Patroni uses {path}: it will fail over, because its leader key expires with its session. The primary demotes itself, and a replica may take over"
+                "Patroni uses {path}: it will fail over, because its leader key is ephemeral. The primary demotes itself, and a replica may take over"
             ),
         }
     }

@@ -8,7 +8,7 @@ use http::Uri;
 /// Where `s3://` leads.
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct S3EndpointFlags {
-    /// The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given
+    /// Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]
     #[arg(long = "s3-endpoint", id = "s3_endpoint", value_name = "URL", value_parser = parse_endpoint_url)]
     pub(crate) url: Option<Uri>,
 }
@@ -18,7 +18,7 @@ pub(crate) struct S3EndpointFlags {
 pub(crate) struct BackupReadFlags {
     #[command(flatten)]
     pub(crate) endpoint: S3EndpointFlags,
-    /// Accept a backup that is not exact: it mixes older and newer nodes, or may lack data
+    /// Accept an inexact backup, which mixes older and newer znodes or may lack data
     #[arg(long, requires = "from")]
     pub(crate) allow_inexact: bool,
 }
@@ -26,10 +26,10 @@ pub(crate) struct BackupReadFlags {
 /// How the data of an existing ensemble is replaced.
 #[derive(Args, Debug)]
 pub(crate) struct ReplaceDataFlags {
-    /// Replace the ensemble's data without a question: its name once more
+    /// Name of the ensemble, to replace its data without a prompt
     #[arg(long, value_name = "NAME")]
     pub(crate) confirm: Option<String>,
-    /// Where its data is copied before it is replaced
+    /// Directory for a copy of the data, taken before it is replaced
     #[arg(long, default_value = ".", value_name = "FOLDER", value_hint = clap::ValueHint::DirPath)]
     pub(crate) save_to: PathBuf,
 }

@@ -5,12 +5,12 @@ use crate::ui::Format;
 /// How objects are changed, if at all (kubectl's `--dry-run`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
 pub enum DryRun {
-    /// Everything is changed.
+    /// Apply the changes.
     #[default]
     None,
-    /// Nothing is sent to be changed.
+    /// Send no changes to the API server.
     Client,
-    /// The server checks everything and keeps nothing.
+    /// Validate the changes on the API server without persisting them.
     Server,
 }
 
@@ -31,7 +31,8 @@ pub(crate) struct StepFlags {
     /// Only show the steps that would be taken, and change nothing
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     pub(crate) dry_run: DryRun,
-    /// Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name
+    /// Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the
+    /// status by default
     #[arg(
         short = 'o',
         long,

@@ -21,20 +21,21 @@ pub use crate::flags::update::UpdateFlags;
 /// The desired ensemble. The defaults are [`Ensemble::new`]'s.
 #[derive(Args, Debug, Default, PartialEq)]
 pub struct EnsembleFlags {
-    /// How many servers vote, 1 to 9, preferably an odd number; 3 if not given
+    /// Number of voting servers, 1 to 9, preferably odd [default: 3]
     #[arg(long, value_name = "N")]
     pub replicas: Option<Size>,
-    /// How many additional servers observe, without a vote; 0 if not given
+    /// Number of additional, non-voting servers [default: 0]
     #[arg(long, value_name = "K", value_parser = clap::value_parser!(u8).range(0..=i64::from(MAX_OBSERVERS)))]
     pub observers: Option<u8>,
-    /// StorageClass of the disks; the cluster's default if not given
+    /// StorageClass of the disks [default: the cluster's default]
     #[arg(long, value_name = "NAME", value_parser = object_name)]
     pub storage_class: Option<String>,
-    /// Keep the data in the pods only: it is lost with them
+    /// Use no persistent disks; the data is lost with the pods
     #[arg(long, conflicts_with_all = ["storage", "storage_class"])]
     pub ephemeral: bool,
-    /// User and group that own the data; none lets the cluster choose; if not given, none on OpenShift and 1000 elsewhere
-    #[arg(long, value_name = "UID|none", value_parser = user)]
+    /// User and group that own the data, or none to let the cluster choose [default: none on
+    /// OpenShift, 1000 elsewhere]
+    #[arg(long, value_name = "UID|none", value_parser = user, help_heading = "Pod options")]
     pub run_as_user: Option<User>,
     /// What can be changed later, too.
     #[command(flatten)]

@@ -25,89 +25,106 @@ use crate::flags::quantity;
 /// The settings of an ensemble that can be changed later.
 #[derive(Args, Clone, Debug, Default, PartialEq)]
 pub struct UpdateFlags {
-    /// The image: the official `zookeeper` or a compatible one; docker.io/library/zookeeper:3.9.7 if not given
+    /// Container image: the official `zookeeper` or a compatible one
+    /// [default: docker.io/library/zookeeper:3.9.7]
     #[arg(long)]
     pub image: Option<String>,
-    /// When to pull the image; Kubernetes' default if not given
-    #[arg(long, value_name = "POLICY")]
+    /// Image pull policy [default: chosen by Kubernetes]
+    #[arg(long, value_name = "POLICY", help_heading = "Pod options")]
     pub image_pull_policy: Option<PullPolicyArg>,
-    /// Secret to pull the image with (can be repeated)
-    #[arg(long = "image-pull-secret", value_name = "NAME", value_parser = object_name)]
+    /// Image pull Secret (can be repeated)
+    #[arg(long = "image-pull-secret", value_name = "NAME", value_parser = object_name, help_heading = "Pod options")]
     pub image_pull_secrets: Vec<String>,
-    /// Size of each server's disk; 8Gi if not given
+    /// Size of each server's disk [default: 8Gi]
     #[arg(long, value_name = "SIZE", value_parser = quantity::storage)]
     pub storage: Option<Quantity>,
     /// CPU request of each server
     #[arg(long, value_name = "CPU", value_parser = quantity::cpu)]
     pub cpu: Option<Quantity>,
     /// CPU limit of each server
-    #[arg(long, value_name = "CPU", value_parser = quantity::cpu)]
+    #[arg(long, value_name = "CPU", value_parser = quantity::cpu, help_heading = "Pod options")]
     pub cpu_limit: Option<Quantity>,
-    /// Memory request and limit of each server; 1Gi if not given
+    /// Memory request and limit of each server [default: 1Gi]
     #[arg(long, value_name = "SIZE", value_parser = quantity::memory)]
     pub memory: Option<Quantity>,
-    /// Java's heap; 60 % of the memory if not given
-    #[arg(long, value_name = "SIZE", value_parser = quantity::memory)]
+    /// JVM heap size [default: 60 % of the memory]
+    #[arg(long, value_name = "SIZE", value_parser = quantity::memory, help_heading = "JVM options")]
     pub heap: Option<Quantity>,
     /// Additional flags for the server's JVM
-    #[arg(long, value_name = "FLAGS", allow_hyphen_values = true)]
+    #[arg(
+        long,
+        value_name = "FLAGS",
+        allow_hyphen_values = true,
+        help_heading = "JVM options"
+    )]
     pub jvm_flags: Option<String>,
-    /// A setting of zoo.cfg, KEY=VALUE (can be repeated)
+    /// Setting for zoo.cfg (can be repeated)
     #[arg(long, value_name = "KEY=VALUE")]
     pub config: Vec<String>,
-    /// A file with settings of zoo.cfg, - for standard input; --config overrides it
+    /// File with zoo.cfg settings, or - for standard input; --config overrides it
     #[arg(long, value_name = "FILE")]
     pub config_file: Option<PathBuf>,
-    /// How clients reach it; only inside the cluster if not given
-    #[arg(long, value_enum, value_name = "TYPE")]
+    /// Type of the client Service [default: internal to the cluster]
+    #[arg(
+        long,
+        value_enum,
+        value_name = "TYPE",
+        help_heading = "Network options"
+    )]
     pub service_type: Option<ServiceTypeArg>,
     /// Annotation of the client Service, KEY=VALUE (can be repeated)
-    #[arg(long = "service-annotation", value_name = "KEY=VALUE", value_parser = key_value)]
+    #[arg(long = "service-annotation", value_name = "KEY=VALUE", value_parser = key_value, help_heading = "Network options")]
     pub service_annotations: Vec<Edit>,
-    /// Addresses that the load balancer admits, a CIDR (can be repeated)
-    #[arg(long = "load-balancer-source-range", value_name = "CIDR", value_parser = cidr)]
+    /// Source range that may connect to the load balancer (can be repeated)
+    #[arg(long = "load-balancer-source-range", value_name = "CIDR", value_parser = cidr, help_heading = "Network options")]
     pub load_balancer_source_ranges: Vec<String>,
-    /// Whether to keep servers apart; preferred if not given
-    #[arg(long, value_enum, value_name = "RULE")]
+    /// Pod anti-affinity between the servers [default: preferred]
+    #[arg(
+        long,
+        value_enum,
+        value_name = "RULE",
+        help_heading = "Scheduling options"
+    )]
     pub anti_affinity: Option<AntiAffinityArg>,
-    /// Topology label across which to keep servers apart (can be repeated); host and zone if not given
-    #[arg(long = "topology-key", value_name = "LABEL", value_parser = label_key)]
+    /// Topology key for the anti-affinity (can be repeated) [default: host and zone]
+    #[arg(long = "topology-key", value_name = "LABEL", value_parser = label_key, help_heading = "Scheduling options")]
     pub topology_keys: Vec<String>,
-    /// Topology label across which to spread servers evenly
-    #[arg(long, value_name = "LABEL", value_parser = label_key)]
+    /// Topology key for spreading the servers evenly
+    #[arg(long, value_name = "LABEL", value_parser = label_key, help_heading = "Scheduling options")]
     pub topology_spread: Option<String>,
     /// Label that a node must have, KEY=VALUE (can be repeated)
-    #[arg(long = "node-selector", value_name = "KEY=VALUE", value_parser = label)]
+    #[arg(long = "node-selector", value_name = "KEY=VALUE", value_parser = label, help_heading = "Scheduling options")]
     pub node_selector: Vec<Edit>,
     /// Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)
-    #[arg(long = "toleration", value_name = "TAINT", value_parser = toleration)]
+    #[arg(long = "toleration", value_name = "TAINT", value_parser = toleration, help_heading = "Scheduling options")]
     pub tolerations: Vec<Toleration>,
     /// PriorityClass of the pods
-    #[arg(long, value_name = "NAME", value_parser = object_name)]
+    #[arg(long, value_name = "NAME", value_parser = object_name, help_heading = "Scheduling options")]
     pub priority_class: Option<String>,
-    /// How long a stopped server's pod refuses connections before it goes, so that kube-proxy can catch up; 5s if not given
-    #[arg(long, value_name = "DURATION", value_parser = shutdown_delay)]
+    /// Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up
+    /// [default: 5s]
+    #[arg(long, value_name = "DURATION", value_parser = shutdown_delay, help_heading = "Pod options")]
     pub shutdown_delay: Option<u32>,
     /// Label of all objects except the pods, KEY=VALUE (can be repeated)
-    #[arg(long = "label", value_name = "KEY=VALUE", value_parser = label)]
+    #[arg(long = "label", value_name = "KEY=VALUE", value_parser = label, help_heading = "Label and annotation options")]
     pub labels: Vec<Edit>,
-    /// Annotation of the same objects, KEY=VALUE (can be repeated)
-    #[arg(long = "annotation", value_name = "KEY=VALUE", value_parser = annotation)]
+    /// Annotation of all objects except the pods, KEY=VALUE (can be repeated)
+    #[arg(long = "annotation", value_name = "KEY=VALUE", value_parser = annotation, help_heading = "Label and annotation options")]
     pub annotations: Vec<Edit>,
     /// Label of the pods, KEY=VALUE (can be repeated)
-    #[arg(long = "pod-label", value_name = "KEY=VALUE", value_parser = label)]
+    #[arg(long = "pod-label", value_name = "KEY=VALUE", value_parser = label, help_heading = "Label and annotation options")]
     pub pod_labels: Vec<Edit>,
     /// Annotation of the pods, KEY=VALUE (can be repeated)
-    #[arg(long = "pod-annotation", value_name = "KEY=VALUE", value_parser = key_value)]
+    #[arg(long = "pod-annotation", value_name = "KEY=VALUE", value_parser = key_value, help_heading = "Label and annotation options")]
     pub pod_annotations: Vec<Edit>,
-    /// A file with additions to the pods, as part of a Kubernetes pod template; - for standard input
-    #[arg(long, value_name = "FILE")]
+    /// File with a partial Kubernetes pod template to add to the pods, or - for standard input
+    #[arg(long, value_name = "FILE", help_heading = "Pod options")]
     pub pod_template: Option<PathBuf>,
-    /// ServiceAccount of the pods; kept as a part of the pod template
-    #[arg(long, value_name = "NAME", value_parser = object_name)]
+    /// ServiceAccount of the pods; stored in the pod template
+    #[arg(long, value_name = "NAME", value_parser = object_name, help_heading = "Pod options")]
     pub service_account: Option<String>,
-    /// Let only members reach the peer and election ports
-    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "true|false")]
+    /// Allow only members to connect to the peer and election ports
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true", value_name = "true|false", help_heading = "Network options")]
     pub network_policy: Option<bool>,
 }
 
@@ -140,11 +157,11 @@ pub enum ServiceTypeArg {
 /// Whether servers keep apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum AntiAffinityArg {
-    /// If possible
+    /// Place servers apart if possible
     Preferred,
-    /// Always: otherwise they do not start
+    /// Servers that cannot be placed apart do not start
     Required,
-    /// Not at all
+    /// No anti-affinity
     None,
 }
 

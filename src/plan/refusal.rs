@@ -160,7 +160,7 @@ fn on_disks_that_stay(voters: usize, lasting: usize) -> String {
     )
 }
 
-fn pods_stopping(ids: &BTreeSet<ServerId>) -> String {
+pub(crate) fn pods_stopping(ids: &BTreeSet<ServerId>) -> String {
     let who = servers(ids.iter().copied());
     match ids.len() {
         1 => format!("the pod of {who} is stopping"),

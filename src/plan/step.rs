@@ -186,7 +186,7 @@ pub enum Reason {
     #[error("the leader is bringing {0} more into sync")]
     Pending(u64),
     /// These servers' pods are terminating.
-    #[error("the pods of {} are stopping", servers(.0.iter().copied()))]
+    #[error("{}", crate::plan::refusal::pods_stopping(.0))]
     Ending(BTreeSet<ServerId>),
 }
 
@@ -281,7 +281,7 @@ impl fmt::Display for Step {
                 leads,
             } => f.write_str(&restarted(*server, *serves, *leads)),
             Self::WriteIntent { changes, .. } => {
-                write!(f, "write the intent: {}", changes.join(", "))
+                write!(f, "save the settings: {}", changes.join(", "))
             }
             Self::Apply { objects, .. } => write!(f, "apply {}", applied(objects)),
             Self::Grow { servers: ids, size } => {
@@ -316,7 +316,10 @@ fn applied(objects: &[String]) -> String {
             None => counts.push((kind, 1)),
         }
     }
-    let counts = counts.iter().map(|(kind, count)| format!("{count} {kind}"));
+    let counts = counts.iter().map(|&(kind, count)| {
+        let kind = kind.split('.').next().unwrap_or(kind);
+        crate::ensemble::formatting::count(count, kind)
+    });
     counts.collect::<Vec<_>>().join(", ")
 }
 

@@ -9,7 +9,7 @@ use futures::FutureExt as _;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Ended {
     /// The deadline passed.
-    #[error("it was not done within {0:?}")]
+    #[error("timed out after {0:?}")]
     Deadline(Duration),
     /// Ctrl-C.
     #[error("interrupted")]

@@ -22,9 +22,9 @@ pub struct VerbSpec {
 /// The headings under which the help lists verbs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
-    /// Create, change and delete ensembles.
+    /// Management commands.
     Change,
-    /// Inspect and use ensembles.
+    /// Inspection and client commands.
     Look,
     /// All others.
     Other,

@@ -39,26 +39,29 @@ pub const VERB: VerbSpec = VerbSpec {
     group: Group::Look,
     place: 3,
     examples: &[
-        ("Copy all data into a file", "backup zk -o zk.tgz"),
+        ("Back up all data to a file", "backup zk -o zk.tgz"),
         (
-            "Copy it to a bucket, and keep only the newest ten there",
+            "Back up to a bucket and keep only the ten newest backups",
             "backup zk s3://backups/zk/ --keep 10",
         ),
-        ("See what has changed since", "backup diff zk.tgz zk"),
         (
-            "Look at the largest parts of what is stored",
+            "Show what has changed since a backup",
+            "backup diff zk.tgz zk",
+        ),
+        (
+            "Show the largest subtrees in a backup",
             "backup show zk.tgz",
         ),
         (
-            "Copy what a server has on its disk, if the others are lost for good",
+            "Back up a server's data directory when the others are permanently lost",
             "backup zk --from version-2",
         ),
         (
-            "Have Kubernetes make one every night, and keep those of a week",
+            "Schedule nightly backups and keep them for a week",
             "backup zk --schedule @daily --to pvc/backups --image my/kubectl-zk",
         ),
         (
-            "Get back the data of a single node",
+            "Extract the data of one znode",
             "backup show zk.tgz /app/config >config",
         ),
     ],

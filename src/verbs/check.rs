@@ -35,14 +35,17 @@ pub const VERB: VerbSpec = VerbSpec {
     group: Group::Look,
     place: 1,
     examples: &[
-        ("What is fine, and what is not", "check zk"),
-        ("Every check, with its figure and limit", "check zk -o wide"),
+        ("Show which checks pass and which fail", "check zk"),
         (
-            "For a pipeline: fail if anything needs attention",
+            "Show every check with its value and threshold",
+            "check zk -o wide",
+        ),
+        (
+            "Fail a pipeline on a warning or a critical finding",
             "check zk --fail-on warning",
         ),
         (
-            "What would stop `create` with these settings",
+            "Run the preflight checks of `create` with these settings",
             "check zk --pre --replicas 5 --storage-class fast",
         ),
     ],
@@ -52,13 +55,15 @@ pub const VERB: VerbSpec = VerbSpec {
 
 /// Check an ensemble: show every check, passed or failed
 ///
-/// Looks at more than `status`: disks, open files, slow writes, elections, and settings that will cause trouble one day. A group of checks that are all ok or skipped takes one line, unless you add -o wide.
+/// Covers more than `status`: disks, open files, slow writes, elections, and risky settings. A
+/// group whose checks are all ok or skipped is shown as one line, unless you add -o wide.
 #[derive(Args, Debug)]
 pub struct CheckArgs {
-    /// The ensemble; the only one in the namespace if not given
+    /// Name of the ensemble [default: the only one in the namespace]
     #[arg(value_parser = parse::any_ensemble)]
     pub name: Option<EnsembleName>,
-    /// Check what would stop `create`, and create nothing; takes the flags of `create` that describe an ensemble
+    /// Run the preflight checks of `create` without creating anything; accepts the flags of
+    /// `create` that describe an ensemble
     #[arg(long, requires = "name")]
     pre: bool,
     /// Run df and du in each server's pod, even if its data takes less than half of its disk; needs pods/exec

@@ -43,13 +43,13 @@ pub const VERB: VerbSpec = VerbSpec {
     group: Group::Change,
     place: 5,
     examples: &[
-        ("A copy beside the original", "clone zk zk2"),
+        ("Clone an ensemble in the same namespace", "clone zk zk2"),
         (
-            "A single server with the same data, to test with",
+            "Clone to a single server for testing",
             "clone zk zk --to-namespace test --replicas 1",
         ),
         (
-            "A copy in another cluster",
+            "Clone to another cluster",
             "clone zk zk --to-context staging",
         ),
     ],
@@ -88,33 +88,34 @@ pub const VERB: VerbSpec = VerbSpec {
     formats: STEP_FORMATS,
 };
 
-/// Create an ensemble with the data and the settings of another
+/// Copy an ensemble's data and settings to a new ensemble
 ///
-/// The copy is exact, as that of `backup`, and the original goes on serving. Sessions are not copied, nor nodes that end with a
-/// session, nor how the original is reached from outside. The flags of `create` change its settings. If interrupted, run the
-/// same command again: it continues unless the original's data has changed since.
+/// The copy is exact, as with `backup`, and the source keeps serving. Sessions, ephemeral znodes
+/// and the settings for external access are not copied. The flags of `create` override the copied
+/// settings. If interrupted, run the same command again: it continues unless the source's data has
+/// changed.
 #[derive(Args, Debug)]
 pub(crate) struct CloneArgs {
-    /// The original
+    /// Name of the source ensemble
     #[arg(value_parser = parse::any_ensemble)]
     pub name: EnsembleName,
-    /// The name of the new ensemble
+    /// Name of the new ensemble
     #[arg(value_name = "NEW")]
     new: EnsembleName,
-    /// The namespace of the new ensemble; that of -n or of its context if not given
+    /// Namespace of the new ensemble [default: from -n, or from its context]
     #[arg(long, value_name = "NAME", value_parser = parse::namespace)]
     to_namespace: Option<String>,
-    /// The kubeconfig context of the new ensemble; that of the original if not given
+    /// Kubeconfig context of the new ensemble [default: the source's context]
     #[arg(long, value_name = "NAME")]
     to_context: Option<String>,
     #[command(flatten)]
     desired: EnsembleFlags,
-    /// Accept a copy that is not exact, from a server that takes no observer
+    /// Accept an inexact copy from a server that does not accept observers
     #[arg(long)]
     allow_inexact: bool,
     #[command(flatten)]
     steps: StepFlags,
-    /// How long each of these may take: the copy, filling the disk, and the start of the servers
+    /// Maximum time for each phase: copying the data, filling the disk, and starting the servers
     #[arg(long, default_value = "10m", value_name = "DURATION", value_parser = duration)]
     timeout: Duration,
 }

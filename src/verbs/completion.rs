@@ -25,9 +25,12 @@ pub const VERB: VerbSpec = VerbSpec {
     group: Group::Other,
     place: 0,
     examples: &[
-        ("Tab completion for kubectl zk", "completion install"),
         (
-            "Completion for kubectl-zk in bash",
+            "Install tab completion for kubectl zk",
+            "completion install",
+        ),
+        (
+            "Write a bash completion script for kubectl-zk",
             "completion bash >kubectl-zk.bash",
         ),
     ],
@@ -65,7 +68,7 @@ pub(crate) enum CompletionCommand {
 /// Where the link is.
 #[derive(Args, Clone, Debug)]
 pub(crate) struct LinkLocation {
-    /// The directory; krew's or the plugin's own if not given
+    /// Directory of the link [default: krew's or the plugin's own]
     #[arg(long, value_name = "DIR", value_hint = clap::ValueHint::DirPath)]
     dir: Option<PathBuf>,
 }

@@ -44,9 +44,12 @@ pub const VERB: VerbSpec = VerbSpec {
     group: Group::Look,
     place: 1,
     examples: &[
-        ("The Service of all servers", "connection-string zk"),
         (
-            "For Kafka, with a chroot, verified first",
+            "Print the address of the client Service",
+            "connection-string zk",
+        ),
+        (
+            "Create a chroot, verify the connection and print the setting for Kafka",
             "connection-string zk --chroot /kafka --create-chroot --verify --for kafka",
         ),
     ],
@@ -76,29 +79,30 @@ pub const VERB: VerbSpec = VerbSpec {
 
 /// Print the connection string for clients
 ///
-/// Nothing else goes to stdout. Without --servers or --external, it names the Service of all servers, which answers inside the
-/// cluster and stays the same when servers come and go.
+/// Only the string is written to stdout. Without --servers or --external, it names the client
+/// Service, which is reachable inside the cluster and does not change when servers are added or
+/// removed.
 #[derive(Args, Debug)]
 pub struct ConnectionStringArgs {
-    /// The ensemble
+    /// Name of the ensemble
     #[arg(value_parser = parse::any_ensemble)]
     pub name: EnsembleName,
     /// List every server by its own address: the members of the committed configuration
     #[arg(long, conflicts_with = "external")]
     servers: bool,
-    /// Use the addresses outside the cluster: the load balancer's, or those of nodes
+    /// Use the external addresses of the load balancer or of the Kubernetes nodes
     #[arg(long, conflicts_with = "cluster_domain")]
     external: bool,
     /// The znode that clients use as their root
     #[arg(long, value_name = "PATH")]
     chroot: Option<Chroot>,
-    /// Create the missing nodes of the chroot; everyone may change them
+    /// Create the missing znodes of the chroot, with an ACL that lets everyone change them
     #[arg(long, requires = "chroot")]
     create_chroot: bool,
     /// The cluster's domain, to append to the Services' names: cluster.local
     #[arg(long, value_name = "DOMAIN", value_parser = dns_name)]
     cluster_domain: Option<String>,
-    /// The format to print it in
+    /// Print it in this client's configuration format
     #[arg(long = "for", value_enum, value_name = "FORM")]
     form: Option<ClientFormat>,
     /// Open a session through every address first; print nothing if one fails
@@ -107,10 +111,11 @@ pub struct ConnectionStringArgs {
     /// Wait until there is an external address, and with --verify until every address answers
     #[arg(long)]
     wait: bool,
-    /// How long to wait
+    /// Maximum time to wait
     #[arg(long, default_value = "5m", value_name = "DURATION", value_parser = duration, requires = "wait")]
     timeout: Duration,
-    /// Output format: json, yaml, wide, name, jsonpath=…, custom-columns=…; only the string if not given
+    /// Output format: json, yaml, wide, name, jsonpath=…, custom-columns=… [default: only the
+    /// string]
     #[arg(
         short = 'o',
         long,
@@ -204,8 +209,8 @@ fn validate_args(args: &ConnectionStringArgs) -> Result<(), Error> {
         .is_some_and(|chroot| chroot.path().is_none());
     if args.create_chroot && root {
         return Err(
-            Error::new(Kind::Usage, "--create-chroot: the node / always exists")
-                .hint("--chroot /PATH names the node to create"),
+            Error::new(Kind::Usage, "--create-chroot: the znode / always exists")
+                .hint("--chroot /PATH names the znode to create"),
         );
     }
     if args.wait && !args.external && !args.verify {

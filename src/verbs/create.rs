@@ -37,17 +37,17 @@ pub const VERB: VerbSpec = VerbSpec {
     group: Group::Change,
     place: 0,
     examples: &[
-        ("Three servers with a disk each", "create zk"),
+        ("Create three servers with a disk each", "create zk"),
         (
-            "Five servers with 2 GiB each, on disks of a class",
+            "Create five servers with 2 GiB of memory each and a specific StorageClass",
             "create zk --replicas 5 --memory 2Gi --storage 20Gi --storage-class fast",
         ),
         (
-            "With the data and the settings of a backup",
+            "Create an ensemble with the data and settings of a backup",
             "create zk2 --from zk.tgz",
         ),
         (
-            "The manifests, without creating anything",
+            "Print the manifests without creating anything",
             "create zk --dry-run=client -o yaml",
         ),
     ],
@@ -57,35 +57,39 @@ pub const VERB: VerbSpec = VerbSpec {
 
 /// Create an ensemble, and wait until its servers report a quorum
 ///
-/// Safe to run again: it completes a partial ensemble and leaves a complete one as it is. If the flags ask for other settings
-/// than the ensemble has, it refuses and lists the differences. With only a name, it keeps the current settings. Disks kept
-/// from a deleted ensemble of this name are reused with their data.
+/// Safe to run again: it completes a partial ensemble and leaves a complete one unchanged. If the
+/// flags differ from the ensemble's settings, it fails and lists the differences. With only a name,
+/// it keeps the current settings. Disks retained from a deleted ensemble of the same name are
+/// reused with their data.
 #[derive(Args, Debug)]
 pub struct CreateArgs {
-    /// The name of the ensemble
+    /// Name of the ensemble
     pub name: EnsembleName,
     #[command(flatten)]
     desired: EnsembleFlags,
-    /// Start with the data of this backup, and with its settings unless flags say otherwise; also s3://BUCKET/KEY, a server's data
-    /// directory, an archive of either, a snapshot, or - for standard input. Needs the rights of `restore`, too, and refuses an
-    /// ensemble that is complete
+    /// Backup to take the data and settings from; flags override its settings. Also accepts
+    /// s3://BUCKET/KEY, a server's data directory, an archive of either, a snapshot, or - for
+    /// standard input. Also requires the permissions of `restore`, and fails if the ensemble is
+    /// already complete
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with_all = ["discard_data", "dry_run", "ephemeral", "no_wait", "with_identity"])]
     from: Option<PathBuf>,
     #[command(flatten)]
     reading: BackupReadFlags,
-    /// Throw away the data of a deleted ensemble of this name, and start over
+    /// Discard the data of a deleted ensemble of the same name, and start over
     #[arg(long)]
     discard_data: bool,
-    /// Only show what would be created: client (the default without a value) prints it, server has the API server check it
+    /// Only show what would be created: client (the default without a value) prints it, server
+    /// validates it on the API server
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     pub dry_run: DryRun,
     /// With --dry-run=client, also print a fresh identity (a Secret)
     #[arg(long)]
     with_identity: bool,
-    /// Take over fields of objects that other managers own
+    /// Take ownership of fields that other field managers own
     #[arg(long)]
     force_conflicts: bool,
-    /// Output format for what was created: yaml, json, name, jsonpath=…, custom-columns=…; the status if not given
+    /// Output format for the created objects: yaml, json, name, jsonpath=…, custom-columns=…
+    /// [default: the ensemble's status]
     #[arg(
         short = 'o',
         long,
@@ -97,10 +101,10 @@ pub struct CreateArgs {
     /// Wait until the quorum is verified (the default)
     #[arg(long, overrides_with = "no_wait")]
     wait: bool,
-    /// Do not wait: the next run, or status, shows the progress
+    /// Do not wait; run the command again, or `status`, to see the progress
     #[arg(long)]
     no_wait: bool,
-    /// How long to wait
+    /// Maximum time to wait
     #[arg(long, default_value = "5m", value_name = "DURATION", value_parser = duration)]
     timeout: Duration,
 }

@@ -53,11 +53,11 @@ pub const VERB: VerbSpec = VerbSpec {
     place: 6,
     examples: &[
         (
-            "What would be deleted, and what kept",
+            "Show what would be deleted and what would be kept",
             "delete zk --dry-run=client",
         ),
-        ("Delete it; its disks are kept", "delete zk"),
-        ("Delete it with its data", "delete zk --delete-data"),
+        ("Delete an ensemble and keep its disks", "delete zk"),
+        ("Delete an ensemble and its data", "delete zk --delete-data"),
     ],
     needs: &[
         required("pods", "list", "the servers; whether they are gone"),
@@ -98,22 +98,23 @@ pub const VERB: VerbSpec = VerbSpec {
 /// `create` with the same name reuses the kept disks and their data.
 #[derive(Args, Debug)]
 pub struct DeleteArgs {
-    /// The ensemble
+    /// Name of the ensemble
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
     /// Also delete the disks and the identity: the data is lost permanently
     #[arg(long)]
     delete_data: bool,
-    /// Only show what would be deleted: client (the default without a value) only looks, server has the API server check it
+    /// Only show what would be deleted: client (the default without a value) only reads, server
+    /// validates it on the API server
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     dry_run: DryRun,
-    /// Wait until it is gone (the default)
+    /// Wait until the ensemble is deleted (the default)
     #[arg(long, overrides_with = "no_wait")]
     wait: bool,
-    /// Do not wait until it is gone
+    /// Do not wait for the deletion
     #[arg(long)]
     no_wait: bool,
-    /// How long to wait
+    /// Maximum time to wait
     #[arg(long, default_value = "3m", value_name = "DURATION", value_parser = duration)]
     timeout: Duration,
 }

@@ -38,9 +38,9 @@ pub const VERB: VerbSpec = VerbSpec {
     group: Group::Look,
     place: 3,
     examples: &[
-        ("Drift: what others have changed", "diff zk"),
+        ("Show changes made by others (drift)", "diff zk"),
         (
-            "What an update would change",
+            "Show what an update would change",
             "diff zk --image docker.io/library/zookeeper:3.9.7",
         ),
     ],
@@ -60,13 +60,13 @@ pub const VERB: VerbSpec = VerbSpec {
     formats: STEP_FORMATS,
 };
 
-/// Show how an ensemble's objects differ from its intent, including changes made by others
+/// Compare an ensemble's objects with its desired state, including changes made by others
 ///
 /// With flags, shows what `update` with the same flags would change. Exits with 0 if nothing differs and with 1 if something
 /// does, like `kubectl diff`.
 #[derive(Args, Debug)]
 pub struct DiffArgs {
-    /// The ensemble
+    /// Name of the ensemble
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
     #[command(flatten)]

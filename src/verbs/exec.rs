@@ -43,7 +43,7 @@ pub const VERB: VerbSpec = VerbSpec {
     place: 2,
     examples: &[
         ("Ask every server for its state", "exec zk srvr"),
-        ("One server's metrics", "exec zk mntr --id 2"),
+        ("Print one server's metrics", "exec zk mntr --id 2"),
     ],
     needs: &[
         required("pods", "list", "the servers"),
@@ -54,24 +54,25 @@ pub const VERB: VerbSpec = VerbSpec {
     formats: &["json", "yaml"],
 };
 
-/// Send four-letter words to the servers; prints a single answer as received, several under a heading each
+/// Send four-letter words to the servers; a single response is printed verbatim, and multiple
+/// responses each get a heading
 ///
 /// Words: ruok srvr stat mntr conf cons envi isro dump wchs wchc wchp dirs hash; srst and crst reset statistics.
 #[derive(Args, Debug)]
 pub struct ExecArgs {
-    /// The ensemble
+    /// Name of the ensemble
     #[arg(value_parser = parse::any_ensemble)]
     pub name: EnsembleName,
-    /// The words
+    /// Four-letter words to send
     #[arg(required = true, value_name = "WORD")]
     words: Vec<Word>,
     /// Only the servers with these ids: 2, or 1,2
     #[arg(long = "id", value_name = "N", value_delimiter = ',')]
     ids: Vec<ServerId>,
-    /// All servers, even for words that reset something
+    /// Send to all servers, even words that reset statistics
     #[arg(long, conflicts_with = "ids")]
     all: bool,
-    /// json, yaml: parsed if the format of the word's answer is known
+    /// Output format: json, yaml; responses in a known format are parsed
     #[arg(
         short = 'o',
         long,

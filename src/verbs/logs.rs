@@ -47,15 +47,15 @@ pub const VERB: VerbSpec = VerbSpec {
     place: 1,
     examples: &[
         (
-            "What all servers wrote in the last ten minutes",
+            "Print the last ten minutes of all servers' logs",
             "logs zk --since 10m",
         ),
         (
-            "Warnings and errors, as they are written",
+            "Stream warnings and errors",
             "logs zk -f --tail 20 --level warn",
         ),
         (
-            "Why server 2 restarted",
+            "Find out why server 2 restarted",
             "logs zk --id 2 --previous --tail 50",
         ),
     ],
@@ -69,10 +69,10 @@ pub const VERB: VerbSpec = VerbSpec {
 
 /// Print the logs of all servers, merged by time
 ///
-/// Each line begins with its server. A server that restarts while its log is followed is picked up again.
+/// Each line is prefixed with its server. With --follow, streaming resumes after a server restarts.
 #[derive(Args, Debug)]
 pub struct LogsArgs {
-    /// The ensemble
+    /// Name of the ensemble
     #[arg(value_parser = parse::any_ensemble)]
     pub name: EnsembleName,
     /// Only the server with this id (can be repeated)
@@ -84,7 +84,7 @@ pub struct LogsArgs {
     /// Only lines newer than this, such as 10m
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     since: Option<Duration>,
-    /// Only the last lines of each server; all if not given
+    /// Number of recent lines to print per server [default: all]
     #[arg(long, value_name = "LINES", value_parser = count)]
     tail: Option<u32>,
     /// Only lines that match this regular expression
@@ -96,7 +96,7 @@ pub struct LogsArgs {
     /// Print the logs of the previous containers
     #[arg(short = 'p', long, conflicts_with = "follow")]
     previous: bool,
-    /// json: an object for each line
+    /// Output format: json, with one object per line
     #[arg(
         short = 'o',
         long,

@@ -32,11 +32,11 @@ pub const VERB: VerbSpec = VerbSpec {
     place: 0,
     examples: &[
         (
-            "All rights that a user needs",
+            "Grant a user the permissions for all verbs",
             "rbac --for user jane | kubectl apply -f -",
         ),
         (
-            "Rights for status and exec, for a group",
+            "Print the Role and binding that let a group run status and exec",
             "rbac status exec --for group oncall",
         ),
     ],
@@ -49,26 +49,27 @@ const KINDS: [&str; 3] = ["user", "group", "serviceaccount"];
 
 /// Print the Role that verbs need, and its binding, to pipe into `kubectl apply -f -`
 ///
-/// Without VERB, for all verbs. docs/rbac.md explains what each right is for.
+/// Without VERB, covers all verbs. docs/rbac.md explains each permission.
 #[derive(Args, Debug)]
 pub struct RbacArgs {
-    /// The verbs; all if not given
+    /// Verbs to grant permissions for [default: all]
     #[arg(value_name = "VERB")]
     verbs: Vec<String>,
-    /// Who gets the rights: `user NAME`, `group NAME`, `serviceaccount NAME` or `serviceaccount NAMESPACE:NAME`, or the
-    /// same as KIND/NAME; without it, no binding is printed
+    /// Subject of the binding: `user NAME`, `group NAME`, `serviceaccount NAME` or `serviceaccount
+    /// NAMESPACE:NAME`, or the same as KIND/NAME; without it, no binding is printed
     #[arg(long = "for", num_args = 1..=2, value_names = ["KIND", "NAME"])]
     holder: Vec<String>,
-    /// Restrict it to the servers, disks and identity of this ensemble, which `create` made, where RBAC can
+    /// Where RBAC allows, restrict the Role to the servers, disks and identity of this ensemble,
+    /// which must have been made by `create`
     #[arg(long, value_name = "NAME", value_parser = parse::ensemble, conflicts_with = "all_namespaces")]
     ensemble: Option<EnsembleName>,
-    /// The Role's name; kubectl-zk followed by the verbs if not given
+    /// Name of the Role [default: kubectl-zk followed by the verbs]
     #[arg(long, value_name = "ROLE")]
     name: Option<String>,
-    /// For all namespaces, as `status -A` needs
+    /// Grant the permissions in all namespaces, as `status -A` requires
     #[arg(short = 'A', long)]
     all_namespaces: bool,
-    /// Output format: json, name, jsonpath=…, custom-columns=…; yaml if not given
+    /// Output format: json, name, jsonpath=…, custom-columns=… [default: yaml]
     #[arg(
         short = 'o',
         long,

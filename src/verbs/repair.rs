@@ -54,7 +54,7 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
             "repair zk --addresses",
         ),
         (
-            "Continue with what is left, after two of three disks are lost for good",
+            "Recover after two of three disks are permanently lost",
             "repair zk --quorum --lost 2,3",
         ),
     ],
@@ -84,22 +84,22 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
 /// With --addresses: a Service that was deleted and recreated has a new address. Servers learn it only when they restart, and then their member
 /// lists differ. Each such address is updated by a reconfiguration, one at a time.
 ///
-/// With --quorum: stops all servers, copies their data to this machine, and starts the ensemble again with the newest. Writes
-/// that reached only the lost servers are lost, so you must type the ensemble's name. Needs the rights of create, restore, update
-/// and delete.
+/// With --quorum: stops all servers, copies their data to this machine, and restarts the ensemble
+/// from the newest copy. Writes that reached only the lost servers are lost, so you must type the
+/// ensemble's name to confirm. Requires the permissions of create, restore, update and delete.
 #[derive(Args, Debug)]
 #[command(group(clap::ArgGroup::new("what").required(true).args(["addresses", "quorum"])))]
 pub struct RepairArgs {
-    /// The ensemble
+    /// Name of the ensemble
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
-    /// Update addresses that differ from the Services'
+    /// Update member addresses that differ from those of their Services
     #[arg(long, conflicts_with = "confirm")]
     addresses: bool,
-    /// Start an ensemble without a quorum again, from the disks that are left
+    /// Recover a lost quorum from the remaining disks
     #[arg(long)]
     quorum: bool,
-    /// With --quorum, the servers whose disks are given up unread
+    /// With --quorum, the servers whose disks are discarded without being read
     #[arg(
         long,
         value_name = "N,N",
@@ -111,7 +111,7 @@ pub struct RepairArgs {
     replacing: ReplaceDataFlags,
     #[command(flatten)]
     steps: StepFlags,
-    /// How long it may take
+    /// Maximum time for the operation
     #[arg(long, default_value = "5m", value_name = "DURATION", value_parser = duration)]
     timeout: Duration,
 }

@@ -53,7 +53,10 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
     name: "replace",
     group: Group::Change,
     place: 4,
-    examples: &[("A server whose disk or node is gone", "replace zk --id 2")],
+    examples: &[(
+        "Replace a server whose disk or node is gone",
+        "replace zk --id 2",
+    )],
     needs: &[
         required("pods", "list", "the servers"),
         required("configmaps", "list", "intent and seal"),
@@ -82,14 +85,15 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
 
 /// Replace a server whose disk or node is gone: it returns with an empty disk and copies the data from the others
 ///
-/// Deletes everything on its disk. Refused unless the other servers are a majority in sync, which then has every write that was
-/// ever acknowledged. If interrupted, run the same command again to continue.
+/// Deletes everything on the server's disk. The other servers must form an in-sync majority, which
+/// guarantees that they have every acknowledged write. If interrupted, run the same command again
+/// to continue.
 #[derive(Args, Debug)]
 pub struct ReplaceArgs {
-    /// The ensemble
+    /// Name of the ensemble
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
-    /// The server
+    /// ID of the server to replace
     #[arg(long, value_name = "ID")]
     id: ServerId,
     #[command(flatten)]

@@ -70,7 +70,7 @@ pub const VERB: VerbSpec = VerbSpec {
     name: "report",
     group: Group::Look,
     place: 3,
-    examples: &[("For somebody who helps from elsewhere", "report zk")],
+    examples: &[("Collect diagnostics for a support request", "report zk")],
     needs: &[
         required("pods", "list", "the servers"),
         optional("pods/log", "get", "their logs"),
@@ -86,16 +86,18 @@ pub const VERB: VerbSpec = VerbSpec {
     formats: &[],
 };
 
-/// Collect everything that others need to help, in one file
+/// Collect diagnostics for troubleshooting, in one file
 ///
-/// The ensemble's objects and events, the servers' logs and answers, and what `status` and `check` say. No Secret is included, and
-/// values that are named like passwords are left out. Look through the file before you send it.
+/// Includes the ensemble's objects and events, the servers' logs and responses, and the output of
+/// `status` and `check`. Secrets and values with password-like names are omitted. Review the file
+/// before you share it.
 #[derive(Args, Debug)]
 pub struct ReportArgs {
-    /// The ensemble
+    /// Name of the ensemble
     #[arg(value_parser = parse::any_ensemble)]
     pub name: EnsembleName,
-    /// The file, a gzipped tar archive, or a folder for it; NAME-report-TIME.tgz if not given, - for standard output
+    /// Output file (a gzipped tar archive), directory, or - for standard output
+    /// [default: NAME-report-TIME.tgz]
     #[arg(short = 'o', long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     file: Option<PathBuf>,
 }

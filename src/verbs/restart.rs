@@ -48,9 +48,12 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
     group: Group::Change,
     place: 3,
     examples: &[
-        ("The steps, without doing them", "restart zk --dry-run"),
-        ("All servers, the leader last", "restart zk"),
-        ("One server", "restart zk --id 2"),
+        (
+            "Show the steps without running them",
+            "restart zk --dry-run",
+        ),
+        ("Restart all servers, the leader last", "restart zk"),
+        ("Restart one server", "restart zk --id 2"),
     ],
     needs: &[
         required("pods", "list", "the servers"),
@@ -87,16 +90,17 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
     formats: STEP_FORMATS,
 };
 
-/// Restart the servers one at a time, the leader last: no acknowledged write is lost, and clients hardly notice
+/// Restart the servers one at a time, the leader last: no acknowledged write is lost, and client
+/// disruption is minimal
 ///
 /// Servers that are down are restarted first. A serving one is restarted only while all others are in sync. Stops at the first
 /// server that does not come back; the others keep serving. If interrupted, run the same command again to continue.
 #[derive(Args, Debug)]
 pub struct RestartArgs {
-    /// The ensemble
+    /// Name of the ensemble
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
-    /// Only this server (can be repeated); all if not given
+    /// Server to restart (can be repeated) [default: all]
     #[arg(long, value_name = "ID")]
     id: Vec<ServerId>,
     #[command(flatten)]

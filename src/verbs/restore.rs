@@ -47,7 +47,7 @@ pub const VERB: VerbSpec = VerbSpec {
     place: 5,
     examples: &[
         (
-            "Bring an ensemble back under another name, beside the first",
+            "Restore under a new name, alongside the original",
             "restore zk2 --from zk.tgz",
         ),
         (
@@ -55,7 +55,7 @@ pub const VERB: VerbSpec = VerbSpec {
             "restore zk --from zk.tgz",
         ),
         (
-            "Bring back a node that was deleted, with all below it",
+            "Restore a deleted znode and its descendants",
             "restore zk --from zk.tgz --path /app/config",
         ),
     ],
@@ -65,18 +65,20 @@ pub const VERB: VerbSpec = VerbSpec {
 
 /// Restore a backup, or a part of it
 ///
-/// Under a new name, restores the data to the first disk of a new ensemble, and `create` starts the ensemble from that disk, in its former size. No
-/// existing disk is touched: restore under another name, compare, and then move the clients. Their sessions are not restored, nor nodes that end with a
-/// session: each client opens a new session. If interrupted, run the same command again.
+/// With a new name, restores the data to the first disk of a new ensemble, and `create` starts the
+/// ensemble from that disk at its original size. No existing disk is modified: restore under
+/// another name, compare, and then move the clients. Sessions and ephemeral znodes are not
+/// restored, so each client opens a new session. If interrupted, run the same command again.
 ///
-/// If the ensemble exists, it replaces all its data, after you have typed its name: it takes a backup, stops all servers, and starts
-/// them with the restored data. That needs the rights of create, update and delete, too.
+/// If the ensemble exists, replaces all its data after you type its name to confirm: takes a
+/// backup, stops all servers, and starts them with the restored data. This also requires the
+/// permissions of create, update and delete.
 ///
-/// With --path, that node and all below it go back into an ensemble that serves. Nodes that exist stay as they are, unless you say
-/// --overwrite.
+/// With --path, restores that znode and its descendants into a running ensemble. Existing znodes
+/// are unchanged unless --overwrite is given.
 #[derive(Args, Debug)]
 pub(crate) struct RestoreArgs {
-    /// The ensemble
+    /// Name of the ensemble
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
     /// A backup, also as s3://BUCKET/KEY; a server's data directory; an archive of either; or a snapshot; - for standard input
@@ -86,42 +88,44 @@ pub(crate) struct RestoreArgs {
     reading: BackupReadFlags,
     #[command(flatten)]
     replacing: ReplaceDataFlags,
-    /// Do not take that copy
+    /// Do not back up the current data before replacing it
     #[arg(long, conflicts_with_all = ["save_to", "path"])]
     no_backup: bool,
-    /// Start the servers with their old data, after a restore or a repair --quorum that ended before the new data had arrived
+    /// Start the servers with their old data, after a restore or repair --quorum that stopped
+    /// before the new data was transferred
     #[arg(long, conflicts_with_all = ["from", "path", "default_settings", "replicas", "image", "storage", "storage_class"])]
     undo: bool,
-    /// Delete the data from before the last restore, which server 1 keeps aside; needs the right to create pods/exec
+    /// Delete the data that server 1 retains from before the last restore; requires permission to
+    /// create pods/exec
     #[arg(long, conflicts_with_all = ["from", "undo", "path", "default_settings", "replicas", "image", "storage", "storage_class"])]
     discard: bool,
-    /// Restore only this node and all below it, to an existing ensemble; / for all nodes
+    /// Restore only this znode and its descendants, to an existing ensemble; / for all znodes
     #[arg(long, conflicts_with_all = ["confirm", "default_settings", "replicas", "image", "storage", "storage_class"])]
     path: Option<Chroot>,
-    /// Where the node of --path is to be instead
+    /// Restore the znode of --path to this path instead
     #[arg(long, value_name = "PATH", requires = "path")]
     to: Option<Chroot>,
-    /// Give nodes that exist the data of the backup, too
+    /// Also overwrite the data of existing znodes
     #[arg(long, visible_alias = "replace", requires = "path")]
     overwrite: bool,
-    /// Take the defaults of `create` instead of the former ensemble's settings
+    /// Use the defaults of `create` instead of the backup's settings
     #[arg(long)]
     default_settings: bool,
-    /// How many servers vote; as many as in the former ensemble if not given
+    /// Number of voting servers [default: from the backup]
     #[arg(long, value_name = "N")]
     replicas: Option<Size>,
-    /// The image; that of the former ensemble if not given
+    /// Container image [default: from the backup]
     #[arg(long, value_name = "IMAGE")]
     image: Option<String>,
-    /// Size of each server's disk; that of the former ensemble if not given
+    /// Size of each server's disk [default: from the backup]
     #[arg(long, value_name = "SIZE")]
     storage: Option<Quantity>,
-    /// StorageClass of the disks; that of the former ensemble if not given
+    /// StorageClass of the disks [default: from the backup]
     #[arg(long, value_name = "NAME")]
     storage_class: Option<String>,
     #[command(flatten)]
     steps: StepFlags,
-    /// How long it may take
+    /// Maximum time for the operation
     #[arg(long, default_value = "30m", value_name = "DURATION", value_parser = duration)]
     timeout: Duration,
 }
@@ -189,7 +193,7 @@ async fn restore(
             other.name
         );
         return Err(Error::new(Kind::Refused, text)
-            .hint("choose another name, or bring back single nodes with --path"));
+            .hint("choose another name, or bring back single znodes with --path"));
     }
     let former = if args.default_settings {
         Ensemble::new(args.name.clone())

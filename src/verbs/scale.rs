@@ -60,12 +60,12 @@ pub const VERB: VerbSpec = VerbSpec {
     place: 1,
     examples: &[
         (
-            "The steps, without doing them",
+            "Show the steps without running them",
             "scale zk --replicas 5 --dry-run",
         ),
-        ("Five voters", "scale zk --replicas 5"),
+        ("Scale to five voters", "scale zk --replicas 5"),
         (
-            "Three voters and two observers",
+            "Scale to three voters and two observers",
             "scale zk --replicas 3 --observers 2",
         ),
     ],
@@ -135,35 +135,39 @@ pub const VERB: VerbSpec = VerbSpec {
     formats: STEP_FORMATS,
 };
 
-/// Change how many servers vote, by reconfiguration: no acknowledged write is lost, and clients hardly notice
+/// Change the number of voting servers, using dynamic reconfiguration: no acknowledged write is
+/// lost, and client disruption is minimal
 ///
 /// New servers copy the data before they vote. To scale down, the servers with the highest ids leave the ensemble and are then
 /// stopped, once the others run without them. Their disks are kept unless --delete-data is given. If interrupted, run the same
 /// command again to continue, or run it with the old number to go back.
 #[derive(Args, Debug)]
 pub struct ScaleArgs {
-    /// The ensemble
+    /// Name of the ensemble
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
-    /// How many servers vote, 1 to 9, preferably an odd number
+    /// Number of voting servers, 1 to 9, preferably odd
     #[arg(long, value_name = "N", required_unless_present = "observers")]
     replicas: Option<Size>,
-    /// How many additional servers observe: they serve clients and never vote; as many as now if not given
+    /// Number of additional servers that serve clients but never vote [default: unchanged]
     #[arg(long, value_name = "K", value_parser = clap::value_parser!(u8).range(0..=i64::from(MAX_OBSERVERS)))]
     observers: Option<u8>,
-    /// Only if exactly this many servers vote now
+    /// Precondition: the current number of voting servers must match this value
     #[arg(long, value_name = "N")]
     current_replicas: Option<Size>,
-    /// Delete the disks of servers that are no longer wanted, including those kept from before: their data is lost permanently
+    /// Delete the disks of removed servers, including disks retained earlier; their data is lost
+    /// permanently
     #[arg(long)]
     delete_data: bool,
-    /// Only show the steps that would be taken: client (the default without a value) only looks, server has the API server check new objects
+    /// Only show the steps that would be taken: client (the default without a value) only reads,
+    /// server validates new objects on the API server
     #[arg(long, value_enum, default_value = "none", hide_default_value = true, num_args = 0..=1, require_equals = true, default_missing_value = "client", value_name = "none|client|server")]
     dry_run: DryRun,
-    /// Take over fields of objects that other managers own
+    /// Take ownership of fields that other field managers own
     #[arg(long)]
     force_conflicts: bool,
-    /// Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name
+    /// Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the
+    /// status by default
     #[arg(
         short = 'o',
         long,
@@ -172,7 +176,7 @@ pub struct ScaleArgs {
         value_name = "FORMAT"
     )]
     output: Format,
-    /// How long it may take
+    /// Maximum time for the operation
     #[arg(long, default_value = "10m", value_name = "DURATION", value_parser = duration)]
     timeout: Duration,
 }
@@ -337,6 +341,7 @@ async fn validate_on_server(
 
 /// Prints the steps and prompts for confirmation.
 fn confirm(context: &Context<'_>, args: &ScaleArgs, steps: &[Step]) -> Result<(), Error> {
+    context.ui.status("planned steps:");
     for step in steps {
         context.ui.status(&format!("  {step}"));
     }

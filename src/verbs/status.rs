@@ -47,14 +47,14 @@ pub const VERB: VerbSpec = VerbSpec {
     group: Group::Look,
     place: 0,
     examples: &[
-        ("One ensemble, server by server", "status zk"),
-        ("All ensembles in all namespaces", "status -A"),
+        ("Show each server of one ensemble", "status zk"),
+        ("List ensembles in all namespaces", "status -A"),
         (
-            "The verdict, for a script",
+            "Print only the verdict, for a script",
             "status zk -o jsonpath='{.verdict}'",
         ),
         (
-            "Wait until it has a quorum",
+            "Wait until the ensemble has a quorum",
             "status zk --wait=quorum --timeout 60s",
         ),
     ],
@@ -79,19 +79,19 @@ const WATCH_INTERVAL: Duration = Duration::from_secs(2);
 /// Without NAME, prints a row for every ensemble in the namespace.
 #[derive(Args, Debug)]
 pub struct StatusArgs {
-    /// The ensemble; all in the namespace if not given
+    /// Name of the ensemble [default: all in the namespace]
     #[arg(value_parser = parse::any_ensemble)]
     pub name: Option<EnsembleName>,
-    /// All ensembles in all namespaces
+    /// List ensembles in all namespaces
     #[arg(short = 'A', long, conflicts_with = "name")]
     pub all_namespaces: bool,
     /// Only ensembles whose objects match this label selector
     #[arg(short = 'l', long, value_name = "LABELS", conflicts_with = "name", value_parser = selector)]
     pub selector: Option<String>,
-    /// Sort by the field at this path, such as .ageSeconds; by namespace and name if not given
+    /// Sort by the field at this path, such as .ageSeconds [default: by namespace and name]
     #[arg(long, value_name = "PATH", conflicts_with = "name")]
     pub sort_by: Option<SortBy>,
-    /// How many objects to request from the API server at once; 0 for all
+    /// Number of objects to request from the API server at once; 0 for all
     #[arg(long, value_name = "N", default_value_t = CHUNK, conflicts_with = "name", value_parser = count)]
     pub chunk_size: u32,
     /// Output format: table, wide, json, yaml, name, jsonpath=…, jsonpath-file=…, custom-columns=…,
@@ -107,7 +107,7 @@ pub struct StatusArgs {
     /// Do not print the header line
     #[arg(long)]
     pub no_headers: bool,
-    /// Do not print what servers that do not serve logged last
+    /// Do not print the last log lines of servers that are not serving
     #[arg(long, requires = "name")]
     pub no_logs: bool,
     /// Refresh every two seconds until Ctrl-C
@@ -126,7 +126,7 @@ pub struct StatusArgs {
         default_missing_value = "healthy"
     )]
     pub wait: Option<Goal>,
-    /// How long to wait
+    /// Maximum time to wait
     #[arg(long, default_value = "5m", value_name = "DURATION", value_parser = duration, requires = "wait")]
     pub timeout: Duration,
 }

@@ -67,19 +67,19 @@ pub const VERB: VerbSpec = VerbSpec {
     place: 2,
     examples: &[
         (
-            "What would change, and which servers would be restarted",
+            "Show what would change and which servers would restart",
             "update zk --image docker.io/library/zookeeper:3.9.7 --dry-run",
         ),
         (
-            "A different release",
+            "Change the ZooKeeper version",
             "update zk --image docker.io/library/zookeeper:3.9.7",
         ),
         (
-            "More memory, one setting changed, another removed",
+            "Add memory, change one setting and remove another",
             "update zk --memory 2Gi --config tickTime=3000 --config syncLimit-",
         ),
-        ("Larger disks", "update zk --storage 20Gi"),
-        ("Back to what it was before", "update zk --undo"),
+        ("Expand the disks", "update zk --storage 20Gi"),
+        ("Roll back the last update", "update zk --undo"),
     ],
     needs: &[
         required("pods", "list", "the servers"),

@@ -20,7 +20,10 @@ pub const VERB: VerbSpec = VerbSpec {
     name: "version",
     group: Group::Other,
     place: 0,
-    examples: &[("Without asking the API server", "version --client")],
+    examples: &[(
+        "Print the version without contacting the API server",
+        "version --client",
+    )],
     needs: &[],
     formats: &["json", "yaml"],
 };
@@ -28,10 +31,10 @@ pub const VERB: VerbSpec = VerbSpec {
 /// Print the versions of the plugin and of the API server
 #[derive(Args, Debug)]
 pub struct VersionArgs {
-    /// Only the plugin's version: no server is asked
+    /// Print only the plugin's version, without contacting a server
     #[arg(long)]
     pub client: bool,
-    /// json or yaml; plain lines if not given
+    /// Output format: json, yaml [default: plain text]
     #[arg(
         short = 'o',
         long,

@@ -28,7 +28,7 @@ use crate::zookeeper::snapshot::child_lists::ChildLists;
 use crate::zookeeper::snapshot::statistics::Contents;
 use crate::zookeeper::snapshot::znode::StoredZnode;
 
-const HEADERS: [&str; 3] = ["PATH", "NODES", "DATA"];
+const HEADERS: [&str; 3] = ["PATH", "ZNODES", "DATA"];
 
 /// The number of largest znodes that `-o wide` lists.
 const LARGE: usize = 5;
@@ -119,6 +119,18 @@ pub(crate) struct NodeView {
 }
 
 impl NodeView {
+    /// Describes the znode in one line. ZooKeeper's built-in znodes have no modification time.
+    fn summary(&self) -> String {
+        let mut parts = vec![self.path.clone(), format!("version {}", self.version)];
+        if self.modified != format!("{:.3}", Timestamp::UNIX_EPOCH) {
+            parts.push(format!("modified {}", self.modified));
+        }
+        if let Some(session) = &self.session {
+            parts.push(format!("ephemeral (session {session})"));
+        }
+        parts.join(", ")
+    }
+
     pub(crate) fn new(node: &StoredZnode, acl: Option<Vec<Acl>>) -> Self {
         let time = |it| format!("{:.3}", Timestamp::from_millisecond(it).unwrap_or_default());
         Self {
@@ -264,14 +276,11 @@ impl ContentsView {
         let (node, data) = (&self.node, size(self.bytes));
         let acl = node.acl.as_ref().map_or("-".to_owned(), |it| it.join(", "));
         let lines = [
-            format!(
-                "node:     {}, version {}, modified {}",
-                node.path, node.version, node.modified
-            ),
+            format!("znode:    {}", node.summary()),
             format!("acl:      {acl}"),
             format!(
                 "in all:   {} with {data} of data",
-                count(self.nodes, "node")
+                count(self.nodes, "znode")
             ),
         ];
         let lines = self.backup.iter().map(of).chain(lines);
@@ -298,6 +307,9 @@ impl View for ContentsView {
             .render(look.headers, look.table_style());
         if !look.wide {
             return table;
+        }
+        if self.children.is_empty() {
+            return format!("{}\n", self.heading(look.width).trim_end());
         }
         self.heading(look.width) + &table
     }

@@ -63,7 +63,7 @@ async fn a_snapshot_and_what_it_is() {
     let path = place("a-snapshot.tgz");
     let outcome = world.zk(&format!("backup zk -o {}", path.display())).await;
     let said = format!(
-        "wrote {}: 4 nodes with 8 bytes of data, as after transaction 0x100000005\n",
+        "wrote {}: 4 znodes with 8 bytes of data, as after transaction 0x100000005\n",
         path.display()
     );
     assert_eq!(outcome.succeeded().stderr, said);
@@ -145,7 +145,7 @@ async fn of_what_a_server_has_on_its_disk() {
     let (from, path) = (folder.path().display(), place("of-a-disk.tgz"));
     let line = format!("backup zk --from {from} -o {}", path.display());
     let said = format!(
-        "wrote {}: 5 nodes with 9 bytes of data, as after transaction 0x100000006\nWarning: {from}: skipped version-2/snapshot.100000006: it is cut short\n",
+        "wrote {}: 5 znodes with 9 bytes of data, as after transaction 0x100000006\nWarning: {from}: skipped version-2/snapshot.100000006: it is cut short\n",
         path.display()
     );
     assert_eq!(world.zk(&line).await.succeeded().stderr, said);
@@ -164,7 +164,7 @@ async fn of_what_a_server_has_on_its_disk() {
     let shown = world.zk(&format!("backup show {from} /late")).await;
     assert_eq!(shown.succeeded().stdout, "?");
     let restored = world.zk(&format!("restore new --from {from}")).await;
-    let disk = format!("the disk of server 1 has 5 nodes of {from}, as after");
+    let disk = format!("the disk of server 1 has 5 znodes of {from}, as after");
     assert!(restored.succeeded().stderr.contains(&disk));
     // Some or all transactions before the logged one are missing. A `.tmp` snapshot does not count.
     std::fs::write(own.join("snapshot.100000009.tmp"), "").unwrap();

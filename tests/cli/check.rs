@@ -94,7 +94,7 @@ async fn a_healthy_ensemble() {
       unknown   no digests differ at the same transaction: servers 1, 2 and 3 did not report it
       unknown   the servers' clocks agree: servers 1, 2 and 3 did not report it
       ok        no znode near the root is too large for its clients (0 bytes; limit 80 % of jute.maxbuffer of 1048575 bytes)
-      ok        not everyone may change the top-level znodes
+      ok        the top-level znodes are not world-writable
       ok        no server runs a release that is known to lose data
       ok        the image names its release
       ok        old snapshots and transaction logs are removed
@@ -145,7 +145,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   the member list has the addresses of the Services: server 2 could not be asked
 
     Servers
-      warning   server 2: it does not answer: no answer within 3s
+      warning   server 2: no answer within 3s
                 kubectl describe pod zk-server-2-0 -n default
       unknown   no server is read-only: server 2 could not be asked
       unknown   no server is far behind the leader: server 2 could not be asked
@@ -185,7 +185,7 @@ async fn what_is_wrong_and_what_is_unknown() {
       unknown   no digests differ at the same transaction: server 2 could not be asked
       unknown   the servers' clocks agree: server 2 could not be asked
       unknown   no znode near the root is too large for its clients: the znodes could not be looked at
-      unknown   not everyone may change the top-level znodes: the znodes could not be looked at
+      unknown   the top-level znodes are not world-writable: the znodes could not be looked at
       unknown   no server runs a release that is known to lose data: server 2 could not be asked
 
     Load and surroundings

@@ -203,7 +203,7 @@ async fn pods_that_do_not_go() {
     let outcome = world.zk("delete zk --yes -q --timeout 6s").await;
     assert_eq!((outcome.exit as u8, began.elapsed().as_secs()), (124, 6));
     insta::assert_snapshot!(outcome.stderr, @r"
-    error: still there: pod/zk-server-1-0, pod/zk-server-2-0, pod/zk-server-3-0: it was not done within 6s
+    error: still there: pod/zk-server-1-0, pod/zk-server-2-0, pod/zk-server-3-0: timed out after 6s
     hint: kubectl describe pod/zk-server-1-0 -n default
     hint: run the same command again to continue
     ");

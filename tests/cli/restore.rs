@@ -40,7 +40,7 @@ async fn a_disk_from_which_create_goes_on() {
     let world = World::default();
     let outcome = world.zk(&format!("restore new --from {from}")).await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @r"
-    the disk of server 1 has 4 nodes of zk, as after transaction 0x100000005
+    the disk of server 1 has 4 znodes of zk, as after transaction 0x100000005
     hint: create the ensemble from it: kubectl zk create new -n default
     ");
     insta::assert_snapshot!(world.api.changes(), @r"
@@ -59,7 +59,7 @@ async fn a_disk_from_which_create_goes_on() {
     // The first server has the data and votes; the others join it.
     world.servers.set_members(Members::new(1, 0, 1));
     let created = world.zk("create new").await;
-    let reuses = "reusing the disks of server 1 with their data\n";
+    let reuses = "reusing the data on the disk of server 1\n";
     assert!(created.stderr.starts_with(reuses), "{}", created.stderr);
     let sync = "3 of 3 voters in sync";
     assert!(

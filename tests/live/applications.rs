@@ -56,7 +56,7 @@ fn loses_nothing(kind: &'static Kind, flags: &[&str]) {
     application.start_load("first");
     application.await_progress("its start");
     let before = sessions(&zk, &chroot);
-    assert!(!before.is_empty(), "no ephemeral node is below {chroot}");
+    assert!(!before.is_empty(), "no ephemeral znode is below {chroot}");
 
     for line in ["scale --replicas 3", "restart", "scale --replicas 1"] {
         let began = Instant::now();

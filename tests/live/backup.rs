@@ -201,7 +201,7 @@ fn a_part_comes_back(namespace: &Namespace) {
     let _data = DataCheck;
     assert!(200 < was.len());
     assert_eq!(part("other").0, was);
-    let nothing = "nodes created: 0, overwritten: 0";
+    let nothing = "znodes created: 0, overwritten: 0";
     namespace
         .zk(&restore)
         .exits_with(0)

@@ -36,8 +36,7 @@ fn no_answer_is_no_word_against_the_quorum() {
         let closed = |(id, _): &(u8, Running)| {
             // It may be more than 20: one thread accepts connections, and another counts them later.
             let why = "without an answer: 127.0.0.1 has ";
-            let why =
-                format!("server {id}: it does not answer: the server closed the connection {why}");
+            let why = format!("server {id}: the server closed the connection {why}");
             seen.contains(&why) && seen.contains("(maxClientCnxns=20)")
         };
         seen.contains("3 of 3 voters in sync · not all could be asked") && held.iter().all(closed)

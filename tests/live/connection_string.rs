@@ -97,11 +97,11 @@ fn answers(address: &str) {
 fn a_chroot(namespace: &Namespace) {
     zk(namespace, &["--chroot", "/app/é x", "--verify"])
         .exits_with(1)
-        .stderr_contains("the node /app/é x does not exist");
+        .stderr_contains("the znode /app/é x does not exist");
     let flags = ["--chroot", "/app/é x", "--create-chroot", "--verify"];
     let first = zk(namespace, &flags)
         .exits_with(0)
-        .stderr_contains("created the node /app/é x");
+        .stderr_contains("created the znode /app/é x");
     assert!(
         first.stdout.ends_with(".svc:2181/app/é x\n"),
         "{}",
@@ -115,7 +115,7 @@ fn a_chroot(namespace: &Namespace) {
         &["--chroot", "/zookeeper/config/x", "--create-chroot"],
     )
     .exits_with(1)
-    .stderr_contains("cannot create the node");
+    .stderr_contains("cannot create the znode");
 }
 
 #[track_caller]

@@ -33,7 +33,7 @@ impl Cause<'_> {
         let ended = namespace.zk(&create(self.name, &flags)).exits_with(1);
         self.timed(namespace, began);
         let wanted = format!(
-            "error: ensemble {} cannot come up: server 1: {}",
+            "error: ensemble {} cannot come up; server 1: {}",
             self.name, self.why
         );
         match wanted.strip_suffix('…') {

@@ -121,6 +121,6 @@ fn two_deletes_and_a_create_meet(zk: &Ensemble<'_>, written: &Written) {
 fn deleted_and_created_again(namespace: &Namespace, create: &[&str]) {
     let left = namespace.objects();
     assert!(!left.iter().any(|it| it.starts_with("pod/")), "{left:?}");
-    let reused = "reusing the disks of servers 1, 2 and 3 with their data";
+    let reused = "reusing the data on the disks of servers 1, 2 and 3";
     namespace.zk(create).exits_with(0).stderr_contains(reused);
 }

@@ -149,7 +149,7 @@ impl<'a> Meter<'a> {
         self.nodes += 1;
         self.bytes += node.data.as_ref().map_or(0, |data| data.len() as u64);
         let (nodes, bytes) = (self.nodes, self.bytes);
-        let state = || format!("{nodes} nodes, {}", size(bytes));
+        let state = || format!("{nodes} znodes, {}", size(bytes));
         self.progress.count("received", state);
     }
 }

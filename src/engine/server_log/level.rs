@@ -16,9 +16,9 @@ pub(crate) enum Level {
     Error,
     /// Warnings and errors
     Warn,
-    /// All but what is for developers
+    /// Informational messages, warnings and errors
     Info,
-    /// Also what is for developers
+    /// Debug messages and above
     Debug,
     /// Everything
     Trace,

@@ -50,8 +50,8 @@ fn unfinished(seen: &Observed) -> Vec<Case> {
         (
             leftover_servers(seen, &wanted, &have),
             [
-                "has left and must be removed",
-                "have left and must be removed",
+                "is not a member and must be removed",
+                "are not members and must be removed",
             ],
         ),
     ];

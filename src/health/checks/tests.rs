@@ -248,7 +248,7 @@ fn what_a_scale_left_unfinished() {
     check(
         with_a_fourth,
         &[
-            "unfinished-scale: scaling to 3 voters is not finished: server 4 has left and must be removed [kubectl zk scale zk --replicas 3 -n default]",
+            "unfinished-scale: scaling to 3 voters is not finished: server 4 is not a member and must be removed [kubectl zk scale zk --replicas 3 -n default]",
         ],
     );
     check(
@@ -256,7 +256,7 @@ fn what_a_scale_left_unfinished() {
             seen.services.insert(5.try_into().unwrap());
         },
         &[
-            "unfinished-scale: scaling to 3 voters is not finished: server 5 has left and must be removed [kubectl zk scale zk --replicas 3 -n default]",
+            "unfinished-scale: scaling to 3 voters is not finished: server 5 is not a member and must be removed [kubectl zk scale zk --replicas 3 -n default]",
         ],
     );
 }

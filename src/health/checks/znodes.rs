@@ -57,7 +57,7 @@ fn large_znode(seen: &Observed) -> Vec<Case> {
 pub(super) const OPEN_ZNODES: Rule = Rule {
     id: "open-znodes",
     severity: Severity::Info,
-    fine: "not everyone may change the top-level znodes",
+    fine: "the top-level znodes are not world-writable",
     sees: &[Source::Znodes],
     check: open_znodes,
 };

@@ -31,7 +31,13 @@ pub(crate) fn error_chain(error: &dyn Error) -> String {
     while let Some(cause) = source {
         let text = cause.to_string();
         if !told.contains(&text) {
-            told = format!("{told}: {text}");
+            // Parentheses break up what would be a long chain of colons.
+            let (before, after) = (told.matches(": ").count(), text.matches(": ").count());
+            told = if before > 0 && before + after > 1 {
+                format!("{told} ({text})")
+            } else {
+                format!("{told}: {text}")
+            };
         }
         source = cause.source();
     }
@@ -99,6 +105,8 @@ mod tests {
                 "scaling failed: no quorum",
             ),
             (&["a: b", "b", "c"], "a: b: c"),
+            (&["a: b: c", "d"], "a: b: c (d)"),
+            (&["a: b", "c: d"], "a: b (c: d)"),
             (&["same", "same"], "same"),
         ] {
             assert_eq!(error_chain(&layers(texts)), told);

@@ -27,14 +27,15 @@ use crate::ui::Format;
 /// The `--schedule` value that removes the schedule.
 pub(super) const NONE: &str = "none";
 
-/// Copy all data of an ensemble into one file
+/// Back up all data of an ensemble to one file
 ///
-/// The copy is exact: the data as it was after one transaction, with every write that was acknowledged before the command began. The
-/// leader sends it as to a new observer, while clients go on writing; nothing is written to the servers' disks. If the leader takes no observer, its
-/// AdminServer is asked for a snapshot, which stays on its disk and may not be exact; a warning says so. The file has the
-/// ensemble's settings too, but not the superuser's password.
+/// The backup is exact: it holds the data as of one transaction, including every write acknowledged
+/// before the command started. The leader streams it as it would to a new observer, while clients
+/// keep writing; nothing is written to the servers' disks. If the leader does not accept observers,
+/// its AdminServer takes a snapshot instead, which stays on its disk and may be inexact; a warning
+/// is printed. The file includes the ensemble's settings, but not the superuser's password.
 ///
-/// With --schedule, Kubernetes makes the backups from now on, by a CronJob.
+/// With --schedule, creates a CronJob that takes the backups.
 #[derive(Args, Debug, Default)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 #[command(group(ArgGroup::new("place").args(["file", "folder", "at"])))]
@@ -42,28 +43,28 @@ pub struct BackupArgs {
     /// What is done with a backup that exists.
     #[command(subcommand)]
     pub(crate) offline: Option<BackupCommand>,
-    /// The ensemble
+    /// Name of the ensemble
     #[arg(value_parser = parse::any_ensemble, required = true)]
     pub name: Option<EnsembleName>,
-    /// The same as -o; a name without a dot must be an existing folder
+    /// Same as -o; a name without a dot must be an existing directory
     #[arg(value_name = "FOLDER", value_hint = ValueHint::DirPath)]
     pub(super) folder: Option<PathBuf>,
-    /// The file, a compressed tar archive, or a folder for it, also in a bucket: s3://BUCKET/FOLDER/; NAME-backup-TIME.tgz if not
-    /// given, - for standard output
+    /// Output file (a compressed tar archive), directory, s3://BUCKET/FOLDER/, or - for standard
+    /// output [default: NAME-backup-TIME.tgz]
     #[arg(short = 'o', long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     file: Option<PathBuf>,
-    /// How the file is compressed; zstd if its name ends in .zst, otherwise gzip
+    /// Compression format [default: zstd if the file name ends in .zst, otherwise gzip]
     #[arg(long, value_name = "gzip|zstd", hide_possible_values = true)]
     pub(super) compression: Option<Compression>,
     #[command(flatten)]
     pub(super) endpoint: S3EndpointFlags,
-    /// Take what a server has on its disk, not what the leader sends: its data directory, or an archive of it, - for standard
-    /// input
+    /// Read from a server's data directory, or an archive of it, instead of from the leader; - for
+    /// standard input
     #[arg(long, value_name = "FILE", value_hint = ValueHint::AnyPath, conflicts_with = "at")]
     pub(super) from: Option<PathBuf>,
     #[command(flatten)]
     pub(super) keep: RetentionFlags,
-    /// How long the leader may take to send the data; until then, it keeps what clients write in its memory
+    /// Maximum time for the leader to send the data; it buffers client writes in memory meanwhile
     #[arg(long, default_value = "10m", value_name = "DURATION", value_parser = duration)]
     pub(super) timeout: Duration,
     #[command(flatten)]
@@ -76,10 +77,12 @@ pub struct BackupArgs {
 /// Which backups stay: each that either flag keeps.
 #[derive(Args, Clone, Copy, Debug, Default)]
 pub(super) struct RetentionFlags {
-    /// In the folder, keep only so many backups of the ensemble, the newest; with --schedule, 7 if neither flag is given
+    /// Keep only the ensemble's newest N backups in the directory; with --schedule, defaults to 7
+    /// unless --keep-days is given
     #[arg(long = "keep", id = "keep", value_name = "N", requires = "place", value_parser = at_least_one)]
     pub(super) count: Option<NonZeroU32>,
-    /// In the folder, keep only the backups of so many days; with --keep, a backup stays if either flag keeps it
+    /// Keep only the backups of the last DAYS days in the directory; with --keep, a backup stays if
+    /// either flag keeps it
     #[arg(long = "keep-days", id = "keep_days", value_name = "DAYS", requires = "place", value_parser = at_least_one)]
     pub(super) days: Option<NonZeroU32>,
 }
@@ -87,19 +90,22 @@ pub(super) struct RetentionFlags {
 /// The flags of a schedule.
 #[derive(Args, Debug, Default)]
 pub(super) struct ScheduleFlags {
-    /// Have Kubernetes make backups at these times, as in a crontab: "0 3 * * *", @daily; none ends that
+    /// Schedule backups, in cron format: "0 3 * * *", @daily; none removes the schedule
     #[arg(long = "schedule", value_name = "CRON|none", value_parser = cron_or_none)]
     pub(super) at: Option<String>,
-    /// Where scheduled backups go: pvc/CLAIM, or s3://BUCKET/FOLDER/
+    /// Destination of scheduled backups: pvc/CLAIM, or s3://BUCKET/FOLDER/
     #[arg(long, value_name = "PLACE", requires = "at", value_parser = store)]
     pub(super) to: Option<Store>,
-    /// The image of their jobs, which has kubectl-zk; docs/backup.md says where to get one
+    /// Image of the backup jobs, which must contain kubectl-zk; see docs/backup.md for where to get
+    /// one
     #[arg(long, value_name = "IMAGE", requires = "at")]
     pub(super) image: Option<String>,
-    /// The Secret from which their jobs get AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION
+    /// Secret that provides the backup jobs with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and
+    /// AWS_REGION
     #[arg(long, value_name = "NAME", requires = "to", value_parser = parse::object_name)]
     pub(super) s3_secret: Option<String>,
-    /// The ephemeral storage of their jobs; for a bucket, twice the size of the data; the cluster's default if not given
+    /// Ephemeral storage of the backup jobs; a bucket needs twice the size of the data
+    /// [default: the cluster's default]
     #[arg(long, value_name = "SIZE", requires = "to", value_parser = quantity::storage)]
     pub(super) ephemeral_storage: Option<Quantity>,
     /// Only print the objects of the schedule: client (the default without a value), or server to have the API server check them first
@@ -111,21 +117,21 @@ pub(super) struct ScheduleFlags {
 /// What is done with a backup that exists.
 #[derive(Subcommand, Debug)]
 pub(crate) enum BackupCommand {
-    /// Check that a backup, or what a server has on its disk, is whole
+    /// Verify the integrity of a backup or of a server's data directory
     Verify(SourceArgs),
-    /// Show what is in a backup: its parts by size, or one node
+    /// Show the contents of a backup: its subtrees by size, or one znode
     Show(ShowArgs),
     /// Compare a backup with another, or with an ensemble
     ///
-    /// Prints + for each new node, - for each one that is gone, and ~ for each one with other data or another access list. Nodes
+    /// Prints + for each new node, - for each one that is gone, and ~ for each one with other data or another ACL. Nodes
     /// that end with their session are left out, and so is the member list. Exits with 1 if there is any difference.
     Diff {
         #[command(flatten)]
         before: SourceArgs,
-        /// The newer one; if there is no such file, the name of an ensemble
+        /// The newer backup or, if there is no such file, the name of an ensemble
         #[arg(value_name = "FILE|NAME", value_hint = ValueHint::AnyPath)]
         after: PathBuf,
-        /// How long an ensemble may take to send its data
+        /// Maximum time for an ensemble to send its data
         #[arg(long, default_value = "10m", value_name = "DURATION", value_parser = duration)]
         timeout: Duration,
     },
@@ -149,16 +155,17 @@ pub(crate) struct SourceArgs {
 pub(crate) struct ShowArgs {
     #[command(flatten)]
     pub(super) backup: SourceArgs,
-    /// The node whose data is printed; the root's children by size if not given
+    /// Path of the znode whose data to print; if omitted, lists the root's children by size
     #[arg(value_name = "PATH")]
     pub(super) path: Option<String>,
-    /// The node's children by size, instead of its data
+    /// List the znode's children by size instead of printing its data
     #[arg(long, requires = "path")]
     pub(super) children: bool,
-    /// The path of the node, and of every node below it
+    /// List the paths of the znode and all its descendants
     #[arg(long, conflicts_with_all = ["children", "output"])]
     pub(super) tree: bool,
-    /// Output format: wide adds the counts, the access list and the largest nodes and child lists; json, yaml, name, jsonpath=…, custom-columns=…
+    /// Output format: wide adds the counts, the ACL and the largest znodes and child lists; json,
+    /// yaml, name, jsonpath=…, custom-columns=…
     #[arg(short = 'o', long, value_name = "FORMAT")]
     pub(super) output: Option<Format>,
 }
@@ -178,10 +185,10 @@ pub(crate) struct LegacyScheduleArgs {
     /// An image that has kubectl-zk
     #[arg(long, value_name = "IMAGE")]
     pub(super) image: String,
-    /// How many backups are kept; 7 if not given
+    /// How many backups are kept [default: 7]
     #[arg(long, value_name = "N", value_parser = at_least_one)]
     pub(super) keep: Option<NonZeroU32>,
-    /// Output format: json, name, jsonpath=…, custom-columns=…; yaml if not given
+    /// Output format: json, name, jsonpath=…, custom-columns=… [default: yaml]
     #[arg(short = 'o', long, value_name = "FORMAT")]
     pub(super) output: Option<Format>,
 }

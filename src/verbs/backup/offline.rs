@@ -80,7 +80,7 @@ fn verify(ui: &Ui, file: &BackupSource) -> Result<(), Error> {
     };
     let Contents { nodes, bytes, .. } = summary.contents;
     Ok(ui.data(&format!(
-        "{nodes} nodes with {} of data, {moment}\n",
+        "{nodes} znodes with {} of data, {moment}\n",
         size(bytes)
     ))?)
 }

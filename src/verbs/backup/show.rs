@@ -118,7 +118,7 @@ fn walk(
     })?;
     summary.warn(ui);
     let Some(node) = found else {
-        let text = format!("{} has no node {path:?}", file.name());
+        let text = format!("{} has no znode {path:?}", file.name());
         let show = format!(
             "to see what it has: kubectl zk backup show {}",
             shell::quote(&file.path.to_string_lossy())

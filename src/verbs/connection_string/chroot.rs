@@ -35,7 +35,11 @@ pub(crate) async fn create(
     let path = chroot.path().unwrap_or("/");
     let failed = |why: String| {
         let status = format!("kubectl zk status {}", args.name);
-        let message = format!("cannot create the node {path}: {why}");
+        let message = format!("cannot create the znode {path}: {why}");
+        if why.ends_with("(NoAuth)") {
+            let hint = "create it with a client that the ACL allows, or choose another --chroot";
+            return Error::new(Kind::Cluster, message).hint(hint);
+        }
         Error::new(Kind::Cluster, message).hint(context.in_namespace(&status))
     };
     if path.starts_with("/zookeeper/") {
@@ -43,14 +47,14 @@ pub(crate) async fn create(
             .ui
             .warning("/zookeeper is reserved for ZooKeeper itself: better choose another --chroot");
     }
-    session::refuse_standalone(context, seen, &format!("create the node {path}")).await?;
+    session::refuse_standalone(context, seen, &format!("create the znode {path}")).await?;
     let mut session = connect(context, seen).await.map_err(failed)?;
     let made = create_missing(&mut session, chroot).await;
     // A failure to close the session does not affect the result.
     let _ = session.close().await;
     context.ui.status(&match made.map_err(failed)? {
-        0 => format!("the node {path} exists already"),
-        _ => format!("created the node {path}, which everyone may change"),
+        0 => format!("the znode {path} exists already"),
+        _ => format!("created the znode {path}, which everyone may change"),
     });
     Ok(())
 }
@@ -122,7 +126,7 @@ async fn create_znode(session: &mut ServerSession, node: &str) -> Result<bool, S
         Err(SessionError::Server(Code::NoAuth)) => {
             let above = &node[..node.rfind('/').unwrap_or(0).max(1)];
             Err(format!(
-                "the access list of {above} does not let everyone create nodes (NoAuth)"
+                "the ACL of {above} does not let everyone create znodes (NoAuth)"
             ))
         }
         Err(error) => Err(format!(

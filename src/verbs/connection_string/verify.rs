@@ -236,7 +236,7 @@ async fn check_session(
     let _ = session.close().await;
     match missing {
         Some(path) => Err(format!(
-            "the node {path} does not exist; --create-chroot creates it"
+            "the znode {path} does not exist; --create-chroot creates it"
         )),
         None => Ok(()),
     }

@@ -8,14 +8,15 @@ use crate::flags::ensemble::Unset;
 use crate::flags::ensemble::UpdateFlags;
 use crate::flags::parse;
 
-/// Change an ensemble: image, memory, settings and other flags of `create`; servers that need it are restarted one at a time
+/// Update an ensemble: image, memory, settings and other flags of `create`; affected servers are
+/// restarted one at a time
 ///
-/// Settings that are not given are kept. Changes that need no restart cause none. Stops at the first server that does not come
-/// back, while the others keep serving; --undo goes back. If interrupted, run the same command again to continue, or run it with
-/// only the name.
+/// Omitted settings keep their values. Servers are restarted only if the change requires it. Stops
+/// at the first server that does not recover, while the others keep serving; --undo rolls back. If
+/// interrupted, run the same command again to continue, or run it with only the name.
 #[derive(Args, Debug)]
 pub struct UpdateArgs {
-    /// The ensemble
+    /// Name of the ensemble
     #[arg(value_parser = parse::ensemble)]
     pub name: EnsembleName,
     #[command(flatten)]
@@ -23,10 +24,10 @@ pub struct UpdateArgs {
     /// Reset a flag to its default (can be repeated)
     #[arg(long, value_enum, value_name = "FLAG")]
     pub(crate) unset: Vec<Unset>,
-    /// Go back to the settings before the last update; the size stays as it is
+    /// Roll back to the settings before the last update; the size is unchanged
     #[arg(long)]
     pub(crate) undo: bool,
-    /// Take over fields of objects that other managers own
+    /// Take ownership of fields that other field managers own
     #[arg(long)]
     pub(crate) force_conflicts: bool,
     #[command(flatten)]

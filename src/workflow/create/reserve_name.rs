@@ -301,7 +301,12 @@ async fn preflight(
 fn report_disk_reuse(context: &Context<'_>, begin: &Begin) {
     if !begin.taken_back.is_empty() {
         context.ui.status(&format!(
-            "reusing the disks of {} with their data",
+            "reusing the data on the {} of {}",
+            if begin.taken_back.len() == 1 {
+                "disk"
+            } else {
+                "disks"
+            },
             servers(begin.taken_back.iter().copied())
         ));
     }

@@ -44,7 +44,7 @@ impl ZnodeScanner<'_, '_> {
                 missing.insert(node.path.as_str());
             }
             all.push(there);
-            let state = || format!("{} of {} nodes", all.len(), wanted.len());
+            let state = || format!("{} of {} znodes", all.len(), wanted.len());
             self.progress.count("looked at", state);
         }
         Ok(all)

@@ -244,7 +244,7 @@ impl<'a> DiskHelper<'a> {
                     if why.contains(UNBOUND) {
                         Box::pin(self.require_storage_class(id)).await?;
                     }
-                    say(format!("waiting for its pod: {why}"));
+                    say(format!("waiting for the helper pod ({why})"));
                 }
                 HelperPodState::Runs => return self.try_connect().await,
                 HelperPodState::Failed(why) => return Err(self.failed(&why)),
@@ -291,7 +291,7 @@ impl<'a> DiskHelper<'a> {
                 _ if broken => return Err(self.failed("the connection to it was lost")),
                 HelperPodState::Waits(why) => {
                     self.check_ownership().await?;
-                    say(format!("waiting for its pod: {why}"));
+                    say(format!("waiting for the helper pod ({why})"));
                 }
                 HelperPodState::Runs => {}
             }

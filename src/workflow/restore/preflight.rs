@@ -160,11 +160,11 @@ pub(super) async fn restore_warning(
     top.sort_by_key(|it| &it.path);
     let top = top
         .iter()
-        .map(|it| format!("  {}: {}\n", it.path, count(it.nodes, "node")));
+        .map(|it| format!("  {}: {}\n", it.path, count(it.nodes, "znode")));
     let clients: u64 = seen.serving().map(|(_, it)| it.connections).sum();
     let now = match seen.leader() {
         Some((_, it)) => format!(
-            "the ensemble has {} nodes, as after transaction {}, and {}\n{}",
+            "the ensemble has {} znodes, as after transaction {}, and {}\n{}",
             // A server counts the root twice.
             it.znodes.saturating_sub(1),
             it.zxid,
@@ -179,7 +179,7 @@ pub(super) async fn restore_warning(
         .map(|it| format!(" at {it}"))
         .unwrap_or_default();
     format!(
-        "the backup of {}{when} has {} nodes, as after transaction {}\n{}{now}{first}\nall servers stop, and all sessions end; server 1 keeps its old data aside, and the other disks are deleted\nALL THAT IS NOT IN THE BACKUP IS LOST.",
+        "the backup of {}{when} has {} znodes, as after transaction {}\n{}{now}{first}\nall servers stop, and all sessions end; server 1 keeps its old data aside, and the other disks are deleted\nALL THAT IS NOT IN THE BACKUP IS LOST.",
         backup.name,
         backup.nodes,
         backup.zxid,

@@ -177,7 +177,7 @@ impl PreparedSnapshot {
         }
         report.record([RestoreStep::WriteData]);
         context.ui.status(&format!(
-            "the disk of server 1 has {} nodes of {}, as after transaction {}",
+            "the disk of server 1 has {} znodes of {}, as after transaction {}",
             self.profile.znodes, self.manifest.name, self.manifest.zxid
         ));
         Ok(uuid)

@@ -82,7 +82,7 @@ pub(crate) async fn run(
     let _ = session.close().await;
     if let Some(path) = ephemeral {
         let text = format!(
-            "nothing was restored: node {path} is ephemeral now, and its data would end with a client's session"
+            "nothing was restored: znode {path} is now ephemeral, so the restored data would not persist"
         );
         return Err(Error::new(Kind::Refused, text).hint("stop that client first, or use --to"));
     }
@@ -118,14 +118,14 @@ pub(crate) async fn run(
         done = tokio::time::timeout(options.timeout, work) => done,
         ended = poll::signal() => return Err(with_rerun_hint(ended.into())),
     };
-    let late = |_| Error::new(Kind::Deadline, "could not restore all nodes in time");
+    let late = |_| Error::new(Kind::Deadline, "could not restore all znodes in time");
     done.map_err(late).map_err(with_rerun_hint)??;
     report.record(steps);
 
     let is_root = usize::from(wanted[0].path.is_empty());
     let rest = there.len() - created - others - is_root;
     context.ui.status(&format!(
-        "ensemble/{}: nodes created: {created}, overwritten: {others}, left as they are: {rest}",
+        "ensemble/{}: znodes created: {created}, overwritten: {others}, left as they are: {rest}",
         options.name
     ));
     Ok(Exit::Success)
@@ -159,15 +159,15 @@ fn read_desired_znodes(
         let node = if from.is_empty() { "/" } else { from };
         let has_root = picker.nodes.iter().any(|node| node.path.is_empty());
         let below = if has_root { "below " } else { "" };
-        let text = format!("{name} has no node {below}{node} to restore");
+        let text = format!("{name} has no znode {below}{node} to restore");
         return Err(Error::new(Kind::NotFound, text)
-            .hint("nodes that end with their session, and ZooKeeper's own, are never restored"));
+            .hint("ephemeral znodes and ZooKeeper's own znodes are never restored"));
     }
     if 0 < picker.ephemerals {
         let count = picker.ephemerals;
-        context.ui.status(&format!(
-            "nodes left out, as they end with their session: {count}"
-        ));
+        context
+            .ui
+            .status(&format!("ephemeral znodes skipped: {count}"));
     }
     if from.is_empty() && picker.has_quotas {
         context
@@ -222,7 +222,7 @@ async fn open(context: &Context<'_>, options: &SubtreeOptions) -> Result<ServerS
         .await?;
     // Only the plugin's own ensembles have that password, and their servers never run standalone.
     if password.is_none() || seen.maker.is_some() {
-        let action = format!("restore nodes to ensemble {}", options.name);
+        let action = format!("restore znodes to ensemble {}", options.name);
         session::refuse_standalone(context, &seen, &action).await?;
     }
     session::open_any_session(context, &seen, password.as_ref(), REQUEST_TIMEOUT).await
@@ -248,7 +248,7 @@ async fn require_parent(
         options.name,
         shell::quote(above)
     );
-    let error = Error::new(Kind::NotFound, format!("the node {above} does not exist"));
+    let error = Error::new(Kind::NotFound, format!("the znode {above} does not exist"));
     Err(error.hint(format!("create it: {}", context.in_namespace(&create))))
 }
 
@@ -261,8 +261,8 @@ fn confirm_overwrite(
         return Ok(());
     }
     let question = format!(
-        "Overwrite the data of {} of ensemble {} in namespace {}, context {}, with older data? Access lists stay.",
-        formatting::count(others, "node"),
+        "Overwrite the data of {} of ensemble {} in namespace {}, context {}, with older data? ACLs stay.",
+        formatting::count(others, "znode"),
         options.name,
         context.cluster.namespace,
         context.cluster.context
@@ -281,7 +281,7 @@ fn skip_large_sequence_gaps<'a>(context: &Context<'_>, mut deeds: Vec<Op<'a>>) -
         if MAX_SEQUENCE_GAP < times {
             let above = parent(deed.path()).filter(|above| !above.is_empty());
             context.ui.warning(&format!(
-                "the numbers of sequential nodes below {} begin again: {times} are missing, which would take too long",
+                "the numbers of sequential znodes below {} begin again: {times} are missing, which would take too long",
                 above.unwrap_or("/")
             ));
         }
@@ -326,14 +326,14 @@ async fn send(session: &mut ServerSession, batch: &Batch, paths: &[&str]) -> Res
             Err(rejected_znode_error(path, code))
         }
         Err(why) => {
-            let text = "not all nodes were restored; those that were stay";
+            let text = "not all znodes were restored; those that were stay";
             let error =
                 Error::new(Kind::Cluster, text).caused_by(session::describe_session_error(why));
             let error = with_rerun_hint(error);
             Err(match batch.count() {
                 2.. => error,
                 _ => error.hint(format!(
-                    "node {} is large: do the servers have the jute.maxbuffer that the others had?",
+                    "znode {} is large: do the servers have the jute.maxbuffer that the others had?",
                     paths[0]
                 )),
             })
@@ -343,7 +343,7 @@ async fn send(session: &mut ServerSession, batch: &Batch, paths: &[&str]) -> Res
 
 /// Builds the error for a rejected znode, which fails its whole batch.
 fn rejected_znode_error(path: &str, code: Code) -> Error {
-    let text = format!("cannot restore node {path}; what was restored before stays");
+    let text = format!("cannot restore znode {path}; what was restored before stays");
     let error = Error::new(Kind::Cluster, text).caused_by(SessionError::from(code));
     match code {
         Code::NodeExists | Code::NoNode | Code::BadVersion => {
@@ -358,6 +358,6 @@ fn rejected_znode_error(path: &str, code: Code) -> Error {
 }
 
 fn scan_error(why: SessionError) -> Error {
-    let text = "cannot see which nodes exist; nothing was changed";
+    let text = "cannot see which znodes exist; nothing was changed";
     Error::new(Kind::Cluster, text).caused_by(session::describe_session_error(why))
 }

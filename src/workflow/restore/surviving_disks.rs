@@ -213,7 +213,7 @@ async fn read_disk(
         .max(u32::try_from(data.summary.zxid >> 32).unwrap_or(0));
     let (zxid, nodes) = (&data.manifest.zxid, data.manifest.nodes);
     ui.status(&format!(
-        "server {id} is at epoch {epoch}, transaction {zxid}, with {nodes} nodes; a copy is in {}",
+        "server {id} is at epoch {epoch}, transaction {zxid}, with {nodes} znodes; a copy is in {}",
         path.display()
     ));
     Ok(Disk::Data(Box::new(Survivor {

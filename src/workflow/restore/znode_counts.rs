@@ -38,8 +38,8 @@ async fn lines(session: &mut ServerSession) -> Result<String, SessionError> {
 /// The count is unknown if an ACL denies it or the server is older than ZooKeeper 3.6.
 async fn line(session: &mut ServerSession, path: &str) -> Result<String, SessionError> {
     let nodes = match session.descendants(path).await {
-        Ok(below) => count(i64::from(below) + 1, "node"),
-        Err(SessionError::Server(_)) => "an unknown number of nodes".to_owned(),
+        Ok(below) => count(i64::from(below) + 1, "znode"),
+        Err(SessionError::Server(_)) => "an unknown number of znodes".to_owned(),
         Err(why) => return Err(why),
     };
     Ok(format!("  {}: {nodes}\n", escape::line(path)))

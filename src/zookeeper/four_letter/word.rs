@@ -105,7 +105,7 @@ impl Word {
                 "dirs",
                 "size of snapshots and transaction logs, in bytes",
             ),
-            Self::Dump => ("dump", "dump", "sessions and their ephemeral nodes"),
+            Self::Dump => ("dump", "dump", "sessions and their ephemeral znodes"),
             Self::Hash => (
                 "hash",
                 "hash",

@@ -22,7 +22,7 @@ async fn one_that_is_exact() {
     --- stdout
     --- stderr
     the server takes no observer: asking its AdminServer for a snapshot
-    wrote FILE: 4 nodes with 8 bytes of data, as after transaction 0x100000004
+    wrote FILE: 4 znodes with 8 bytes of data, as after transaction 0x100000004
     ");
     assert_eq!(world.servers.query_count("zk-server-2-0 admin"), 1);
     let restore = format!("restore new --from {}", file.path().display());
@@ -37,7 +37,7 @@ async fn one_that_is_not_needs_a_flag() {
     --- stdout
     --- stderr
     the server takes no observer: asking its AdminServer for a snapshot
-    wrote FILE: 4 nodes with 8 bytes of data, begun after transaction 0x100000004
+    wrote FILE: 4 znodes with 8 bytes of data, begun after transaction 0x100000004
     Warning: this backup is not exact: clients wrote while it was made, or the server has no digest that would show it; restoring it needs --allow-inexact
     ");
     assert_eq!(world.servers.query_count("zk-server-2-0 admin"), 3);

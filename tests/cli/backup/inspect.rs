@@ -23,15 +23,15 @@ async fn said(line: &str) -> String {
 async fn counts_tree_and_access_lists() {
     insta::assert_snapshot!(said("show FILE /app -o wide").await, @"
     backup:   zk at 2026-12-23T09:15:19Z, transaction 0x100000005
-    node:     /app, version 0, modified 1970-01-01T00:00:01.000Z
+    znode:    /app, version 0, modified 1970-01-01T00:00:01.000Z
     acl:      world:anyone:cdrwa
-    in all:   2 nodes with 8 bytes of data
+    in all:   2 znodes with 8 bytes of data
     large:    /app, 5 bytes
     large:    /app, 5 bytes in 1 child name
     large:    /app/a, 3 bytes
 
-    PATH     NODES   DATA
-    /app/a   1       3
+    PATH     ZNODES   DATA
+    /app/a   1        3
     ");
     insta::assert_snapshot!(said("show FILE /app --tree").await, @"
     /app
@@ -47,7 +47,7 @@ async fn counts_tree_and_access_lists() {
         .zk("backup show tests/cli/restore/nodes.tgz /ap --children")
         .await;
     assert!(
-        none.failed().stderr.contains("has no node \"/ap\""),
+        none.failed().stderr.contains("has no znode \"/ap\""),
         "{none}"
     );
 }
@@ -73,7 +73,11 @@ async fn zstd_by_the_flag_or_by_the_name() {
             name.ends_with(".tar.zst") && bytes.starts_with(b"\x28\xb5\x2f\xfd"),
             "{name}"
         );
-        assert!(said(&format!("verify {name}")).await.starts_with("4 nodes"));
+        assert!(
+            said(&format!("verify {name}"))
+                .await
+                .starts_with("4 znodes")
+        );
         bytes.truncate(bytes.len() / 2);
         fs::write(&path, bytes).unwrap();
         assert_eq!(

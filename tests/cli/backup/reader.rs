@@ -45,7 +45,7 @@ fn any_pipe_is_read() {
     ] {
         let (code, output) = scratch.run(script);
         assert!(
-            code == 0 && output.starts_with("23 nodes"),
+            code == 0 && output.starts_with("23 znodes"),
             "{script}: {output}"
         );
     }
@@ -152,7 +152,7 @@ async fn what_is_wrong_with_a_disk_is_named() {
     exit 1
     $ truncate -s 99 in/*/snapshot.10000000f
     Warning: out: skipped version-2/snapshot.10000000f: it is cut short
-    13 nodes with 171 bytes of data, as after transaction 0x100000011
+    13 znodes with 171 bytes of data, as after transaction 0x100000011
     exit 0
     $ rm in/*/snapshot.* in/*/log.100000001
     error: cannot read the backup out: it has no snapshot, and its transaction logs start at 0x100000009, not at the first transaction
@@ -285,11 +285,11 @@ async fn a_new_manifest_has_a_checksum_of_its_own() {
     hint: use another copy; if you edited it, remove its field "checksum"
     exit 2
     $ python3 -m json.tool --sort-keys in/manifest.json new; mv new in/manifest.json
-    4 nodes with 8 bytes of data, as after transaction 0x100000005
+    4 znodes with 8 bytes of data, as after transaction 0x100000005
     exit 0
     $ sed -i 's/1Gi/3Gi/; s/checksum/removed/' in/manifest.json
     Warning: out: no checksum covers the settings in its manifest.json
-    4 nodes with 8 bytes of data, as after transaction 0x100000005
+    4 znodes with 8 bytes of data, as after transaction 0x100000005
     exit 0
     "#);
 }
@@ -430,7 +430,7 @@ async fn backups_of_2efd1db_restore_whole() {
             restored
                 .succeeded()
                 .stderr
-                .starts_with(&format!("the disk of server 1 has {znodes} nodes")),
+                .starts_with(&format!("the disk of server 1 has {znodes} znodes")),
             "{restored}"
         );
     }

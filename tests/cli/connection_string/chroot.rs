@@ -15,7 +15,7 @@ async fn every_node_is_made_once() {
     --- stdout
     zk-client.default.svc:2181/a/b
     --- stderr
-    created the node /a/b, which everyone may change
+    created the znode /a/b, which everyone may change
     ");
     let asked = world.servers.queries()[before..].join("\n");
     let session = asked.split_once("zk-server-2-0 session\n").unwrap().1;
@@ -34,7 +34,7 @@ async fn every_node_is_made_once() {
     --- stdout
     zk-peer-1.default.svc:2181,zk-peer-2.default.svc:2181,zk-peer-3.default.svc:2181/a/b
     --- stderr
-    the node /a/b exists already
+    the znode /a/b exists already
     ");
     assert_eq!(world.api.changes(), "");
     assert_eq!(world.servers.tree(|tree| tree.nodes.len()), 2);
@@ -54,7 +54,7 @@ async fn a_node_that_exists_where_none_may_be_made() {
     exit 1
     --- stdout
     --- stderr
-    error: cannot create the node /a/b: the access list of /a does not let everyone create nodes (NoAuth)
+    error: cannot create the znode /a/b: the ACL of /a does not let everyone create znodes (NoAuth)
     hint: kubectl zk status zk -n default
     ");
 }
@@ -70,7 +70,7 @@ async fn a_node_that_is_gone_again() {
     exit 1
     --- stdout
     --- stderr
-    error: cannot create the node /a: it was created, but is gone again
+    error: cannot create the znode /a: it was created, but is gone again
     hint: kubectl zk status zk -n default
     ");
 }
@@ -87,7 +87,7 @@ async fn by_whoever_serves() {
     exit 1
     --- stdout
     --- stderr
-    error: cannot create the node /a/b: no server serves
+    error: cannot create the znode /a/b: no server serves
     hint: kubectl zk status zk -n default
     ");
 }

@@ -15,7 +15,7 @@ async fn each_form() {
         (
             "solr",
             "ZK_HOST=\"zk-client.default.svc:2181/x\"\n",
-            "note: for solr.in.sh; Solr does not create the node /x",
+            "note: for solr.in.sh; Solr does not create the znode /x",
         ),
         (
             "hbase",

@@ -98,7 +98,7 @@ async fn the_chroot_must_be_there() {
         outcome
             .failed()
             .stderr
-            .contains("pod zk-server-1-0: the node /a does not exist; --create-chroot creates it"),
+            .contains("pod zk-server-1-0: the znode /a does not exist; --create-chroot creates it"),
         "{outcome}"
     );
     assert_eq!(outcome.stdout, "");

@@ -112,7 +112,7 @@ async fn says_how_far_every_server_is() {
     });
     insta::assert_snapshot!(outcome.succeeded().stderr, @"
     ensemble/zk: 15 objects created
-    server 1: unreachable: it does not answer: connection refused
+    server 1: unreachable: connection refused
     server 2: looking
     server 3: looking
     server 3: follower

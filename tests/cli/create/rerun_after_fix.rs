@@ -70,7 +70,7 @@ async fn without_the_right_to_delete_pods() {
     server 2: crashed: it refuses to start: cannot write /data/myid: is the disk full or read-only?
     server 3: follower
     Warning: server 2 is not retried at once, but by Kubernetes within minutes; this right is missing: delete pods
-    error: ensemble zk cannot come up: server 2: it refuses to start: cannot write /data/myid: is the disk full or read-only?
+    error: ensemble zk cannot come up; server 2: it refuses to start: cannot write /data/myid: is the disk full or read-only?
     hint: kubectl logs zk-server-2-0 -n default
     hint: what was created is kept; once the cause is fixed, run the same command again
     hint: or delete it, as no quorum of it was seen yet; disks and identity are kept: kubectl zk delete zk -n default
@@ -109,12 +109,12 @@ async fn a_node_that_is_on_its_way_is_waited_for() {
     server 1: follower
     server 2: pending: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (a node is being prepared for it)
     server 3: follower
-    error: ensemble zk has no verified quorum yet: no server leads: server 2: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (a node is being prepared for it): it was not done within 20s
+    error: ensemble zk has no verified quorum yet: no server leads; server 2: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (a node is being prepared for it): timed out after 20s
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting
     ");
     event("NotTriggerScaleUp", "2026-01-01T00:00:01Z");
     let waited = world.zk("create zk --timeout 20s").await;
-    let why = "3 Insufficient memory: it was not done within 20s\n";
+    let why = "3 Insufficient memory (timed out after 20s)\n";
     assert!(waited.stderr.contains(why), "{waited}");
 }

@@ -42,7 +42,7 @@ async fn disks_are_taken_back_and_sealed_before_any_server_starts() {
 
     clients connect to zk-client.default.svc:2181
     --- stderr
-    reusing the disks of servers 1, 2 and 3 with their data
+    reusing the data on the disks of servers 1, 2 and 3
     ensemble/zk: 15 objects created
     server 1: follower
     server 2: leader
@@ -56,7 +56,7 @@ async fn disks_are_taken_back_and_sealed_before_any_server_starts() {
 async fn a_majority_of_the_disks_carries_the_rest() {
     let world = remains(&[3]).await;
     insta::assert_snapshot!(world.zk("create zk").await.succeeded().stderr, @r"
-    reusing the disks of servers 1 and 2 with their data
+    reusing the data on the disks of servers 1 and 2
     Warning: the disks of server 3 are gone: their new disks are filled from the other servers
     ensemble/zk: 15 objects created
     server 1: follower
@@ -114,7 +114,7 @@ async fn a_discarded_disk_that_does_not_go() {
     );
     let outcome = world.zk("create zk --discard-data --yes").await;
     insta::assert_snapshot!(outcome.stderr, @r"
-    error: the old data of ensemble zk is being deleted, and is not gone yet: it was not done within 60s
+    error: the old data of ensemble zk is being deleted, and is not gone yet: timed out after 60s
     hint: see what still uses it: kubectl describe pvc -l app.kubernetes.io/instance=zk -n default
     hint: then run the same command again
     ");

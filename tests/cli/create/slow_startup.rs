@@ -194,7 +194,7 @@ async fn a_missing_secret_is_named_also_before_the_pod_has_a_node() {
     let (_file, line) = with_volume(&json!({"name": "jaas", "secret": {"secretName": "zk-jaas"}}));
     let outcome = world.zk(&line).await;
     let why =
-        "cannot come up: server 2: its pod template names Secret zk-jaas, which does not exist\n";
+        "cannot come up; server 2: its pod template names Secret zk-jaas, which does not exist\n";
     assert!(outcome.failed().stderr.contains(why), "{outcome}");
     let secret = json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "zk-jaas"}});
     world

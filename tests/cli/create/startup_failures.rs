@@ -29,7 +29,7 @@ async fn an_image_that_cannot_be_pulled() {
     server 1: follower
     server 2: preparing: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
     server 3: follower
-    error: ensemble zk cannot come up: server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
+    error: ensemble zk cannot come up; server 2: image docker.io/library/zookeeper:3.9.7 cannot be pulled: not found
     hint: kubectl describe pod zk-server-2-0 -n default
     hint: what was created is kept; once the cause is fixed, run the same command again
     hint: or delete it, as no quorum of it was seen yet; disks and identity are kept: kubectl zk delete zk -n default
@@ -49,7 +49,7 @@ async fn a_pod_that_no_node_takes() {
     server 1: follower
     server 2: pending: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory
     server 3: follower
-    error: ensemble zk has no verified quorum yet: no server leads: server 2: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory: it was not done within 90s
+    error: ensemble zk has no verified quorum yet: no server leads; server 2: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (timed out after 90s)
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting
     ");
@@ -63,9 +63,9 @@ async fn a_quota_that_is_used_up() {
     insta::assert_snapshot!(world.zk("create zk").await.failed().stderr, @r#"
     ensemble/zk: 15 objects created
     server 1: follower
-    server 2: no pod: its pod cannot be created: pods "zk-server-2-0" is forbidden: exceeded quota: small
+    server 2: its pod cannot be created: pods "zk-server-2-0" is forbidden: exceeded quota: small
     server 3: follower
-    error: ensemble zk cannot come up: server 2: its pod cannot be created: pods "zk-server-2-0" is forbidden: exceeded quota: small
+    error: ensemble zk cannot come up; server 2: its pod cannot be created: pods "zk-server-2-0" is forbidden: exceeded quota: small
     hint: kubectl describe resourcequota small -n default
     hint: what was created is kept; once the cause is fixed, run the same command again
     hint: or delete it, as no quorum of it was seen yet; disks and identity are kept: kubectl zk delete zk -n default
@@ -84,7 +84,7 @@ async fn a_disk_of_another_ensemble() {
     server 1: follower
     server 2: crashed: it refuses to start: this disk belongs to another ensemble
     server 3: follower
-    error: ensemble zk cannot come up: server 2: it refuses to start: this disk belongs to another ensemble
+    error: ensemble zk cannot come up; server 2: it refuses to start: this disk belongs to another ensemble
     hint: kubectl logs zk-server-2-0 -n default
     hint: what was created is kept; once the cause is fixed, run the same command again
     hint: or delete it, as no quorum of it was seen yet; disks and identity are kept: kubectl zk delete zk -n default
@@ -106,7 +106,7 @@ async fn a_server_that_crashes_shows_the_end_of_its_log() {
     the end of the log of server 2:
     starting
     there is no server to join
-    error: ensemble zk cannot come up: server 2: it refuses to start: no membership
+    error: ensemble zk cannot come up; server 2: it refuses to start: no membership
     hint: kubectl logs zk-server-2-0 -n default
     hint: what was created is kept; once the cause is fixed, run the same command again
     hint: or delete it, as no quorum of it was seen yet; disks and identity are kept: kubectl zk delete zk -n default
@@ -138,7 +138,7 @@ async fn a_disk_that_is_not_to_be_had() {
     server 1: follower
     server 2: pending: its disk data-zk-server-2-0 is not available: storageclass.storage.k8s.io "fast" not found
     server 3: follower
-    error: ensemble zk cannot come up: server 2: its disk data-zk-server-2-0 is not available: storageclass.storage.k8s.io "fast" not found
+    error: ensemble zk cannot come up; server 2: its disk data-zk-server-2-0 is not available: storageclass.storage.k8s.io "fast" not found
     hint: kubectl describe pvc data-zk-server-2-0 -n default
     hint: what was created is kept; once the cause is fixed, run the same command again
     hint: or delete it, as no quorum of it was seen yet; disks and identity are kept: kubectl zk delete zk -n default
@@ -176,7 +176,7 @@ async fn the_deadline() {
     server 1: follower
     server 2: looking
     server 3: follower
-    error: ensemble zk has no verified quorum yet: no server leads: it was not done within 12s
+    error: ensemble zk has no verified quorum yet: no server leads: timed out after 12s
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting
     ");
@@ -193,9 +193,9 @@ async fn the_deadline_with_a_server_that_hangs() {
     insta::assert_snapshot!(outcome.stderr, @"
     ensemble/zk: 15 objects created
     server 1: follower
-    server 2: unreachable: it does not answer: no answer within 2s
+    server 2: unreachable: no answer within 2s
     server 3: follower
-    error: ensemble zk has no verified quorum yet: no server leads: server 2: it does not answer: no answer within 2s: it was not done within 9s
+    error: ensemble zk has no verified quorum yet: no server leads; server 2: no answer within 2s: timed out after 9s
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting
     ");

@@ -20,7 +20,7 @@ fn of_the_plugin() {
     --- stdout
     Create and run Apache ZooKeeper ensembles on Kubernetes
 
-    Create, change and delete ensembles:
+    Management commands:
       create              Create an ensemble
       scale               Change how many servers vote
       update              Change an ensemble
@@ -31,7 +31,7 @@ fn of_the_plugin() {
       clone               Create an ensemble with the data and the settings of another
       delete              Delete an ensemble
 
-    Inspect and use ensembles:
+    Inspection and client commands:
       status              Show the health of ensembles
       check               Check an ensemble
       logs                Print the logs of all servers

@@ -103,7 +103,7 @@ fn of_create() {
           --s3-endpoint <URL>
               The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given
           --allow-inexact
-              Accept a backup that is not exact: it mixes older and newer nodes, or may lack data
+              Accept a backup that is not exact: it mixes older and newer znodes, or may lack data
           --discard-data
               Throw away the data of a deleted ensemble of this name, and start over
           --dry-run[=<none|client|server>]

@@ -49,11 +49,11 @@ async fn nothing_is_touched_without_the_name_and_every_right() {
     });
     insta::assert_snapshot!(world.zk(&line("--yes").0).await.failed().stderr, @r"
     Warning: this replaces the data of ensemble zk in namespace default, context test:
-    the backup of zk at 2026-12-21T08:13:40Z has 4 nodes, as after transaction 0x100000002
-      /zookeeper: 3 nodes
-    the ensemble has 6 nodes, as after transaction 0x100000004, and 3 clients
-      /app: 3 nodes
-      /secret: an unknown number of nodes
+    the backup of zk at 2026-12-21T08:13:40Z has 4 znodes, as after transaction 0x100000002
+      /zookeeper: 3 znodes
+    the ensemble has 6 znodes, as after transaction 0x100000004, and 3 clients
+      /app: 3 znodes
+      /secret: an unknown number of znodes
     the ensemble is backed up to this machine first
     all servers stop, and all sessions end; server 1 keeps its old data aside, and the other disks are deleted
     ALL THAT IS NOT IN THE BACKUP IS LOST.

@@ -20,16 +20,16 @@ async fn what_is_missing_is_created_and_what_is_there_stays() {
     let world = World::with_zk().await;
     let line = format!("restore zk --from {from} --path /app/a");
     let outcome = world.zk(&line).await;
-    insta::assert_snapshot!(outcome.succeeded().stderr, @"ensemble/zk: nodes created: 2, overwritten: 0, left as they are: 0");
+    insta::assert_snapshot!(outcome.succeeded().stderr, @"ensemble/zk: znodes created: 2, overwritten: 0, left as they are: 0");
     assert_eq!(written(&world), ["create /app=hello\ncreate /app/a=you"]);
     let change = |tree: &mut Tree| drop(tree.data.insert("/app/a".to_owned(), "new".to_owned()));
     world.servers.tree(change);
     let again = world.zk(&line).await;
-    insta::assert_snapshot!(again.succeeded().stderr, @"ensemble/zk: nodes created: 0, overwritten: 0, left as they are: 2");
+    insta::assert_snapshot!(again.succeeded().stderr, @"ensemble/zk: znodes created: 0, overwritten: 0, left as they are: 2");
     let all = world
         .zk(&format!("restore zk --from {from} --path /"))
         .await;
-    insta::assert_snapshot!(all.succeeded().stderr, @"ensemble/zk: nodes created: 1, overwritten: 0, left as they are: 2");
+    insta::assert_snapshot!(all.succeeded().stderr, @"ensemble/zk: znodes created: 1, overwritten: 0, left as they are: 2");
     assert_eq!(written(&world)[1..], ["create /b="]);
     assert_eq!(world.api.changes(), "");
 }
@@ -48,7 +48,7 @@ async fn newer_data_is_overwritten_only_if_told_and_after_asking() {
     let overwrite = format!("{line} --overwrite");
     let asked = world.zk_answering("n\n", &overwrite).await;
     insta::assert_snapshot!(asked.failed().stderr, @r"
-    Overwrite the data of 2 nodes of ensemble zk in namespace default, context test, with older data? Access lists stay.
+    Overwrite the data of 2 znodes of ensemble zk in namespace default, context test, with older data? ACLs stay.
       (y/N): error: nothing was restored
     ");
     world.servers.tree(|tree| tree.ephemeral = Some("/app/a"));
@@ -57,7 +57,7 @@ async fn newer_data_is_overwritten_only_if_told_and_after_asking() {
     world.servers.tree(|tree| tree.ephemeral = None);
     world.zk(&format!("{line} --to /old")).await.succeeded();
     let done = world.zk(&format!("{overwrite} --yes")).await;
-    insta::assert_snapshot!(done.succeeded().stderr, @"ensemble/zk: nodes created: 0, overwritten: 2, left as they are: 0");
+    insta::assert_snapshot!(done.succeeded().stderr, @"ensemble/zk: znodes created: 0, overwritten: 2, left as they are: 0");
     let beside = "create /old=hello\ncreate /old/a=you";
     let over = "set /app=hello\nset /app/a=you";
     assert_eq!(written(&world), [beside, over]);
@@ -94,14 +94,14 @@ async fn what_stops_it() {
     let line = format!("restore zk --from {from} --path /app");
     said += &world.zk(&line).await.failed().stderr;
     insta::assert_snapshot!(said.replace(&from, "FILE"), @r#"
-    error: FILE has no node /nowhere to restore
-    hint: nodes that end with their session, and ZooKeeper's own, are never restored
+    error: FILE has no znode /nowhere to restore
+    hint: ephemeral znodes and ZooKeeper's own znodes are never restored
     error: /zookeeper/a is ZooKeeper's own: nothing is restored there
-    error: the node /x does not exist
+    error: the znode /x does not exist
     hint: create it: kubectl zk connection-string zk --chroot /x --create-chroot -n default
     error: ensemble "other" not found in namespace "default"
     hint: existing ensembles: zk
-    error: cannot restore node /app; what was restored before stays: the server answered NoAuth (-102): the node's access list does not allow it
+    error: cannot restore znode /app; what was restored before stays: the server answered NoAuth (-102): the znode's ACL does not allow it
     hint: the superuser may write it: its password is read with the right to get secrets, and servers learn a new one when they restart
     "#);
     let usage = world.zk(&format!("{line} --replicas 3")).await;

@@ -137,7 +137,7 @@ async fn what_others_have_changed() {
 async fn and_update_mends_it() {
     let world = changed().await;
     insta::assert_snapshot!(world.zk("update zk").await.succeeded().stderr, @"
-    apply 1 networkpolicy.networking.k8s.io, 2 service, 1 statefulset.apps
+    apply 1 networkpolicy, 2 services, 1 statefulset
     ensemble/zk updated
     ");
     assert_eq!(world.zk("diff zk").await.succeeded().stdout, "");

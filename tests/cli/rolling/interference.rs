@@ -35,7 +35,7 @@ async fn a_budget_that_lets_nobody_go() {
     (1 of 4) mark servers 1, 2 and 3 for a restart
     (2 of 4) restart server 2
       looking again: Error from server (TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget.
-    error: could not restart ensemble zk in time: Error from server (TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget.: it was not done within 10s
+    error: could not restart ensemble zk in time: Error from server (TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget.: timed out after 10s
     hint: kubectl zk status zk -n default
     hint: run the same command again to continue
     ");
@@ -104,15 +104,15 @@ async fn others_have_taken_the_names() {
         .fault(Trigger::Once(delete), ApiFault::Meanwhile(another));
     let outcome = world.zk("replace zk --id 2 --yes --timeout 20s").await;
     insta::assert_snapshot!(outcome.stderr, @"
-    server 2 (node node-2): it does not answer: connection refused; in sync, with all data: 1 and 3
+    server 2 (node node-2): connection refused; in sync, with all data: 1 and 3
       delete the disk and the pod of server 2
     delete the disk and the pod of server 2
       looking again: Error from server (Conflict): Precondition failed: UID in precondition
     server 1: leader
-    server 2: unreachable: it does not answer: connection refused
+    server 2: unreachable: connection refused
     server 3: follower
-    waiting: server 2 is not in sync with the leader yet: it does not answer: connection refused
-    error: could not replace server 2 of ensemble zk in time: server 2 is not in sync with the leader yet: it does not answer: connection refused: it was not done within 20s
+    waiting: server 2 is not in sync with the leader yet: connection refused
+    error: could not replace server 2 of ensemble zk in time: server 2 is not in sync with the leader yet: connection refused: timed out after 20s
     hint: kubectl zk status zk -n default
     hint: run the same command again to continue
     ");
@@ -141,8 +141,8 @@ async fn fields_of_others() {
     )
     .await;
     insta::assert_snapshot!(taken.succeeded().stderr, @r"
-    (1 of 5) write the intent: memory: 1Gi -> 2Gi, service.annotations.a/b: <none> -> c
-    (2 of 5) apply 1 service, 3 statefulset.apps
+    (1 of 5) save the settings: memory: 1Gi -> 2Gi, service.annotations.a/b: <none> -> c
+    (2 of 5) apply 1 service, 3 statefulsets
     (3 of 5) restart server 2
     (4 of 5) restart server 3
     (5 of 5) restart server 1, the leader
@@ -209,7 +209,7 @@ async fn the_intent_was_changed_while_it_rolls() {
     let before = pods(&world);
     let outcome = updated(&world, "--memory 2Gi").await;
     insta::assert_snapshot!(outcome.failed().stderr, @r"
-    (1 of 5) write the intent: memory: 1Gi -> 2Gi
+    (1 of 5) save the settings: memory: 1Gi -> 2Gi
     (2 of 5) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3
     (3 of 5) restart server 2
     server 1: leader

@@ -67,7 +67,7 @@ async fn another_server_is_down() {
     insta::assert_snapshot!(refused(&world, "restart zk --id 2").await, @"
     server 1: leader
     server 2: follower
-    server 3: unreachable: it does not answer: connection refused
+    server 3: unreachable: connection refused
     waiting: server 3 is not in sync, so no other server may be taken down: 2 of 3 voters are in sync, a majority is 2, no more may be lost
     error: cannot restart ensemble zk: server 3 is not in sync, so no other server may be taken down: 2 of 3 voters are in sync, a majority is 2, no more may be lost
     hint: kubectl zk status zk -n default
@@ -75,7 +75,7 @@ async fn another_server_is_down() {
     insta::assert_snapshot!(refused(&world, "replace zk --id 2 --yes").await, @"
     server 1: leader
     server 2: follower
-    server 3: unreachable: it does not answer: connection refused
+    server 3: unreachable: connection refused
     waiting: without server 2 there is no majority in sync: 1 of 3 voters are in sync, a majority is 2, there is no quorum
     error: cannot replace server 2 of ensemble zk: without server 2 there is no majority in sync: 1 of 3 voters are in sync, a majority is 2, there is no quorum
     hint: kubectl zk status zk -n default
@@ -130,15 +130,15 @@ async fn no_quorum() {
         .servers
         .set_behaviour(2, Behaviour::Electing(usize::MAX));
     insta::assert_snapshot!(refused(&world, "replace zk --id 1 --yes").await, @"
-    server 1: unreachable: it does not answer: connection refused
+    server 1: unreachable: connection refused
     server 2: looking
-    server 3: unreachable: it does not answer: connection refused
+    server 3: unreachable: connection refused
     waiting: the ensemble has no quorum: no server leads
     error: cannot replace server 1 of ensemble zk: the ensemble has no quorum: no server leads
     hint: kubectl zk status zk -n default
     ");
     insta::assert_snapshot!(refused(&world, "restart zk --dry-run").await, @"
-    error: cannot tell what would be done to ensemble zk: server 1 is not in sync under the ensemble's member list: it does not answer: connection refused
+    error: cannot tell what would be done to ensemble zk: server 1 is not in sync under the ensemble's member list: connection refused
     hint: kubectl zk status zk -n default
     ");
 }
@@ -151,7 +151,7 @@ async fn a_silent_server_that_follows() {
     insta::assert_snapshot!(refused(&world, "replace zk --id 3 --yes").await, @"
     server 1: leader
     server 2: follower
-    server 3: unreachable: it does not answer: no answer within 3s
+    server 3: unreachable: no answer within 3s
     waiting: server 3 cannot be asked, but the leader counts it as in sync: its node's kubelet does not answer, but the server runs
     error: cannot replace server 3 of ensemble zk: server 3 cannot be asked, but the leader counts it as in sync: its node's kubelet does not answer, but the server runs
     hint: kubectl zk status zk -n default
@@ -287,7 +287,7 @@ async fn no_time_at_all() {
     }
     let outcome = world.zk("restart zk --timeout 1s").await;
     insta::assert_snapshot!(outcome.stderr, @r"
-    error: could not restart ensemble zk in time: it was not done within 1s
+    error: could not restart ensemble zk in time: timed out after 1s
     hint: kubectl zk status zk -n default
     hint: run the same command again to continue
     ");

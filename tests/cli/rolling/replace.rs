@@ -83,7 +83,7 @@ async fn no_is_no() {
     exit 1
     --- stdout
     --- stderr
-    server 2 (node node-2): it does not answer: connection refused; in sync, with all data: 1 and 3
+    server 2 (node node-2): connection refused; in sync, with all data: 1 and 3
       delete the disk and the pod of server 2
     error: cannot ask for confirmation without a terminal; pass --yes to go ahead
     ");
@@ -148,7 +148,7 @@ async fn a_node_that_is_gone() {
     world.servers.set_behaviour(3, Behaviour::Hangs);
     world.api.store(|store| store.lose_node("node-3"));
     insta::assert_snapshot!(world.zk("replace zk --id 3 --yes").await.succeeded().stderr, @"
-    server 3 (node node-3): it does not answer: no answer within 3s; node node-3 is not ready: Kubelet stopped posting node status; in sync, with all data: 1 and 2
+    server 3 (node node-3): no answer within 3s; node node-3 is not ready: Kubelet stopped posting node status; in sync, with all data: 1 and 2
       delete the disk and the pod of server 3, without waiting for its node
     delete the disk and the pod of server 3, without waiting for its node
     ensemble/zk server 3 replaced
@@ -186,13 +186,13 @@ async fn a_pod_that_does_not_end() {
         };
     });
     insta::assert_snapshot!(world.zk("replace zk --id 2 --yes").await.succeeded().stderr, @"
-    server 2 (node node-2): it does not answer: connection refused; in sync, with all data: 1 and 3
+    server 2 (node node-2): connection refused; in sync, with all data: 1 and 3
       delete the disk and the pod of server 2
     delete the disk and the pod of server 2
     server 1: leader
     server 2: stopping
     server 3: follower
-    waiting: the pods of server 2 are stopping
+    waiting: the pod of server 2 is stopping
     server 2: preparing: node node-2 has not created its container yet
     waiting: server 2 is not in sync with the leader yet: node node-2 has not created its container yet
     ensemble/zk server 2 replaced
@@ -212,14 +212,14 @@ async fn run_again_it_goes_on() {
     exit 124
     --- stdout
     --- stderr
-    server 2 (node node-2): it does not answer: connection refused; in sync, with all data: 1 and 3
+    server 2 (node node-2): connection refused; in sync, with all data: 1 and 3
       delete the disk and the pod of server 2
     delete the disk and the pod of server 2
     server 1: leader
     server 2: preparing: node node-2 has not created its container yet
     server 3: follower
     waiting: server 2 is not in sync with the leader yet: node node-2 has not created its container yet
-    error: could not replace server 2 of ensemble zk in time: server 2 is not in sync with the leader yet: node node-2 has not created its container yet: it was not done within 20s
+    error: could not replace server 2 of ensemble zk in time: server 2 is not in sync with the leader yet: node node-2 has not created its container yet: timed out after 20s
     hint: kubectl zk status zk -n default
     hint: run the same command again to continue
     ");
@@ -253,7 +253,7 @@ async fn it_does_not_come_back() {
     exit 1
     --- stdout
     --- stderr
-    server 2 (node node-2): it does not answer: connection refused; in sync, with all data: 1 and 3
+    server 2 (node node-2): connection refused; in sync, with all data: 1 and 3
       delete the disk and the pod of server 2
     delete the disk and the pod of server 2
     server 1: leader

@@ -184,13 +184,13 @@ async fn everything_takes_its_time() {
     waiting: the StatefulSet controller has not seen the newest template of server 1 yet
     (2 of 3) restart server 2
     server 2: stopping
-    waiting: the pods of server 2 are stopping
+    waiting: the pod of server 2 is stopping
     server 2: preparing: node node-2 has not created its container yet
     waiting: server 2 is not in sync under the ensemble's member list: node node-2 has not created its container yet
     (3 of 3) restart server 1, the leader
     server 1: stopping
     server 2: follower
-    waiting: the pods of server 1 are stopping
+    waiting: the pod of server 1 is stopping
     server 1: preparing: node node-1 has not created its container yet
     waiting: server 1 is not in sync under the ensemble's member list: node node-1 has not created its container yet
     ensemble/zk restarted

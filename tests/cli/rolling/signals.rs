@@ -30,7 +30,7 @@ async fn they_lose_nothing() {
     let server = listen(&world.api);
     let (code, said) = ended_by("-INT", &server);
     insta::assert_snapshot!(said, @"
-    waiting: server 1 is not in sync under the ensemble's member list: it does not answer: no running pod
+    waiting: server 1 is not in sync under the ensemble's member list: no running pod
     error: interrupted
     hint: nothing is lost: run the same command again to continue
     hint: kubectl zk status zk -n default

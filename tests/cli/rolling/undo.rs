@@ -28,8 +28,8 @@ async fn an_image_that_cannot_be_pulled() {
     exit 1
     --- stdout
     --- stderr
-    (1 of 5) write the intent: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.55
-    (2 of 5) apply 1 poddisruptionbudget.policy, 7 service, 3 statefulset.apps
+    (1 of 5) save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.55
+    (2 of 5) apply 1 poddisruptionbudget, 7 services, 3 statefulsets
     (3 of 5) restart server 2
     server 1: leader
     server 2: preparing: image zookeeper:3.9.55 cannot be pulled: it is not found
@@ -44,8 +44,8 @@ async fn an_image_that_cannot_be_pulled() {
     let stuck = pods(&world);
     let back = updated(&world, "--undo").await;
     insta::assert_snapshot!(said(&back), @r"
-    (1 of 3) write the intent: image: zookeeper:3.9.55 -> docker.io/library/zookeeper:3.9.7
-    (2 of 3) apply 1 poddisruptionbudget.policy, 7 service, 3 statefulset.apps
+    (1 of 3) save the settings: image: zookeeper:3.9.55 -> docker.io/library/zookeeper:3.9.7
+    (2 of 3) apply 1 poddisruptionbudget, 7 services, 3 statefulsets
     (3 of 3) restart server 2, which is not serving
     ensemble/zk rolled back
     ");
@@ -127,8 +127,8 @@ async fn releases_that_deserve_a_word() {
     insta::assert_snapshot!(without_hash(&outcome.to_string()), @"
     exit 0
     --- stdout
-    write the intent: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.3
-    apply 1 poddisruptionbudget.policy, 7 service, 3 statefulset.apps
+    save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.3
+    apply 1 poddisruptionbudget, 7 services, 3 statefulsets
     restart server 2
     restart server 3
     restart server 1, the leader
@@ -166,8 +166,8 @@ async fn what_deserves_a_word() {
     insta::assert_snapshot!(said(&outcome), @r"
     Warning: a NodePort Service opens the ensemble to everyone who can reach it, and ZooKeeper does not authenticate clients: restrict it with --load-balancer-source-range or a firewall
     Warning: ZooKeeper 3.9 documents no setting my.own: it will be set as the system property zookeeper.my.own
-    (1 of 5) write the intent: config[my.own]: <none> -> 1, service.type: ClusterIP -> NodePort
-    (2 of 5) apply 1 service, 1 configmap, 3 statefulset.apps
+    (1 of 5) save the settings: config[my.own]: <none> -> 1, service.type: ClusterIP -> NodePort
+    (2 of 5) apply 1 service, 1 configmap, 3 statefulsets
     (3 of 5) restart server 2
     (4 of 5) restart server 3
     (5 of 5) restart server 1, the leader

@@ -39,8 +39,8 @@ async fn image() {
     2        follower   serving   zk-server-2-0   node-2   0     1         3.7ms     3d1h
     3        follower   serving   zk-server-3-0   node-3   0     1         3.7ms     3d1h
     --- stderr
-    (1 of 5) write the intent: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.7-jre-17
-    (2 of 5) apply 1 poddisruptionbudget.policy, 7 service, 3 statefulset.apps
+    (1 of 5) save the settings: image: docker.io/library/zookeeper:3.9.7 -> zookeeper:3.9.7-jre-17
+    (2 of 5) apply 1 poddisruptionbudget, 7 services, 3 statefulsets
     (3 of 5) restart server 2
     (4 of 5) restart server 3
     (5 of 5) restart server 1, the leader
@@ -93,8 +93,8 @@ async fn dry_run() {
     insta::assert_snapshot!(without_hash(&outcome.to_string()), @"
     exit 0
     --- stdout
-    write the intent: config.tickTime: <none> -> 3000, memory: 1Gi -> 2Gi
-    apply 1 configmap, 3 statefulset.apps
+    save the settings: config.tickTime: <none> -> 3000, memory: 1Gi -> 2Gi
+    apply 1 configmap, 3 statefulsets
     restart server 2
     restart server 3
     restart server 1, the leader
@@ -131,7 +131,7 @@ async fn as_json() {
                     "memory: 1Gi -> 2Gi",
                     "storage.claim.size: 8Gi -> 9Gi"
                 ],
-                "what": "write the intent: memory: 1Gi -> 2Gi, storage.claim.size: 8Gi -> 9Gi"
+                "what": "save the settings: memory: 1Gi -> 2Gi, storage.claim.size: 8Gi -> 9Gi"
             },
             {
                 "action": "grow",
@@ -169,8 +169,8 @@ async fn settings() {
     let world = ensemble(3, 0).await;
     let set = updated(&world, "--config tickTime=3000 --config syncLimit=8").await;
     insta::assert_snapshot!(said(&set), @r"
-    (1 of 5) write the intent: config.syncLimit: <none> -> 8, config.tickTime: <none> -> 3000
-    (2 of 5) apply 1 configmap, 3 statefulset.apps
+    (1 of 5) save the settings: config.syncLimit: <none> -> 8, config.tickTime: <none> -> 3000
+    (2 of 5) apply 1 configmap, 3 statefulsets
     (3 of 5) restart server 2
     (4 of 5) restart server 3
     (5 of 5) restart server 1, the leader
@@ -183,8 +183,8 @@ async fn settings() {
     assert!(end.starts_with("patch configmaps/zk "), "{end}");
     let removed = updated(&world, "--config syncLimit-").await;
     insta::assert_snapshot!(said(&removed), @r"
-    (1 of 5) write the intent: config.syncLimit: 8 -> <none>
-    (2 of 5) apply 1 configmap, 3 statefulset.apps
+    (1 of 5) save the settings: config.syncLimit: 8 -> <none>
+    (2 of 5) apply 1 configmap, 3 statefulsets
     (3 of 5) restart server 2
     (4 of 5) restart server 3
     (5 of 5) restart server 1, the leader
@@ -194,8 +194,8 @@ async fn settings() {
     assert!(!kept(&world, "ensemble.json").contains("syncLimit"));
     let unset = updated(&world, "--unset config").await;
     insta::assert_snapshot!(said(&unset), @"
-    (1 of 5) write the intent: config.tickTime: 3000 -> <none>
-    (2 of 5) apply 1 configmap, 3 statefulset.apps
+    (1 of 5) save the settings: config.tickTime: 3000 -> <none>
+    (2 of 5) apply 1 configmap, 3 statefulsets
     (3 of 5) restart server 2
     (4 of 5) restart server 3
     (5 of 5) restart server 1, the leader
@@ -229,7 +229,7 @@ async fn while_a_server_is_down() {
     let before = pods(&world);
     let rolled = updated(&world, "--memory 2Gi").await;
     insta::assert_snapshot!(said(&rolled), @r"
-    (1 of 5) write the intent: memory: 1Gi -> 2Gi
+    (1 of 5) save the settings: memory: 1Gi -> 2Gi
     (2 of 5) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3
     (3 of 5) restart server 3, which is not serving
     (4 of 5) restart server 2

@@ -15,14 +15,14 @@ async fn what_restarts_nobody() {
     let there = "--service-annotation a/b=c --network-policy --service-type LoadBalancer --load-balancer-source-range 10.0.0.0/8";
     let there = updated(&world, there).await;
     insta::assert_snapshot!(said(&there), @r#"
-    (1 of 2) write the intent: networkPolicy: <none> -> true, service.annotations.a/b: <none> -> c, service.sourceRanges: <none> -> ["10.0.0.0/8"], service.type: ClusterIP -> LoadBalancer
+    (1 of 2) save the settings: networkPolicy: <none> -> true, service.annotations.a/b: <none> -> c, service.sourceRanges: <none> -> ["10.0.0.0/8"], service.type: ClusterIP -> LoadBalancer
     (2 of 2) apply networkpolicy.networking.k8s.io/zk, service/zk-client
     ensemble/zk updated
     "#);
     let back = "--unset service-type --unset load-balancer-source-range --service-annotation a/b- --network-policy=false";
     let back = updated(&world, back).await;
     insta::assert_snapshot!(said(&back), @r#"
-    (1 of 2) write the intent: networkPolicy: true -> <none>, service.annotations.a/b: c -> <none>, service.sourceRanges: ["10.0.0.0/8"] -> <none>, service.type: LoadBalancer -> ClusterIP
+    (1 of 2) save the settings: networkPolicy: true -> <none>, service.annotations.a/b: c -> <none>, service.sourceRanges: ["10.0.0.0/8"] -> <none>, service.type: LoadBalancer -> ClusterIP
     (2 of 2) apply networkpolicy.networking.k8s.io/zk, service/zk-client
     ensemble/zk updated
     "#);
@@ -67,7 +67,7 @@ async fn larger_disks() {
     world.api.reset();
     let outcome = updated(&world, "--storage 16Gi").await;
     insta::assert_snapshot!(said(&outcome), @r"
-    (1 of 3) write the intent: storage.claim.size: 8Gi -> 16Gi
+    (1 of 3) save the settings: storage.claim.size: 8Gi -> 16Gi
     (2 of 3) grow the disks of servers 1, 2 and 3 to 16Gi
     (3 of 3) apply statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3
       looking again: statefulset.apps/zk-server-1, statefulset.apps/zk-server-2, statefulset.apps/zk-server-3 is deleted first, and then recreated

@@ -8,6 +8,7 @@ async fn down_with_the_disks() {
     let world = ensemble(3, 0).await;
     let outcome = scaled(&world, "--replicas 1 --delete-data").await;
     insta::assert_snapshot!(outcome.succeeded().stderr, @r"
+    planned steps:
       set the goal: 1 voter
       reconfigure: servers 2 and 3 leave
       commit a write under the new member list

@@ -100,7 +100,7 @@ async fn what_the_servers_refuse() {
     (2 of 5) set the disruption budget: 4 of 5 servers must be there
     (3 of 5) start servers 4 and 5 without a vote
     (4 of 5) reconfigure: servers 4 and 5 vote
-    error: the members of ensemble zk cannot be changed: server 1: the server answered NoAuth (-102): the node's access list does not allow it
+    error: the members of ensemble zk cannot be changed: server 1: the server answered NoAuth (-102): the znode's ACL does not allow it
     hint: the servers do not accept the password in Secret zk-identity: was it recreated? Servers learn a new password only when they restart
     hint: kubectl zk restart zk -n default
     ");
@@ -183,7 +183,7 @@ async fn half_done() {
     insta::assert_snapshot!(late.stderr.lines().rev().take(5).collect::<Vec<_>>().join("\n"), @r"
     hint: run the same command again to continue
     hint: kubectl zk status zk -n default
-    error: could not change the members of ensemble zk in time: server 1: the server answered ReconfigInProgress (-14): another reconfiguration is under way: it was not done within 20s
+    error: could not change the members of ensemble zk in time: server 1: the server answered ReconfigInProgress (-14): another reconfiguration is under way: timed out after 20s
       looking again: server 1: the server answered ReconfigInProgress (-14): another reconfiguration is under way
     (4 of 5) reconfigure: servers 4 and 5 vote
     ");

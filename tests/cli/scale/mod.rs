@@ -97,6 +97,7 @@ async fn down() {
 
     info: the disks of servers 4 and 5, which were removed, are kept for when they return
     --- stderr
+    planned steps:
       set the goal: 3 voters
       reconfigure: servers 4 and 5 leave
       commit a write under the new member list

@@ -24,7 +24,7 @@ async fn a_server_that_stays_is_away() {
     });
     insta::assert_snapshot!(refused(&world, "--replicas 3").await, @"
     server 1: leader
-    server 2: unreachable: it does not answer: connection refused
+    server 2: unreachable: connection refused
     server 3: follower
     server 4: follower
     server 5: follower
@@ -41,8 +41,8 @@ async fn no_quorum() {
         world.servers.set_behaviour(id, Behaviour::Refuses);
     }
     insta::assert_snapshot!(refused(&world, "--replicas 5").await, @"
-    server 1: unreachable: it does not answer: connection refused
-    server 2: unreachable: it does not answer: connection refused
+    server 1: unreachable: connection refused
+    server 2: unreachable: connection refused
     server 3: follower
     waiting: the ensemble has no quorum: no server leads
     error: cannot change the members of ensemble zk: the ensemble has no quorum: no server leads
@@ -99,6 +99,7 @@ async fn nobody_says_yes() {
     exit 1
     --- stdout
     --- stderr
+    planned steps:
       set the goal: 1 voter
       reconfigure: servers 2 and 3 leave
       commit a write under the new member list
@@ -111,6 +112,7 @@ async fn nobody_says_yes() {
     exit 1
     --- stdout
     --- stderr
+    planned steps:
       set the goal: 1 voter
       reconfigure: servers 2 and 3 leave
       commit a write under the new member list

@@ -47,7 +47,7 @@ async fn no_column_is_left_out() {
     2        8Gi
     3        8Gi
 
-    warning: server 3: it does not answer: connection refused
+    warning: server 3: connection refused
       kubectl describe pod zk-server-3-0 -n default
     info: servers 1, 2 and 3 are on the same node
           ip-10-0-12-34.eu-central-1.compute.internal: they would fail together, and

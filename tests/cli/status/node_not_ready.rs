@@ -16,7 +16,7 @@ async fn a_node_that_is_not_ready_is_told() {
     world.api.store(|store| store.put("nodes", "", node));
     let told = world.zk("status zk").await.succeeded().stdout.clone();
     insta::assert_snapshot!(told.split_once("\n\nwarning").unwrap().1, @"
-    : server 3: it does not answer: no answer within 3s; node node-3 is not ready: Kubelet stopped posting node status
+    : server 3: no answer within 3s; node node-3 is not ready: Kubelet stopped posting node status
       kubectl describe node node-3 -n default
     ");
     // Most users may not read nodes, so that is not reported.
@@ -25,7 +25,7 @@ async fn a_node_that_is_not_ready_is_told() {
         .fault(Trigger::Always("get nodes"), ApiFault::Forbidden);
     let told = world.zk("status zk").await.succeeded().stdout.clone();
     insta::assert_snapshot!(told.split_once("\n\nwarning").unwrap().1, @"
-    : server 3: it does not answer: no answer within 3s
+    : server 3: no answer within 3s
       kubectl describe pod zk-server-3-0 -n default
     ");
 }

@@ -56,7 +56,7 @@ async fn a_server_is_down() {
     2        leader     serving       zk-server-2-0   node-2   0     1         11.0ms    3d1h
     3        -          unreachable   zk-server-3-0   node-3   -     -         -         3d1h
 
-    warning: server 3: it does not answer: connection refused
+    warning: server 3: connection refused
       kubectl describe pod zk-server-3-0 -n default
     ");
     pod(
@@ -108,9 +108,9 @@ async fn no_quorum() {
 
     warning: server 1: it is running and looking for a quorum
       kubectl logs zk-server-1-0 -n default
-    warning: server 2: it does not answer: connection refused
+    warning: server 2: connection refused
       kubectl describe pod zk-server-2-0 -n default
-    warning: server 3: it does not answer: the server closed the connection without an answer
+    warning: server 3: the server closed the connection without an answer
       kubectl describe pod zk-server-3-0 -n default
     ");
 }
@@ -129,7 +129,7 @@ async fn a_server_hangs() {
     2        leader     serving       zk-server-2-0   node-2   0     1         11.0ms    3d1h
     3        follower   serving       zk-server-3-0   node-3   0     1         3.7ms     3d1h
 
-    warning: server 1: it does not answer: no answer within 3s
+    warning: server 1: no answer within 3s
       kubectl describe pod zk-server-1-0 -n default
     ");
     assert_eq!(began.elapsed().as_secs(), 3);

@@ -34,8 +34,8 @@ async fn it_says_what_was_missing_and_changes_nothing() {
     --- stderr
     server 1: follower
     server 2: leader
-    server 3: unreachable: it does not answer: connection refused
-    error: ensemble zk is not healthy: degraded · leader 2 · 2 of 3 voters in sync · survives no further failure: it was not done within 9s
+    server 3: unreachable: connection refused
+    error: ensemble zk is not healthy: degraded · leader 2 · 2 of 3 voters in sync · survives no further failure: timed out after 9s
     hint: kubectl zk status zk -n default
     ");
     let log = world.api.log();

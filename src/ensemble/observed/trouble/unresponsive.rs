@@ -13,7 +13,7 @@ impl Member {
     /// A server is hung if its node reports no problem, but it neither responds nor follows the
     /// leader. Only a restart fixes that.
     pub(super) fn diagnose_unresponsive(&self, pod: &Pod, seen: &Observed, why: &str) -> Trouble {
-        let what = format!("it does not answer: {why}");
+        let what = why.to_owned();
         if matches!(self.probe, Probe::UsedUp(_)) && !seen.is_uncounted_by_leader(self.id) {
             let (name, namespace) = (&seen.name, &seen.namespace);
             let lift = format!(

@@ -28,7 +28,7 @@ fn servers() {
     assert_eq!(
         down,
         [
-            "server-down: server 3: it does not answer: connection refused [kubectl describe pod zk-server-3-0 -n default]"
+            "server-down: server 3: connection refused [kubectl describe pod zk-server-3-0 -n default]"
         ]
     );
     check(

@@ -115,7 +115,7 @@ fn whoever_ends_ends_first() {
         let pod = seen.members.get_mut(&id(3)).unwrap().pod.as_mut();
         pod.unwrap().deleting = true;
     };
-    let text = "the pods of server 3 are stopping";
+    let text = "the pod of server 3 is stopping";
     assert_eq!(waits(after(&world, ends)).to_string(), text);
     let other = first_decision(&restart_of(&[1]), &world, ends);
     assert_eq!(waits(other).to_string(), text);

@@ -84,10 +84,10 @@ fn without_a_chroot() {
     --
     zookeeper:
       hosts: ["zk-client.prod.svc:2181"]
-    note: for patroni.yaml; Patroni keeps its nodes below its namespace, /service by default
+    note: for patroni.yaml; Patroni keeps its znodes below its namespace, /service by default
     --
     druid.zk.service.host=zk-client.prod.svc:2181
-    note: for common.runtime.properties; Druid keeps its nodes below its base path, /druid by default
+    note: for common.runtime.properties; Druid keeps its znodes below its base path, /druid by default
     --
     spec:
       zookeeperRef:
@@ -104,7 +104,7 @@ fn several_servers_and_a_chroot() {
     note: for server.properties of Kafka 3 and older: Kafka 4 runs without ZooKeeper
     --
     ZK_HOST="a:2181,b:2181/x/y"
-    note: for solr.in.sh; Solr does not create the node /x/y: --create-chroot does, or solr zk mkroot /x/y
+    note: for solr.in.sh; Solr does not create the znode /x/y: --create-chroot does, or solr zk mkroot /x/y
     --
     <property>
       <name>hbase.zookeeper.quorum</name>
@@ -118,7 +118,7 @@ fn several_servers_and_a_chroot() {
       <name>zookeeper.znode.parent</name>
       <value>/x/y</value>
     </property>
-    note: for hbase-site.xml: the hosts have no ports there, and the chroot is HBase's parent node
+    note: for hbase-site.xml: the hosts have no ports there, and the chroot is HBase's parent znode
     --
     <clickhouse>
         <zookeeper>
@@ -133,7 +133,7 @@ fn several_servers_and_a_chroot() {
             <root>/x/y</root>
         </zookeeper>
     </clickhouse>
-    note: for a file in config.d; ClickHouse takes the chroot as <root> and does not create the node /x/y: --create-chroot does
+    note: for a file in config.d; ClickHouse takes the chroot as <root> and does not create the znode /x/y: --create-chroot does
     --
     spring.cloud.zookeeper.connect-string=a:2181,b:2181/x/y
     note: for application.properties
@@ -146,11 +146,11 @@ fn several_servers_and_a_chroot() {
     ZOOKEEPER_CLIENT_PORT=2181
     --
     pinot.zk.server=a:2181,b:2181/x/y
-    note: for the configuration file of every Pinot component; Pinot does not create the node /x/y: --create-chroot does
+    note: for the configuration file of every Pinot component; Pinot does not create the znode /x/y: --create-chroot does
     --
     metadataStoreUrl=zk:a:2181,b:2181/x/y
     configurationMetadataStoreUrl=zk:a:2181,b:2181/x/y
-    note: for broker.conf; pulsar initialize-cluster-metadata takes the same URL, and creates the node /x/y
+    note: for broker.conf; pulsar initialize-cluster-metadata takes the same URL, and creates the znode /x/y
     --
     namespace: "/x/y"
     zookeeper:
@@ -167,7 +167,7 @@ fn several_servers_and_a_chroot() {
         connectionInfo:
           internalConnectionString: "a:2181,b:2181"
           chroot: "/x/y"
-    note: for a SolrCloud object; the operator creates the node /x/y
+    note: for a SolrCloud object; the operator creates the znode /x/y
     "#);
 }
 
@@ -178,7 +178,7 @@ fn ipv6_and_what_must_be_quoted() {
     note: for server.properties of Kafka 3 and older: Kafka 4 runs without ZooKeeper
     --
     ZK_HOST="[fd00::1]:31000/a b\$(id)\`'\"\\é<&>"
-    note: for solr.in.sh; Solr does not create the node /a b$(id)`'"\é<&>: --create-chroot does, or solr zk mkroot '/a b$(id)`'\''"\é<&>'
+    note: for solr.in.sh; Solr does not create the znode /a b$(id)`'"\é<&>: --create-chroot does, or solr zk mkroot '/a b$(id)`'\''"\é<&>'
     --
     error: HBase takes hosts without ports, and cannot recognise an IPv6 address among them: [fd00::1]:31000
     --
@@ -191,7 +191,7 @@ fn ipv6_and_what_must_be_quoted() {
             <root>/a b$(id)`'"\é&lt;&amp;&gt;</root>
         </zookeeper>
     </clickhouse>
-    note: for a file in config.d; ClickHouse takes the chroot as <root> and does not create the node /a b$(id)`'"\é<&>: --create-chroot does
+    note: for a file in config.d; ClickHouse takes the chroot as <root> and does not create the znode /a b$(id)`'"\é<&>: --create-chroot does
     --
     spring.cloud.zookeeper.connect-string=[fd00::1]:31000/a b$(id)`'"\\\u00e9<&>
     note: for application.properties
@@ -204,11 +204,11 @@ fn ipv6_and_what_must_be_quoted() {
     ZOOKEEPER_CLIENT_PORT=31000
     --
     pinot.zk.server=[fd00::1]:31000/a b$(id)`'"\\\u00e9<&>
-    note: for the configuration file of every Pinot component; Pinot does not create the node /a b$(id)`'"\é<&>: --create-chroot does
+    note: for the configuration file of every Pinot component; Pinot does not create the znode /a b$(id)`'"\é<&>: --create-chroot does
     --
     metadataStoreUrl=zk:[fd00::1]:31000/a b$(id)`'"\\\u00e9<&>
     configurationMetadataStoreUrl=zk:[fd00::1]:31000/a b$(id)`'"\\\u00e9<&>
-    note: for broker.conf; pulsar initialize-cluster-metadata takes the same URL, and creates the node /a b$(id)`'"\é<&>
+    note: for broker.conf; pulsar initialize-cluster-metadata takes the same URL, and creates the znode /a b$(id)`'"\é<&>
     --
     namespace: "/a b$(id)`'\"\\é<&>"
     zookeeper:
@@ -225,7 +225,7 @@ fn ipv6_and_what_must_be_quoted() {
         connectionInfo:
           internalConnectionString: "[fd00::1]:31000"
           chroot: "/a b$(id)`'\"\\é<&>"
-    note: for a SolrCloud object; the operator creates the node /a b$(id)`'"\é<&>
+    note: for a SolrCloud object; the operator creates the znode /a b$(id)`'"\é<&>
     "#);
 }
 

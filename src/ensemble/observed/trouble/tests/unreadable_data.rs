@@ -66,7 +66,7 @@ fn damaged_data_is_told_between_two_crashes_too() {
         trouble(&member, 100).unwrap().what
     };
     assert_eq!(between(95), "its data is damaged: CRC check failed");
-    assert_eq!(between(50), "it does not answer: connection refused");
+    assert_eq!(between(50), "connection refused");
 }
 
 #[test]

@@ -15,7 +15,7 @@ fn a_silent_server_on_a_node_that_is_not_ready() {
         ..Pod::default()
     });
     member.probe = Probe::Unreachable("no answer in time".to_owned());
-    let what = "it does not answer: no answer in time; node n1 is not ready: Kubelet stopped posting node status";
+    let what = "no answer in time; node n1 is not ready: Kubelet stopped posting node status";
     check(&member, 0, what, false);
     let fix = trouble(&member, 0).unwrap().fix;
     assert_eq!(fix.as_deref(), Some("kubectl describe node n1"));
@@ -50,7 +50,7 @@ fn the_limit_is_not_lifted_without_a_leader_that_answers() {
 
 #[test]
 fn a_server_hangs_if_the_leader_has_lost_it_and_its_node_is_well() {
-    let hangs = "it does not answer: no answer within 3s, and the leader does not count it as a follower in sync";
+    let hangs = "no answer within 3s, and the leader does not count it as a follower in sync";
     let restart = Some("kubectl zk restart zk --id 3".to_owned());
     let hangs = (hangs.to_owned(), restart);
     assert_eq!(diagnose_last_server(1, |_| ()), hangs);
@@ -63,7 +63,7 @@ fn a_server_hangs_if_the_leader_has_lost_it_and_its_node_is_well() {
         hangs,
         "its node has seen it, too"
     );
-    let silent = "it does not answer: no answer within 3s".to_owned();
+    let silent = "no answer within 3s".to_owned();
     let describe = Some("kubectl describe pod zk-server-3-0".to_owned());
     let unknown = (silent, describe);
     assert_eq!(diagnose_last_server(2, |_| ()), unknown, "it follows");
@@ -144,7 +144,7 @@ fn a_server_that_has_just_started_is_not_restarted_while_it_may_load() {
             (pod.running_since, pod.unready_since) = (Some(since), Some(690));
         })
     };
-    let loads = "it does not answer: no answer within 3s; it may still be loading its data";
+    let loads = "no answer within 3s; it may still be loading its data";
     assert_eq!(started(701).0, loads);
     assert_eq!(started(700).1.unwrap(), "kubectl zk restart zk --id 3");
 }

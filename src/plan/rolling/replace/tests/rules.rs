@@ -189,7 +189,7 @@ fn nothing_is_emptied_twice() {
     assert_eq!(plan.advance(&mut world), None);
     assert_eq!(
         waits(plan.decide(&world)).to_string(),
-        "the pods of server 3 are stopping"
+        "the pod of server 3 is stopping"
     );
     world.tick();
     world.crash(ids(&[1, 2]));

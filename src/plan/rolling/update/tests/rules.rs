@@ -54,7 +54,7 @@ fn each_step_comes_once_and_in_its_order() {
         told,
         [
             "create the seal",
-            "write the intent: image: zookeeper:3.9.4 -> zookeeper:3.9.5",
+            "save the settings: image: zookeeper:3.9.4 -> zookeeper:3.9.5",
             "grow the disks of servers 1, 2 and 3 to 20Gi",
             "apply statefulset/1, statefulset/2, statefulset/3",
             "restart server 2",
