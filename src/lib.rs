@@ -1,33 +1,40 @@
 //! kubectl-zk: create and run Apache ZooKeeper ensembles on Kubernetes, without an operator.
 //!
-//! The cluster itself is the only state: every verb *looks*, *decides*, *acts*, and looks again. Interrupt it anywhere and
-//! run it again. The modules are floors; each depends only on those below, and says at its head what it must not know
-//! (`tests/layers` holds them to it):
+//! The cluster holds the only state. Every verb observes, decides, acts and observes again, so an
+//! interrupted command can be run again. Each module depends only on the layers below it, which
+//! `tests/layers` enforces:
 //!
-//! | floor | module | what it is |
-//! |---|---|---|
-//! | 11 | [`cli`] | argv: reads the command line, dispatches, completes |
-//! | 10 | [`verbs`] | one verb per file or folder: look, decide, show or ask, do; no verb names another |
-//! | 9 | [`backup`] | captures an ensemble's data, writes the archive, and reads data in any form |
-//! | 8 | [`engine`] | what verbs share: find the ensemble, take the turn, drive a plan, wait for a quorum |
-//! | 7 | [`flags`] | parts of the command line that several verbs have |
-//! | 6 | [`error`] | what a command fails with: kind, causes, hints, exit code |
-//! | 5 | [`view`] | the output: frozen, versioned shapes |
-//! | 4 | [`ui`] | the only module that prints; knows no ensemble |
-//! | 3 | [`poll`] | waits for a condition, the deadline, or a signal |
-//! | 2 | [`cluster`] | the only module that knows `kube` and the network, in six rooms: `fault`, `access`, `bucket`, `server`, `observe`, `change` |
-//! | 1 | [`manifest`], [`plan`], [`health`], [`rights`], [`zookeeper`] | blind to each other; all pure but the last, the wire over any byte stream |
-//! | 0 | [`ensemble`] | the nouns |
+//! | module | job |
+//! |---|---|
+//! | [`cli`] | Parses the command line, and prints help and completions. |
+//! | [`verbs`] | The flags and output of each verb. No verb uses another. |
+//! | `workflow` | The procedures that verbs share: creating and restoring an ensemble. |
+//! | [`backup`] | Captures an ensemble's data, writes the archive, and reads data in any form. |
+//! | [`engine`] | Finds the ensemble, holds the change lease, drives a planner and waits for a quorum. |
+//! | [`flags`] | The flags that several verbs share. |
+//! | [`error`] | A command's error, with its hints and exit code. |
+//! | [`view`] | The versioned output types. |
+//! | [`ui`] | The only module that prints. |
+//! | [`poll`] | Waits for a condition, a deadline or a signal. |
+//! | [`cluster`] | The only module that uses the network. Its own layers, from the bottom, are `fault`, `access`, `bucket`, `server`, `observe` and `change`. |
+//! | [`manifest`], [`plan`], [`health`], [`rights`], [`zookeeper`] | Kubernetes objects, planners, findings, Roles, and ZooKeeper's protocols over any byte stream. They do not use each other, and all but the last are pure. |
+//! | [`ensemble`] | The domain types. |
 //!
-//! Two nouns carry everything: [`Ensemble`](ensemble::Ensemble), the desired state, is the only input of `manifest`;
-//! [`Observed`](ensemble::Observed), the actual state, is the only input of `plan` and `health`. The data is kept safe by
-//! the start script (`manifest/files/start.sh`), which decides on each server's own disk whether it founds, continues or
-//! joins.
+//! [`Ensemble`](ensemble::Ensemble), the desired state, is the input of `manifest`.
+//! [`Observed`](ensemble::Observed), the actual state, is the input of `plan` and `health`. The
+//! start script (`manifest/files/start.sh`) decides from each server's own disk whether that server
+//! bootstraps, resumes or joins.
 //!
-//! Reading order: `ensemble::intent`, `manifest`, `ensemble::observed`, `plan::create::preconditions`, `plan::create::bootstrap`,
-//! then `verbs::create`; for membership changes `plan::step`, `plan::members::scale`, for restarts `plan::rolling`, then
-//! `plan::simulate`, `engine::driver`, `engine::executor`; for concurrent commands `plan::conflict`, `engine::lease`. To add a
-//! verb: CONTRIBUTING.md.
+//! A reading order:
+//!
+//! 1. Creation: `ensemble::intent`, `manifest`, `ensemble::observed`, `plan::create`,
+//!    `workflow::create`.
+//! 2. Changes: `plan::step`, `plan::members::scale`, `plan::rolling`, `plan::simulate`,
+//!    `engine::driver`, `engine::executor`.
+//! 3. Concurrent commands: `plan::conflict`, `engine::lease`.
+//! 4. Recovery: `backup`, `plan::restore`, `workflow::restore`.
+//!
+//! CONTRIBUTING.md has a glossary.
 
 pub mod backup;
 pub mod cli;
