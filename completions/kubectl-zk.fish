@@ -28,7 +28,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l kubeconfig -d 'Pa
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l as -d 'User to impersonate' -r
@@ -39,90 +39,90 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l certificate-autho
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -s V -l version -d 'Print version'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "create" -d 'Create an ensemble, and wait until its servers report a quorum'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "status" -d 'Show the health of ensembles: the verdict, the servers, the problems and how to fix them'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "check" -d 'Check an ensemble: show every check, passed or failed'
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "exec" -d 'Send four-letter words to the servers; prints a single answer as received, several under a heading each'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "exec" -d 'Send four-letter words to the servers; a single response is printed verbatim, and multiple responses each get a heading'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "logs" -d 'Print the logs of all servers, merged by time'
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "report" -d 'Collect everything that others need to help, in one file'
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "backup" -d 'Copy all data of an ensemble into one file'
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "scale" -d 'Change how many servers vote, by reconfiguration: no acknowledged write is lost, and clients hardly notice'
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "restart" -d 'Restart the servers one at a time, the leader last: no acknowledged write is lost, and clients hardly notice'
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "update" -d 'Change an ensemble: image, memory, settings and other flags of `create`; servers that need it are restarted one at a time'
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "diff" -d 'Show how an ensemble\'s objects differ from its intent, including changes made by others'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "report" -d 'Collect diagnostics for troubleshooting, in one file'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "backup" -d 'Back up all data of an ensemble to one file'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "scale" -d 'Change the number of voting servers, using dynamic reconfiguration: no acknowledged write is lost, and client disruption is minimal'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "restart" -d 'Restart the servers one at a time, the leader last: no acknowledged write is lost, and client disruption is minimal'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "update" -d 'Update an ensemble: image, memory, settings and other flags of `create`; affected servers are restarted one at a time'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "diff" -d 'Compare an ensemble\'s objects with its desired state, including changes made by others'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "replace" -d 'Replace a server whose disk or node is gone: it returns with an empty disk and copies the data from the others'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "repair" -d 'Fix a lost quorum or the addresses in the member list'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "restore" -d 'Restore a backup, or a part of it'
-complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "clone" -d 'Create an ensemble with the data and the settings of another'
+complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "clone" -d 'Copy an ensemble\'s data and settings to a new ensemble'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "delete" -d 'Delete an ensemble; its disks and identity are kept unless --delete-data is given'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "connection-string" -d 'Print the connection string for clients'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "rbac" -d 'Print the Role that verbs need, and its binding, to pipe into `kubectl apply -f -`'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "version" -d 'Print the versions of the plugin and of the API server'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "completion" -d 'Set up tab completion for `kubectl zk`, or print a completion script for a shell'
 complete -c kubectl-zk -n "__fish_kubectl_zk_needs_command" -f -a "options" -d 'Print the flags that every verb accepts'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l replicas -d 'How many servers vote, 1 to 9, preferably an odd number; 3 if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l observers -d 'How many additional servers observe, without a vote; 0 if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l storage-class -d 'StorageClass of the disks; the cluster\'s default if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l run-as-user -d 'User and group that own the data; none lets the cluster choose; if not given, none on OpenShift and 1000 elsewhere' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l image -d 'The image: the official `zookeeper` or a compatible one; docker.io/library/zookeeper:3.9.7 if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l image-pull-policy -d 'When to pull the image; Kubernetes\' default if not given' -r -f -a "Always\t'At every start'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd [default: 3]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l observers -d 'Number of additional, non-voting servers [default: 0]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l storage-class -d 'StorageClass of the disks [default: the cluster\'s default]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l run-as-user -d 'User and group that own the data, or none to let the cluster choose [default: none on OpenShift, 1000 elsewhere]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l image -d 'Container image: the official `zookeeper` or a compatible one [default: docker.io/library/zookeeper:3.9.7]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l image-pull-policy -d 'Image pull policy [default: chosen by Kubernetes]' -r -f -a "Always\t'At every start'
 IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l image-pull-secret -d 'Secret to pull the image with (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l storage -d 'Size of each server\'s disk; 8Gi if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cpu -d 'CPU request of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cpu-limit -d 'CPU limit of each server' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l memory -d 'Memory request and limit of each server; 1Gi if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l heap -d 'Java\'s heap; 60 % of the memory if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l heap -d 'JVM heap size [default: 60 % of the memory]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l jvm-flags -d 'Additional flags for the server\'s JVM' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l config -d 'A setting of zoo.cfg, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l config-file -d 'A file with settings of zoo.cfg, - for standard input; --config overrides it' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-type -d 'How clients reach it; only inside the cluster if not given' -r -f -a "ClusterIP\t'Only inside the cluster'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-type -d 'Type of the client Service [default: internal to the cluster]' -r -f -a "ClusterIP\t'Only inside the cluster'
 NodePort\t'A port on every node'
 LoadBalancer\t'An address outside the cluster'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l load-balancer-source-range -d 'Addresses that the load balancer admits, a CIDR (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l anti-affinity -d 'Whether to keep servers apart; preferred if not given' -r -f -a "preferred\t'If possible'
-required\t'Always: otherwise they do not start'
-none\t'Not at all'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l topology-key -d 'Topology label across which to keep servers apart (can be repeated); host and zone if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l topology-spread -d 'Topology label across which to spread servers evenly' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l anti-affinity -d 'Pod anti-affinity between the servers [default: preferred]' -r -f -a "preferred\t'Place servers apart if possible'
+required\t'Servers that cannot be placed apart do not start'
+none\t'No anti-affinity'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l shutdown-delay -d 'How long a stopped server\'s pod refuses connections before it goes, so that kube-proxy can catch up; 5s if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l annotation -d 'Annotation of the same objects, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-template -d 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-account -d 'ServiceAccount of the pods; kept as a part of the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l network-policy -d 'Let only members reach the peer and election ports' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l network-policy -d 'Allow only members to connect to the peer and election ports' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Start with the data of this backup, and with its settings unless flags say otherwise; also s3://BUCKET/KEY, a server\'s data directory, an archive of either, a snapshot, or - for standard input. Needs the rights of `restore`, too, and refuses an ensemble that is complete' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l dry-run -d 'Only show what would be created: client (the default without a value) prints it, server has the API server check it' -r -f -a "none\t'Everything is changed'
-client\t'Nothing is sent to be changed'
-server\t'The server checks everything and keeps nothing'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s o -l output -d 'Output format for what was created: yaml, json, name, jsonpath=…, custom-columns=…; the status if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l timeout -d 'How long to wait' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Backup to take the data and settings from; flags override its settings. Also accepts s3://BUCKET/KEY, a server\'s data directory, an archive of either, a snapshot, or - for standard input. Also requires the permissions of `restore`, and fails if the ensemble is already complete' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l dry-run -d 'Only show what would be created: client (the default without a value) prints it, server validates it on the API server' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s o -l output -d 'Output format for the created objects: yaml, json, name, jsonpath=…, custom-columns=… [default: the ensemble\'s status]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l timeout -d 'Maximum time to wait' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l as -d 'User to impersonate' -r
@@ -133,39 +133,39 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l certifi
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l ephemeral -d 'Keep the data in the pods only: it is lost with them'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-inexact -d 'Accept a backup that is not exact: it mixes older and newer nodes, or may lack data'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l discard-data -d 'Throw away the data of a deleted ensemble of this name, and start over'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l ephemeral -d 'Use no persistent disks; the data is lost with the pods'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l allow-inexact -d 'Accept an inexact backup, which mixes older and newer znodes or may lack data'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l discard-data -d 'Discard the data of a deleted ensemble of the same name, and start over'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l with-identity -d 'With --dry-run=client, also print a fresh identity (a Secret)'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l force-conflicts -d 'Take over fields of objects that other managers own'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l force-conflicts -d 'Take ownership of fields that other field managers own'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l wait -d 'Wait until the quorum is verified (the default)'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l no-wait -d 'Do not wait: the next run, or status, shows the progress'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l no-wait -d 'Do not wait; run the command again, or `status`, to see the progress'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s l -l selector -d 'Only ensembles whose objects match this label selector' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l sort-by -d 'Sort by the field at this path, such as .ageSeconds; by namespace and name if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l chunk-size -d 'How many objects to request from the API server at once; 0 for all' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l sort-by -d 'Sort by the field at this path, such as .ageSeconds [default: by namespace and name]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l chunk-size -d 'Number of objects to request from the API server at once; 0 for all' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s o -l output -d 'Output format: table, wide, json, yaml, name, jsonpath=…, jsonpath-file=…, custom-columns=…, custom-columns-file=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l fail-on -d 'Exit with 3 if there is a finding of this severity or higher' -r -f -a "warning\t'Warnings and critical findings'
 critical\t'Critical findings only'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l wait -d 'Wait until the ensemble is healthy, has a quorum, or has all voters in sync' -r -f -a "healthy\t'The verdict is healthy'
 quorum\t'A leader and a majority serve'
 synced\t'All voters serve, in sync'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l timeout -d 'How long to wait' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l timeout -d 'Maximum time to wait' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l as -d 'User to impersonate' -r
@@ -176,60 +176,60 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l certifi
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s A -l all-namespaces -d 'All ensembles in all namespaces'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s A -l all-namespaces -d 'List ensembles in all namespaces'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l no-headers -d 'Do not print the header line'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l no-logs -d 'Do not print what servers that do not serve logged last'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l no-logs -d 'Do not print the last log lines of servers that are not serving'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s w -l watch -d 'Refresh every two seconds until Ctrl-C'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l exit-code -d 'Exit with 3 if an ensemble is not healthy'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l replicas -d 'How many servers vote, 1 to 9, preferably an odd number; 3 if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l observers -d 'How many additional servers observe, without a vote; 0 if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l storage-class -d 'StorageClass of the disks; the cluster\'s default if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l run-as-user -d 'User and group that own the data; none lets the cluster choose; if not given, none on OpenShift and 1000 elsewhere' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l image -d 'The image: the official `zookeeper` or a compatible one; docker.io/library/zookeeper:3.9.7 if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l image-pull-policy -d 'When to pull the image; Kubernetes\' default if not given' -r -f -a "Always\t'At every start'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand status" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd [default: 3]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l observers -d 'Number of additional, non-voting servers [default: 0]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l storage-class -d 'StorageClass of the disks [default: the cluster\'s default]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l run-as-user -d 'User and group that own the data, or none to let the cluster choose [default: none on OpenShift, 1000 elsewhere]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l image -d 'Container image: the official `zookeeper` or a compatible one [default: docker.io/library/zookeeper:3.9.7]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l image-pull-policy -d 'Image pull policy [default: chosen by Kubernetes]' -r -f -a "Always\t'At every start'
 IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l image-pull-secret -d 'Secret to pull the image with (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l storage -d 'Size of each server\'s disk; 8Gi if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l cpu -d 'CPU request of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l cpu-limit -d 'CPU limit of each server' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l memory -d 'Memory request and limit of each server; 1Gi if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l heap -d 'Java\'s heap; 60 % of the memory if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l heap -d 'JVM heap size [default: 60 % of the memory]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l jvm-flags -d 'Additional flags for the server\'s JVM' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l config -d 'A setting of zoo.cfg, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l config-file -d 'A file with settings of zoo.cfg, - for standard input; --config overrides it' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-type -d 'How clients reach it; only inside the cluster if not given' -r -f -a "ClusterIP\t'Only inside the cluster'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-type -d 'Type of the client Service [default: internal to the cluster]' -r -f -a "ClusterIP\t'Only inside the cluster'
 NodePort\t'A port on every node'
 LoadBalancer\t'An address outside the cluster'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l load-balancer-source-range -d 'Addresses that the load balancer admits, a CIDR (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l anti-affinity -d 'Whether to keep servers apart; preferred if not given' -r -f -a "preferred\t'If possible'
-required\t'Always: otherwise they do not start'
-none\t'Not at all'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l topology-key -d 'Topology label across which to keep servers apart (can be repeated); host and zone if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l topology-spread -d 'Topology label across which to spread servers evenly' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l anti-affinity -d 'Pod anti-affinity between the servers [default: preferred]' -r -f -a "preferred\t'Place servers apart if possible'
+required\t'Servers that cannot be placed apart do not start'
+none\t'No anti-affinity'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l shutdown-delay -d 'How long a stopped server\'s pod refuses connections before it goes, so that kube-proxy can catch up; 5s if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l annotation -d 'Annotation of the same objects, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-template -d 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-account -d 'ServiceAccount of the pods; kept as a part of the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l network-policy -d 'Let only members reach the peer and election ports' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l network-policy -d 'Allow only members to connect to the peer and election ports' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s o -l output -d 'Output format: table, wide, json, yaml, jsonpath=…, custom-columns=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l fail-on -d 'Exit with 3 if there is a finding of this severity or higher' -r -f -a "warning\t'Warnings and critical findings'
@@ -238,7 +238,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l kubeconf
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l as -d 'User to impersonate' -r
@@ -249,28 +249,28 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l certific
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pre -d 'Check what would stop `create`, and create nothing; takes the flags of `create` that describe an ensemble'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l pre -d 'Run the preflight checks of `create` without creating anything; accepts the flags of `create` that describe an ensemble'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l df -d 'Run df and du in each server\'s pod, even if its data takes less than half of its disk; needs pods/exec'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l ephemeral -d 'Keep the data in the pods only: it is lost with them'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l ephemeral -d 'Use no persistent disks; the data is lost with the pods'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l exit-code -d 'Exit with 3 if an ensemble is not healthy'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand check" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l id -d 'Only the servers with these ids: 2, or 1,2' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s o -l output -d 'json, yaml: parsed if the format of the word\'s answer is known' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s o -l output -d 'Output format: json, yaml; responses in a known format are parsed' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l as -d 'User to impersonate' -r
@@ -281,33 +281,33 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l certifica
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l all -d 'All servers, even for words that reset something'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l all -d 'Send to all servers, even words that reset statistics'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand exec" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l id -d 'Only the server with this id (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l since -d 'Only lines newer than this, such as 10m' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l tail -d 'Only the last lines of each server; all if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l tail -d 'Number of recent lines to print per server [default: all]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l grep -d 'Only lines that match this regular expression' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l level -d 'Only lines of this level or a more severe one' -r -f -a "error\t'Errors only'
 warn\t'Warnings and errors'
-info\t'All but what is for developers'
-debug\t'Also what is for developers'
+info\t'Informational messages, warnings and errors'
+debug\t'Debug messages and above'
 trace\t'Everything'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s o -l output -d 'json: an object for each line' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s o -l output -d 'Output format: json, with one object per line' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l as -d 'User to impersonate' -r
@@ -318,25 +318,25 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l certifica
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s f -l follow -d 'Keep printing new lines until Ctrl-C'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s p -l previous -d 'Print the logs of the previous containers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s o -l file -d 'The file, a gzipped tar archive, or a folder for it; NAME-report-TIME.tgz if not given, - for standard output' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand logs" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s o -l file -d 'Output file (a gzipped tar archive), directory, or - for standard output [default: NAME-report-TIME.tgz]' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l as -d 'User to impersonate' -r
@@ -347,38 +347,38 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l certifi
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s o -l file -d 'The file, a compressed tar archive, or a folder for it, also in a bucket: s3://BUCKET/FOLDER/; NAME-backup-TIME.tgz if not given, - for standard output' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l compression -d 'How the file is compressed; zstd if its name ends in .zst, otherwise gzip' -r -f -a "gzip\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand report" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s o -l file -d 'Output file (a compressed tar archive), directory, s3://BUCKET/FOLDER/, or - for standard output [default: NAME-backup-TIME.tgz]' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l compression -d 'Compression format [default: zstd if the file name ends in .zst, otherwise gzip]' -r -f -a "gzip\t''
 zstd\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l from -d 'Take what a server has on its disk, not what the leader sends: its data directory, or an archive of it, - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep -d 'In the folder, keep only so many backups of the ensemble, the newest; with --schedule, 7 if neither flag is given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep-days -d 'In the folder, keep only the backups of so many days; with --keep, a backup stays if either flag keeps it' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l timeout -d 'How long the leader may take to send the data; until then, it keeps what clients write in its memory' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l schedule -d 'Have Kubernetes make backups at these times, as in a crontab: "0 3 * * *", @daily; none ends that' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l to -d 'Where scheduled backups go: pvc/CLAIM, or s3://BUCKET/FOLDER/' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l image -d 'The image of their jobs, which has kubectl-zk; docs/backup.md says where to get one' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l s3-secret -d 'The Secret from which their jobs get AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l ephemeral-storage -d 'The ephemeral storage of their jobs; for a bucket, twice the size of the data; the cluster\'s default if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l dry-run -d 'Only print the objects of the schedule: client (the default without a value), or server to have the API server check them first' -r -f -a "none\t'Everything is changed'
-client\t'Nothing is sent to be changed'
-server\t'The server checks everything and keeps nothing'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l from -d 'Read from a server\'s data directory, or an archive of it, instead of from the leader; - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep -d 'Keep only the ensemble\'s newest N backups in the directory; with --schedule, defaults to 7 unless --keep-days is given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l keep-days -d 'Keep only the backups of the last DAYS days in the directory; with --keep, a backup stays if either flag keeps it' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l timeout -d 'Maximum time for the leader to send the data; it buffers client writes in memory meanwhile' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l schedule -d 'Schedule backups, in cron format: "0 3 * * *", @daily; none removes the schedule' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l to -d 'Destination of scheduled backups: pvc/CLAIM, or s3://BUCKET/FOLDER/' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l image -d 'Image of the backup jobs, which must contain kubectl-zk; see docs/backup.md for where to get one' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l s3-secret -d 'Secret that provides the backup jobs with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l ephemeral-storage -d 'Ephemeral storage of the backup jobs; a bucket needs twice the size of the data [default: the cluster\'s default]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l dry-run -d 'Only print the objects of the schedule: client (the default without a value), or server to have the API server check them first' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l as -d 'User to impersonate' -r
@@ -389,28 +389,28 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l record -d 'Note the backup where `status` finds it, as the jobs of a schedule do'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "verify" -d 'Check that a backup, or what a server has on its disk, is whole'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "show" -d 'Show what is in a backup: its parts by size, or one node'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "verify" -d 'Verify the integrity of a backup or of a server\'s data directory'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "show" -d 'Show the contents of a backup: its subtrees by size, or one znode'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "diff" -d 'Compare a backup with another, or with an ensemble'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and not __fish_seen_subcommand_from verify show diff schedule" -a "schedule" -d 'The earlier form of --schedule with --dry-run'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l as -d 'User to impersonate' -r
@@ -421,24 +421,24 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s o -l output -d 'Output format: wide adds the counts, the access list and the largest nodes and child lists; json, yaml, name, jsonpath=…, custom-columns=…' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from verify" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s o -l output -d 'Output format: wide adds the counts, the ACL and the largest znodes and child lists; json, yaml, name, jsonpath=…, custom-columns=…' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l as -d 'User to impersonate' -r
@@ -449,26 +449,26 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l children -d 'The node\'s children by size, instead of its data'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l tree -d 'The path of the node, and of every node below it'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l children -d 'List the znode\'s children by size instead of printing its data'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l tree -d 'List the paths of the znode and all its descendants'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l timeout -d 'How long an ensemble may take to send its data' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from show" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l timeout -d 'Maximum time for an ensemble to send its data' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l as -d 'User to impersonate' -r
@@ -479,27 +479,27 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from diff" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l at -d 'When, as in a crontab' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l claim -d 'The PersistentVolumeClaim that gets the backups' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l image -d 'An image that has kubectl-zk' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l keep -d 'How many backups are kept; 7 if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s o -l output -d 'Output format: json, name, jsonpath=…, custom-columns=…; yaml if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l keep -d 'How many backups are kept [default: 7]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s o -l output -d 'Output format: json, name, jsonpath=…, custom-columns=… [default: yaml]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l as -d 'User to impersonate' -r
@@ -510,30 +510,30 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l replicas -d 'How many servers vote, 1 to 9, preferably an odd number' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l observers -d 'How many additional servers observe: they serve clients and never vote; as many as now if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l current-replicas -d 'Only if exactly this many servers vote now' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l dry-run -d 'Only show the steps that would be taken: client (the default without a value) only looks, server has the API server check new objects' -r -f -a "none\t'Everything is changed'
-client\t'Nothing is sent to be changed'
-server\t'The server checks everything and keeps nothing'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s o -l output -d 'Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l timeout -d 'How long it may take' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand backup; and __fish_seen_subcommand_from schedule" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l observers -d 'Number of additional servers that serve clients but never vote [default: unchanged]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l current-replicas -d 'Precondition: the current number of voting servers must match this value' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l dry-run -d 'Only show the steps that would be taken: client (the default without a value) only reads, server validates new objects on the API server' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s o -l output -d 'Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the status by default' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l timeout -d 'Maximum time for the operation' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l as -d 'User to impersonate' -r
@@ -544,30 +544,30 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l certific
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l delete-data -d 'Delete the disks of servers that are no longer wanted, including those kept from before: their data is lost permanently'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l force-conflicts -d 'Take over fields of objects that other managers own'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l delete-data -d 'Delete the disks of removed servers, including disks retained earlier; their data is lost permanently'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l force-conflicts -d 'Take ownership of fields that other field managers own'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l id -d 'Only this server (can be repeated); all if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Everything is changed'
-client\t'Nothing is sent to be changed'
-server\t'The server checks everything and keeps nothing'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s o -l output -d 'Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l timeout -d 'How long it may take' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand scale" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l id -d 'Server to restart (can be repeated) [default: all]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s o -l output -d 'Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the status by default' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l timeout -d 'Maximum time for the operation' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l as -d 'User to impersonate' -r
@@ -578,51 +578,51 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l certif
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l image -d 'The image: the official `zookeeper` or a compatible one; docker.io/library/zookeeper:3.9.7 if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l image-pull-policy -d 'When to pull the image; Kubernetes\' default if not given' -r -f -a "Always\t'At every start'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restart" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l image -d 'Container image: the official `zookeeper` or a compatible one [default: docker.io/library/zookeeper:3.9.7]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l image-pull-policy -d 'Image pull policy [default: chosen by Kubernetes]' -r -f -a "Always\t'At every start'
 IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l image-pull-secret -d 'Secret to pull the image with (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l storage -d 'Size of each server\'s disk; 8Gi if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l cpu -d 'CPU request of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l cpu-limit -d 'CPU limit of each server' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l memory -d 'Memory request and limit of each server; 1Gi if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l heap -d 'Java\'s heap; 60 % of the memory if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l heap -d 'JVM heap size [default: 60 % of the memory]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l jvm-flags -d 'Additional flags for the server\'s JVM' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l config -d 'A setting of zoo.cfg, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l config-file -d 'A file with settings of zoo.cfg, - for standard input; --config overrides it' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-type -d 'How clients reach it; only inside the cluster if not given' -r -f -a "ClusterIP\t'Only inside the cluster'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-type -d 'Type of the client Service [default: internal to the cluster]' -r -f -a "ClusterIP\t'Only inside the cluster'
 NodePort\t'A port on every node'
 LoadBalancer\t'An address outside the cluster'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l load-balancer-source-range -d 'Addresses that the load balancer admits, a CIDR (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l anti-affinity -d 'Whether to keep servers apart; preferred if not given' -r -f -a "preferred\t'If possible'
-required\t'Always: otherwise they do not start'
-none\t'Not at all'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l topology-key -d 'Topology label across which to keep servers apart (can be repeated); host and zone if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l topology-spread -d 'Topology label across which to spread servers evenly' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l anti-affinity -d 'Pod anti-affinity between the servers [default: preferred]' -r -f -a "preferred\t'Place servers apart if possible'
+required\t'Servers that cannot be placed apart do not start'
+none\t'No anti-affinity'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l shutdown-delay -d 'How long a stopped server\'s pod refuses connections before it goes, so that kube-proxy can catch up; 5s if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l annotation -d 'Annotation of the same objects, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-template -d 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-account -d 'ServiceAccount of the pods; kept as a part of the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l network-policy -d 'Let only members reach the peer and election ports' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l network-policy -d 'Allow only members to connect to the peer and election ports' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l unset -d 'Reset a flag to its default (can be repeated)' -r -f -a "image\t'The plugin\'s default'
 image-pull-policy\t'Kubernetes\' default'
@@ -648,16 +648,16 @@ annotation\t'None'
 pod-label\t'None'
 pod-annotation\t'None'
 pod-template\t'None'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Everything is changed'
-client\t'Nothing is sent to be changed'
-server\t'The server checks everything and keeps nothing'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s o -l output -d 'Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l timeout -d 'How long it may take' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s o -l output -d 'Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the status by default' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l timeout -d 'Maximum time for the operation' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l as -d 'User to impersonate' -r
@@ -668,53 +668,53 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l certifi
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l undo -d 'Go back to the settings before the last update; the size stays as it is'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force-conflicts -d 'Take over fields of objects that other managers own'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l undo -d 'Roll back to the settings before the last update; the size is unchanged'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l force-conflicts -d 'Take ownership of fields that other field managers own'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l image -d 'The image: the official `zookeeper` or a compatible one; docker.io/library/zookeeper:3.9.7 if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l image-pull-policy -d 'When to pull the image; Kubernetes\' default if not given' -r -f -a "Always\t'At every start'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand update" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l image -d 'Container image: the official `zookeeper` or a compatible one [default: docker.io/library/zookeeper:3.9.7]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l image-pull-policy -d 'Image pull policy [default: chosen by Kubernetes]' -r -f -a "Always\t'At every start'
 IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l image-pull-secret -d 'Secret to pull the image with (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l storage -d 'Size of each server\'s disk; 8Gi if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l cpu -d 'CPU request of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l cpu-limit -d 'CPU limit of each server' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l memory -d 'Memory request and limit of each server; 1Gi if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l heap -d 'Java\'s heap; 60 % of the memory if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l heap -d 'JVM heap size [default: 60 % of the memory]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l jvm-flags -d 'Additional flags for the server\'s JVM' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l config -d 'A setting of zoo.cfg, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l config-file -d 'A file with settings of zoo.cfg, - for standard input; --config overrides it' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-type -d 'How clients reach it; only inside the cluster if not given' -r -f -a "ClusterIP\t'Only inside the cluster'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-type -d 'Type of the client Service [default: internal to the cluster]' -r -f -a "ClusterIP\t'Only inside the cluster'
 NodePort\t'A port on every node'
 LoadBalancer\t'An address outside the cluster'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l load-balancer-source-range -d 'Addresses that the load balancer admits, a CIDR (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l anti-affinity -d 'Whether to keep servers apart; preferred if not given' -r -f -a "preferred\t'If possible'
-required\t'Always: otherwise they do not start'
-none\t'Not at all'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l topology-key -d 'Topology label across which to keep servers apart (can be repeated); host and zone if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l topology-spread -d 'Topology label across which to spread servers evenly' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l anti-affinity -d 'Pod anti-affinity between the servers [default: preferred]' -r -f -a "preferred\t'Place servers apart if possible'
+required\t'Servers that cannot be placed apart do not start'
+none\t'No anti-affinity'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l shutdown-delay -d 'How long a stopped server\'s pod refuses connections before it goes, so that kube-proxy can catch up; 5s if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l annotation -d 'Annotation of the same objects, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-template -d 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-account -d 'ServiceAccount of the pods; kept as a part of the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l network-policy -d 'Let only members reach the peer and election ports' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l network-policy -d 'Allow only members to connect to the peer and election ports' -r -f -a "true\t''
 false\t''"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l unset -d 'Reset a flag to its default (can be repeated)' -r -f -a "image\t'The plugin\'s default'
 image-pull-policy\t'Kubernetes\' default'
@@ -745,7 +745,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l kubeconfi
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l as -d 'User to impersonate' -r
@@ -756,28 +756,28 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l certifica
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l id -d 'The server' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Everything is changed'
-client\t'Nothing is sent to be changed'
-server\t'The server checks everything and keeps nothing'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s o -l output -d 'Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l timeout -d 'How long it may take' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand diff" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l id -d 'ID of the server to replace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s o -l output -d 'Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the status by default' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l timeout -d 'Maximum time for the operation' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l as -d 'User to impersonate' -r
@@ -788,30 +788,30 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l certif
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l lost -d 'With --quorum, the servers whose disks are given up unread' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l confirm -d 'Replace the ensemble\'s data without a question: its name once more' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l save-to -d 'Where its data is copied before it is replaced' -r -f -a "(__fish_complete_directories)"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l dry-run -d 'Only show the steps that would be taken, and change nothing; not with --quorum' -r -f -a "none\t'Everything is changed'
-client\t'Nothing is sent to be changed'
-server\t'The server checks everything and keeps nothing'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s o -l output -d 'Output format: the status if not given; json, yaml, jsonpath=…, custom-columns=… for the steps, or name' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l timeout -d 'How long it may take' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand replace" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l lost -d 'With --quorum, the servers whose disks are discarded without being read' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l confirm -d 'Name of the ensemble, to replace its data without a prompt' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l save-to -d 'Directory for a copy of the data, taken before it is replaced' -r -f -a "(__fish_complete_directories)"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s o -l output -d 'Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the status by default' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l timeout -d 'Maximum time for the operation' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l as -d 'User to impersonate' -r
@@ -822,35 +822,39 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l certifi
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l addresses -d 'Update addresses that differ from the Services\''
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l quorum -d 'Start an ensemble without a quorum again, from the disks that are left'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l addresses -d 'Update member addresses that differ from those of their Services'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l quorum -d 'Recover a lost quorum from the remaining disks'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand repair" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l from -d 'A backup, also as s3://BUCKET/KEY; a server\'s data directory; an archive of either; or a snapshot; - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l s3-endpoint -d 'The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l confirm -d 'Replace the ensemble\'s data without a question: its name once more' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l save-to -d 'Where its data is copied before it is replaced' -r -f -a "(__fish_complete_directories)"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l path -d 'Restore only this node and all below it, to an existing ensemble; / for all nodes' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l to -d 'Where the node of --path is to be instead' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l replicas -d 'How many servers vote; as many as in the former ensemble if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l image -d 'The image; that of the former ensemble if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l storage -d 'Size of each server\'s disk; that of the former ensemble if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l storage-class -d 'StorageClass of the disks; that of the former ensemble if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l timeout -d 'How long it may take' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l confirm -d 'Name of the ensemble, to replace its data without a prompt' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l save-to -d 'Directory for a copy of the data, taken before it is replaced' -r -f -a "(__fish_complete_directories)"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l path -d 'Restore only this znode and its descendants, to an existing ensemble; / for all znodes' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l to -d 'Restore the znode of --path to this path instead' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l replicas -d 'Number of voting servers [default: from the backup]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l image -d 'Container image [default: from the backup]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l storage -d 'Size of each server\'s disk [default: from the backup]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l storage-class -d 'StorageClass of the disks [default: from the backup]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s o -l output -d 'Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the status by default' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l timeout -d 'Maximum time for the operation' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l as -d 'User to impersonate' -r
@@ -861,70 +865,74 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l certif
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l allow-inexact -d 'Accept a backup that is not exact: it mixes older and newer nodes, or may lack data'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l no-backup -d 'Do not take that copy'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l undo -d 'Start the servers with their old data, after a restore or a repair --quorum that ended before the new data had arrived'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l discard -d 'Delete the data from before the last restore, which server 1 keeps aside; needs the right to create pods/exec'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l overwrite -l replace -d 'Give nodes that exist the data of the backup, too'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l default-settings -d 'Take the defaults of `create` instead of the former ensemble\'s settings'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l allow-inexact -d 'Accept an inexact backup, which mixes older and newer znodes or may lack data'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l no-backup -d 'Do not back up the current data before replacing it'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l undo -d 'Start the servers with their old data, after a restore or repair --quorum that stopped before the new data was transferred'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l discard -d 'Delete the data that server 1 retains from before the last restore; requires permission to create pods/exec'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l overwrite -l replace -d 'Also overwrite the data of existing znodes'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l default-settings -d 'Use the defaults of `create` instead of the backup\'s settings'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-namespace -d 'The namespace of the new ensemble; that of -n or of its context if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-context -d 'The kubeconfig context of the new ensemble; that of the original if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l replicas -d 'How many servers vote, 1 to 9, preferably an odd number; 3 if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l observers -d 'How many additional servers observe, without a vote; 0 if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage-class -d 'StorageClass of the disks; the cluster\'s default if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l run-as-user -d 'User and group that own the data; none lets the cluster choose; if not given, none on OpenShift and 1000 elsewhere' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image -d 'The image: the official `zookeeper` or a compatible one; docker.io/library/zookeeper:3.9.7 if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image-pull-policy -d 'When to pull the image; Kubernetes\' default if not given' -r -f -a "Always\t'At every start'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-namespace -d 'Namespace of the new ensemble [default: from -n, or from its context]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-context -d 'Kubeconfig context of the new ensemble [default: the source\'s context]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd [default: 3]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l observers -d 'Number of additional, non-voting servers [default: 0]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage-class -d 'StorageClass of the disks [default: the cluster\'s default]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l run-as-user -d 'User and group that own the data, or none to let the cluster choose [default: none on OpenShift, 1000 elsewhere]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image -d 'Container image: the official `zookeeper` or a compatible one [default: docker.io/library/zookeeper:3.9.7]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image-pull-policy -d 'Image pull policy [default: chosen by Kubernetes]' -r -f -a "Always\t'At every start'
 IfNotPresent\t'If it is not on the node'
 Never\t'Never'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image-pull-secret -d 'Secret to pull the image with (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage -d 'Size of each server\'s disk; 8Gi if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l image-pull-secret -d 'Image pull Secret (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage -d 'Size of each server\'s disk [default: 8Gi]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cpu -d 'CPU request of each server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cpu-limit -d 'CPU limit of each server' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l memory -d 'Memory request and limit of each server; 1Gi if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l heap -d 'Java\'s heap; 60 % of the memory if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l memory -d 'Memory request and limit of each server [default: 1Gi]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l heap -d 'JVM heap size [default: 60 % of the memory]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l jvm-flags -d 'Additional flags for the server\'s JVM' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l config -d 'A setting of zoo.cfg, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l config-file -d 'A file with settings of zoo.cfg, - for standard input; --config overrides it' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-type -d 'How clients reach it; only inside the cluster if not given' -r -f -a "ClusterIP\t'Only inside the cluster'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l config -d 'Setting for zoo.cfg (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l config-file -d 'File with zoo.cfg settings, or - for standard input; --config overrides it' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-type -d 'Type of the client Service [default: internal to the cluster]' -r -f -a "ClusterIP\t'Only inside the cluster'
 NodePort\t'A port on every node'
 LoadBalancer\t'An address outside the cluster'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-annotation -d 'Annotation of the client Service, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l load-balancer-source-range -d 'Addresses that the load balancer admits, a CIDR (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l anti-affinity -d 'Whether to keep servers apart; preferred if not given' -r -f -a "preferred\t'If possible'
-required\t'Always: otherwise they do not start'
-none\t'Not at all'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l topology-key -d 'Topology label across which to keep servers apart (can be repeated); host and zone if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l topology-spread -d 'Topology label across which to spread servers evenly' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l load-balancer-source-range -d 'Source range that may connect to the load balancer (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l anti-affinity -d 'Pod anti-affinity between the servers [default: preferred]' -r -f -a "preferred\t'Place servers apart if possible'
+required\t'Servers that cannot be placed apart do not start'
+none\t'No anti-affinity'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l topology-key -d 'Topology key for the anti-affinity (can be repeated) [default: host and zone]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l topology-spread -d 'Topology key for spreading the servers evenly' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l node-selector -d 'Label that a node must have, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l toleration -d 'Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l priority-class -d 'PriorityClass of the pods' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l shutdown-delay -d 'How long a stopped server\'s pod refuses connections before it goes, so that kube-proxy can catch up; 5s if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l shutdown-delay -d 'Time that a terminating pod keeps refusing connections, so that kube-proxy can catch up [default: 5s]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l label -d 'Label of all objects except the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l annotation -d 'Annotation of the same objects, KEY=VALUE (can be repeated)' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l annotation -d 'Annotation of all objects except the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-label -d 'Label of the pods, KEY=VALUE (can be repeated)' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-annotation -d 'Annotation of the pods, KEY=VALUE (can be repeated)' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-template -d 'A file with additions to the pods, as part of a Kubernetes pod template; - for standard input' -r -F
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-account -d 'ServiceAccount of the pods; kept as a part of the pod template' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l network-policy -d 'Let only members reach the peer and election ports' -r -f -a "true\t''
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l pod-template -d 'File with a partial Kubernetes pod template to add to the pods, or - for standard input' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l network-policy -d 'Allow only members to connect to the peer and election ports' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l timeout -d 'How long each of these may take: the copy, filling the disk, and the start of the servers' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l dry-run -d 'Only show the steps that would be taken, and change nothing' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s o -l output -d 'Output format: json, yaml, jsonpath=…, custom-columns=… for the steps, or name. Prints the status by default' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l timeout -d 'Maximum time for each phase: copying the data, filling the disk, and starting the servers' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l as -d 'User to impersonate' -r
@@ -935,28 +943,28 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l certific
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l ephemeral -d 'Keep the data in the pods only: it is lost with them'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l allow-inexact -d 'Accept a copy that is not exact, from a server that takes no observer'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l ephemeral -d 'Use no persistent disks; the data is lost with the pods'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l allow-inexact -d 'Accept an inexact copy from a server that does not accept observers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l dry-run -d 'Only show what would be deleted: client (the default without a value) only looks, server has the API server check it' -r -f -a "none\t'Everything is changed'
-client\t'Nothing is sent to be changed'
-server\t'The server checks everything and keeps nothing'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l timeout -d 'How long to wait' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l dry-run -d 'Only show what would be deleted: client (the default without a value) only reads, server validates it on the API server' -r -f -a "none\t'Apply the changes'
+client\t'Send no changes to the API server'
+server\t'Validate the changes on the API server without persisting them'"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l timeout -d 'Maximum time to wait' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l as -d 'User to impersonate' -r
@@ -967,23 +975,23 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l certifi
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l delete-data -d 'Also delete the disks and the identity: the data is lost permanently'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l wait -d 'Wait until it is gone (the default)'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l no-wait -d 'Do not wait until it is gone'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l wait -d 'Wait until the ensemble is deleted (the default)'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l no-wait -d 'Do not wait for the deletion'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand delete" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l chroot -d 'The znode that clients use as their root' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l cluster-domain -d 'The cluster\'s domain, to append to the Services\' names: cluster.local' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l for -d 'The format to print it in' -r -f -a "kafka\t'Kafka 3 and older: server.properties'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l for -d 'Print it in this client\'s configuration format' -r -f -a "kafka\t'Kafka 3 and older: server.properties'
 solr\t'Solr: solr.in.sh'
 solr-operator\t'Solr Operator: part of a Solr cloud\'s manifest'
 hbase\t'Hbase: hbase-site.xml'
@@ -997,13 +1005,13 @@ curator\t'Curator: the string for connectString'
 env\t'Variables for a shell'
 configmap\t'A ConfigMap'
 secret\t'A Secret'"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l timeout -d 'How long to wait' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s o -l output -d 'Output format: json, yaml, wide, name, jsonpath=…, custom-columns=…; only the string if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l timeout -d 'Maximum time to wait' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s o -l output -d 'Output format: json, yaml, wide, name, jsonpath=…, custom-columns=… [default: only the string]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l as -d 'User to impersonate' -r
@@ -1014,31 +1022,31 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l servers -d 'List every server by its own address: the members of the committed configuration'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l external -d 'Use the addresses outside the cluster: the load balancer\'s, or those of nodes'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l create-chroot -d 'Create the missing nodes of the chroot; everyone may change them'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l external -d 'Use the external addresses of the load balancer or of the Kubernetes nodes'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l create-chroot -d 'Create the missing znodes of the chroot, with an ACL that lets everyone change them'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l verify -d 'Open a session through every address first; print nothing if one fails'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l wait -d 'Wait until there is an external address, and with --verify until every address answers'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l for -d 'Who gets the rights: `user NAME`, `group NAME`, `serviceaccount NAME` or `serviceaccount NAMESPACE:NAME`, or the same as KIND/NAME; without it, no binding is printed' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l ensemble -d 'Restrict it to the servers, disks and identity of this ensemble, which `create` made, where RBAC can' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l name -d 'The Role\'s name; kubectl-zk followed by the verbs if not given' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s o -l output -d 'Output format: json, name, jsonpath=…, custom-columns=…; yaml if not given' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand connection-string" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l for -d 'Subject of the binding: `user NAME`, `group NAME`, `serviceaccount NAME` or `serviceaccount NAMESPACE:NAME`, or the same as KIND/NAME; without it, no binding is printed' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l ensemble -d 'Where RBAC allows, restrict the Role to the servers, disks and identity of this ensemble, which must have been made by `create`' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l name -d 'Name of the Role [default: kubectl-zk followed by the verbs]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s o -l output -d 'Output format: json, name, jsonpath=…, custom-columns=… [default: yaml]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l as -d 'User to impersonate' -r
@@ -1049,25 +1057,25 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l certifica
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s A -l all-namespaces -d 'For all namespaces, as `status -A` needs'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s A -l all-namespaces -d 'Grant the permissions in all namespaces, as `status -A` requires'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s o -l output -d 'json or yaml; plain lines if not given' -r -f -a "json\t'As JSON'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand rbac" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s o -l output -d 'Output format: json, yaml [default: plain text]' -r -f -a "json\t'As JSON'
 yaml\t'As YAML'"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l as -d 'User to impersonate' -r
@@ -1078,23 +1086,23 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l certif
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l color -d 'Colour: auto, always or never' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l client -d 'Only the plugin\'s version: no server is asked'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l color -d 'When to use colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l client -d 'Print only the plugin\'s version, without contacting a server'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand version" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l as -d 'User to impersonate' -r
@@ -1105,29 +1113,29 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and no
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -f -a "install" -d 'Install the link that kubectl uses for tab completion'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -f -a "uninstall" -d 'Remove the link'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -f -a "bash" -d 'Print a script for bash, for typing kubectl-zk instead of kubectl zk'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -f -a "zsh" -d 'Print a script for zsh, for typing kubectl-zk instead of kubectl zk'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -f -a "fish" -d 'Print a script for fish, for typing kubectl-zk instead of kubectl zk'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and not __fish_seen_subcommand_from install uninstall bash zsh fish powershell" -f -a "powershell" -d 'Print a script for PowerShell, for typing kubectl-zk instead of kubectl zk'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l dir -d 'The directory; krew\'s or the plugin\'s own if not given' -r -f -a "(__fish_complete_directories)"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l dir -d 'Directory of the link [default: krew\'s or the plugin\'s own]' -r -f -a "(__fish_complete_directories)"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l as -d 'User to impersonate' -r
@@ -1138,23 +1146,23 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s y -l yes -d 'Answer yes to every question'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l dir -d 'The directory; krew\'s or the plugin\'s own if not given' -r -f -a "(__fish_complete_directories)"
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from install" -s y -l yes -d 'Answer yes to all prompts'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l dir -d 'Directory of the link [default: krew\'s or the plugin\'s own]' -r -f -a "(__fish_complete_directories)"
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l as -d 'User to impersonate' -r
@@ -1165,22 +1173,22 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from uninstall" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l as -d 'User to impersonate' -r
@@ -1191,22 +1199,22 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from bash" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l as -d 'User to impersonate' -r
@@ -1217,22 +1225,22 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from zsh" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l as -d 'User to impersonate' -r
@@ -1243,22 +1251,22 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from fish" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l as -d 'User to impersonate' -r
@@ -1269,22 +1277,22 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand completion; and __fish_seen_subcommand_from powershell" -s y -l yes -d 'Answer yes to all prompts'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l kubeconfig -d 'Path to the kubeconfig file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l context -d 'The kubeconfig context to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l cluster -d 'The kubeconfig cluster to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l user -d 'The kubeconfig user to use' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s n -l namespace -d 'The namespace' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s n -l namespace -d 'Namespace to use' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s s -l server -d 'Address and port of the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l token -d 'Bearer token for the API server' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l as -d 'User to impersonate' -r
@@ -1295,14 +1303,14 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l certif
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l client-certificate -d 'Client certificate file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l client-key -d 'Client key file' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l tls-server-name -d 'Server name to expect in the API server\'s certificate' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l request-timeout -d 'How long one request to the API server may take; 0 for no limit' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l probe-timeout -d 'How long each server may take to answer [default: 3s; longer if the API server is slow]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l admin-port -d 'Port of the servers\' AdminServer [default: what their pods say, or 8080]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l request-timeout -d 'Timeout of a single request to the API server; 0 for no limit' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l probe-timeout -d 'Time to wait for each server\'s response [default: 3s; longer if the API server is slow]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l admin-port -d 'Port of the servers\' AdminServer [default: detected from their pods, or 8080]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l cache-dir -d 'Accepted for compatibility with kubectl; nothing is cached' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s v -l v -d 'Log the requests to the API server: 6 for a line per request, 8 and above for details' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l color -d 'Colour: auto, always or never' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l color -d 'When to use colour: auto, always or never' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s h -l help -d 'Print help'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l insecure-skip-tls-verify -d 'Do not check the API server\'s certificate'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s q -l quiet -d 'Print only the requested output'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s y -l yes -d 'Answer yes to every question'
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand options" -s y -l yes -d 'Answer yes to all prompts'

@@ -99,7 +99,7 @@ async fn without_a_leader_there_is_none() {
     let path = place("without-a-leader.tgz");
     let outcome = world.zk(&format!("backup zk -o {}", path.display())).await;
     insta::assert_snapshot!(outcome.failed().stderr, @r"
-    error: cannot back up ensemble zk: not every server could be asked, and none of the others leads: server 2 does not answer srvr: the server is not serving requests
+    error: cannot back up ensemble zk: not every server could be asked, and none of the others leads (server 2 does not answer srvr: the server is not serving requests)
     hint: kubectl zk status zk -n default
     hint: only if most of its servers are lost for good, back up the disk of each remaining server, and use the copy with the highest transaction: kubectl exec zk-server-1-0 -n default -- tar -C /data -cz version-2 | kubectl zk backup zk --from - -n default
     ");

@@ -40,16 +40,16 @@ async fn verbs() {
     check	Check an ensemble
     exec	Send four-letter words to the servers
     logs	Print the logs of all servers
-    report	Collect everything that others need to help
-    backup	Copy all data of an ensemble into one file
-    scale	Change how many servers vote
+    report	Collect diagnostics for troubleshooting
+    backup	Back up all data of an ensemble to one file
+    scale	Change the number of voting servers
     restart	Restart the servers one at a time
-    update	Change an ensemble
-    diff	Show how an ensemble's objects differ from its intent
+    update	Update an ensemble
+    diff	Compare an ensemble's objects with its desired state
     replace	Replace a server whose disk or node is gone
     repair	Fix a lost quorum or the addresses in the member list
     restore	Restore a backup
-    clone	Create an ensemble with the data and the settings of another
+    clone	Copy an ensemble's data and settings to a new ensemble
     delete	Delete an ensemble
     connection-string	Print the connection string for clients
     rbac	Print the Role that verbs need
@@ -161,9 +161,9 @@ async fn words_sizes_and_formats() {
     :6
     ");
     insta::assert_snapshot!(tab(&world, "create zk --dry-run=").await, @"
-    none	Everything is changed
-    client	Nothing is sent to be changed
-    server	The server checks everything and keeps nothing
+    none	Apply the changes
+    client	Send no changes to the API server
+    server	Validate the changes on the API server without persisting them
     :4
     ");
 }

@@ -9,8 +9,8 @@ use simd_adler32::adler32;
 /// The end of a snapshot's tree, and of each checksum.
 const END: &[u8] = b"\0\0\0\x01/";
 
-/// Returns whether the input is accepted. Any result is right, but no panic, hang or unbounded allocation.
-pub(crate) fn read(parser: &str, bytes: &[u8]) -> bool {
+/// Reads the input. Only a panic, a hang or an unbounded allocation is a fault.
+pub(crate) fn read(parser: &str, bytes: &[u8]) -> Result<(), String> {
     let folder = tempfile::tempdir().unwrap();
     let (name, bytes) = match parser {
         "snapshot" => ("snapshot.0", seal_snapshot(bytes)),
@@ -24,7 +24,7 @@ pub(crate) fn read(parser: &str, bytes: &[u8]) -> bool {
     } else {
         folder.path()
     };
-    read_tree(&Ui::capture().0, path, &mut drop).is_ok()
+    read_tree(&Ui::capture().0, path, &mut drop).map_err(|error| error.to_string())
 }
 
 fn seal_snapshot(bytes: &[u8]) -> Vec<u8> {

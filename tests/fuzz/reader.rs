@@ -5,5 +5,5 @@
 mod input;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    input::read(&std::env::var("PARSER").unwrap(), bytes);
+    let _ = input::read(&std::env::var("PARSER").unwrap(), bytes);
 });

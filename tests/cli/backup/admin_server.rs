@@ -82,7 +82,7 @@ async fn none_or_half_of_one_leaves_the_file_as_it_was() {
     --- stdout
     --- stderr
     the server takes no observer: asking its AdminServer for a snapshot
-    error: cannot copy the data of server 2: the leader closed the connection; and its AdminServer sends no snapshot: the AdminServer answered: Unknown command: nosuchcommand
+    error: cannot copy the data of server 2: the leader closed the connection; and its AdminServer sends no snapshot (the AdminServer answered: Unknown command: nosuchcommand)
     hint: its servers need quorumListenOnAllIPs=true (bitnami's listenOnAllIPs), and no TLS among them
     hint: copy the dataDir and dataLogDir of a server; backup --from, create --from and backup diff read such a folder
 
@@ -90,7 +90,7 @@ async fn none_or_half_of_one_leaves_the_file_as_it_was() {
     --- stdout
     --- stderr
     the server takes no observer: asking its AdminServer for a snapshot
-    error: cannot copy the data of server 2: the leader closed the connection; and its AdminServer sends no snapshot: the connection to the AdminServer broke: unexpected end of file
+    error: cannot copy the data of server 2: the leader closed the connection; and its AdminServer sends no snapshot: the connection to the AdminServer broke (unexpected end of file)
     hint: its servers need quorumListenOnAllIPs=true (bitnami's listenOnAllIPs), and no TLS among them
     hint: copy the dataDir and dataLogDir of a server; backup --from, create --from and backup diff read such a folder
     ");

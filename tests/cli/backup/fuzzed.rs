@@ -1,4 +1,4 @@
-//! Runs the fuzz target on real files, and on every input with which `hack/fuzz` has found a fault.
+//! Runs the target of `hack/fuzz` on known inputs.
 
 #[path = "../../fuzz/input.rs"]
 mod input;
@@ -12,8 +12,14 @@ use crate::backup::samples::Scratch;
 #[test]
 fn the_target_accepts_real_files() {
     let disk = Scratch::new(DISK, "true");
-    assert!(input::read("archive", &fs::read(DISK).unwrap()));
+    input::read("archive", &fs::read(DISK).unwrap()).unwrap();
     let snapshot = fs::read(disk.path("in/version-2/snapshot.0")).unwrap();
-    assert!(input::read("snapshot", &snapshot));
-    assert!(!input::read("snapshot", &snapshot[..100]));
+    // The logs are looked for only after the snapshot has been read to its end.
+    let is_read = |bytes: &[u8]| {
+        input::read("snapshot", bytes)
+            .unwrap_err()
+            .contains("no transaction log")
+    };
+    assert!(is_read(&snapshot));
+    assert!(!is_read(&snapshot[..100]));
 }

@@ -107,7 +107,7 @@ async fn a_busy_server_is_asked_again() {
     assert_eq!(outcome.exit, Exit::Deadline);
     insta::assert_snapshot!(outcome.stderr, @r"
     ensemble/zk: 15 objects created
-    error: ensemble zk has no verified quorum yet: Error from server (ServiceUnavailable): not now: timed out after 300s
+    error: ensemble zk has no verified quorum yet: Error from server (ServiceUnavailable): not now (timed out after 300s)
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting
     ");

@@ -195,7 +195,7 @@ async fn the_deadline_with_a_server_that_hangs() {
     server 1: follower
     server 2: unreachable: no answer within 2s
     server 3: follower
-    error: ensemble zk has no verified quorum yet: no server leads; server 2: no answer within 2s: timed out after 9s
+    error: ensemble zk has no verified quorum yet: no server leads; server 2: no answer within 2s (timed out after 9s)
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting
     ");

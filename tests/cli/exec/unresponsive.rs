@@ -19,14 +19,14 @@ async fn a_word_off_the_whitelist_is_asked_of_the_admin_server() {
     let json: serde_json::Value = serde_json::from_str(&json.stdout).unwrap();
     assert_eq!(json["items"][0]["answer"]["command"], "server_stats");
     insta::assert_snapshot!(world.zk("exec zk wchp --id 1").await.failed().stderr, @r"
-    error: server 1 does not answer wchp: the word is not in its 4lw.commands.whitelist, and its AdminServer does not provide it either: the AdminServer answered: Unknown command: nosuchcommand
+    error: server 1 does not answer wchp: the word is not in its 4lw.commands.whitelist, and its AdminServer does not provide it either (the AdminServer answered: Unknown command: nosuchcommand)
     hint: add the word to 4lw.commands.whitelist in zoo.cfg
     ");
     world
         .servers
         .change("zk-server-1-0", |server| server.admin = false);
     insta::assert_snapshot!(world.zk("exec zk srvr --id 1").await.failed().stderr, @r"
-    error: server 1 does not answer srvr: the word is not in its 4lw.commands.whitelist, and its AdminServer does not provide it either: the connection to the AdminServer broke: connection refused
+    error: server 1 does not answer srvr: the word is not in its 4lw.commands.whitelist, and its AdminServer does not provide it either: the connection to the AdminServer broke (connection refused)
     hint: add the word to 4lw.commands.whitelist in zoo.cfg
     ");
 }
@@ -61,7 +61,7 @@ async fn the_kinds_of_silence() {
     }
     insta::assert_snapshot!(said, @r"
     error: server 3 does not answer srvr: the connection was refused
-    error: server 3 does not answer srvr: the server closed the connection without an answer: the connection to the AdminServer broke: connection refused
+    error: server 3 does not answer srvr: the server closed the connection without an answer: the connection to the AdminServer broke (connection refused)
     error: server 3 does not answer srvr: the server is not serving requests
     error: server 3 does not answer srvr: no answer in time
     error: server 3 does not answer srvr: forbidden; this right is missing: get and create pods/portforward

@@ -22,13 +22,13 @@ fn of_the_plugin() {
 
     Management commands:
       create              Create an ensemble
-      scale               Change how many servers vote
-      update              Change an ensemble
+      scale               Change the number of voting servers
+      update              Update an ensemble
       restart             Restart the servers one at a time
       replace             Replace a server whose disk or node is gone
       repair              Fix a lost quorum or the addresses in the member list
       restore             Restore a backup
-      clone               Create an ensemble with the data and the settings of another
+      clone               Copy an ensemble's data and settings to a new ensemble
       delete              Delete an ensemble
 
     Inspection and client commands:
@@ -37,9 +37,9 @@ fn of_the_plugin() {
       logs                Print the logs of all servers
       connection-string   Print the connection string for clients
       exec                Send four-letter words to the servers
-      report              Collect everything that others need to help
-      backup              Copy all data of an ensemble into one file
-      diff                Show how an ensemble's objects differ from its intent
+      report              Collect diagnostics for troubleshooting
+      backup              Back up all data of an ensemble to one file
+      diff                Compare an ensemble's objects with its desired state
 
     Other commands:
       rbac                Print the Role that verbs need
@@ -86,7 +86,7 @@ fn of_every_verb() {
           --context <NAME>                The kubeconfig context to use
           --cluster <NAME>                The kubeconfig cluster to use
           --user <NAME>                   The kubeconfig user to use
-      -n, --namespace <NAME>              The namespace
+      -n, --namespace <NAME>              Namespace to use
       -s, --server <URL>                  Address and port of the API server
           --token <TOKEN>                 Bearer token for the API server
           --as <USER>                     User to impersonate
@@ -98,18 +98,17 @@ fn of_every_verb() {
           --client-key <FILE>             Client key file
           --tls-server-name <NAME>        Server name to expect in the API server's certificate
           --insecure-skip-tls-verify      Do not check the API server's certificate
-          --request-timeout <DURATION>    How long one request to the API server may take; 0 for no
-                                          limit
-          --probe-timeout <DURATION>      How long each server may take to answer [default: 3s; longer
+          --request-timeout <DURATION>    Timeout of a single request to the API server; 0 for no limit
+          --probe-timeout <DURATION>      Time to wait for each server's response [default: 3s; longer
                                           if the API server is slow]
-          --admin-port <PORT>             Port of the servers' AdminServer [default: what their pods
-                                          say, or 8080]
+          --admin-port <PORT>             Port of the servers' AdminServer [default: detected from their
+                                          pods, or 8080]
           --disable-compression           Do not request compressed responses
       -v, --v <LEVEL>                     Log the requests to the API server: 6 for a line per request,
                                           8 and above for details
-          --color <WHEN>                  Colour: auto, always or never
+          --color <WHEN>                  When to use colour: auto, always or never
       -q, --quiet                         Print only the requested output
-      -y, --yes                           Answer yes to every question
+      -y, --yes                           Answer yes to all prompts
     --- stderr
     ");
 }
@@ -124,12 +123,12 @@ fn of_version() {
     Usage: kubectl zk version [OPTIONS]
 
     Options:
-          --client           Only the plugin's version: no server is asked
-      -o, --output <FORMAT>  json or yaml; plain lines if not given
+          --client           Print only the plugin's version, without contacting a server
+      -o, --output <FORMAT>  Output format: json, yaml [default: plain text]
       -h, --help             Print help
 
     Examples:
-      # Without asking the API server
+      # Print the version without contacting the API server
       kubectl zk version --client
 
     Use "kubectl zk options" for flags that every verb accepts.
@@ -144,30 +143,29 @@ fn of_rbac() {
     --- stdout
     Print the Role that verbs need, and its binding, to pipe into `kubectl apply -f -`
 
-    Without VERB, for all verbs. docs/rbac.md explains what each right is for.
+    Without VERB, covers all verbs. docs/rbac.md explains each permission.
 
     Usage: kubectl zk rbac [OPTIONS] [VERB]...
 
     Arguments:
-      [VERB]...  The verbs; all if not given
+      [VERB]...  Verbs to grant permissions for [default: all]
 
     Options:
-          --for <KIND> [NAME]  Who gets the rights: `user NAME`, `group NAME`, `serviceaccount NAME` or
-                               `serviceaccount NAMESPACE:NAME`, or the same as KIND/NAME; without it, no
-                               binding is printed
-          --ensemble <NAME>    Restrict it to the servers, disks and identity of this ensemble, which
-                               `create` made, where RBAC can
-          --name <ROLE>        The Role's name; kubectl-zk followed by the verbs if not given
-      -A, --all-namespaces     For all namespaces, as `status -A` needs
-      -o, --output <FORMAT>    Output format: json, name, jsonpath=…, custom-columns=…; yaml if not
-                               given
+          --for <KIND> [NAME]  Subject of the binding: `user NAME`, `group NAME`, `serviceaccount NAME`
+                               or `serviceaccount NAMESPACE:NAME`, or the same as KIND/NAME; without it,
+                               no binding is printed
+          --ensemble <NAME>    Where RBAC allows, restrict the Role to the servers, disks and identity
+                               of this ensemble, which must have been made by `create`
+          --name <ROLE>        Name of the Role [default: kubectl-zk followed by the verbs]
+      -A, --all-namespaces     Grant the permissions in all namespaces, as `status -A` requires
+      -o, --output <FORMAT>    Output format: json, name, jsonpath=…, custom-columns=… [default: yaml]
       -h, --help               Print help
 
     Examples:
-      # All rights that a user needs
+      # Grant a user the permissions for all verbs
       kubectl zk rbac --for user jane | kubectl apply -f -
 
-      # Rights for status and exec, for a group
+      # Print the Role and binding that let a group run status and exec
       kubectl zk rbac status exec --for group oncall
 
     Use "kubectl zk options" for flags that every verb accepts.

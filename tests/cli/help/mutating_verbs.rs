@@ -10,132 +10,115 @@ fn of_create() {
     --- stdout
     Create an ensemble, and wait until its servers report a quorum
 
-    Safe to run again: it completes a partial ensemble and leaves a complete one as it is. If the flags
-    ask for other settings than the ensemble has, it refuses and lists the differences. With only a
-    name, it keeps the current settings. Disks kept from a deleted ensemble of this name are reused with
-    their data.
+    Safe to run again: it completes a partial ensemble and leaves a complete one unchanged. If the flags
+    differ from the ensemble's settings, it fails and lists the differences. With only a name, it keeps
+    the current settings. Disks retained from a deleted ensemble of the same name are reused with their
+    data.
 
     Usage: kubectl zk create [OPTIONS] <NAME>
 
     Arguments:
-      <NAME>  The name of the ensemble
+      <NAME>  Name of the ensemble
 
     Options:
-          --replicas <N>
-              How many servers vote, 1 to 9, preferably an odd number; 3 if not given
-          --observers <K>
-              How many additional servers observe, without a vote; 0 if not given
-          --storage-class <NAME>
-              StorageClass of the disks; the cluster's default if not given
-          --ephemeral
-              Keep the data in the pods only: it is lost with them
-          --run-as-user <UID|none>
-              User and group that own the data; none lets the cluster choose; if not given, none on
-              OpenShift and 1000 elsewhere
-          --image <IMAGE>
-              The image: the official `zookeeper` or a compatible one; docker.io/library/zookeeper:3.9.7
-              if not given
-          --image-pull-policy <POLICY>
-              When to pull the image; Kubernetes' default if not given [possible values: Always,
-              IfNotPresent, Never]
-          --image-pull-secret <NAME>
-              Secret to pull the image with (can be repeated)
-          --storage <SIZE>
-              Size of each server's disk; 8Gi if not given
-          --cpu <CPU>
-              CPU request of each server
-          --cpu-limit <CPU>
-              CPU limit of each server
-          --memory <SIZE>
-              Memory request and limit of each server; 1Gi if not given
-          --heap <SIZE>
-              Java's heap; 60 % of the memory if not given
-          --jvm-flags <FLAGS>
-              Additional flags for the server's JVM
-          --config <KEY=VALUE>
-              A setting of zoo.cfg, KEY=VALUE (can be repeated)
-          --config-file <FILE>
-              A file with settings of zoo.cfg, - for standard input; --config overrides it
+          --replicas <N>                    Number of voting servers, 1 to 9, preferably odd [default:
+                                            3]
+          --observers <K>                   Number of additional, non-voting servers [default: 0]
+          --storage-class <NAME>            StorageClass of the disks [default: the cluster's default]
+          --ephemeral                       Use no persistent disks; the data is lost with the pods
+          --image <IMAGE>                   Container image: the official `zookeeper` or a compatible
+                                            one [default: docker.io/library/zookeeper:3.9.7]
+          --storage <SIZE>                  Size of each server's disk [default: 8Gi]
+          --cpu <CPU>                       CPU request of each server
+          --memory <SIZE>                   Memory request and limit of each server [default: 1Gi]
+          --config <KEY=VALUE>              Setting for zoo.cfg (can be repeated)
+          --config-file <FILE>              File with zoo.cfg settings, or - for standard input;
+                                            --config overrides it
+          --from <FILE>                     Backup to take the data and settings from; flags override
+                                            its settings. Also accepts s3://BUCKET/KEY, a server's data
+                                            directory, an archive of either, a snapshot, or - for
+                                            standard input. Also requires the permissions of `restore`,
+                                            and fails if the ensemble is already complete
+          --s3-endpoint <URL>               Endpoint for s3:// locations outside AWS [default: resolved
+                                            as by the AWS tools]
+          --allow-inexact                   Accept an inexact backup, which mixes older and newer znodes
+                                            or may lack data
+          --discard-data                    Discard the data of a deleted ensemble of the same name, and
+                                            start over
+          --dry-run[=<none|client|server>]  Only show what would be created: client (the default without
+                                            a value) prints it, server validates it on the API server
+                                            [possible values: none, client, server]
+          --with-identity                   With --dry-run=client, also print a fresh identity (a
+                                            Secret)
+          --force-conflicts                 Take ownership of fields that other field managers own
+      -o, --output <FORMAT>                 Output format for the created objects: yaml, json, name,
+                                            jsonpath=…, custom-columns=… [default: the ensemble's
+                                            status]
+          --wait                            Wait until the quorum is verified (the default)
+          --no-wait                         Do not wait; run the command again, or `status`, to see the
+                                            progress
+          --timeout <DURATION>              Maximum time to wait [default: 5m]
+      -h, --help                            Print help
+
+    Pod options:
+          --run-as-user <UID|none>      User and group that own the data, or none to let the cluster
+                                        choose [default: none on OpenShift, 1000 elsewhere]
+          --image-pull-policy <POLICY>  Image pull policy [default: chosen by Kubernetes] [possible
+                                        values: Always, IfNotPresent, Never]
+          --image-pull-secret <NAME>    Image pull Secret (can be repeated)
+          --cpu-limit <CPU>             CPU limit of each server
+          --shutdown-delay <DURATION>   Time that a terminating pod keeps refusing connections, so that
+                                        kube-proxy can catch up [default: 5s]
+          --pod-template <FILE>         File with a partial Kubernetes pod template to add to the pods,
+                                        or - for standard input
+          --service-account <NAME>      ServiceAccount of the pods; stored in the pod template
+
+    JVM options:
+          --heap <SIZE>        JVM heap size [default: 60 % of the memory]
+          --jvm-flags <FLAGS>  Additional flags for the server's JVM
+
+    Network options:
           --service-type <TYPE>
-              How clients reach it; only inside the cluster if not given [possible values: ClusterIP,
+              Type of the client Service [default: internal to the cluster] [possible values: ClusterIP,
               NodePort, LoadBalancer]
           --service-annotation <KEY=VALUE>
               Annotation of the client Service, KEY=VALUE (can be repeated)
           --load-balancer-source-range <CIDR>
-              Addresses that the load balancer admits, a CIDR (can be repeated)
-          --anti-affinity <RULE>
-              Whether to keep servers apart; preferred if not given [possible values: preferred,
-              required, none]
-          --topology-key <LABEL>
-              Topology label across which to keep servers apart (can be repeated); host and zone if not
-              given
-          --topology-spread <LABEL>
-              Topology label across which to spread servers evenly
-          --node-selector <KEY=VALUE>
-              Label that a node must have, KEY=VALUE (can be repeated)
-          --toleration <TAINT>
-              Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT, or * (can be repeated)
-          --priority-class <NAME>
-              PriorityClass of the pods
-          --shutdown-delay <DURATION>
-              How long a stopped server's pod refuses connections before it goes, so that kube-proxy can
-              catch up; 5s if not given
-          --label <KEY=VALUE>
-              Label of all objects except the pods, KEY=VALUE (can be repeated)
-          --annotation <KEY=VALUE>
-              Annotation of the same objects, KEY=VALUE (can be repeated)
-          --pod-label <KEY=VALUE>
-              Label of the pods, KEY=VALUE (can be repeated)
-          --pod-annotation <KEY=VALUE>
-              Annotation of the pods, KEY=VALUE (can be repeated)
-          --pod-template <FILE>
-              A file with additions to the pods, as part of a Kubernetes pod template; - for standard
-              input
-          --service-account <NAME>
-              ServiceAccount of the pods; kept as a part of the pod template
+              Source range that may connect to the load balancer (can be repeated)
           --network-policy[=<true|false>]
-              Let only members reach the peer and election ports [possible values: true, false]
-          --from <FILE>
-              Start with the data of this backup, and with its settings unless flags say otherwise; also
-              s3://BUCKET/KEY, a server's data directory, an archive of either, a snapshot, or - for
-              standard input. Needs the rights of `restore`, too, and refuses an ensemble that is
-              complete
-          --s3-endpoint <URL>
-              The URL of the server for s3://, if it is not AWS; as the AWS tools find it if not given
-          --allow-inexact
-              Accept a backup that is not exact: it mixes older and newer znodes, or may lack data
-          --discard-data
-              Throw away the data of a deleted ensemble of this name, and start over
-          --dry-run[=<none|client|server>]
-              Only show what would be created: client (the default without a value) prints it, server
-              has the API server check it [possible values: none, client, server]
-          --with-identity
-              With --dry-run=client, also print a fresh identity (a Secret)
-          --force-conflicts
-              Take over fields of objects that other managers own
-      -o, --output <FORMAT>
-              Output format for what was created: yaml, json, name, jsonpath=…, custom-columns=…; the
-              status if not given
-          --wait
-              Wait until the quorum is verified (the default)
-          --no-wait
-              Do not wait: the next run, or status, shows the progress
-          --timeout <DURATION>
-              How long to wait [default: 5m]
-      -h, --help
-              Print help
+              Allow only members to connect to the peer and election ports [possible values: true,
+              false]
+
+    Scheduling options:
+          --anti-affinity <RULE>       Pod anti-affinity between the servers [default: preferred]
+                                       [possible values: preferred, required, none]
+          --topology-key <LABEL>       Topology key for the anti-affinity (can be repeated) [default:
+                                       host and zone]
+          --topology-spread <LABEL>    Topology key for spreading the servers evenly
+          --node-selector <KEY=VALUE>  Label that a node must have, KEY=VALUE (can be repeated)
+          --toleration <TAINT>         Taint to tolerate: KEY, KEY=VALUE, KEY:EFFECT, KEY=VALUE:EFFECT,
+                                       or * (can be repeated)
+          --priority-class <NAME>      PriorityClass of the pods
+
+    Label and annotation options:
+          --label <KEY=VALUE>           Label of all objects except the pods, KEY=VALUE (can be
+                                        repeated)
+          --annotation <KEY=VALUE>      Annotation of all objects except the pods, KEY=VALUE (can be
+                                        repeated)
+          --pod-label <KEY=VALUE>       Label of the pods, KEY=VALUE (can be repeated)
+          --pod-annotation <KEY=VALUE>  Annotation of the pods, KEY=VALUE (can be repeated)
 
     Examples:
-      # Three servers with a disk each
+      # Create three servers with a disk each
       kubectl zk create zk
 
-      # Five servers with 2 GiB each, on disks of a class
+      # Create five servers with 2 GiB of memory each and a specific StorageClass
       kubectl zk create zk --replicas 5 --memory 2Gi --storage 20Gi --storage-class fast
 
-      # With the data and the settings of a backup
+      # Create an ensemble with the data and settings of a backup
       kubectl zk create zk2 --from zk.tgz
 
-      # The manifests, without creating anything
+      # Print the manifests without creating anything
       kubectl zk create zk --dry-run=client -o yaml
 
     Use "kubectl zk options" for flags that every verb accepts.
@@ -148,8 +131,8 @@ fn of_scale() {
     insta::assert_snapshot!(own("scale"), @r#"
     exit 0
     --- stdout
-    Change how many servers vote, by reconfiguration: no acknowledged write is lost, and clients hardly
-    notice
+    Change the number of voting servers, using dynamic reconfiguration: no acknowledged write is lost,
+    and client disruption is minimal
 
     New servers copy the data before they vote. To scale down, the servers with the highest ids leave
     the ensemble and are then stopped, once the others run without them. Their disks are kept unless
@@ -159,33 +142,33 @@ fn of_scale() {
     Usage: kubectl zk scale [OPTIONS] <NAME>
 
     Arguments:
-      <NAME>  The ensemble
+      <NAME>  Name of the ensemble
 
     Options:
-          --replicas <N>                    How many servers vote, 1 to 9, preferably an odd number
-          --observers <K>                   How many additional servers observe: they serve clients and
-                                            never vote; as many as now if not given
-          --current-replicas <N>            Only if exactly this many servers vote now
-          --delete-data                     Delete the disks of servers that are no longer wanted,
-                                            including those kept from before: their data is lost
-                                            permanently
+          --replicas <N>                    Number of voting servers, 1 to 9, preferably odd
+          --observers <K>                   Number of additional servers that serve clients but never
+                                            vote [default: unchanged]
+          --current-replicas <N>            Precondition: the current number of voting servers must
+                                            match this value
+          --delete-data                     Delete the disks of removed servers, including disks
+                                            retained earlier; their data is lost permanently
           --dry-run[=<none|client|server>]  Only show the steps that would be taken: client (the default
-                                            without a value) only looks, server has the API server check
-                                            new objects [possible values: none, client, server]
-          --force-conflicts                 Take over fields of objects that other managers own
-      -o, --output <FORMAT>                 Output format: the status if not given; json, yaml,
-                                            jsonpath=…, custom-columns=… for the steps, or name
-          --timeout <DURATION>              How long it may take [default: 10m]
+                                            without a value) only reads, server validates new objects on
+                                            the API server [possible values: none, client, server]
+          --force-conflicts                 Take ownership of fields that other field managers own
+      -o, --output <FORMAT>                 Output format: json, yaml, jsonpath=…, custom-columns=… for
+                                            the steps, or name. Prints the status by default
+          --timeout <DURATION>              Maximum time for the operation [default: 10m]
       -h, --help                            Print help
 
     Examples:
-      # The steps, without doing them
+      # Show the steps without running them
       kubectl zk scale zk --replicas 5 --dry-run
 
-      # Five voters
+      # Scale to five voters
       kubectl zk scale zk --replicas 5
 
-      # Three voters and two observers
+      # Scale to three voters and two observers
       kubectl zk scale zk --replicas 3 --observers 2
 
     Use "kubectl zk options" for flags that every verb accepts.
@@ -204,35 +187,36 @@ fn of_repair() {
     when they restart, and then their member lists differ. Each such address is updated by a
     reconfiguration, one at a time.
 
-    With --quorum: stops all servers, copies their data to this machine, and starts the ensemble again
-    with the newest. Writes that reached only the lost servers are lost, so you must type the ensemble's
-    name. Needs the rights of create, restore, update and delete.
+    With --quorum: stops all servers, copies their data to this machine, and restarts the ensemble from
+    the newest copy. Writes that reached only the lost servers are lost, so you must type the ensemble's
+    name to confirm. Requires the permissions of create, restore, update and delete.
 
     Usage: kubectl zk repair [OPTIONS] <--addresses|--quorum> <NAME>
 
     Arguments:
-      <NAME>  The ensemble
+      <NAME>  Name of the ensemble
 
     Options:
-          --addresses                       Update addresses that differ from the Services'
-          --quorum                          Start an ensemble without a quorum again, from the disks
-                                            that are left
-          --lost <N,N>                      With --quorum, the servers whose disks are given up unread
-          --confirm <NAME>                  Replace the ensemble's data without a question: its name
-                                            once more
-          --save-to <FOLDER>                Where its data is copied before it is replaced [default: .]
-          --dry-run[=<none|client|server>]  Only show the steps that would be taken, and change nothing;
-                                            not with --quorum [possible values: none, client, server]
-      -o, --output <FORMAT>                 Output format: the status if not given; json, yaml,
-                                            jsonpath=…, custom-columns=… for the steps, or name
-          --timeout <DURATION>              How long it may take [default: 5m]
+          --addresses                       Update member addresses that differ from those of their
+                                            Services
+          --quorum                          Recover a lost quorum from the remaining disks
+          --lost <N,N>                      With --quorum, the servers whose disks are discarded without
+                                            being read
+          --confirm <NAME>                  Name of the ensemble, to replace its data without a prompt
+          --save-to <FOLDER>                Directory for a copy of the data, taken before it is
+                                            replaced [default: .]
+          --dry-run[=<none|client|server>]  Only show the steps that would be taken, and change nothing
+                                            [possible values: none, client, server]
+      -o, --output <FORMAT>                 Output format: json, yaml, jsonpath=…, custom-columns=… for
+                                            the steps, or name. Prints the status by default
+          --timeout <DURATION>              Maximum time for the operation [default: 5m]
       -h, --help                            Print help
 
     Examples:
       # Fix the address of a Service that was recreated
       kubectl zk repair zk --addresses
 
-      # Continue with what is left, after two of three disks are lost for good
+      # Recover after two of three disks are permanently lost
       kubectl zk repair zk --quorum --lost 2,3
 
     Use "kubectl zk options" for flags that every verb accepts.
@@ -252,27 +236,27 @@ fn of_delete() {
     Usage: kubectl zk delete [OPTIONS] <NAME>
 
     Arguments:
-      <NAME>  The ensemble
+      <NAME>  Name of the ensemble
 
     Options:
           --delete-data                     Also delete the disks and the identity: the data is lost
                                             permanently
           --dry-run[=<none|client|server>]  Only show what would be deleted: client (the default without
-                                            a value) only looks, server has the API server check it
+                                            a value) only reads, server validates it on the API server
                                             [possible values: none, client, server]
-          --wait                            Wait until it is gone (the default)
-          --no-wait                         Do not wait until it is gone
-          --timeout <DURATION>              How long to wait [default: 3m]
+          --wait                            Wait until the ensemble is deleted (the default)
+          --no-wait                         Do not wait for the deletion
+          --timeout <DURATION>              Maximum time to wait [default: 3m]
       -h, --help                            Print help
 
     Examples:
-      # What would be deleted, and what kept
+      # Show what would be deleted and what would be kept
       kubectl zk delete zk --dry-run=client
 
-      # Delete it; its disks are kept
+      # Delete an ensemble and keep its disks
       kubectl zk delete zk
 
-      # Delete it with its data
+      # Delete an ensemble and its data
       kubectl zk delete zk --delete-data
 
     Use "kubectl zk options" for flags that every verb accepts.

@@ -101,3 +101,28 @@ async fn diff_says_the_same_to_those_who_may_only_look() {
     let stopped = "spec.replicas: 0 -> 1";
     assert!(told[2].contains(stopped), "{}", told[2]);
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_subcommand_has_a_role_of_its_own() {
+    let diff = format!(
+        "backup diff {} zk",
+        crate::restore::backup("subcommand.tgz").await
+    );
+    let world = World::with_zk().await;
+    world
+        .api
+        .fault(Trigger::Always("list pods"), ApiFault::Forbidden);
+    let denied = world.zk(&diff).await;
+    assert!(
+        denied.failed().stderr.contains("zk rbac backup.diff --for"),
+        "{denied}"
+    );
+    let role = world.zk("rbac backup.diff -n default").await;
+    assert!(role.succeeded().stdout.contains("pods/portforward"));
+    assert!(!role.stdout.contains("configmaps"), "{role}");
+    world.api.reset();
+    world
+        .api
+        .fault(Trigger::Always("get configmaps"), ApiFault::Forbidden);
+    assert!(!world.zk(&diff).await.succeeded().stderr.contains("Warning"));
+}

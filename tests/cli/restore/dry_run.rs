@@ -7,18 +7,15 @@ use crate::clone::original;
 use crate::fake::World;
 use crate::fake::faults::ApiFault;
 use crate::fake::faults::Trigger;
-use crate::fake::schema::schema_errors;
 use crate::restore::backup;
 use crate::restore::in_place::changes;
 use crate::restore::repair_quorum::without_quorum;
 
 const RESTORE: &str = "restore zk --from tests/cli/restore/zk.tgz --no-backup --timeout 20s";
 
+/// `World` has already validated the output against its schema.
 fn steps(stdout: &str) -> Value {
-    let view = serde_json::from_str(stdout).unwrap();
-    let errors = schema_errors("Steps", &view);
-    assert!(errors.is_empty(), "{errors:?}");
-    view
+    serde_json::from_str(stdout).unwrap()
 }
 
 /// Runs the command as a dry run, and then with `consent`. Returns the text of the dry run.
@@ -43,7 +40,16 @@ async fn in_place() {
     let path = folder.path().to_str().unwrap();
     let command = RESTORE.replace("--no-backup", &format!("--save-to {path}"));
     let text = predict_and_run(&World::with_zk().await, &command, "--confirm zk").await;
-    insta::assert_snapshot!(text.replace(path, "FOLDER"), @"");
+    insta::assert_snapshot!(text.replace(path, "FOLDER"), @r#"
+    back up the ensemble to the folder "FOLDER"
+    stop all servers
+    write the data to the disk of server 1
+    commit to the new data, after which --undo is not possible
+    move the old data of server 1 to /data/before
+    give the ensemble a new UUID, so that no old disk can join
+    delete the data of servers 2 and 3
+    start server 1, and let the others join
+    "#);
     assert_eq!(folder.path().read_dir().unwrap().count(), 1);
 }
 
@@ -70,7 +76,7 @@ async fn a_failure_reports_its_steps_and_is_undone() {
     let view = steps(&failed.failed().stdout);
     assert_eq!(view["steps"][0]["action"], "stopAll");
     assert!(view["error"].is_string());
-    insta::assert_snapshot!(predict_and_run(&world, "restore zk --undo", "").await, @"");
+    insta::assert_snapshot!(predict_and_run(&world, "restore zk --undo", "").await, @"start the servers with their old data");
 }
 
 #[tokio::test(start_paused = true)]
@@ -78,13 +84,25 @@ async fn repair_quorum() {
     let world = without_quorum([(1, 1), (1, 3), (1, 2)]).await;
     let folder = tempfile::tempdir().unwrap();
     let command = format!("repair zk --quorum --save-to {}", folder.path().display());
-    insta::assert_snapshot!(predict_and_run(&world, &command, "--confirm zk").await, @"");
+    insta::assert_snapshot!(predict_and_run(&world, &command, "--confirm zk").await, @"
+    stop all servers
+    copy the data of servers 1, 2 and 3 to this machine, and select the newest
+    write the data to the disk of server 1
+    commit to the new data, after which --undo is not possible
+    move the old data of server 1 to /data/before
+    give the ensemble a new UUID, so that no old disk can join
+    delete the data of servers 2 and 3
+    start server 1, and let the others join
+    ");
 }
 
 #[tokio::test(start_paused = true)]
 async fn new_ensemble() {
     let world = World::default();
-    insta::assert_snapshot!(predict_and_run(&world, RESTORE, "").await, @"");
+    insta::assert_snapshot!(predict_and_run(&world, RESTORE, "").await, @"
+    create a disk for server 1
+    write the data to the disk of server 1
+    ");
     let refused = world.zk(&format!("{RESTORE} --dry-run")).await;
     assert!(
         refused.failed().stderr.contains("has data already"),
@@ -94,7 +112,11 @@ async fn new_ensemble() {
 
 #[tokio::test(start_paused = true)]
 async fn clone() {
-    insta::assert_snapshot!(predict_and_run(&original().await, "clone zk new", "").await, @"");
+    insta::assert_snapshot!(predict_and_run(&original().await, "clone zk new", "").await, @"
+    create a disk for server 1
+    write the data to the disk of server 1
+    start server 1, and let the others join
+    ");
 }
 
 #[tokio::test(start_paused = true)]
@@ -108,6 +130,9 @@ async fn subtree() {
         tree.nodes.insert("/app".to_owned());
         tree.data.insert("/app".to_owned(), "changed".to_owned());
     });
-    insta::assert_snapshot!(predict_and_run(&world, &command, "--yes").await, @"");
+    insta::assert_snapshot!(predict_and_run(&world, &command, "--yes").await, @"
+    create 1 znode
+    overwrite the data of 1 znode
+    ");
     assert_eq!(predict_and_run(&world, &command, "").await, "");
 }

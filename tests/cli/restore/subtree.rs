@@ -47,13 +47,10 @@ async fn newer_data_is_overwritten_only_if_told_and_after_asking() {
     let line = format!("restore zk --from {from} --path /app");
     let overwrite = format!("{line} --overwrite");
     let asked = world.zk_answering("n\n", &overwrite).await;
-    insta::assert_snapshot!(asked.failed().stderr, @r"
-    Overwrite the data of 2 znodes of ensemble zk in namespace default, context test, with older data? ACLs stay.
-      (y/N): error: nothing was restored
-    ");
+    insta::assert_snapshot!(asked.failed().stderr, @r"Overwrite the data of 2 znodes of ensemble zk in namespace default, context test, with older data? ACLs stay. (y/N): error: nothing was restored");
     world.servers.tree(|tree| tree.ephemeral = Some("/app/a"));
     let refused = world.zk(&format!("{overwrite} --yes")).await;
-    assert!(refused.failed().stderr.contains("/app/a is ephemeral now"));
+    assert!(refused.failed().stderr.contains("/app/a is now ephemeral"));
     world.servers.tree(|tree| tree.ephemeral = None);
     world.zk(&format!("{line} --to /old")).await.succeeded();
     let done = world.zk(&format!("{overwrite} --yes")).await;

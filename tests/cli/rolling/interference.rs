@@ -35,7 +35,7 @@ async fn a_budget_that_lets_nobody_go() {
     (1 of 4) mark servers 1, 2 and 3 for a restart
     (2 of 4) restart server 2
       looking again: Error from server (TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget.
-    error: could not restart ensemble zk in time: Error from server (TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget.: timed out after 10s
+    error: could not restart ensemble zk in time: Error from server (TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget. (timed out after 10s)
     hint: kubectl zk status zk -n default
     hint: run the same command again to continue
     ");
@@ -112,7 +112,7 @@ async fn others_have_taken_the_names() {
     server 2: unreachable: connection refused
     server 3: follower
     waiting: server 2 is not in sync with the leader yet: connection refused
-    error: could not replace server 2 of ensemble zk in time: server 2 is not in sync with the leader yet: connection refused: timed out after 20s
+    error: could not replace server 2 of ensemble zk in time: server 2 is not in sync with the leader yet: connection refused (timed out after 20s)
     hint: kubectl zk status zk -n default
     hint: run the same command again to continue
     ");

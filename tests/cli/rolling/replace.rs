@@ -219,7 +219,7 @@ async fn run_again_it_goes_on() {
     server 2: preparing: node node-2 has not created its container yet
     server 3: follower
     waiting: server 2 is not in sync with the leader yet: node node-2 has not created its container yet
-    error: could not replace server 2 of ensemble zk in time: server 2 is not in sync with the leader yet: node node-2 has not created its container yet: timed out after 20s
+    error: could not replace server 2 of ensemble zk in time: server 2 is not in sync with the leader yet: node node-2 has not created its container yet (timed out after 20s)
     hint: kubectl zk status zk -n default
     hint: run the same command again to continue
     ");

@@ -183,7 +183,7 @@ async fn half_done() {
     insta::assert_snapshot!(late.stderr.lines().rev().take(5).collect::<Vec<_>>().join("\n"), @r"
     hint: run the same command again to continue
     hint: kubectl zk status zk -n default
-    error: could not change the members of ensemble zk in time: server 1: the server answered ReconfigInProgress (-14): another reconfiguration is under way: timed out after 20s
+    error: could not change the members of ensemble zk in time: server 1: the server answered ReconfigInProgress (-14): another reconfiguration is under way (timed out after 20s)
       looking again: server 1: the server answered ReconfigInProgress (-14): another reconfiguration is under way
     (4 of 5) reconfigure: servers 4 and 5 vote
     ");
