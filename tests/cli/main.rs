@@ -9,6 +9,7 @@ mod backup;
 mod bad_input;
 mod check;
 mod clone;
+mod compatibility;
 mod complete;
 mod completion_install;
 mod connection_string;

@@ -13,7 +13,8 @@ use crate::harness::subprocess::await_some;
 use crate::harness::subprocess::await_until;
 
 /// What `create zk --dry-run=client --with-identity -o yaml` printed, of three small servers.
-const B31775B: &str = include_str!("releases/b31775b.yaml");
+const OF_B31775B: &str = include_str!("releases/b31775b.yaml");
+const OF_2EFD1DB: &str = include_str!("releases/2efd1db.yaml");
 
 /// What `create` wrote once it had seen a quorum.
 const SEAL: &str = "This ensemble has had a quorum. Never delete this: without it a server that lost its disk would vote with an empty memory.\n";
@@ -21,8 +22,19 @@ const SEAL: &str = "This ensemble has had a quorum. Never delete this: without i
 #[test]
 fn of_b31775b() {
     let namespace = Namespace::new("release");
-    let zk = made(&namespace, B31775B);
-    assert_eq!(infos(&zk), ["service-links"]);
+    run_verbs(&made(&namespace, OF_B31775B), &["service-links"]);
+}
+
+#[test]
+fn of_2efd1db() {
+    let namespace = Namespace::new("release-2efd1db");
+    run_verbs(&made(&namespace, OF_2EFD1DB), &[]);
+}
+
+/// `expected` has the findings that the release's objects cause until they are updated.
+fn run_verbs(zk: &Ensemble<'_>, expected: &[&str]) {
+    let namespace = zk.namespace;
+    assert_eq!(infos(zk), expected);
     let writers = zk.start_writers(1..=3);
     let told = namespace.zk(&["connection-string", "zk", "--verify"]).ok();
     assert_eq!(
@@ -34,20 +46,20 @@ fn of_b31775b() {
     zk.roll("restart --id 1").ok();
     zk.roll(&format!("replace --id {}", zk.follower())).ok();
     writers.lap("restart and replace");
-    disks_deleted_with_their_servers(&zk);
+    disks_deleted_with_their_servers(zk);
     writers.lap("5→3");
     // One that joined while others wrote may have counted a digest; `writers` compares the data.
-    let infos = infos(&zk).into_iter();
+    let infos = infos(zk).into_iter();
     let infos: Vec<String> = infos.filter(|id| id != "digest-mismatch").collect();
-    assert_eq!(infos, ["service-links"]);
+    assert_eq!(infos, expected);
     zk.roll_as_planned("update");
-    writers.lap("update: a file instead of the environment");
+    writers.lap("update to the current objects");
     zk.assert_members(3, 0);
     let links = "{.items[*].spec.enableServiceLinks}";
     let links = format!("jsonpath={links}");
     let links = namespace.kubectl(&["get", "pods", "-o", &links]).ok();
     assert_eq!(links, "false false false");
-    writers.stop("of b31775b");
+    writers.stop("of an earlier release");
 }
 
 #[track_caller]
@@ -60,11 +72,19 @@ fn disks_deleted_with_their_servers(zk: &Ensemble<'_>) {
     assert_eq!(uids(), before);
 }
 
-/// Deleted and created again, on disks that the release marked.
 #[test]
 fn of_b31775b_deleted_and_created_again() {
-    let namespace = Namespace::new("release-again");
-    let zk = made(&namespace, B31775B);
+    delete_and_create(&Namespace::new("release-again"), OF_B31775B);
+}
+
+#[test]
+fn of_2efd1db_deleted_and_created_again() {
+    delete_and_create(&Namespace::new("release-2efd1db-again"), OF_2EFD1DB);
+}
+
+/// Deletes the ensemble and creates it again, on disks that the release marked.
+fn delete_and_create(namespace: &Namespace, objects: &str) {
+    let zk = made(namespace, objects);
     let written = zk.write(200);
     namespace.zk(&["delete", "zk", "--yes"]).ok();
     namespace.zk(&["create", "zk"]).ok();
@@ -88,6 +108,11 @@ fn made<'a>(namespace: &'a Namespace, objects: &str) -> Ensemble<'a> {
         "-",
     ];
     namespace.kubectl_with(&apply, Some(objects)).ok();
+    let labels = json!({"app.kubernetes.io/instance": "zk", "app.kubernetes.io/managed-by": "kubectl-zk", "app.kubernetes.io/name": "zookeeper"});
+    if objects.contains("name: zk-addresses") {
+        let map = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "zk-addresses", "labels": labels}, "data": {"addresses": addresses(namespace)}});
+        namespace.kubectl_with(&apply, Some(&map.to_string())).ok();
+    }
     let zk = namespace.ensemble("zk");
     await_until("a leader with all in sync", || {
         zk.status()["voters"] == 3 && zk.status()["inSync"] == 3
@@ -96,7 +121,6 @@ fn made<'a>(namespace: &'a Namespace, objects: &str) -> Ensemble<'a> {
     let map = namespace.get("configmap", "zk");
     let intent: Value =
         serde_json::from_str(map["data"]["ensemble.json"].as_str().unwrap()).unwrap();
-    let labels = json!({"app.kubernetes.io/instance": "zk", "app.kubernetes.io/managed-by": "kubectl-zk", "app.kubernetes.io/name": "zookeeper"});
     let seal = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "zk-founded", "labels": labels}, "data": {"founded": SEAL}});
     namespace
         .kubectl_with(&["create", "-f", "-"], Some(&seal.to_string()))
@@ -115,6 +139,15 @@ fn made<'a>(namespace: &'a Namespace, objects: &str) -> Ensemble<'a> {
     }
     zk.await_healthy();
     zk
+}
+
+/// The file that `src/manifest/addresses.rs` of 2efd1db wrote. A dry run cannot print it.
+fn addresses(namespace: &Namespace) -> String {
+    let servers = [1, 2, 3].map(|id| {
+        let host = namespace.field("service", &format!("zk-peer-{id}"), ".spec.clusterIP");
+        format!("ZK_PEER_{id}_SERVICE_HOST={host}\nZK_PEER_{id}_SERVICE_PORT=2888\nZK_ELECTION_{id}_SERVICE_PORT=3888\n")
+    });
+    format!("ZK_NAMESPACE={}\n{}", namespace.name, servers.concat())
 }
 
 /// The findings of the healthy ensemble, except for pod placement, which does not depend on the

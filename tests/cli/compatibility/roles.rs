@@ -1,0 +1,327 @@
+//! Runs the verbs under the Roles that 2efd1db printed. Unlike `rbac/cases.rs`, the scenarios use
+//! only that release's features, and authorization also checks resource names.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::future::BoxFuture;
+use http::Request;
+use http::Response;
+use kube::Client;
+use kube::client::Body;
+use kubectl_zk::cli::Cli;
+use kubectl_zk::cluster::Cluster;
+use kubectl_zk::cluster::Connected;
+use kubectl_zk::cluster::Dial;
+use kubectl_zk::cluster::Unreachable;
+use kubectl_zk::cluster::Warnings;
+use kubectl_zk::cluster::server::stream::Stream;
+use kubectl_zk::error::Exit;
+use kubectl_zk::ui::Ui;
+use serde_json::Value;
+use serde_json::json;
+use tower::BoxError;
+
+use crate::backup::disk_archives::files;
+use crate::backup::disk_archives::packed;
+use crate::clone::ready;
+use crate::compatibility::entries;
+use crate::fake::World;
+use crate::fake::api_request::ApiRequest;
+use crate::fake::api_server::Api;
+use crate::fake::ensemble::Behaviour;
+use crate::fake::ensemble::FakeServers;
+use crate::fake::faults::ApiFault;
+use crate::fake::members::Members;
+
+const ROLES: &str = include_str!("../../releases/2efd1db/roles.txt");
+
+/// The only warnings about permissions that a verb may print. 2efd1db printed the first too. The
+/// second is about removing a stopping pod from its Services, which 2efd1db did not do.
+const WARNINGS: [&str; 2] = [
+    "Warning: whether Kubernetes would accept the servers'",
+    "Warning: a connection to a stopping server can hang",
+];
+
+/// The state in which a command starts.
+#[derive(Clone, Copy, Debug)]
+enum Start {
+    Empty,
+    Healthy,
+    /// Healthy, and then changed by an administrator's command.
+    After(&'static str),
+    /// An object was deleted.
+    Without(&'static str, &'static str),
+    ServiceMoved,
+    ReadyToClone,
+    NoQuorum,
+}
+
+const UNSEALED: Start = Start::Without("configmaps", "zk-founded");
+const FIVE: Start = Start::After("scale zk --replicas 5");
+const POLICY: Start = Start::After("update zk --network-policy");
+
+const CASES: &[(Start, &str)] = &[
+    (Start::Empty, "create zk --network-policy"),
+    (Start::Empty, "create zk --dry-run=server"),
+    (UNSEALED, "create zk"),
+    (Start::After("delete zk"), "create zk"),
+    (POLICY, "scale zk --replicas 5 --observers 1"),
+    (UNSEALED, "scale zk --replicas 5 --force-conflicts"),
+    (FIVE, "scale zk --replicas 3"),
+    (FIVE, "scale zk --replicas 3 --delete-data"),
+    (UNSEALED, "update zk --memory 2Gi --network-policy"),
+    (POLICY, "update zk --network-policy=false --label team=a"),
+    (POLICY, "update zk --undo"),
+    (Start::Healthy, "update zk --storage 20Gi"),
+    (Start::Healthy, "update zk --config maxClientCnxns=61"),
+    (Start::Without("services", "zk-client"), "update zk"),
+    (Start::Without("statefulsets", "zk-server-3"), "update zk"),
+    (UNSEALED, "restart zk"),
+    (UNSEALED, "replace zk --id 2"),
+    (Start::ServiceMoved, "repair zk --addresses"),
+    (Start::Empty, "restore zk --from tests/cli/restore/zk.tgz"),
+    (
+        Start::Healthy,
+        "restore zk --from tests/cli/restore/nodes.tgz --path /app",
+    ),
+    (Start::ReadyToClone, "clone zk zk --to-namespace other"),
+    (UNSEALED, "delete zk"),
+    (POLICY, "delete zk --delete-data"),
+    (Start::Healthy, "status"),
+    (Start::Healthy, "status zk --exit-code"),
+    (Start::NoQuorum, "status zk"),
+    (Start::Healthy, "check zk"),
+    (Start::Healthy, "logs zk"),
+    (Start::Healthy, "connection-string zk --servers --verify"),
+    (
+        Start::Healthy,
+        "connection-string zk --chroot /app --create-chroot",
+    ),
+    (Start::Healthy, "exec zk ruok"),
+    (Start::Healthy, "report zk -o /dev/null"),
+    (Start::Healthy, "backup zk -o -"),
+    (POLICY, "diff zk"),
+];
+
+#[tokio::test(start_paused = true)]
+async fn each_role_serves_its_verb() {
+    let mut found = Vec::new();
+    for &(start, line) in CASES {
+        found.extend(failures(line.split(' ').next().unwrap(), start, line).await);
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+/// `docs/rbac.md` of 2efd1db names this Role for both commands.
+#[tokio::test(start_paused = true)]
+async fn the_combined_role_serves_in_place_restore_and_quorum_repair() {
+    let mut found = Vec::new();
+    for (start, line) in [
+        (Start::Healthy, "restore zk --from tests/cli/restore/zk.tgz"),
+        (Start::NoQuorum, "repair zk --quorum"),
+    ] {
+        let line = format!("{line} --confirm zk --save-to FOLDER");
+        found.extend(failures("create restore update delete", start, &line).await);
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_role_of_another_verb_or_ensemble_is_refused() {
+    assert_eq!(
+        failures("status", Start::Healthy, "restart zk").await.len(),
+        2
+    );
+    assert_eq!(
+        failures("diff", Start::Healthy, "exec zk ruok").await.len(),
+        2
+    );
+    let found = failures("create", Start::Empty, "create other").await;
+    assert!(
+        matches!(&found[..], [one] if one.starts_with("rbac create --ensemble zk")),
+        "{found:?}"
+    );
+}
+
+/// Runs a command under `rbac VERBS`, without and with `--ensemble zk`.
+async fn failures(verbs: &str, start: Start, line: &str) -> Vec<String> {
+    let mut found = Vec::new();
+    for key in [verbs.to_owned(), format!("{verbs} --ensemble zk")] {
+        let role = Role(entries(ROLES).find(|it| it.0 == key).unwrap().1);
+        let folder = tempfile::tempdir().unwrap();
+        let line = line.replace("FOLDER", folder.path().to_str().unwrap());
+        if let Err(output) = role.run(&start.world().await, &line).await {
+            found.push(format!("rbac {key}: {start:?}: {line}:\n{output}"));
+        }
+    }
+    found
+}
+
+impl Start {
+    async fn world(self) -> World {
+        let world = World::default();
+        world.servers.set_members(Members::new(3, 0, 1));
+        if !matches!(self, Self::Empty) {
+            world.zk("create zk").await.succeeded();
+        }
+        match self {
+            Self::Empty | Self::Healthy => {}
+            Self::After(line) => _ = world.zk(&format!("{line} --yes")).await.succeeded(),
+            Self::Without(resource, name) => world.api.store(|it| it.remove(resource, name)),
+            Self::ServiceMoved => move_service(world.clone()),
+            Self::ReadyToClone => ready(&world),
+            Self::NoQuorum => {
+                for id in 1..=3 {
+                    let disk = packed(&files("version-2", 1, id.into()).await);
+                    world.servers.helper_pod(|it| it.disks.insert(id, disk));
+                    world
+                        .servers
+                        .set_behaviour(id, Behaviour::Electing(usize::MAX));
+                }
+            }
+        }
+        world
+    }
+}
+
+/// The fake member list has fixed addresses, so the Service moves back once it is reconfigured.
+fn move_service(World { api, servers }: World) {
+    let move_to = move |address: &str| {
+        let change = |it: &mut Value| it["spec"]["clusterIP"] = address.into();
+        api.store(|store| store.change("services", "zk-peer-3", change));
+    };
+    move_to("10.96.9.9");
+    let version = servers.members(|it| it.version);
+    tokio::spawn(async move {
+        while servers.members(|it| it.version) == version {
+            tokio::time::sleep(Duration::from_millis(10)).await;
+        }
+        move_to("10.96.0.3");
+    });
+}
+
+/// The rules of a Role, in the fixture's format.
+#[derive(Clone, Copy)]
+struct Role(&'static str);
+
+impl Role {
+    fn allows(self, permission: &str, name: &str) -> bool {
+        let (verb, resource) = permission.split_once(' ').unwrap();
+        let has = |list: &str, item| list.split(',').any(|it| it == item);
+        let has_name =
+            |names: &str| (1..=25).any(|id| has(&names.replace("{id}", &id.to_string()), name));
+        self.0.split(" | ").any(|rule| {
+            let mut lists = rule.split(' ');
+            has(lists.next().unwrap(), verb)
+                && has(lists.next().unwrap(), resource)
+                && lists.all(has_name)
+        })
+    }
+
+    /// Fails if the command fails or reports a missing permission.
+    async fn run(self, world: &World, line: &str) -> Result<(), String> {
+        let cli = Cli::read(format!("kubectl-zk {line} --yes").split(' ')).unwrap();
+        let (ui, capture) = Ui::capture_with(cli.ui_options());
+        let exit = cli
+            .run(&ui, async |it| Ok(self.cluster(world, it.namespace)))
+            .await;
+        let output = capture.stdout() + &capture.stderr();
+        let mut missing = output.lines().filter(|line| line.contains("missing: "));
+        let is_expected = |line: &str| WARNINGS.iter().any(|it| line.starts_with(it));
+        if exit == Exit::Success && missing.all(is_expected) {
+            Ok(())
+        } else {
+            Err(output)
+        }
+    }
+
+    fn cluster(self, world: &World, namespace: Option<String>) -> Cluster {
+        let World { api, servers } = world.clone();
+        let namespace = namespace.unwrap_or("default".to_owned());
+        let service = tower::service_fn(move |request| self.serve(api.clone(), request));
+        let connected = Connected {
+            client: Client::new(service, &namespace),
+            namespace,
+            context: "test".to_owned(),
+            server: "https://api:6443".to_owned(),
+            warnings: Warnings::default(),
+        };
+        Cluster::with_dialer(
+            connected,
+            Arc::new(move |_| -> Arc<dyn Dial> { Arc::new(PortForward(self, servers.clone())) }),
+        )
+    }
+
+    /// Answers access reviews and forbidden requests, and passes the others to the API server.
+    async fn serve(self, api: Api, request: Request<Body>) -> Result<Response<Body>, BoxError> {
+        let (head, body) = request.into_parts();
+        let body = body.collect_bytes().await?;
+        let request = || Request::from_parts(head.clone(), Body::from(body.clone()));
+        let parsed = ApiRequest::read(request()).await;
+        let mut needed = Vec::new();
+        api.store(|store| needed = store.needed(&parsed));
+        let name = parsed
+            .name
+            .as_deref()
+            .and_then(|it| it.split('/').next())
+            .unwrap_or_default();
+        let (code, answer) = match needed
+            .iter()
+            .find(|it| !self.allows(&it.permission(), name))
+        {
+            Some(denied) => ApiFault::Forbidden.answer(denied).unwrap(),
+            None if parsed.resource == "selfsubjectaccessreviews" => {
+                (201, self.review(parsed.body))
+            }
+            None => return api.serve(request()).await,
+        };
+        Ok(Response::builder()
+            .status(code)
+            .body(answer.to_string().into_bytes().into())?)
+    }
+
+    fn review(self, mut review: Value) -> Value {
+        let [verb, resource, subresource, group, name] =
+            ["verb", "resource", "subresource", "group", "name"].map(|key| {
+                review["spec"]["resourceAttributes"][key]
+                    .as_str()
+                    .unwrap_or_default()
+            });
+        let resource = format!("{resource}/{subresource}");
+        let permission = format!("{verb} {}.{group}", resource.trim_end_matches('/'));
+        review["status"] = json!({"allowed": self.allows(permission.trim_end_matches('.'), name)});
+        review
+    }
+}
+
+/// Connects only to the pods that the Role allows.
+struct PortForward(Role, FakeServers);
+
+impl Dial for PortForward {
+    fn dial<'a>(
+        &'a self,
+        pod: &'a str,
+        ports: &'a [u16],
+        deadline: Duration,
+    ) -> BoxFuture<'a, Result<Vec<Box<dyn Stream>>, Unreachable>> {
+        let Self(role, servers) = self;
+        if role.allows("get pods/portforward", pod) && role.allows("create pods/portforward", pod) {
+            return servers.dial(pod, ports, deadline);
+        }
+        Box::pin(async move {
+            let forbidden = FakeServers::default();
+            forbidden.change(pod, |it| it.behaviour = Behaviour::Forbidden);
+            forbidden.dial(pod, ports, deadline).await
+        })
+    }
+
+    fn dial_address<'a>(
+        &'a self,
+        host: &'a str,
+        port: u16,
+        deadline: Duration,
+    ) -> BoxFuture<'a, Result<Box<dyn Stream>, Unreachable>> {
+        self.1.dial_address(host, port, deadline)
+    }
+}
