@@ -65,9 +65,9 @@ impl Default for Pace {
 
 impl Pace {
     /// Wakes on notifications, and polls less often between them.
-    pub(crate) fn with_notifications(news: Notifications) -> Self {
+    pub(crate) fn with_notifications(notifications: Notifications) -> Self {
         Self {
-            notifications: RefCell::new(Some(news)),
+            notifications: RefCell::new(Some(notifications)),
             ..Self::default()
         }
     }
@@ -117,34 +117,38 @@ impl Pace {
         };
         self.quiet.set(true);
         let told = self.listen(now);
-        let (news, ()) = join(told, tokio::time::sleep(least)).await;
-        let news = news.and_then(|news| self.drain(news));
-        if news.is_none() {
+        let (notifications, ()) = join(told, tokio::time::sleep(least)).await;
+        let notifications = notifications.and_then(|notifications| self.drain(notifications));
+        if notifications.is_none() {
             self.quiet.set(false);
             tokio::time::sleep(now.saturating_sub(least)).await;
         }
-        let longer = if news.is_some() { now * 2 } else { now * 5 / 4 };
+        let longer = if notifications.is_some() {
+            now * 2
+        } else {
+            now * 5 / 4
+        };
         self.next.set(longer.clamp(INITIAL_INTERVAL, MAX_INTERVAL));
-        self.notifications.replace(news);
+        self.notifications.replace(notifications);
     }
 
     /// Waits up to `longest` for a notification. Returns the stream unless it has ended.
     async fn listen(&self, longest: Duration) -> Option<Notifications> {
-        let mut news = self.notifications.take()?;
-        if let Ok(told) = tokio::time::timeout(longest, news.next()).await {
+        let mut notifications = self.notifications.take()?;
+        if let Ok(told) = tokio::time::timeout(longest, notifications.next()).await {
             self.quiet.set(false);
             told?;
         }
-        Some(news)
+        Some(notifications)
     }
 
     /// Drains pending notifications, since one observation covers them all.
-    fn drain(&self, mut news: Notifications) -> Option<Notifications> {
-        while let Some(told) = news.next().now_or_never() {
+    fn drain(&self, mut notifications: Notifications) -> Option<Notifications> {
+        while let Some(told) = notifications.next().now_or_never() {
             self.quiet.set(false);
             told?;
         }
-        Some(news)
+        Some(notifications)
     }
 }
 

@@ -105,35 +105,35 @@ impl<'a> BackupDestination<'a> {
         let promised = (!is_folder).then(|| Compression::from_path(named));
         let compression = options.compression.or(promised).unwrap_or_default();
         let end = options.suffix;
-        let [name, second_name] = [
+        let [name, fallback_name] = [
             file_name::stem(ensemble, now),
             file_name::shared_stem(ensemble, now),
         ]
         .map(|stem| is_folder.then(|| format!("{stem}{end}.{}", compression.extension())));
-        let (path, way) = match address {
-            Some(address) => bucket_sink(address, second_name.clone(), options).await?,
+        let (path, sink) = match address {
+            Some(address) => bucket_sink(address, fallback_name.clone(), options).await?,
             None => local_sink(
                 ui,
                 name.map_or_else(|| named.to_owned(), |it| named.join(it)),
             )?,
         };
-        let room = match &way {
+        let temp_dir = match &sink {
             Sink::File => output_file::folder_of(&path).to_owned(),
             _ => std::env::temp_dir(),
         };
-        let blamed = if matches!(way, Sink::File) {
+        let blamed = if matches!(sink, Sink::File) {
             &path
         } else {
-            &room
+            &temp_dir
         };
-        tempfile::tempfile_in(&room).map_err(|error| write_error(blamed, error))?;
+        tempfile::tempfile_in(&temp_dir).map_err(|error| write_error(blamed, error))?;
         Ok(Self {
             ui,
             path,
-            temp_dir: room,
-            sink: way,
+            temp_dir,
+            sink,
             compression,
-            fallback_name: second_name,
+            fallback_name,
         })
     }
 
@@ -235,8 +235,8 @@ impl<'a> BackupDestination<'a> {
             let begins = bucket
                 .read_prefix(&to.key, archive::MANIFEST_PREFIX_SIZE)
                 .await;
-            let there = begins.map_err(failed)?;
-            if there.is_some_and(|it| !may_replace(made, archive::read_manifest(&*it))) {
+            let existing = begins.map_err(failed)?;
+            if existing.is_some_and(|it| !may_replace(made, archive::read_manifest(&*it))) {
                 return Ok(None);
             }
         }
@@ -268,17 +268,17 @@ impl<'a> BackupDestination<'a> {
 
 /// Returns true if the new backup may overwrite an existing file. One that may lack data overwrites
 /// nothing, and an inexact one never overwrites a good backup.
-fn may_replace(made: &Manifest, there: Option<Manifest>) -> bool {
-    made.is_good() || made.verified != Some(false) && !there.is_some_and(|it| it.is_good())
+fn may_replace(made: &Manifest, existing: Option<Manifest>) -> bool {
+    made.is_good() || made.verified != Some(false) && !existing.is_some_and(|it| it.is_good())
 }
 
 fn local_sink(ui: &Ui, path: PathBuf) -> Result<(PathBuf, Sink), Error> {
-    let way = match OutputKind::of(ui, &path, "a backup")? {
+    let sink = match OutputKind::of(ui, &path, "a backup")? {
         OutputKind::Stdout => Sink::Stdout,
         OutputKind::Stream => Sink::Stream,
         OutputKind::File => Sink::File,
     };
-    Ok((path, way))
+    Ok((path, sink))
 }
 
 async fn bucket_sink(

@@ -129,7 +129,7 @@ impl CompletionRequest {
                 prefix,
             } => {
                 let again = typed.value(arg.get_id().as_str()).is_some();
-                let there = match values::source_for(typed.command.get_name(), arg, again) {
+                let existing = match values::source_for(typed.command.get_name(), arg, again) {
                     ValueSource::Files => return (Vec::new(), FILES),
                     ValueSource::Directories => return (Vec::new(), DIRECTORIES),
                     ValueSource::Fixed(candidates) => candidates,
@@ -139,8 +139,8 @@ impl CompletionRequest {
                     value: format!("{prefix}{}", candidate.value),
                     ..candidate
                 };
-                let there = filter_by_prefix(there, begun).into_iter().map(put);
-                (there.collect(), NO_FILES)
+                let existing = filter_by_prefix(existing, begun).into_iter().map(put);
+                (existing.collect(), NO_FILES)
             }
         }
     }

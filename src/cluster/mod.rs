@@ -111,8 +111,11 @@ impl Cluster {
     }
 
     #[must_use]
-    pub(crate) fn with_probe_timeout(self, patience: ProbeTimeout) -> Self {
-        Self { patience, ..self }
+    pub(crate) fn with_probe_timeout(self, timeout: ProbeTimeout) -> Self {
+        Self {
+            patience: timeout,
+            ..self
+        }
     }
 
     #[must_use]

@@ -62,7 +62,7 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
         pod.admin_port = context.cluster.admin_port_of(&seen.namespace, pod).await;
     });
     join_all(ports).await;
-    let (znodes, admins, maker, zones, barriers) = join!(
+    let (znodes, admins, managed_by, zones, barriers) = join!(
         znodes(context, seen),
         query_serving(context, seen, async |server, said| admin_report(
             server, said, seen
@@ -74,7 +74,7 @@ pub(super) async fn add_diagnostics(context: &Context<'_>, seen: &mut Observed) 
     );
     seen.znodes = znodes;
     seen.admins = Fact::Known(with_client_pod_names(context, admins).await);
-    seen.maker = maker;
+    seen.maker = managed_by;
     seen.zones = zones;
     seen.barriers = barriers;
 }
@@ -124,11 +124,11 @@ async fn with_client_pod_names(
     mut reports: BTreeMap<ServerId, AdminReport>,
 ) -> BTreeMap<ServerId, AdminReport> {
     let crowds = reports.values_mut().map(|it| &mut it.crowd);
-    for crowd in crowds.filter(|it| (1..=2 * it.connections).contains(&it.limit)) {
-        if let Ok(address) = crowd.address.parse()
+    for busiest in crowds.filter(|it| (1..=2 * it.connections).contains(&it.limit)) {
+        if let Ok(address) = busiest.address.parse()
             && let Some(pod) = context.cluster.pod_at(address).await
         {
-            crowd.address = format!("{address} (pod {pod})");
+            busiest.address = format!("{address} (pod {pod})");
         }
     }
     reports
@@ -266,15 +266,15 @@ fn if_readable<T>(answer: Result<T, SessionError>) -> Result<Option<T>, SessionE
 /// Collects the disruption budgets and JVM properties of a third-party ensemble, which has no
 /// intent to read them from.
 async fn third_party_details(context: &Context<'_>, seen: &Observed) -> Option<ManagedBy> {
-    let maker = seen.maker.clone()?;
+    let managed_by = seen.maker.clone()?;
     let (budgets, properties) = join!(
-        context.cluster.budgets_of(&maker),
+        context.cluster.budgets_of(&managed_by),
         query_serving(context, seen, async |server, _| properties(server).await)
     );
     Some(ManagedBy {
         budgets,
         properties,
-        ..maker
+        ..managed_by
     })
 }
 

@@ -87,25 +87,25 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
     /// after a transient refusal.
     pub(crate) async fn preview(
         &self,
-        aim: &ChangeGoal,
+        goal: &ChangeGoal,
         seen: &Observed,
     ) -> Result<(Observed, Plan), Error> {
         let began = Instant::now();
         let progress = RefCell::new(Progress::new(self.context.ui));
-        let memory = RefCell::new(DriverState::default());
+        let state = RefCell::new(DriverState::default());
         let look = DriverPoller::new(self.context, self.name);
         let first = Cell::new(Some(seen.clone()));
         let step = || async {
             let seen = match first.take() {
-                None => look.observe_fully(&memory).await?,
+                None => look.observe_fully(&state).await?,
                 first => first,
             };
             let Some(seen) = seen else { return Ok(None) };
-            lease::check_conflict(self.context, &seen, aim, &self.attempt).await?;
+            lease::check_conflict(self.context, &seen, goal, &self.attempt).await?;
             match simulate::plan(seen.clone(), Run::default(), &self.next) {
                 Ok(plan) => Ok(Some((seen, plan))),
                 Err(refusal) if refusal.is_transient() && began.elapsed() < TRANSIENT_GRACE => {
-                    show_wait_reason(&memory, &progress, &seen, refusal.to_string());
+                    show_wait_reason(&state, &progress, &seen, refusal.to_string());
                     Ok(None)
                 }
                 Err(refusal) => {
@@ -115,16 +115,16 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
         };
         // Not `until`: the user cannot be prompted once signal handlers are installed.
         let result = poll::within(self.timeout, step).await;
-        result.map_err(|error| self.explain_error(error, memory.into_inner()))
+        result.map_err(|error| self.explain_error(error, state.into_inner()))
     }
 
     /// Acquires the change lease.
     pub(crate) async fn acquire_lease(
         &self,
-        aim: &ChangeGoal,
-        relied: FenceScope,
+        goal: &ChangeGoal,
+        scope: FenceScope,
     ) -> Result<ChangeLease<'a>, Error> {
-        lease::acquire(self.context, self.name, aim, relied, &self.attempt).await
+        lease::acquire(self.context, self.name, goal, scope, &self.attempt).await
     }
 
     /// Runs the plan until it completes or another change preempts it.
@@ -158,8 +158,8 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
         }
     }
 
-    fn report_failure(&self, error: Error, memory: DriverState) -> Error {
-        let (steps, error) = (memory.steps.clone(), self.explain_error(error, memory));
+    fn report_failure(&self, error: Error, state: DriverState) -> Error {
+        let (steps, error) = (state.steps.clone(), self.explain_error(error, state));
         let namespace = &self.context.cluster.namespace;
         let view = StepsView::done(self.name, namespace, steps, Some(error.to_string()));
         let is_wanted = matches!(self.output, Format::Json | Format::Yaml);
@@ -172,12 +172,12 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
 
     /// Renews the lease, or replaces `next` with a refusal if the lease was lost. `Done` stays
     /// valid without the lease, unless a running `delete` may be the reason for it.
-    async fn check_lease(&self, taken: &ChangeLease<'_>, seen: &Observed, next: Next) -> Next {
+    async fn check_lease(&self, lease: &ChangeLease<'_>, seen: &Observed, next: Next) -> Next {
         let other = seen.change.as_ref();
         let is_deleted = other.is_some_and(|it| it.aim.verb == Operation::Delete);
         match next {
-            _ if taken.is_held_in(seen) => {
-                taken.renew(seen).await;
+            _ if lease.is_held_in(seen) => {
+                lease.renew(seen).await;
                 next
             }
             Next::Done if !is_deleted => next,
@@ -193,12 +193,12 @@ impl<'a, N: Fn(&Observed, &Run) -> Next> Drive<'a, N> {
     }
 
     /// Adds context and hints to a timeout or an interruption.
-    fn explain_error(&self, error: Error, memory: DriverState) -> Error {
+    fn explain_error(&self, error: Error, state: DriverState) -> Error {
         let status = format!("kubectl zk status {}", self.name);
         let status = self.context.in_namespace(&status);
         let DriverState {
             last, missing, run, ..
-        } = memory;
+        } = state;
         let again = if run.acted {
             &self.attempt.resume_hint
         } else {

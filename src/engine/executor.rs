@@ -55,7 +55,7 @@ pub(crate) async fn perform(
     desired: &Ensemble,
     step: &Step,
     StepOptions {
-        apply_options: making,
+        apply_options,
         deadline: by,
     }: StepOptions<'_>,
 ) -> Result<StepOutcome, Error> {
@@ -63,7 +63,7 @@ pub(crate) async fn perform(
     // Check the lease after reading the objects to be changed: a later command writes to those
     // first.
     if let StepOutcome::Unconfirmed(why) =
-        outcome_of(cluster.check_optional_fence(making.held).await)?
+        outcome_of(cluster.check_optional_fence(apply_options.held).await)?
     {
         return Ok(StepOutcome::Unconfirmed(why));
     }
@@ -74,9 +74,11 @@ pub(crate) async fn perform(
         Step::Intend { .. } => {
             outcome_of_intent_write(cluster.set_intent(seen, desired, &seen.leaving).await)
         }
-        Step::Budget { servers } => outcome_of(cluster.set_budget(desired, *servers, making).await),
+        Step::Budget { servers } => {
+            outcome_of(cluster.set_budget(desired, *servers, apply_options).await)
+        }
         Step::Start { servers } => {
-            outcome_of(cluster.start_servers(desired, servers, making).await)
+            outcome_of(cluster.start_servers(desired, servers, apply_options).await)
         }
         Step::Reconfigure {
             join,
@@ -95,7 +97,7 @@ pub(crate) async fn perform(
             via,
         } => {
             if let StepOutcome::Unconfirmed(why) =
-                outcome_of(rewrite_addresses(cluster, seen, making).await)?
+                outcome_of(rewrite_addresses(cluster, seen, apply_options).await)?
             {
                 return Ok(StepOutcome::Unconfirmed(why));
             }
@@ -116,7 +118,7 @@ pub(crate) async fn perform(
             outcome_of_intent_write(cluster.write_desired(seen, desired).await)
         }
         Step::Apply { objects, .. } => {
-            match cluster.apply_changed(desired, objects, making).await {
+            match cluster.apply_changed(desired, objects, apply_options).await {
                 Ok(UpdateOutcome::Deleting(sets)) => {
                     let why = format!("{} is deleted first, and then recreated", sets.join(", "));
                     Ok(StepOutcome::Unconfirmed(why))
@@ -140,7 +142,7 @@ pub(crate) async fn perform(
             }
         }
         Step::Remove { services, disks } => {
-            remove_leftovers(cluster, seen, desired, services, disks, making).await
+            remove_leftovers(cluster, seen, desired, services, disks, apply_options).await
         }
     }
 }
@@ -151,7 +153,7 @@ async fn remove_leftovers(
     desired: &Ensemble,
     services: &BTreeSet<ServerId>,
     disks: &BTreeSet<ServerId>,
-    making: ApplyOptions<'_>,
+    apply_options: ApplyOptions<'_>,
 ) -> Result<StepOutcome, Error> {
     // List the objects before comparing the intent, because a newer intent may need them
     // again.
@@ -167,7 +169,12 @@ async fn remove_leftovers(
     let StepOutcome::Done = gone else {
         return Ok(gone);
     };
-    let written = outcome_of(cluster.write_addresses(desired, making).await.map(drop))?;
+    let written = outcome_of(
+        cluster
+            .write_addresses(desired, apply_options)
+            .await
+            .map(drop),
+    )?;
     let StepOutcome::Done = written else {
         return Ok(written);
     };
@@ -192,12 +199,13 @@ async fn wait_for_claim_deletion(cluster: &Cluster, seen: &Observed, disks: &BTr
 async fn rewrite_addresses(
     cluster: &Cluster,
     seen: &Observed,
-    making: ApplyOptions<'_>,
+    apply_options: ApplyOptions<'_>,
 ) -> Result<(), Fault> {
     match (&seen.addresses, seen.ensemble()) {
-        (Fact::Known(Some(_)), Some(ensemble)) => {
-            cluster.write_addresses(ensemble, making).await.map(drop)
-        }
+        (Fact::Known(Some(_)), Some(ensemble)) => cluster
+            .write_addresses(ensemble, apply_options)
+            .await
+            .map(drop),
         _ => Ok(()),
     }
 }

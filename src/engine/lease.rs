@@ -41,32 +41,32 @@ use crate::poll;
 pub(crate) async fn acquire<'a>(
     context: &'a Context<'a>,
     name: &'a EnsembleName,
-    aim: &ChangeGoal,
-    relied: FenceScope,
+    goal: &ChangeGoal,
+    scope: FenceScope,
     attempt: &Attempt<'_>,
 ) -> Result<ChangeLease<'a>, Error> {
-    let passing = LastTransientFault::default();
+    let last_fault = LastTransientFault::default();
     // Not `until`: nothing has started yet, so a signal may end the process immediately.
-    let taken = poll::within(LEASE_TIMEOUT, || async {
-        passing.record(announce(context, name, aim, attempt).await?)
+    let lease = poll::within(LEASE_TIMEOUT, || async {
+        last_fault.record(announce(context, name, goal, attempt).await?)
     });
-    let taken = taken
+    let lease = lease
         .await
-        .map_err(|error| passing.replace_timeout(error))?;
-    let Acquisition { change, before } = taken;
+        .map_err(|error| last_fault.replace_timeout(error))?;
+    let Acquisition { change, before } = lease;
     let goes_on = before.as_ref().is_some_and(|it| it.id == change.id);
     // The state left by an unfinished seeding must stay covered by an announcement.
     let follows_seeding = before.as_ref().is_some_and(|it| it.aim.verb.reseeds_data());
-    let taken = ChangeLease::new(context, name, change, goes_on || follows_seeding);
+    let lease = ChangeLease::new(context, name, change, goes_on || follows_seeding);
     // A finished change has no requests in flight, so it is enough to fence the disks, which is
     // cheapest.
-    let relied = if before.is_some() && !goes_on {
-        relied
+    let scope = if before.is_some() && !goes_on {
+        scope
     } else {
         FenceScope::Disks
     };
-    taken.abandon_on_error(taken.fence(relied)).await?;
-    Ok(taken)
+    lease.abandon_on_error(lease.fence(scope)).await?;
+    Ok(lease)
 }
 
 struct Acquisition {
@@ -80,7 +80,7 @@ struct Acquisition {
 async fn announce(
     context: &Context<'_>,
     name: &EnsembleName,
-    aim: &ChangeGoal,
+    goal: &ChangeGoal,
     attempt: &Attempt<'_>,
 ) -> Result<Result<Option<Acquisition>, Fault>, Error> {
     let seen = match Box::pin(observe_change(context, name)).await {
@@ -88,16 +88,16 @@ async fn announce(
         Ok(None) => return Err(deleted_error(context, name)),
         Err(fault) => return Ok(Err(fault)),
     };
-    let turn = conflict::resolve_observed(aim, &seen);
-    if let Resolution::Refused(why) = turn {
+    let resolution = conflict::resolve_observed(goal, &seen);
+    if let Resolution::Refused(why) = resolution {
         let refusal = busy_refusal(context, &seen, why);
         return Err(refusal_error(context, &seen, &refusal, attempt).await);
     }
-    let change = announcement_for(context, aim, &turn, seen.change.as_ref()).await?;
-    let change = match turn {
+    let change = announcement_for(context, goal, &resolution, seen.change.as_ref()).await?;
+    let change = match resolution {
         Resolution::GoesOn => change,
         _ => Announcement {
-            disk: replaced_claim_uid(aim, &seen),
+            disk: replaced_claim_uid(goal, &seen),
             ..change
         },
     };
@@ -125,23 +125,23 @@ async fn observe_change(
 }
 
 /// Returns the claim UID of the server to be replaced.
-fn replaced_claim_uid(aim: &ChangeGoal, seen: &Observed) -> Option<String> {
-    let id = aim
+fn replaced_claim_uid(goal: &ChangeGoal, seen: &Observed) -> Option<String> {
+    let id = goal
         .servers
         .first()
-        .filter(|_| aim.verb == Operation::Replace)?;
+        .filter(|_| goal.verb == Operation::Replace)?;
     let claim = seen.members.get(id)?.claim.as_ref()?;
     Some(claim.uid.clone())
 }
 
-/// Fails if `aim` conflicts with the announced change. Runs before any prompt or write.
+/// Fails if `goal` conflicts with the announced change. Runs before any prompt or write.
 pub(crate) async fn check_conflict(
     context: &Context<'_>,
     seen: &Observed,
-    aim: &ChangeGoal,
+    goal: &ChangeGoal,
     attempt: &Attempt<'_>,
 ) -> Result<(), Error> {
-    match conflict::resolve_observed(aim, seen) {
+    match conflict::resolve_observed(goal, seen) {
         Resolution::Refused(why) => {
             let refusal = busy_refusal(context, seen, why);
             Err(refusal_error(context, seen, &refusal, attempt).await)
@@ -153,12 +153,12 @@ pub(crate) async fn check_conflict(
 /// Builds the announcement: the existing one if this command resumes it, otherwise a new one.
 pub(crate) async fn announcement_for(
     context: &Context<'_>,
-    aim: &ChangeGoal,
-    turn: &Resolution,
+    goal: &ChangeGoal,
+    resolution: &Resolution,
     announced: Option<&Announcement>,
 ) -> Result<Announcement, Error> {
     let now = context.cluster.now();
-    if let (Resolution::GoesOn, Some(change)) = (turn, announced) {
+    if let (Resolution::GoesOn, Some(change)) = (resolution, announced) {
         return Ok(Announcement {
             seen: now,
             left: false,
@@ -168,14 +168,14 @@ pub(crate) async fn announcement_for(
     }
     Ok(Announcement {
         id: identity::change_id()?,
-        aim: aim.clone(),
+        aim: goal.clone(),
         since: now,
         seen: now,
         disk: None,
         seeded: announced
             .filter(|it| it.aim.verb.reseeds_data())
             .and_then(|it| it.seeded.clone()),
-        mark: (aim.verb == Operation::Restart).then(|| Timestamp::now().to_string()),
+        mark: (goal.verb == Operation::Restart).then(|| Timestamp::now().to_string()),
         by: context.cluster.current_user().await,
         left: false,
         continued: false,
@@ -304,9 +304,9 @@ impl<'a> ChangeLease<'a> {
 
     /// Writes to the objects that the change relies on, so that delayed requests of an earlier
     /// change conflict.
-    pub(crate) async fn fence(&self, relied: FenceScope) -> Result<(), Error> {
+    pub(crate) async fn fence(&self, scope: FenceScope) -> Result<(), Error> {
         let (id, cluster) = (self.id(), self.context.cluster);
-        retry_transient(|| async { cluster.fence(self.fence_token(&id), relied).await.map(Some) })
+        retry_transient(|| async { cluster.fence(self.fence_token(&id), scope).await.map(Some) })
             .await
     }
 
@@ -349,10 +349,11 @@ impl<'a> ChangeLease<'a> {
     /// commands.
     pub(crate) async fn renew(&self, seen: &Observed) {
         let now = self.context.cluster.now();
-        let due =
-            |there: &Announcement| there.seen.max(self.renewed_at.get()) + RENEW_SECONDS <= now;
-        let due = |there: &Announcement| self.is_held_in(seen) && due(there) || there.left;
-        let Some(there) = seen.change.as_ref().filter(|it| due(it)) else {
+        let due = |existing: &Announcement| {
+            existing.seen.max(self.renewed_at.get()) + RENEW_SECONDS <= now
+        };
+        let due = |existing: &Announcement| self.is_held_in(seen) && due(existing) || existing.left;
+        let Some(existing) = seen.change.as_ref().filter(|it| due(it)) else {
             return;
         };
         // Later observations may not show this renewal yet.
@@ -360,12 +361,12 @@ impl<'a> ChangeLease<'a> {
         let change = Announcement {
             seen: now,
             left: false,
-            ..there.clone()
+            ..existing.clone()
         };
         let _ = self
             .context
             .cluster
-            .announce(self.name, Some(there), Some(&change))
+            .announce(self.name, Some(existing), Some(&change))
             .await;
     }
 
@@ -398,11 +399,11 @@ impl<'a> ChangeLease<'a> {
     /// Records that this command exits with its change unfinished. Withdraws the announcement if no
     /// command can have modified anything.
     pub(crate) async fn abandon(&self) {
-        let left = |there: Announcement| {
-            let stays = self.begun.get() || there.continued;
+        let left = |existing: Announcement| {
+            let stays = self.begun.get() || existing.continued;
             stays.then_some(Announcement {
-                left: self.begun.get() || there.left,
-                ..there
+                left: self.begun.get() || existing.left,
+                ..existing
             })
         };
         // Best effort: other commands notice the missing renewals anyway.
@@ -434,7 +435,10 @@ async fn retry_transient<F>(attempt: impl Fn() -> F) -> Result<(), Error>
 where
     F: Future<Output = Result<Option<()>, Fault>>,
 {
-    let passing = LastTransientFault::default();
-    let done = poll::until(LEASE_TIMEOUT, || async { passing.record(attempt().await) });
-    done.await.map_err(|error| passing.replace_timeout(error))
+    let last_fault = LastTransientFault::default();
+    let done = poll::until(LEASE_TIMEOUT, || async {
+        last_fault.record(attempt().await)
+    });
+    done.await
+        .map_err(|error| last_fault.replace_timeout(error))
 }

@@ -49,10 +49,10 @@ pub(crate) fn print_dry_run(
 pub(crate) fn print_result(
     context: &Context<'_>,
     output: &Format,
-    driven: &DriveResult,
+    result: &DriveResult,
     what: &str,
 ) -> Result<(), Error> {
-    let DriveResult { seen, steps } = driven;
+    let DriveResult { seen, steps } = result;
     print_summary(context, seen, result_word(steps, what));
     if output.is_human_readable() {
         let status = EnsembleStatus::new(seen, &health::assess(seen));

@@ -43,7 +43,7 @@ use crate::ui::Progress;
 /// time at which all objects that the servers need existed.
 pub(crate) async fn wait(
     context: &Context<'_>,
-    taken: &ChangeLease<'_>,
+    lease: &ChangeLease<'_>,
     name: &EnsembleName,
     since: i64,
     timeout: Duration,
@@ -54,15 +54,15 @@ pub(crate) async fn wait(
         began: since,
         ..Waiting::default()
     });
-    let (there, was_sealed) = (Cell::new(false), Cell::new(false));
+    let (existing, was_sealed) = (Cell::new(false), Cell::new(false));
     let missing = RefCell::new(Vec::new());
     let began = Instant::now();
     let pace = Pace::with_notifications(context.cluster.watch_pods(name));
-    let asking = ProbeOptions {
+    let probe_options = ProbeOptions {
         deadline: STARTUP_PROBE_TIMEOUT,
         ..ProbeOptions::default()
     };
-    let looking = Poller::new(context.cluster, name, asking);
+    let looking = Poller::new(context.cluster, name, probe_options);
     let decide = |seen: &Observed| {
         let mut waiting = waiting.borrow_mut();
         waiting.waited = i64::try_from(began.elapsed().as_secs()).unwrap_or(i64::MAX);
@@ -78,7 +78,7 @@ pub(crate) async fn wait(
                 return Err(deleted_error(context, name));
             }
             Ok(Some(decided)) => decided,
-            Ok(None) if there.get() => return Err(deleted_error(context, name)),
+            Ok(None) if existing.get() => return Err(deleted_error(context, name)),
             Ok(None) => return Ok(None),
             // The API server may be briefly unavailable, and reads are safe to retry.
             Err(fault) if fault.is_transient() => {
@@ -87,12 +87,12 @@ pub(crate) async fn wait(
             }
             Err(fault) => return Err(fault.into()),
         };
-        there.set(true);
+        existing.set(true);
         pace.record_state(stage_fingerprint(&seen));
         progress.borrow_mut().update(&progress_lines(&seen));
         missing.replace(seen.missing_rights.clone());
         match &next {
-            _ if taken.check_held_in(&seen).await => taken.renew(&seen).await,
+            _ if lease.check_held_in(&seen).await => lease.renew(&seen).await,
             // Accept a bootstrap that another command completed, even if a server responds late to
             // this one.
             Next::Done(_) => return Ok(Some(seen)),
@@ -125,7 +125,7 @@ pub(crate) async fn wait(
                 // All servers are in sync and no deletion has begun, so another observation would
                 // add only the seal.
                 Ok(seen)
-                    if next == Next::Seal && seen.verify().is_ok() && taken.is_held().await =>
+                    if next == Next::Seal && seen.verify().is_ok() && lease.is_held().await =>
                 {
                     let sealed = Fact::Known(true);
                     Ok(Some(Observed { sealed, ..seen }))

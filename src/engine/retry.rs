@@ -45,10 +45,10 @@ mod tests {
     use super::*;
 
     fn after_a_fault() -> LastTransientFault {
-        let passing = LastTransientFault::default();
+        let last_fault = LastTransientFault::default();
         let fault = Fault::from(kube::Error::Service("broken".into()));
-        assert!(matches!(passing.record::<()>(Err(fault)), Ok(None)));
-        passing
+        assert!(matches!(last_fault.record::<()>(Err(fault)), Ok(None)));
+        last_fault
     }
 
     #[test]

@@ -108,7 +108,7 @@ async fn not_found_with(
         namespace: Some(namespace.clone()),
         ..Scope::default()
     };
-    let mut there = context
+    let mut existing = context
         .cluster
         .observe_all(&scope, ProbeOptions::nobody())
         .await
@@ -119,7 +119,7 @@ async fn not_found_with(
             .observe_all_third_party(&scope, ProbeOptions::nobody()),
     )
     .await;
-    there.extend(
+    existing.extend(
         others
             .unwrap_or_default()
             .into_iter()
@@ -142,7 +142,7 @@ async fn not_found_with(
     } else {
         error.hint(missing_permissions_hint(missing))
     };
-    let names: Vec<&str> = there.iter().map(|seen| seen.name.as_str()).collect();
+    let names: Vec<&str> = existing.iter().map(|seen| seen.name.as_str()).collect();
     match nearest(name.as_str(), names.iter().copied()) {
         Some(near) => error.hint(format!("did you mean {near}?")),
         None if names.is_empty() => {
@@ -161,18 +161,22 @@ pub(crate) fn missing_permissions_hint(rights: Vec<Permission>) -> String {
 /// requested server has none.
 pub(crate) fn servers_with_pods(seen: &Observed, ids: &[ServerId]) -> Result<Vec<ServerId>, Error> {
     let name = &seen.name;
-    let there = seen.members.values().filter(|it| it.pod.is_some());
-    let there: Vec<ServerId> = there.map(|member| member.id).collect();
-    if there.is_empty() {
+    let existing = seen.members.values().filter(|it| it.pod.is_some());
+    let existing: Vec<ServerId> = existing.map(|member| member.id).collect();
+    if existing.is_empty() {
         let error = Error::new(Kind::NotFound, format!("ensemble {name} has no pods"));
         return Err(error.hint(format!("kubectl zk status {name} -n {}", seen.namespace)));
     }
-    if let Some(id) = ids.iter().find(|id| !there.contains(id)) {
+    if let Some(id) = ids.iter().find(|id| !existing.contains(id)) {
         let what = format!("ensemble {name} has no server {id} with a pod");
-        let has = format!("it has {}", servers(there.iter().copied()));
+        let has = format!("it has {}", servers(existing.iter().copied()));
         return Err(Error::new(Kind::NotFound, what).hint(has));
     }
-    Ok(if ids.is_empty() { there } else { ids.to_vec() })
+    Ok(if ids.is_empty() {
+        existing
+    } else {
+        ids.to_vec()
+    })
 }
 
 /// Builds the error for an ensemble that was deleted while the command ran.

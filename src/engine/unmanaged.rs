@@ -20,16 +20,19 @@ pub(crate) fn change_error(context: &Context<'_>, seen: &Observed, verb: &str) -
         let status = context.in_namespace(&format!("kubectl zk status {name}"));
         return Error::new(Kind::Refused, text).hint(format!("see how to fix it: {status}"));
     }
-    let maker = seen.maker.as_ref().and_then(|maker| maker.name.as_ref());
-    let whose = match maker {
-        Some(maker) => format!("was made by {maker}"),
+    let managed_by = seen
+        .maker
+        .as_ref()
+        .and_then(|managed_by| managed_by.name.as_ref());
+    let whose = match managed_by {
+        Some(managed_by) => format!("was made by {managed_by}"),
         None => "was made by hand".to_owned(),
     };
     let text = format!(
         "cannot {verb} ensemble {name}: it {whose}, not by kubectl zk, which changes only what it created"
     );
     let status = format!("kubectl zk status {name}");
-    let how = seen.maker.as_ref().and_then(|maker| maker.how);
+    let how = seen.maker.as_ref().and_then(|managed_by| managed_by.how);
     Error::new(Kind::Refused, text)
         .hint(how.map_or_else(|| context.in_namespace(&status), str::to_owned))
 }
@@ -56,11 +59,11 @@ fn pod_owners(seen: &Observed) -> Vec<String> {
     };
     let members = seen.members.values().filter(|it| sure(it));
     let pods = members.filter_map(|member| member.pod.as_ref());
-    let maker = |pod: &crate::ensemble::observed::Pod| {
+    let managed_by = |pod: &crate::ensemble::observed::Pod| {
         let alone = || format!("pod/{}", pod.name);
         pod.owner.clone().unwrap_or_else(alone)
     };
-    let makers: BTreeSet<String> = pods.map(maker).collect();
+    let makers: BTreeSet<String> = pods.map(managed_by).collect();
     makers.into_iter().collect()
 }
 

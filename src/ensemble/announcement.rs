@@ -181,7 +181,7 @@ impl ChangeGoal {
 
     /// Whether both goals lead to the same result.
     pub fn is_same(&self, other: &Self) -> bool {
-        let changes = |aim: &Self| matches!(aim.verb, Operation::Update | Operation::Undo);
+        let changes = |goal: &Self| matches!(goal.verb, Operation::Update | Operation::Undo);
         let both_change = changes(self) && changes(other) && self.desired.is_some();
         let alike = Self {
             verb: self.verb,

@@ -20,35 +20,35 @@ impl Ensemble {
 
 /// Returns one entry for each leaf that differs between two objects. Lists are compared element by
 /// element, and named elements are matched by name regardless of position.
-pub fn differences(have: &Value, want: &Value) -> Vec<Difference> {
-    let have = align_by_name(have, want);
+pub fn differences(current: &Value, want: &Value) -> Vec<Difference> {
+    let current = align_by_name(current, want);
     compare(
-        &leaves(&have, ListMode::PerElement),
+        &leaves(&current, ListMode::PerElement),
         &leaves(want, ListMode::PerElement),
     )
 }
 
-/// Reorders the named list elements of `have` to match `want`. Elements that are only in `have`
+/// Reorders the named list elements of `current` to match `want`. Elements that are only in `current`
 /// come last, and those only in `want` become null.
-fn align_by_name(have: &Value, want: &Value) -> Value {
-    match (have, want) {
-        (Value::Object(have), Value::Object(want)) => {
+fn align_by_name(current: &Value, want: &Value) -> Value {
+    match (current, want) {
+        (Value::Object(current), Value::Object(want)) => {
             let below = |(key, value): (&String, &Value)| {
                 let other = want.get(key).unwrap_or(&Value::Null);
                 (key.clone(), align_by_name(value, other))
             };
-            Value::Object(have.iter().map(below).collect())
+            Value::Object(current.iter().map(below).collect())
         }
-        (Value::Array(have), Value::Array(want)) if are_named(have) && are_named(want) => {
+        (Value::Array(current), Value::Array(want)) if are_named(current) && are_named(want) => {
             let same = |wanted: &Value| {
-                let same = have.iter().find(|it| it["name"] == wanted["name"]);
+                let same = current.iter().find(|it| it["name"] == wanted["name"]);
                 same.map_or(Value::Null, |it| align_by_name(it, wanted))
             };
             let more = |it: &Value| want.iter().all(|wanted| it["name"] != wanted["name"]);
-            let more = have.iter().filter(|it| more(it)).cloned();
+            let more = current.iter().filter(|it| more(it)).cloned();
             Value::Array(want.iter().map(same).chain(more).collect())
         }
-        _ => have.clone(),
+        _ => current.clone(),
     }
 }
 
@@ -57,14 +57,14 @@ fn are_named(list: &[Value]) -> bool {
     names.len() == list.len()
 }
 
-fn compare(have: &BTreeMap<String, String>, want: &BTreeMap<String, String>) -> Vec<Difference> {
-    let keys: BTreeSet<&String> = have.keys().chain(want.keys()).collect();
+fn compare(current: &BTreeMap<String, String>, want: &BTreeMap<String, String>) -> Vec<Difference> {
+    let keys: BTreeSet<&String> = current.keys().chain(want.keys()).collect();
     let show = |value: Option<&String>| value.cloned().unwrap_or_else(|| "<none>".to_owned());
     keys.into_iter()
-        .filter(|key| have.get(*key) != want.get(*key))
+        .filter(|key| current.get(*key) != want.get(*key))
         .map(|key| Difference {
             field: key.clone(),
-            have: show(have.get(key)),
+            have: show(current.get(key)),
             want: show(want.get(key)),
         })
         .collect()
@@ -167,8 +167,8 @@ mod tests {
             let list: Vec<Value> = names.iter().map(element).collect();
             serde_json::json!({"env": list, "args": ["x"]})
         };
-        let lines = |have: &[&str], want: &[&str]| {
-            let found = differences(&list(have), &list(want));
+        let lines = |current: &[&str], want: &[&str]| {
+            let found = differences(&list(current), &list(want));
             let lines = found.iter().map(ToString::to_string);
             lines.collect::<Vec<String>>()
         };

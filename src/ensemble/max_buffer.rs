@@ -19,9 +19,9 @@ const MAX_LIMIT: u32 = 1 << 29;
 
 /// Extracts the length of an oversized record from ZooKeeper's message
 /// (`BinaryInputArchive.checkLength`).
-pub(super) fn rejected_length(said: &str) -> Option<u32> {
+pub(super) fn rejected_length(message: &str) -> Option<u32> {
     let words = ["Unreasonable length = ", "Len error "];
-    let mut found = words.iter().filter_map(|words| said.split_once(words));
+    let mut found = words.iter().filter_map(|words| message.split_once(words));
     let (_, rest) = found.next()?;
     let end = rest.find(|c: char| !c.is_ascii_digit());
     let number = rest.get(..end.unwrap_or(rest.len()))?.parse().ok()?;
@@ -35,19 +35,19 @@ pub(super) fn rejected_length(said: &str) -> Option<u32> {
 /// defaults to the same size again, but client requests and responses may not. The suggested limit
 /// therefore ignores that allowance. It is twice the length, rounded up to a power of two, because
 /// only the first oversized record is reported and others may be longer.
-pub(crate) fn update_flag(have: &str, length: u32) -> String {
+pub(crate) fn update_flag(current: &str, length: u32) -> String {
     format!(
         "--jvm-flags={}",
-        shell::quote(&raised_jvm_flags(have, length))
+        shell::quote(&raised_jvm_flags(current, length))
     )
 }
 
 /// Returns the JVM flags with the limit raised for a record of `length` bytes.
-pub(crate) fn raised_jvm_flags(have: &str, length: u32) -> String {
-    let set = from_jvm_flags(have);
+pub(crate) fn raised_jvm_flags(current: &str, length: u32) -> String {
+    let set = from_jvm_flags(current);
     let wanted = length.saturating_mul(2).min(MAX_LIMIT).next_power_of_two();
     let size = wanted.max(set.unwrap_or_default());
-    let others = have
+    let others = current
         .split_whitespace()
         .filter(|flag| !flag.starts_with(PROPERTY));
     let flags: Vec<String> = others
@@ -115,7 +115,7 @@ mod tests {
 
     #[test]
     fn flags_that_let_it_pass() {
-        let told = |have, length| update_flag(have, length);
+        let told = |current, length| update_flag(current, length);
         assert_eq!(told("", 3_000_090), "--jvm-flags=-Djute.maxbuffer=8388608");
         assert_eq!(told("", 1 << 22), "--jvm-flags=-Djute.maxbuffer=8388608");
         assert_eq!(

@@ -183,8 +183,8 @@ impl Member {
     /// Whether the pod's revision differs from the current template of its StatefulSet.
     pub(crate) fn has_outdated_pod(&self) -> bool {
         let wanted = self.workload.as_ref().and_then(|it| it.revision.as_ref());
-        let have = self.pod.as_ref().and_then(|pod| pod.revision.as_ref());
-        wanted.is_some() && have.is_some() && wanted != have
+        let current = self.pod.as_ref().and_then(|pod| pod.revision.as_ref());
+        wanted.is_some() && current.is_some() && wanted != current
     }
 
     /// Whether the server may be serving unobserved: the probe was inconclusive, or the pod has

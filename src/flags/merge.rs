@@ -20,13 +20,13 @@ use crate::flags::unset::Unset;
 use crate::flags::update::UpdateFlags;
 
 impl UpdateFlags {
-    /// Applies the flags to `have` and validates the result.
+    /// Applies the flags to `current` and validates the result.
     ///
     /// # Errors
     /// Fails on the first invalid flag or conflict between flags.
-    pub fn over(self, have: Ensemble) -> Result<Ensemble, Error> {
-        let before = have.clone();
-        let mut desired = have;
+    pub fn over(self, current: Ensemble) -> Result<Ensemble, Error> {
+        let before = current.clone();
+        let mut desired = current;
         let heap = self.jvm_flags.is_some() || self.memory.is_some() || self.heap.is_some();
         let sets = self.config_file.is_some() || !self.config.is_empty();
         set_some(&mut desired.pod_template, self.read_pod_template()?);
@@ -151,10 +151,10 @@ fn parse_removal(line: &str) -> Option<&str> {
 }
 
 /// Sets the disk size. Fails for ephemeral storage.
-fn set_disk_size(storage: &mut Storage, wished: Quantity) -> Result<(), Error> {
+fn set_disk_size(storage: &mut Storage, desired: Quantity) -> Result<(), Error> {
     match storage {
         Storage::Claim { size, .. } => {
-            *size = wished;
+            *size = desired;
             Ok(())
         }
         Storage::Ephemeral => Err(Error::new(
@@ -164,21 +164,21 @@ fn set_disk_size(storage: &mut Storage, wished: Quantity) -> Result<(), Error> {
     }
 }
 
-fn set<T>(field: &mut T, wished: Option<T>) {
-    if let Some(wished) = wished {
-        *field = wished;
+fn set<T>(field: &mut T, desired: Option<T>) {
+    if let Some(desired) = desired {
+        *field = desired;
     }
 }
 
-fn set_some<T>(field: &mut Option<T>, wished: Option<T>) {
-    if wished.is_some() {
-        *field = wished;
+fn set_some<T>(field: &mut Option<T>, desired: Option<T>) {
+    if desired.is_some() {
+        *field = desired;
     }
 }
 
-fn set_list<T>(field: &mut Vec<T>, wished: Vec<T>) {
-    if !wished.is_empty() {
-        *field = wished;
+fn set_list<T>(field: &mut Vec<T>, desired: Vec<T>) {
+    if !desired.is_empty() {
+        *field = desired;
     }
 }
 
@@ -198,15 +198,15 @@ fn usage_error(error: impl std::fmt::Display) -> Error {
 /// Resets the `unset` flags and then applies `change`. Rejects a smaller disk, because Kubernetes
 /// cannot shrink a PersistentVolumeClaim.
 pub(crate) fn apply_update(
-    mut have: Ensemble,
+    mut current: Ensemble,
     change: UpdateFlags,
     unset: &[Unset],
 ) -> Result<Ensemble, Error> {
-    let size = disk_size(&have).cloned();
+    let size = disk_size(&current).cloned();
     for flag in unset {
-        flag.reset(&mut have);
+        flag.reset(&mut current);
     }
-    let desired = change.over(have)?;
+    let desired = change.over(current)?;
     match (size, disk_size(&desired)) {
         (Some(before), Some(after)) if *after < before => Err(Error::new(
             Kind::Usage,

@@ -89,18 +89,18 @@ pub(crate) fn empty_claim(ensemble: &Ensemble) -> Option<PersistentVolumeClaim> 
 }
 
 /// Builds the helper pod that fills the first disk.
-pub fn pod(ensemble: &Ensemble, filling: &FillParams<'_>) -> Option<Pod> {
-    let seen = i64::from(filling.beside.unwrap_or(0)) << 32;
+pub fn pod(ensemble: &Ensemble, params: &FillParams<'_>) -> Option<Pod> {
+    let seen = i64::from(params.beside.unwrap_or(0)) << 32;
     let env = [
-        ("BESIDE", filling.beside.map_or("", |_| "yes")),
-        ("ENSEMBLE", filling.uuid),
+        ("BESIDE", params.beside.map_or("", |_| "yes")),
+        ("ENSEMBLE", params.uuid),
         (
             "EPOCH",
-            &epoch(filling.zxid.max(seen), filling.now).to_string(),
+            &epoch(params.zxid.max(seen), params.now).to_string(),
         ),
-        ("SHA256", filling.sha256),
-        ("SIZE", &filling.size.to_string()),
-        ("ZXID", &format!("{:x}", filling.zxid)),
+        ("SHA256", params.sha256),
+        ("SIZE", &params.size.to_string()),
+        ("ZXID", &format!("{:x}", params.zxid)),
     ];
     helper_pod(ensemble, ServerId::any(1), FILL_SCRIPT, &env)
 }

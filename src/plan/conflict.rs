@@ -24,31 +24,31 @@ pub enum Resolution {
     Refused(&'static str),
 }
 
-/// Resolves `aim` against the announcement in an observation.
-pub fn resolve_observed(aim: &ChangeGoal, seen: &Observed) -> Resolution {
-    resolve(aim, seen.change.as_ref(), |change| {
+/// Resolves `goal` against the announcement in an observation.
+pub fn resolve_observed(goal: &ChangeGoal, seen: &Observed) -> Resolution {
+    resolve(goal, seen.change.as_ref(), |change| {
         classify_change(change, seen)
     })
 }
 
-/// Resolves `aim` against an announcement, without requiring an observation of the servers.
+/// Resolves `goal` against an announcement, without requiring an observation of the servers.
 pub fn resolve(
-    aim: &ChangeGoal,
+    goal: &ChangeGoal,
     announced: Option<&Announcement>,
-    stand: impl Fn(&Announcement) -> ChangeState,
+    state: impl Fn(&Announcement) -> ChangeState,
 ) -> Resolution {
     let Some(change) = announced else {
         return Resolution::Free;
     };
-    if change.aim.is_same(aim) {
+    if change.aim.is_same(goal) {
         return Resolution::GoesOn;
     }
-    if aim.verb == Operation::Quorum && change.aim.verb.reseeds_data() && change.seeded.is_some() {
+    if goal.verb == Operation::Quorum && change.aim.verb.reseeds_data() && change.seeded.is_some() {
         return Resolution::Refused("its disks no longer have the data of one ensemble");
     }
-    match stand(change) {
+    match state(change) {
         ChangeState::Over => Resolution::Free,
-        stand => rule_for(aim, &change.aim, stand),
+        state => rule_for(goal, &change.aim, state),
     }
 }
 
@@ -57,10 +57,10 @@ pub fn resolve(
 /// A preempted command notices before its next step and stops. Its in-flight requests fail, because
 /// the objects' versions have changed.
 #[expect(clippy::match_same_arms, reason = "each cell has a reason of its own")]
-fn rule_for(mine: &ChangeGoal, theirs: &ChangeGoal, stand: ChangeState) -> Resolution {
+fn rule_for(mine: &ChangeGoal, theirs: &ChangeGoal, state: ChangeState) -> Resolution {
     use Resolution::Overtakes;
     use Resolution::Refused;
-    let driven = stand == ChangeState::Driven;
+    let driven = state == ChangeState::Driven;
     match (mine.verb, theirs.verb) {
         // A delete may be escalated to delete the data, but not the reverse while it is running.
         (Operation::Delete, Operation::Delete) if mine.delete_data => Overtakes,
@@ -99,7 +99,7 @@ fn rule_for(mine: &ChangeGoal, theirs: &ChangeGoal, stand: ChangeState) -> Resol
         // A newer release may have left state that this one does not understand.
         (_, Operation::Other) => Refused("this release does not know what it left behind"),
         // A syncing server is down, so no other may be taken down while waiting is an option.
-        (_, Operation::Replace) if stand == ChangeState::Settling && !mine.verb.reseeds_data() => {
+        (_, Operation::Replace) if state == ChangeState::Settling && !mine.verb.reseeds_data() => {
             Refused("a server with an empty disk must get in sync first")
         }
         // The change is abandoned and its effects are observable, so the planners decide.

@@ -146,20 +146,20 @@ impl fmt::Display for Next {
 }
 
 /// Decides the next step.
-pub fn next(change: &Announcement, site: &RestoreState, data: &Data) -> Next {
-    let first = site.disks.get(&ServerId::any(1));
+pub fn next(change: &Announcement, state: &RestoreState, data: &Data) -> Next {
+    let first = state.disks.get(&ServerId::any(1));
     let holds = |it: &Seeded| {
         it.aim == change.aim
             && first.is_some_and(|disk| disk.uid == it.disk && !disk.going && !disk.lost)
     };
-    if site.has_sets {
+    if state.has_sets {
         return Next::Stop;
     }
-    if let Some(pod) = site.pods.first() {
+    if let Some(pod) = state.pods.first() {
         return Next::Wait(pod.clone());
     }
     if let Some(seeded) = change.seeded.as_ref().filter(|it| holds(it)) {
-        return finish(seeded, site);
+        return finish(seeded, state);
     }
     if change.seeded.is_some() && change.aim.verb == Operation::Quorum {
         return Next::GiveUp;
@@ -167,7 +167,8 @@ pub fn next(change: &Announcement, site: &RestoreState, data: &Data) -> Next {
     let is_given_up = change.aim.servers.contains(&ServerId::any(1)) && *data != Data::Made;
     match (data, first) {
         (Data::Unread, _) => Next::Read(
-            site.disks
+            state
+                .disks
                 .keys()
                 .copied()
                 .filter(|id| !change.aim.servers.contains(id))
@@ -176,29 +177,29 @@ pub fn next(change: &Announcement, site: &RestoreState, data: &Data) -> Next {
         (Data::Sent(seeded), _) if holds(seeded) => Next::Commit(seeded.clone()),
         (_, None) => Next::Make,
         (_, Some(disk)) if disk.going || disk.lost || is_given_up => {
-            delete_disks(site, [ServerId::any(1)].into())
+            delete_disks(state, [ServerId::any(1)].into())
         }
         (_, Some(disk)) => Next::Send(disk.uid.clone()),
     }
 }
 
-fn finish(seeded: &Seeded, site: &RestoreState) -> Next {
+fn finish(seeded: &Seeded, state: &RestoreState) -> Next {
     let is_new = |uuid: &String| *uuid == seeded.uuid;
-    let mut others = site.disks.clone();
+    let mut others = state.disks.clone();
     let first = others.remove(&ServerId::any(1)).and_then(|it| it.founded);
     if !first.as_ref().is_some_and(is_new) {
         Next::Swap(seeded.clone())
-    } else if !site.identity.iter().all(is_new) {
+    } else if !state.identity.iter().all(is_new) {
         Next::Fence(seeded.uuid.clone())
     } else if others.is_empty() {
         Next::Start(seeded.uuid.clone())
     } else {
-        delete_disks(site, others.into_keys().collect())
+        delete_disks(state, others.into_keys().collect())
     }
 }
 
-fn delete_disks(site: &RestoreState, ids: BTreeSet<ServerId>) -> Next {
-    if ids.iter().all(|id| site.disks[id].going) {
+fn delete_disks(state: &RestoreState, ids: BTreeSet<ServerId>) -> Next {
+    if ids.iter().all(|id| state.disks[id].going) {
         Next::Wait(format!("the disk of {}", servers(ids.into_iter().take(1))))
     } else {
         Next::Drop(ids)
@@ -271,13 +272,13 @@ pub(crate) fn undoable(change: Option<&Announcement>) -> Result<&Announcement, U
 ///
 /// A single server finishes by itself, so a rerun then counts as a new restore only after
 /// `RESUME_WINDOW`.
-fn resumable_uuid(aim: &ChangeGoal, seen: &Observed, site: &RestoreState) -> Option<String> {
+fn resumable_uuid(goal: &ChangeGoal, seen: &Observed, state: &RestoreState) -> Option<String> {
     let change = seen
         .change
         .as_ref()
         .filter(|it| it.aim.verb == Operation::Create)?;
-    let seeded = change.seeded.as_ref().filter(|it| it.aim == *aim)?;
-    let is_there = site.disks.values().any(|it| it.uid == seeded.disk) || seen.leader().is_some();
+    let seeded = change.seeded.as_ref().filter(|it| it.aim == *goal)?;
+    let is_there = state.disks.values().any(|it| it.uid == seeded.disk) || seen.leader().is_some();
     let is_open = classify_change(change, seen) != ChangeState::Over || seen.is_scaling();
     (is_there && (is_open || seen.now < change.seen + RESUME_WINDOW)).then(|| seeded.uuid.clone())
 }
@@ -314,12 +315,12 @@ pub(crate) enum Refusal {
     NoneLeft,
 }
 
-/// Returns the first reason to refuse `aim`, if any.
-pub(crate) fn refusal(aim: &ChangeGoal, seen: &Observed) -> Option<Refusal> {
+/// Returns the first reason to refuse `goal`, if any.
+pub(crate) fn refusal(goal: &ChangeGoal, seen: &Observed) -> Option<Refusal> {
     let Some(ensemble) = seen.ensemble().filter(|it| !it.is_ephemeral()) else {
         return Some(Refusal::NoDisks);
     };
-    let lost = &aim.servers;
+    let lost = &goal.servers;
     let going = seen
         .losing_disks()
         .difference(lost)
@@ -329,7 +330,7 @@ pub(crate) fn refusal(aim: &ChangeGoal, seen: &Observed) -> Option<Refusal> {
     let any =
         |is: &dyn Fn(&Member) -> bool| seen.members.values().find(|it| is(it)).map(|it| it.id);
     let silent = unreachable_refusal(seen);
-    if aim.verb == Operation::Restore {
+    if goal.verb == Operation::Restore {
         let deleted = any(&|it| it.claim.as_ref().is_some_and(|claim| claim.deleting));
         let is_unfinished = seen.leader().is_some() && (seen.is_scaling() || seen.updating);
         return silent
@@ -339,10 +340,10 @@ pub(crate) fn refusal(aim: &ChangeGoal, seen: &Observed) -> Option<Refusal> {
     let may_run = lost - &seen.mismatched_disks();
     let runs =
         |it: &Member| may_run.contains(&it.id) && it.pod.as_ref().is_some_and(|pod| pod.running);
-    let wished: BTreeSet<ServerId> = ensemble.roles().into_keys().collect();
+    let desired: BTreeSet<ServerId> = ensemble.roles().into_keys().collect();
     (any(&|it| it.answer().is_some()).map(Refusal::Serves))
         .or_else(|| {
-            (lost - &(&wished | &seen.disks))
+            (lost - &(&desired | &seen.disks))
                 .pop_first()
                 .map(Refusal::Unknown)
         })
@@ -351,7 +352,7 @@ pub(crate) fn refusal(aim: &ChangeGoal, seen: &Observed) -> Option<Refusal> {
         .or(going)
         .or_else(|| seen.disks.is_subset(lost).then_some(Refusal::NoneLeft))
         .or_else(|| {
-            (&wished - &(lost | &seen.disks))
+            (&desired - &(lost | &seen.disks))
                 .pop_first()
                 .map(Refusal::Unnamed)
         })

@@ -190,8 +190,8 @@ fn intend(seen: &mut Observed, voters: usize, observers: usize) {
         .ok()
         .and_then(|number| Size::try_from(number).ok());
     let observers = u8::try_from(observers).unwrap_or_default();
-    if let (Some(voters), Intent::Known(have)) = (voters, &seen.intent) {
-        seen.intent = Intent::Known(Box::new(have.scaled(voters, observers)));
+    if let (Some(voters), Intent::Known(current)) = (voters, &seen.intent) {
+        seen.intent = Intent::Known(Box::new(current.scaled(voters, observers)));
     }
 }
 

@@ -85,13 +85,16 @@ async fn what_is_expected_is_looked_for_often_but_not_for_ever() {
 async fn notified_poll_times(count: usize, times: &'static [u64], ends: bool) -> Vec<u128> {
     let began = Instant::now();
     let tell = move |at: &u64| tokio::time::sleep_until(began + Duration::from_millis(*at));
-    let news = futures::stream::iter(times).then(tell).boxed();
-    let news = if ends {
-        news
+    let notifications = futures::stream::iter(times).then(tell).boxed();
+    let notifications = if ends {
+        notifications
     } else {
-        news.chain(futures::stream::pending()).boxed()
+        notifications.chain(futures::stream::pending()).boxed()
     };
-    let (pace, looks) = (Pace::with_notifications(news), RefCell::new(Vec::new()));
+    let (pace, looks) = (
+        Pace::with_notifications(notifications),
+        RefCell::new(Vec::new()),
+    );
     let done: Result<(), Ended> = until_with_pace(&pace, Duration::from_secs(99), || async {
         looks.borrow_mut().push(began.elapsed().as_millis());
         Ok((looks.borrow().len() == count).then_some(()))

@@ -120,7 +120,7 @@ async fn back_up(
 ) -> Result<Exit, Error> {
     let (ui, now) = (context.ui, Timestamp::now());
     let mut place = BackupDestination::new(ui, &args.destination(), name.as_str(), now).await?;
-    let copying = BackupCapture {
+    let capture = BackupCapture {
         context,
         name,
         needs: VERB.needs,
@@ -129,12 +129,12 @@ async fn back_up(
     };
     let (mut backup, disk) = match &args.from {
         Some(path) => {
-            let (backup, summary) = copying
+            let (backup, summary) = capture
                 .copy_disk(&BackupSource::new(ui, path, &args.endpoint).await?)
                 .await?;
             (backup, Some(summary))
         }
-        None => (copying.copy_leader(args.timeout).await?, None),
+        None => (capture.copy_leader(args.timeout).await?, None),
     };
     let written = place.write(&mut backup, now).await?;
     if written.is_some() {

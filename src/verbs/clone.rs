@@ -174,14 +174,14 @@ pub(crate) async fn run(invocation: &Invocation<'_>, args: CloneArgs) -> Result<
 }
 
 async fn copy(context: &Context<'_>, args: &CloneArgs) -> Result<Backup, Error> {
-    let copying = BackupCapture {
+    let capture = BackupCapture {
         context,
         name: &args.name,
         needs: VERB.needs,
         folder: &std::env::temp_dir(),
         now: Timestamp::now(),
     };
-    let backup = copying.copy_leader(args.timeout).await?;
+    let backup = capture.copy_leader(args.timeout).await?;
     require_leaders_digest(&backup)?;
     Ok(backup)
 }

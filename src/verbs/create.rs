@@ -133,7 +133,7 @@ impl CreateArgs {
                 "--with-identity needs --dry-run=client",
             ));
         }
-        let (says_nothing, omitted) = (desired.is_empty(), desired.omitted());
+        let (name_only, omitted) = (desired.is_empty(), desired.omitted());
         let ensemble = desired.intent(name)?;
         for advice in ensemble.warnings() {
             ui.warning(&advice);
@@ -141,7 +141,7 @@ impl CreateArgs {
         Ok((
             ensemble,
             CreateOptions {
-                name_only: says_nothing,
+                name_only,
                 omitted,
                 restored: None,
                 must_exist: false,
@@ -210,9 +210,9 @@ pub async fn print(
         let name = ensemble.name.clone();
         let look = async { Ok::<_, Error>(reach().await?.intent(&name).await?.0) };
         match tokio::time::timeout(CLUSTER_TIMEOUT, Box::pin(look)).await {
-            Ok(Ok(Intent::Known(have))) => {
+            Ok(Ok(Intent::Known(current))) => {
                 ui.status(&format!("ensemble {name} exists: these are its objects"));
-                ensemble = *have;
+                ensemble = *current;
             }
             Ok(Ok(Intent::Absent)) => {}
             _ => ui.status(&format!("the settings of an existing ensemble {name}, if there is one, could not be read: these are the defaults")),
@@ -226,8 +226,8 @@ pub async fn print(
     let text = manifest_output::text(&objects, secret.as_ref(), namespace, &output)?;
     ui.data(&text)?;
     if secret.is_none() {
-        let there = namespace.map_or(String::new(), |namespace| format!(" -n {namespace}"));
-        ui.hint(&format!("the Secret {} is not printed: --with-identity prints a fresh one, and `kubectl zk create {}{there}` creates one", ensemble.name.identity(), ensemble.name));
+        let existing = namespace.map_or(String::new(), |namespace| format!(" -n {namespace}"));
+        ui.hint(&format!("the Secret {} is not printed: --with-identity prints a fresh one, and `kubectl zk create {}{existing}` creates one", ensemble.name.identity(), ensemble.name));
     }
     Ok(Exit::Success)
 }

@@ -130,44 +130,44 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
         .cluster
         .observe(name, ProbeOptions::default())
         .await?;
-    let things = context.cluster.owned_objects(name).await?;
+    let objects = context.cluster.owned_objects(name).await?;
     label_check::refuse_relabelled(context, name, "delete").await?;
-    let goes = |thing: &OwnedObject| args.delete_data || !thing.is_data();
-    let seen = match (seen, things.iter().any(goes)) {
-        (Some(seen), _) if !seen.is_managed() && things.is_empty() => {
+    let goes = |object: &OwnedObject| args.delete_data || !object.is_data();
+    let seen = match (seen, objects.iter().any(goes)) {
+        (Some(seen), _) if !seen.is_managed() && objects.is_empty() => {
             return Err(
                 unless_deleted(context, name, unmanaged::delete_error(context, &seen)).await,
             );
         }
-        (_, false) => return Err(nothing_to_delete(context, name, &things).await),
+        (_, false) => return Err(nothing_to_delete(context, name, &objects).await),
         (seen, true) => seen,
     };
     if let Some(right) = seen.as_ref().and_then(missing_probe_permission) {
         context.ui.warning(&missing_permissions_hint(vec![right]));
     }
-    let aim = ChangeGoal {
+    let goal = ChangeGoal {
         delete_data: args.delete_data,
         ..ChangeGoal::of(Operation::Delete)
     };
     let attempt = Attempt::deletion();
     if let Some(seen) = &seen {
-        lease::check_conflict(context, seen, &aim, &attempt).await?;
+        lease::check_conflict(context, seen, &goal, &attempt).await?;
         require_data_retained(context, seen, args.delete_data, &attempt).await?;
     }
     let has_schedule = seen.as_ref().is_some_and(Observed::has_backup_schedule);
-    let (going, staying): (Vec<_>, Vec<_>) = things.into_iter().partition(goes);
+    let (going, staying): (Vec<_>, Vec<_>) = objects.into_iter().partition(goes);
     if args.dry_run == DryRun::None {
         confirm(context, name, seen.as_ref(), &going, &staying)?;
-        delete(context, &args, seen, &aim, &attempt).await?;
+        delete(context, &args, seen, &goal, &attempt).await?;
     } else if args.dry_run == DryRun::Server {
-        for thing in &going {
-            context.cluster.remove(thing, true).await?;
+        for object in &going {
+            context.cluster.remove(object, true).await?;
         }
     }
-    for thing in &going {
+    for object in &going {
         context
             .ui
-            .data(&format!("{thing} deleted{}\n", args.dry_run.suffix()))?;
+            .data(&format!("{object} deleted{}\n", args.dry_run.suffix()))?;
     }
     if !staying.is_empty() && args.dry_run == DryRun::None {
         report_retained(context, name, &staying).await;
@@ -187,14 +187,14 @@ async fn delete(
     context: &Context<'_>,
     args: &DeleteArgs,
     seen: Option<Observed>,
-    aim: &ChangeGoal,
+    goal: &ChangeGoal,
     attempt: &Attempt<'_>,
 ) -> Result<(), Error> {
     let Some(seen) = seen.filter(Observed::is_managed) else {
         return stages::run(context, args, None, &BTreeSet::new()).await;
     };
-    let taken = lease::acquire(context, &seen.name, aim, FenceScope::Disks, attempt).await?;
-    taken.mark_begun();
+    let lease = lease::acquire(context, &seen.name, goal, FenceScope::Disks, attempt).await?;
+    lease.mark_begun();
     let work = async {
         let now = context
             .cluster
@@ -205,9 +205,9 @@ async fn delete(
         }
         seal_retained_disks(context, now.as_ref(), args.delete_data).await?;
         let going = now.map(|now| now.losing_disks()).unwrap_or_default();
-        stages::run(context, args, Some(&taken), &going).await
+        stages::run(context, args, Some(&lease), &going).await
     };
-    taken.abandon_on_error(Box::pin(work)).await
+    lease.abandon_on_error(Box::pin(work)).await
 }
 
 /// Fails if data that should be retained would be lost.
@@ -227,13 +227,17 @@ async fn require_data_retained(
 /// example with the namespace.
 async fn report_retained(context: &Context<'_>, name: &EnsembleName, staying: &[OwnedObject]) {
     // Print nothing if the objects cannot be listed.
-    let Ok(there) = context.cluster.owned_objects(name).await else {
+    let Ok(existing) = context.cluster.owned_objects(name).await else {
         return;
     };
-    let stays = |thing: &OwnedObject| there.iter().any(|now| now.uid == thing.uid && !now.going);
+    let stays = |object: &OwnedObject| {
+        existing
+            .iter()
+            .any(|now| now.uid == object.uid && !now.going)
+    };
     let lost: Vec<String> = staying
         .iter()
-        .filter(|thing| !stays(thing))
+        .filter(|object| !stays(object))
         .map(ToString::to_string)
         .collect();
     if lost.is_empty() {
@@ -254,9 +258,9 @@ async fn report_retained(context: &Context<'_>, name: &EnsembleName, staying: &[
 async fn nothing_to_delete(
     context: &Context<'_>,
     name: &EnsembleName,
-    things: &[OwnedObject],
+    objects: &[OwnedObject],
 ) -> Error {
-    if things.is_empty() {
+    if objects.is_empty() {
         let other = context
             .cluster
             .observe_third_party(name, ProbeOptions::default());
@@ -265,7 +269,7 @@ async fn nothing_to_delete(
             _ => not_found(context, name).await,
         };
     }
-    if things.iter().all(|thing| thing.going) {
+    if objects.iter().all(|object| object.going) {
         let text = format!("ensemble {name} is already deleted, and its data is being deleted");
         return Error::new(Kind::NotFound, text);
     }
@@ -341,9 +345,9 @@ fn missing_probe_permission(seen: &Observed) -> Option<Permission> {
         })
 }
 
-fn list(context: &Context<'_>, things: &[OwnedObject]) {
-    for thing in things {
-        context.ui.status(&format!("  {thing}"));
+fn list(context: &Context<'_>, objects: &[OwnedObject]) {
+    for object in objects {
+        context.ui.status(&format!("  {object}"));
     }
 }
 

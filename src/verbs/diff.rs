@@ -88,15 +88,15 @@ pub struct DiffArgs {
 /// Prints the differences, and exits with a failure if there are any.
 pub async fn run(context: &Context<'_>, args: DiffArgs) -> Result<Exit, Error> {
     let seen = require_managed(context, &args.name, "diff").await?;
-    let Some(have) = seen.ensemble() else {
+    let Some(current) = seen.ensemble() else {
         let text = format!("the intent of ensemble {} cannot be read", args.name);
         return Err(Error::new(Kind::Refused, text));
     };
-    let desired = apply_update(have.clone(), args.change, &args.unset)?;
+    let desired = apply_update(current.clone(), args.change, &args.unset)?;
     let compared = compare(context, &desired).await?;
     let shows = |it: &Compared| it.state != State::Differs || !it.fields.is_empty();
     let compared = compared.into_iter().filter(shows).collect();
-    let view = DiffView::new(&seen, have.differences(&desired), compared);
+    let view = DiffView::new(&seen, current.differences(&desired), compared);
     let differs = view.differs();
     context.ui.data(&render(
         &view,

@@ -160,8 +160,8 @@ async fn repair_addresses(context: &Context<'_>, args: RepairArgs) -> Result<Exi
         timeout: args.timeout,
         output: &args.steps.output,
     };
-    let aim = ChangeGoal::of(Operation::Repair);
-    let (seen, plan) = drive.preview(&aim, &first).await?;
+    let goal = ChangeGoal::of(Operation::Repair);
+    let (seen, plan) = drive.preview(&goal, &first).await?;
     if args.steps.dry_run != DryRun::None {
         let steps = require_complete_plan(context, &seen, plan)?;
         let what = ("repaired", args.steps.dry_run);
@@ -177,12 +177,12 @@ async fn repair_addresses(context: &Context<'_>, args: RepairArgs) -> Result<Exi
         )?;
         return Ok(Exit::Success);
     }
-    let taken = drive.acquire_lease(&aim, FenceScope::Disks).await?;
+    let lease = drive.acquire_lease(&goal, FenceScope::Disks).await?;
     let work = async {
-        let mut driven = Box::pin(drive.run(&taken)).await?;
-        taken.release_and_update(&mut driven.seen).await?;
-        print_result(context, &args.steps.output, &driven, "repaired")?;
+        let mut result = Box::pin(drive.run(&lease)).await?;
+        lease.release_and_update(&mut result.seen).await?;
+        print_result(context, &args.steps.output, &result, "repaired")?;
         Ok(Exit::Success)
     };
-    taken.abandon_on_error(Box::pin(work)).await
+    lease.abandon_on_error(Box::pin(work)).await
 }

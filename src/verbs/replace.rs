@@ -139,17 +139,17 @@ pub async fn run(context: &Context<'_>, args: ReplaceArgs) -> Result<Exit, Error
     if may_empty.get() {
         confirm(context, &args, &seen, &plan.steps)?;
     }
-    let taken = drive.acquire_lease(&aim, FenceScope::Disks).await?;
+    let lease = drive.acquire_lease(&aim, FenceScope::Disks).await?;
     let work = async {
-        let driven = Box::pin(drive.run(&taken)).await?;
-        finish(context, &args, &taken, driven).await
+        let result = Box::pin(drive.run(&lease)).await?;
+        finish(context, &args, &lease, result).await
     };
-    taken.abandon_on_error(Box::pin(work)).await
+    lease.abandon_on_error(Box::pin(work)).await
 }
 
 /// Whether this change has already deleted the disk that existed when it was announced.
-fn is_disk_replaced(seen: &Observed, id: ServerId, aim: &ChangeGoal) -> bool {
-    let change = seen.change.as_ref().filter(|change| change.aim == *aim);
+fn is_disk_replaced(seen: &Observed, id: ServerId, goal: &ChangeGoal) -> bool {
+    let change = seen.change.as_ref().filter(|change| change.aim == *goal);
     let member = seen.members.get(&id);
     let claim = member.and_then(|member| member.claim.as_ref());
     let disk = change.and_then(|change| change.disk.as_ref());
@@ -213,27 +213,27 @@ fn describe_server(seen: &Observed, id: ServerId) -> String {
 async fn finish(
     context: &Context<'_>,
     args: &ReplaceArgs,
-    taken: &ChangeLease<'_>,
-    mut driven: DriveResult,
+    lease: &ChangeLease<'_>,
+    mut result: DriveResult,
 ) -> Result<Exit, Error> {
     // Retry the marking: without the mark, the next run would mistake the new disk for an old one
     // and delete it.
-    let passing = LastTransientFault::default();
+    let last_fault = LastTransientFault::default();
     let marked = poll::within(args.how.timeout, || async {
-        passing.record(
-            quorum_wait::seal_and_mark(context, &driven.seen)
+        last_fault.record(
+            quorum_wait::seal_and_mark(context, &result.seen)
                 .await
                 .map(Some),
         )
     });
-    driven.seen = marked
+    result.seen = marked
         .await
-        .map_err(|error| passing.attach_to_timeout(error))?;
-    taken.release_and_update(&mut driven.seen).await?;
+        .map_err(|error| last_fault.attach_to_timeout(error))?;
+    lease.release_and_update(&mut result.seen).await?;
     print_result(
         context,
         &args.how.output,
-        &driven,
+        &result,
         &format!("server {} replaced", args.id),
     )?;
     Ok(Exit::Success)

@@ -111,11 +111,11 @@ pub struct RestartArgs {
 pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error> {
     let first = require_managed(context, &args.name, "restart").await?;
     let ids: BTreeSet<ServerId> = args.id.iter().copied().collect();
-    let aim = ChangeGoal {
+    let goal = ChangeGoal {
         servers: ids.clone(),
         ..ChangeGoal::of(Operation::Restart)
     };
-    let whom = if ids.is_empty() {
+    let targets = if ids.is_empty() {
         Targets::All
     } else {
         Targets::These(ids)
@@ -128,14 +128,14 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
             stuck_hint: "once the cause is fixed, run the same command again".to_owned(),
             resume_hint: RUN_AGAIN.to_owned(),
         },
-        next: |seen: &Observed, run: &Run| restart::next(&whom, seen, run),
+        next: |seen: &Observed, run: &Run| restart::next(&targets, seen, run),
         desired: &Ensemble::clone,
         apply_options: ApplyOptions::default(),
         timeout: args.how.timeout,
         output: &args.how.output,
     };
-    let (seen, plan) = drive.preview(&aim, &first).await?;
-    let restarted = whom.ids(&first);
+    let (seen, plan) = drive.preview(&goal, &first).await?;
+    let restarted = targets.ids(&first);
     warn_of_drift(context, &first, |finding| {
         finding.servers.iter().any(|id| restarted.contains(id))
     });
@@ -143,12 +143,12 @@ pub async fn run(context: &Context<'_>, args: RestartArgs) -> Result<Exit, Error
         return args.how.print_dry_run(context, &seen, plan, "restarted");
     }
     warn_of_outage(context, &first, &plan.steps);
-    let taken = drive.acquire_lease(&aim, FenceScope::Servers).await?;
+    let lease = drive.acquire_lease(&goal, FenceScope::Servers).await?;
     let work = async {
-        let mut driven = Box::pin(drive.run(&taken)).await?;
-        taken.release_and_update(&mut driven.seen).await?;
-        print_result(context, &args.how.output, &driven, "restarted")?;
+        let mut result = Box::pin(drive.run(&lease)).await?;
+        lease.release_and_update(&mut result.seen).await?;
+        print_result(context, &args.how.output, &result, "restarted")?;
         Ok(Exit::Success)
     };
-    taken.abandon_on_error(Box::pin(work)).await
+    lease.abandon_on_error(Box::pin(work)).await
 }

@@ -174,14 +174,14 @@ async fn restore(
         };
         return subtree::run(context, &options, &from, path, report).await;
     }
-    let unpacked = PreparedSnapshot::new(context.ui, &from, args.reading.allow_inexact)?;
-    let things = context.cluster.owned_objects(&args.name).await?;
-    if things
+    let prepared = PreparedSnapshot::new(context.ui, &from, args.reading.allow_inexact)?;
+    let objects = context.cluster.owned_objects(&args.name).await?;
+    if objects
         .iter()
         .any(|it| it.kind == Of::ConfigMap && it.name == args.name.intent())
     {
         reject_settings_flags(args)?;
-        return in_place.restore(unpacked).await;
+        return in_place.restore(prepared).await;
     }
     if let Some(other) = context
         .cluster
@@ -198,7 +198,7 @@ async fn restore(
     let former = if args.default_settings {
         Ensemble::new(args.name.clone())
     } else {
-        unpacked.stored_settings(context.ui, &args.name)?
+        prepared.stored_settings(context.ui, &args.name)?
     };
     let ensemble = apply_flags(args, former);
     let omitted = OmittedFlags {
@@ -207,13 +207,13 @@ async fn restore(
     };
     let ensemble = new_ensemble::settings_for_data(
         context,
-        &unpacked,
+        &prepared,
         &ensemble,
         omitted,
         args.storage.is_some(),
     )
     .await?;
-    unpacked
+    prepared
         .write(context, &ensemble, args.timeout, report)
         .await?;
     if report.is_dry_run() {

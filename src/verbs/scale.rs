@@ -188,7 +188,7 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     if let Some(advice) = goal.voters.even_size_warning() {
         context.ui.warning(&advice);
     }
-    let desired = move |have: &Ensemble| have.scaled(goal.voters, goal.observers);
+    let desired = move |current: &Ensemble| current.scaled(goal.voters, goal.observers);
     check_name_conflicts(context, &first, &desired).await?;
     let drive = Drive {
         context,
@@ -226,12 +226,12 @@ pub async fn run(context: &Context<'_>, args: ScaleArgs) -> Result<Exit, Error> 
     let budget = plan.steps.into_iter().find(is_budget);
     let tried = validate_on_server(context, &args, &seen, &desired, budget.as_slice()).await;
     tried.or_else(|fault| fault.is_transient().then_some(()).ok_or(fault))?;
-    let taken = drive.acquire_lease(&aim, FenceScope::All).await?;
+    let lease = drive.acquire_lease(&aim, FenceScope::All).await?;
     let work = async {
-        let driven = Box::pin(drive.run(&taken)).await?;
-        finish(context, &args, goal, &taken, driven).await
+        let result = Box::pin(drive.run(&lease)).await?;
+        finish(context, &args, goal, &lease, result).await
     };
-    taken.abandon_on_error(Box::pin(work)).await
+    lease.abandon_on_error(Box::pin(work)).await
 }
 
 fn aim(goal: Goal) -> ChangeGoal {
@@ -245,9 +245,9 @@ fn aim(goal: Goal) -> ChangeGoal {
 
 /// Sizes that are not given stay as they are.
 fn goal(args: &ScaleArgs, seen: &Observed) -> Goal {
-    let have = seen.ensemble();
-    let voters = have.map(|it| it.replicas).unwrap_or_default();
-    let observers = have.map_or(0, |it| it.observers);
+    let current = seen.ensemble();
+    let voters = current.map(|it| it.replicas).unwrap_or_default();
+    let observers = current.map_or(0, |it| it.observers);
     Goal {
         voters: args.replicas.unwrap_or(voters),
         observers: args.observers.unwrap_or(observers),
@@ -261,10 +261,10 @@ async fn check_name_conflicts(
     seen: &Observed,
     desired: &impl Fn(&Ensemble) -> Ensemble,
 ) -> Result<(), Error> {
-    let Some(have) = seen.ensemble() else {
+    let Some(current) = seen.ensemble() else {
         return Ok(());
     };
-    let wished = desired(have);
+    let wished = desired(current);
     let preflight = context
         .cluster
         .preflight(&seen.name, |_| wished.clone())
@@ -321,7 +321,7 @@ async fn validate_on_server(
     let Some(wished) = seen.ensemble().map(desired) else {
         return Ok(());
     };
-    let (cluster, making) = (
+    let (cluster, apply_options) = (
         context.cluster,
         ApplyOptions {
             dry_run: true,
@@ -331,8 +331,14 @@ async fn validate_on_server(
     );
     for step in steps {
         match step {
-            Step::Start { servers } => cluster.start_servers(&wished, servers, making).await?,
-            Step::Budget { servers } => cluster.set_budget(&wished, *servers, making).await?,
+            Step::Start { servers } => {
+                cluster
+                    .start_servers(&wished, servers, apply_options)
+                    .await?;
+            }
+            Step::Budget { servers } => {
+                cluster.set_budget(&wished, *servers, apply_options).await?;
+            }
             _ => {}
         }
     }
@@ -367,14 +373,14 @@ async fn finish(
     context: &Context<'_>,
     args: &ScaleArgs,
     goal: Goal,
-    taken: &ChangeLease<'_>,
-    mut driven: DriveResult,
+    lease: &ChangeLease<'_>,
+    mut result: DriveResult,
 ) -> Result<Exit, Error> {
-    driven.seen = quorum_wait::seal(context, &driven.seen).await?;
-    taken.release_and_update(&mut driven.seen).await?;
+    result.seen = quorum_wait::seal(context, &result.seen).await?;
+    lease.release_and_update(&mut result.seen).await?;
     let size = format_member_counts(goal.voters.get().into(), goal.observers.into());
-    print_result(context, &args.output, &driven, &format!("scaled: {size}"))?;
-    report_retained(context, &driven, goal);
+    print_result(context, &args.output, &result, &format!("scaled: {size}"))?;
+    report_retained(context, &result, goal);
     Ok(Exit::Success)
 }
 

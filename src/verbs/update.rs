@@ -243,15 +243,15 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         )?;
         return Ok(Exit::Success);
     }
-    let taken = drive.acquire_lease(&aim, FenceScope::All).await?;
+    let lease = drive.acquire_lease(&aim, FenceScope::All).await?;
     let work = async {
         let fresh = recompute_changes(context, &args, &changes, &desired).await?;
         changes.replace(fresh);
-        let mut driven = Box::pin(drive.run(&taken)).await?;
-        finalize::record_completion(context, &args, &desired, &mut driven.seen).await?;
-        finish(context, &args, &desired, &taken, driven).await
+        let mut result = Box::pin(drive.run(&lease)).await?;
+        finalize::record_completion(context, &args, &desired, &mut result.seen).await?;
+        finish(context, &args, &desired, &lease, result).await
     };
-    taken.abandon_on_error(Box::pin(work)).await
+    lease.abandon_on_error(Box::pin(work)).await
 }
 
 /// Identifies the change by a hash of the desired state, so that equivalent commands announce the
@@ -324,8 +324,8 @@ async fn changes(
     seen: &Observed,
     desired: &Ensemble,
 ) -> Result<Changes, Error> {
-    let have = seen.ensemble().map(|have| have.differences(desired));
-    let intent = have.unwrap_or_default();
+    let current = seen.ensemble().map(|current| current.differences(desired));
+    let intent = current.unwrap_or_default();
     let force = args.force_conflicts;
     let compared = context
         .cluster
@@ -403,17 +403,17 @@ async fn finish(
     context: &Context<'_>,
     args: &UpdateArgs,
     desired: &Ensemble,
-    taken: &ChangeLease<'_>,
-    mut driven: DriveResult,
+    lease: &ChangeLease<'_>,
+    mut result: DriveResult,
 ) -> Result<Exit, Error> {
-    driven.seen = quorum_wait::seal(context, &driven.seen).await?;
-    for gone in remove_old_configs(context, desired, taken).await? {
+    result.seen = quorum_wait::seal(context, &result.seen).await?;
+    for gone in remove_old_configs(context, desired, lease).await? {
         context
             .ui
             .status(&format!("{gone} deleted: no server runs it any more"));
     }
-    taken.release_and_update(&mut driven.seen).await?;
-    print_result(context, &args.how.output, &driven, result_word(args))?;
+    lease.release_and_update(&mut result.seen).await?;
+    print_result(context, &args.how.output, &result, result_word(args))?;
     Ok(Exit::Success)
 }
 
@@ -422,10 +422,10 @@ async fn finish(
 async fn remove_old_configs(
     context: &Context<'_>,
     desired: &Ensemble,
-    taken: &ChangeLease<'_>,
+    lease: &ChangeLease<'_>,
 ) -> Result<Vec<String>, Error> {
-    let (cluster, id) = (context.cluster, taken.id());
-    let held = taken.fence_token(&id);
+    let (cluster, id) = (context.cluster, lease.id());
+    let held = lease.fence_token(&id);
     match cluster.remove_old_configs(desired, held).await {
         Err(fault) if fault.is_stale() && cluster.has_ended(Some(held)).await => {}
         removed => return Ok(removed?),

@@ -65,8 +65,18 @@ pub(crate) struct FieldView {
 }
 
 impl From<Difference> for FieldView {
-    fn from(Difference { field, have, want }: Difference) -> Self {
-        Self { field, have, want }
+    fn from(
+        Difference {
+            field,
+            have: current,
+            want,
+        }: Difference,
+    ) -> Self {
+        Self {
+            field,
+            have: current,
+            want,
+        }
     }
 }
 
@@ -134,16 +144,16 @@ impl View for DiffView {
     fn text(&self, _: TextOptions) -> String {
         let mut text = String::new();
         let mut last = "";
-        for [object, field, have, want] in self.rows() {
+        for [object, field, current, want] in self.rows() {
             if object != last {
                 text += &(escape::line(object) + "\n");
                 last = object;
             }
-            let line = match (have, want) {
+            let line = match (current, want) {
                 ("", "") => format!("  {field}"),
                 _ => format!(
                     "  {field}: {} -> {}",
-                    format_diff_value(have),
+                    format_diff_value(current),
                     format_diff_value(want)
                 ),
             };

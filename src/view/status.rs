@@ -144,8 +144,8 @@ impl EnsembleStatus {
                 .min()
                 .map(|version| version.to_string()),
             managed: (seen.is_managed() || can_list_config_maps(seen)).then(|| seen.is_managed()),
-            made_by: seen.maker.as_ref().map(|maker| {
-                let name = maker.name.as_deref().unwrap_or("hand");
+            made_by: seen.maker.as_ref().map(|managed_by| {
+                let name = managed_by.name.as_deref().unwrap_or("hand");
                 name.to_owned()
             }),
             age_seconds: seen.created.map(|created| seen.now - created),
@@ -186,7 +186,9 @@ impl EnsembleStatus {
     /// Returns the lines below the verdict: the managing tool, the last backup and, with `-o wide`
     /// on a terminal, the leader's term.
     fn notes(&self, look: TextOptions) -> impl Iterator<Item = String> {
-        let whose = |maker| format!("made by {maker}: kubectl zk reads it and does not change it");
+        let whose = |managed_by| {
+            format!("made by {managed_by}: kubectl zk reads it and does not change it")
+        };
         let leader = self.servers.iter().find(|it| Some(it.id) == self.leader);
         let leader = leader.filter(|_| look.wide && look.width.is_some());
         let none_yet = || {

@@ -99,7 +99,10 @@ impl Cluster {
     ) -> Result<Option<Written>, Fault> {
         let now = self.api::<ConfigMap>().get(&ours.name.intent()).await?;
         match assemble::change(&now).filter(|change| change.id == ours.id) {
-            Some(there) => self.announce_in(&now, by(there).as_ref()).await.map(Some),
+            Some(existing) => self
+                .announce_in(&now, by(existing).as_ref())
+                .await
+                .map(Some),
             None => Ok(None),
         }
     }
@@ -117,12 +120,12 @@ impl Cluster {
     ///
     /// # Errors
     /// [`Fault::Conflict`] if it is not.
-    pub async fn check_fence(&self, held: Fence<'_>) -> Result<(), Fault> {
-        let announced = match self.announced(held.name).await {
+    pub async fn check_fence(&self, fence: Fence<'_>) -> Result<(), Fault> {
+        let announced = match self.announced(fence.name).await {
             Err(fault) if fault.is_not_found() => None,
             announced => announced?,
         };
-        if announced.is_some_and(|change| change.id == held.id) {
+        if announced.is_some_and(|change| change.id == fence.id) {
             Ok(())
         } else {
             Err(Fault::Conflict {
@@ -133,51 +136,51 @@ impl Cluster {
     }
 
     /// Checks the fence, if there is one.
-    pub(crate) async fn check_optional_fence(&self, held: Option<Fence<'_>>) -> Result<(), Fault> {
-        match held {
-            Some(held) => self.check_fence(held).await,
+    pub(crate) async fn check_optional_fence(&self, fence: Option<Fence<'_>>) -> Result<(), Fault> {
+        match fence {
+            Some(fence) => self.check_fence(fence).await,
             None => Ok(()),
         }
     }
 
     /// Whether the change is known to be no longer announced. A conflict on a write does not prove
     /// that, because it may have other causes.
-    pub(crate) async fn has_ended(&self, held: Option<Fence<'_>>) -> bool {
-        self.check_optional_fence(held)
+    pub(crate) async fn has_ended(&self, fence: Option<Fence<'_>>) -> bool {
+        self.check_optional_fence(fence)
             .await
             .is_err_and(|fault| fault.is_stale())
     }
 
     /// Annotates every object in scope, so that a delayed request based on an earlier observation
     /// fails with a conflict. Skips objects that already carry this ID or no longer exist.
-    pub async fn fence(&self, held: Fence<'_>, relied: FenceScope) -> Result<(), Fault> {
-        self.fence_kind::<PersistentVolumeClaim>(held).await?;
-        if FenceScope::Servers <= relied {
-            self.fence_kind::<StatefulSet>(held).await?;
+    pub async fn fence(&self, fence: Fence<'_>, scope: FenceScope) -> Result<(), Fault> {
+        self.fence_kind::<PersistentVolumeClaim>(fence).await?;
+        if FenceScope::Servers <= scope {
+            self.fence_kind::<StatefulSet>(fence).await?;
         }
-        if FenceScope::All <= relied {
-            self.fence_kind::<Service>(held).await?;
-            self.fence_kind::<ConfigMap>(held).await?;
+        if FenceScope::All <= scope {
+            self.fence_kind::<Service>(fence).await?;
+            self.fence_kind::<ConfigMap>(fence).await?;
         }
         Ok(())
     }
 
-    async fn fence_kind<K: Object>(&self, held: Fence<'_>) -> Result<(), Fault> {
+    async fn fence_kind<K: Object>(&self, fence: Fence<'_>) -> Result<(), Fault> {
         let api = self.api::<K>();
         let selector = format!(
             "{}={},{}={}",
             labels::MANAGED_BY,
             labels::MANAGER,
             labels::INSTANCE,
-            held.name
+            fence.name
         );
         let objects = lists::list(&api, &ListParams::default().labels(&selector)).await?;
         let is_marked = |object: &K| {
-            object.annotations().get(labels::CHANGE).map(String::as_str) == Some(held.id)
+            object.annotations().get(labels::CHANGE).map(String::as_str) == Some(fence.id)
         };
-        let is_intent = |object: &K| object.name_any() == held.name.intent();
+        let is_intent = |object: &K| object.name_any() == fence.name.intent();
         for object in objects.iter().filter(|it| !is_marked(it) && !is_intent(it)) {
-            let mark = BTreeMap::from([(labels::CHANGE, held.id)]);
+            let mark = BTreeMap::from([(labels::CHANGE, fence.id)]);
             let patch = json!({"metadata": {"uid": object.uid(), "annotations": mark}});
             let (name, params, patch) = (object.name_any(), patch_params(), Patch::Merge(patch));
             let marked = api.patch(&name, &params, &patch).await;

@@ -40,18 +40,18 @@ impl Cluster {
     pub(crate) async fn create_intent(
         &self,
         intent: &ConfigMap,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<AppliedObject, Fault> {
-        self.post(intent, making).await
+        self.post(intent, apply_options).await
     }
 
     /// Creates the identity Secret unless it exists.
     pub(crate) async fn create_identity(
         &self,
         secret: &Secret,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<AppliedObject, Fault> {
-        match self.post(secret, making).await {
+        match self.post(secret, apply_options).await {
             Err(fault) if fault.is_already_exists() => Ok(AppliedObject {
                 object: qualified_name(secret),
                 change: ApplyResult::Unchanged,
@@ -64,10 +64,10 @@ impl Cluster {
     pub async fn seal(
         &self,
         ensemble: &Ensemble,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<AppliedObject, Fault> {
         let seal = config_map::seal(ensemble);
-        match self.post(&seal, making).await {
+        match self.post(&seal, apply_options).await {
             Err(fault) if fault.is_already_exists() => Ok(AppliedObject {
                 object: qualified_name(&seal),
                 change: ApplyResult::Unchanged,
@@ -84,7 +84,7 @@ impl Cluster {
         ensemble: &Ensemble,
         objects: &Objects,
         before: &Versions,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<Vec<AppliedObject>, Fault> {
         // Destructured without `..`, so that a new kind of object must be handled here.
         let Objects {
@@ -100,22 +100,24 @@ impl Cluster {
         } else {
             self.address_file(ensemble).await?.former()
         };
-        let mut made = vec![self.apply_and_report(budget, before, making).await?];
+        let mut made = vec![self.apply_and_report(budget, before, apply_options).await?];
         if let Some(policy) = network_policy {
-            made.push(self.apply_and_report(policy, before, making).await?);
+            made.push(self.apply_and_report(policy, before, apply_options).await?);
         }
-        let mut next = made.last().map_or(making, |last| making.after(last));
+        let mut next = made
+            .last()
+            .map_or(apply_options, |last| apply_options.after(last));
         for service in services {
             let apply =
                 async |service: &Service| self.apply_and_report(service, before, next).await;
             let one = create_at_former_address(service, &former, apply).await?;
-            next = making.after(&one);
+            next = apply_options.after(&one);
             made.push(one);
         }
         made.push(self.apply_and_report(config, before, next).await?);
-        let addresses = self.write_addresses(ensemble, making).await?;
+        let addresses = self.write_addresses(ensemble, apply_options).await?;
         // A dry run stores no Services, so there are no addresses to read.
-        let foretold = making.dry_run.then(|| AppliedObject {
+        let foretold = apply_options.dry_run.then(|| AppliedObject {
             object: format!("configmap/{}", ensemble.name.addresses()),
             change: ApplyResult::Created,
         });
@@ -128,11 +130,13 @@ impl Cluster {
         &self,
         objects: &Objects,
         before: &Versions,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<Vec<AppliedObject>, Fault> {
         let mut made: Vec<AppliedObject> = Vec::new();
         for set in &objects.stateful_sets {
-            let next = made.last().map_or(making, |last| making.after(last));
+            let next = made
+                .last()
+                .map_or(apply_options, |last| apply_options.after(last));
             made.push(self.apply_and_report(set, before, next).await?);
         }
         Ok(made)
@@ -142,23 +146,23 @@ impl Cluster {
     /// is no longer announced.
     pub(crate) async fn check_fence_before_apply(
         &self,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
-        if making.fence_checked {
+        if apply_options.fence_checked {
             Ok(())
         } else {
-            self.check_optional_fence(making.held).await
+            self.check_optional_fence(apply_options.held).await
         }
     }
 
     async fn post<K: Object>(
         &self,
         object: &K,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<AppliedObject, Fault> {
         let api = self.api::<K>();
         let params = PostParams {
-            dry_run: making.dry_run,
+            dry_run: apply_options.dry_run,
             field_manager: Some(labels::MANAGER.to_owned()),
         };
         api.create(&params, object).await?;
@@ -173,19 +177,20 @@ impl Cluster {
     pub(crate) async fn apply_to_live_version<K: Object>(
         &self,
         object: &K,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
-        let taken_back = self.revert_drift_if_forced(object, making).await?;
-        let there: Option<K> = self.get(&object.name_any()).await?;
+        let taken_back = self.revert_drift_if_forced(object, apply_options).await?;
+        let existing: Option<K> = self.get(&object.name_any()).await?;
         let mut object = object.clone();
-        if let Some(there) = there {
+        if let Some(existing) = existing {
             let metadata = object.meta_mut();
-            metadata.uid = there.uid();
-            metadata.resource_version = there.resource_version();
+            metadata.uid = existing.uid();
+            metadata.resource_version = existing.resource_version();
         }
-        self.apply_one(&object, making).await?;
+        self.apply_one(&object, apply_options).await?;
         if taken_back {
-            Box::pin(self.remove_revert_manager::<K>(&object.name_any(), making.held)).await?;
+            Box::pin(self.remove_revert_manager::<K>(&object.name_any(), apply_options.held))
+                .await?;
         }
         Ok(())
     }
@@ -194,10 +199,10 @@ impl Cluster {
     async fn revert_drift_if_forced<K: Object>(
         &self,
         object: &K,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<bool, Fault> {
-        if making.force && !making.dry_run {
-            Box::pin(self.revert_drift(object, making.held)).await
+        if apply_options.force && !apply_options.dry_run {
+            Box::pin(self.revert_drift(object, apply_options.held)).await
         } else {
             Ok(false)
         }
@@ -208,16 +213,17 @@ impl Cluster {
         &self,
         object: &K,
         before: &Versions,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<AppliedObject, Fault> {
         let name = qualified_name(object);
-        let taken_back = self.revert_drift_if_forced(object, making).await?;
-        let (after, created) = self.apply_one(object, making).await?;
+        let taken_back = self.revert_drift_if_forced(object, apply_options).await?;
+        let (after, created) = self.apply_one(object, apply_options).await?;
         if taken_back {
-            Box::pin(self.remove_revert_manager::<K>(&object.name_any(), making.held)).await?;
+            Box::pin(self.remove_revert_manager::<K>(&object.name_any(), apply_options.held))
+                .await?;
         }
-        if !making.dry_run {
-            Box::pin(self.adopt_from_kubectl::<K>(&after, making.held)).await?;
+        if !apply_options.dry_run {
+            Box::pin(self.adopt_from_kubectl::<K>(&after, apply_options.held)).await?;
         }
         let change = match before.get(&name) {
             _ if created => ApplyResult::Created,
@@ -234,17 +240,17 @@ impl Cluster {
     pub(crate) async fn apply_one<K: Object>(
         &self,
         object: &K,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<(ObjectMeta, bool), Fault> {
         let params = PatchParams {
-            dry_run: making.dry_run,
-            force: making.force,
+            dry_run: apply_options.dry_run,
+            force: apply_options.force,
             ..PatchParams::apply(labels::MANAGER).validation_strict()
         };
-        self.check_fence_before_apply(making).await?;
+        self.check_fence_before_apply(apply_options).await?;
         let applied = self.server_side_apply(object, &params).await;
         let (after, created) = applied.map_err(|fault| fault.about(&qualified_name(object)))?;
-        if let Some(held) = making.held.filter(|_| created) {
+        if let Some(held) = apply_options.held.filter(|_| created) {
             self.roll_back_if_preempted(object, &after, held).await?;
         }
         Ok((after, created))

@@ -61,10 +61,10 @@ impl Cluster {
         let (mut all, mut has_job) = (Vec::new(), false);
         for kind in kinds().into_iter().rev() {
             let name = self.schedule_object_name(&kind, ensemble);
-            let Some(there) = self.dynamic_api(&kind).get_opt(&name).await? else {
+            let Some(existing) = self.dynamic_api(&kind).get_opt(&name).await? else {
                 continue;
             };
-            let about = there.metadata;
+            let about = existing.metadata;
             let is_labelled = facts::label(&about, labels::MANAGED_BY) == Some(labels::MANAGER);
             has_job |= is_labelled && kind.kind == "CronJob";
             let is_ours = match kind.kind.as_str() {
@@ -104,8 +104,10 @@ impl Cluster {
             Store::Claim(claim) => (ApiResource::erase::<PersistentVolumeClaim>(&()), &**claim),
             Store::Bucket(_) => (ApiResource::erase::<Secret>(&()), schedule.secret?),
         };
-        let there = self.dynamic_api(&kind).get_metadata_opt(name).await.ok()?;
-        there.is_none().then(|| format!("{} {name:?}", kind.kind))
+        let existing = self.dynamic_api(&kind).get_metadata_opt(name).await.ok()?;
+        existing
+            .is_none()
+            .then(|| format!("{} {name:?}", kind.kind))
     }
 
     /// Applies the objects. The last one, the CronJob, gets a dry run first, because only the API

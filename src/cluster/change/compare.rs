@@ -135,8 +135,8 @@ impl Cluster {
         let Some(live) = live else {
             return Ok(Some(missing(object)));
         };
-        let (wished, taken) = self.predict_apply(object, &live, by).await?;
-        Ok(object_diff(object, &live, &wished, taken))
+        let (desired, taken) = self.predict_apply(object, &live, by).await?;
+        Ok(object_diff(object, &live, &desired, taken))
     }
 
     async fn compare_addresses(
@@ -144,16 +144,16 @@ impl Cluster {
         desired: &Ensemble,
         by: CompareMethod,
     ) -> Result<Option<Compared>, Fault> {
-        let there = self.read(&desired.name.addresses(), by).await?;
+        let existing = self.read(&desired.name.addresses(), by).await?;
         let AddressFile {
-            live: there,
+            live: existing,
             desired: wanted,
-        } = self.address_file_from(desired, there).await?;
-        Ok(wanted.and_then(|wanted| match there {
+        } = self.address_file_from(desired, existing).await?;
+        Ok(wanted.and_then(|wanted| match existing {
             None => Some(missing(&wanted)),
-            Some(there) if is_same(&there, &wanted) => None,
-            Some(there) => {
-                let mut wished = there.clone();
+            Some(existing) if is_same(&existing, &wanted) => None,
+            Some(existing) => {
+                let mut wished = existing.clone();
                 wished.metadata = labels::with_user_metadata(desired, wished.metadata);
                 wished
                     .metadata
@@ -161,7 +161,7 @@ impl Cluster {
                     .get_or_insert_default()
                     .extend(wanted.metadata.labels.unwrap_or_default());
                 wished.data = wanted.data;
-                object_diff(&there, &there, &wished, false)
+                object_diff(&existing, &existing, &wished, false)
             }
         }))
     }
@@ -184,10 +184,11 @@ impl Cluster {
             to.volume_claim_templates
                 .clone_from(&from.volume_claim_templates);
         }
-        let (wished, taken) = self.predict_apply(&set, &live, by).await?;
+        let (desired, taken) = self.predict_apply(&set, &live, by).await?;
         let template = |set: &StatefulSet| set.spec.as_ref().map(|spec| spec.template.clone());
-        let renewed = template(&wished).filter(|wished| template(&live).as_ref() != Some(wished));
-        let mut compared = object_diff(&set, &live, &wished, taken);
+        let renewed =
+            template(&desired).filter(|desired| template(&live).as_ref() != Some(desired));
+        let mut compared = object_diff(&set, &live, &desired, taken);
         if !of_claims.is_empty() {
             let unchanged = Compared {
                 state: State::Differs,
@@ -235,8 +236,8 @@ impl Cluster {
     ) -> Result<(K, bool), Fault> {
         let (taken, force) = match by {
             CompareMethod::Reading => {
-                let (wished, taken) = preview_apply(live, object);
-                return typed(wished).map(|it| (it, taken));
+                let (desired, taken) = preview_apply(live, object);
+                return typed(desired).map(|it| (it, taken));
             }
             CompareMethod::DryRun { force: true } => {
                 (Box::pin(self.predict_revert(object)).await?, true)
@@ -246,13 +247,13 @@ impl Cluster {
         let Some(taken) = taken else {
             return Ok((self.dry_run_apply(object, force).await?, false));
         };
-        let wished = match self.dry_run_apply(object, force).await {
+        let desired = match self.dry_run_apply(object, force).await {
             Ok(applied) => without_external_edits(&applied, &taken),
             // The apply is valid only after the external edits are reverted.
             Err(fault) if is_refusal(&fault) => taken,
             Err(fault) => return Err(fault),
         };
-        typed(wished).map(|it| (it, true))
+        typed(desired).map(|it| (it, true))
     }
 
     /// Returns the result of a dry-run apply.
@@ -288,8 +289,8 @@ fn value<K: Object>(object: &K) -> Value {
 }
 
 /// `taken` means that another manager set a field, even if to the same value.
-fn object_diff<K: Object>(object: &K, live: &K, wished: &K, taken: bool) -> Option<Compared> {
-    let fields = differences(&comparable_fields(live), &comparable_fields(wished));
+fn object_diff<K: Object>(object: &K, live: &K, desired: &K, taken: bool) -> Option<Compared> {
+    let fields = differences(&comparable_fields(live), &comparable_fields(desired));
     (taken || !fields.is_empty()).then(|| Compared {
         state: State::Differs,
         fields,
@@ -300,9 +301,9 @@ fn object_diff<K: Object>(object: &K, live: &K, wished: &K, taken: bool) -> Opti
 /// Returns the applied object, with the fields that other managers still own set to their values in
 /// `taken`.
 fn without_external_edits<K: Object>(applied: &K, taken: &Value) -> Value {
-    let mut wished = value(applied);
-    revert_fields(&mut wished, &external_fields(applied.meta()), taken);
-    wished
+    let mut desired = value(applied);
+    revert_fields(&mut desired, &external_fields(applied.meta()), taken);
+    desired
 }
 
 /// Strips the fields that the API server maintains.

@@ -83,19 +83,19 @@ impl OwnedObject {
 impl Cluster {
     /// Returns all objects with the ensemble's labels, in deletion order.
     pub async fn owned_objects(&self, name: &EnsembleName) -> Result<Vec<OwnedObject>, Fault> {
-        let mut things = self
+        let mut objects = self
             .owned_of_kind::<StatefulSet>(name, Kind::StatefulSet)
             .await?;
-        things.extend(self.owned_of_kind::<Service>(name, Kind::Service).await?);
-        things.extend(
+        objects.extend(self.owned_of_kind::<Service>(name, Kind::Service).await?);
+        objects.extend(
             self.owned_of_kind::<NetworkPolicy>(name, Kind::NetworkPolicy)
                 .await?,
         );
-        things.extend(
+        objects.extend(
             self.owned_of_kind::<PodDisruptionBudget>(name, Kind::Budget)
                 .await?,
         );
-        things.extend(
+        objects.extend(
             self.owned_of_kind::<PersistentVolumeClaim>(name, Kind::Disk)
                 .await?,
         );
@@ -105,7 +105,7 @@ impl Cluster {
             .await?
             .filter(|secret| facts::is_ours(&secret.metadata, name))
         {
-            things.push(owned_object(&secret, Kind::Identity));
+            objects.push(owned_object(&secret, Kind::Identity));
         }
         let mut maps = self
             .owned_of_kind::<ConfigMap>(name, Kind::ConfigMap)
@@ -113,23 +113,23 @@ impl Cluster {
         // A backup schedule outlives its ensemble, so that a recreated ensemble is backed up too.
         maps.retain(|map| map.name != name.backup_job());
         maps.sort_by_key(|map| (map.name == name.intent(), map.name == name.seal()));
-        things.extend(maps);
-        Ok(things)
+        objects.extend(maps);
+        Ok(objects)
     }
 
     /// Deletes an object if it exists.
     ///
     /// # Errors
     /// `Fault::is_stale` if the object was modified or replaced since it was observed.
-    pub async fn remove(&self, thing: &OwnedObject, dry_run: bool) -> Result<(), Fault> {
-        match thing.kind {
-            Kind::StatefulSet => self.delete::<StatefulSet>(thing, dry_run).await,
-            Kind::Service => self.delete::<Service>(thing, dry_run).await,
-            Kind::NetworkPolicy => self.delete::<NetworkPolicy>(thing, dry_run).await,
-            Kind::Budget => self.delete::<PodDisruptionBudget>(thing, dry_run).await,
-            Kind::Disk => self.delete::<PersistentVolumeClaim>(thing, dry_run).await,
-            Kind::Identity => self.delete::<Secret>(thing, dry_run).await,
-            Kind::ConfigMap => self.delete::<ConfigMap>(thing, dry_run).await,
+    pub async fn remove(&self, object: &OwnedObject, dry_run: bool) -> Result<(), Fault> {
+        match object.kind {
+            Kind::StatefulSet => self.delete::<StatefulSet>(object, dry_run).await,
+            Kind::Service => self.delete::<Service>(object, dry_run).await,
+            Kind::NetworkPolicy => self.delete::<NetworkPolicy>(object, dry_run).await,
+            Kind::Budget => self.delete::<PodDisruptionBudget>(object, dry_run).await,
+            Kind::Disk => self.delete::<PersistentVolumeClaim>(object, dry_run).await,
+            Kind::Identity => self.delete::<Secret>(object, dry_run).await,
+            Kind::ConfigMap => self.delete::<ConfigMap>(object, dry_run).await,
         }
     }
 
@@ -177,18 +177,18 @@ impl Cluster {
             .collect())
     }
 
-    async fn delete<K: Object>(&self, thing: &OwnedObject, dry_run: bool) -> Result<(), Fault> {
+    async fn delete<K: Object>(&self, object: &OwnedObject, dry_run: bool) -> Result<(), Fault> {
         let api = self.api::<K>();
         let preconditions = Preconditions {
-            uid: Some(thing.uid.clone()),
-            resource_version: Some(thing.version.clone()),
+            uid: Some(object.uid.clone()),
+            resource_version: Some(object.version.clone()),
         };
         let params = DeleteParams {
             dry_run,
             preconditions: Some(preconditions),
             ..DeleteParams::background()
         };
-        match api.delete(&thing.name, &params).await.map_err(Fault::from) {
+        match api.delete(&object.name, &params).await.map_err(Fault::from) {
             Err(fault) if !fault.is_not_found() => Err(fault),
             _ => Ok(()),
         }

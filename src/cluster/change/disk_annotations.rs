@@ -106,10 +106,10 @@ impl Cluster {
             marks.insert(labels::FOUNDED.to_owned(), (*agreed).clone());
         }
         let differs = |claim: &PersistentVolumeClaim| {
-            let have = claim.annotations();
+            let current = claim.annotations();
             marks
                 .iter()
-                .any(|(key, value)| have.get(key) != Some(value))
+                .any(|(key, value)| current.get(key) != Some(value))
         };
         for claim in claims.iter().filter(|it| differs(it)) {
             let patch = json!({"metadata": {

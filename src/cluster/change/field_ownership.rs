@@ -57,11 +57,11 @@ impl Cluster {
     pub(crate) async fn revert_drift<K: Object>(
         &self,
         object: &K,
-        held: Option<Fence<'_>>,
+        fence: Option<Fence<'_>>,
     ) -> Result<bool, Fault> {
         let wanted = serde_json::to_value(object).unwrap_or_default();
         let steps = |live: &DynamicObject| revert_patch(live, &wanted).0;
-        self.patch_live_version(&self.object_location::<K>(object.name_any()), held, &steps)
+        self.patch_live_version(&self.object_location::<K>(object.name_any()), fence, &steps)
             .await
     }
 
@@ -69,11 +69,11 @@ impl Cluster {
     pub(crate) async fn remove_revert_manager<K: Object>(
         &self,
         name: &str,
-        held: Option<Fence<'_>>,
+        fence: Option<Fence<'_>>,
     ) -> Result<(), Fault> {
         let steps =
             |live: &DynamicObject| remove_managers(&live.metadata, &[REVERT_MANAGER].into());
-        self.patch_live_version(&self.object_location::<K>(name.to_owned()), held, &steps)
+        self.patch_live_version(&self.object_location::<K>(name.to_owned()), fence, &steps)
             .await?;
         Ok(())
     }
@@ -85,7 +85,7 @@ impl Cluster {
     pub(crate) async fn adopt_from_kubectl<K: Object>(
         &self,
         applied: &ObjectMeta,
-        held: Option<Fence<'_>>,
+        fence: Option<Fence<'_>>,
     ) -> Result<(), Fault> {
         if kubectl_entries(applied).is_empty() {
             return Ok(());
@@ -99,7 +99,7 @@ impl Cluster {
             }
         };
         let place = self.object_location::<K>(applied.name.clone().unwrap_or_default());
-        self.patch_live_version(&place, held, &steps)
+        self.patch_live_version(&place, fence, &steps)
             .await
             .map(drop)
     }
@@ -140,7 +140,7 @@ impl Cluster {
     async fn patch_live_version(
         &self,
         place: &ObjectLocation,
-        held: Option<Fence<'_>>,
+        fence: Option<Fence<'_>>,
         steps: &dyn Fn(&DynamicObject) -> Vec<Value>,
     ) -> Result<bool, Fault> {
         let mut tries = 0;
@@ -155,7 +155,7 @@ impl Cluster {
             let version = live.resource_version().unwrap_or_default();
             let path = "/metadata/resourceVersion";
             steps.push(json!({"op": "replace", "path": path, "value": version}));
-            self.check_optional_fence(held).await?;
+            self.check_optional_fence(fence).await?;
             tries += 1;
             match self.json_patch(place, steps, false).await {
                 Err(fault) if fault.is_conflict() && tries < TRIES => {}

@@ -54,21 +54,21 @@ impl CreateOnceObject {
 
     /// The merge patch (RFC 7386) for exactly this version.
     fn patch(&self, desired: &Ensemble) -> Value {
-        let (have, want) = (
+        let (current, want) = (
             &self.metadata,
             labels::with_user_metadata(desired, self.metadata.clone()),
         );
         json!({"metadata": {
-            "uid": have.uid,
-            "resourceVersion": have.resource_version,
-            "labels": replacement_patch(have.labels.as_ref(), want.labels),
-            "annotations": replacement_patch(have.annotations.as_ref(), want.annotations),
+            "uid": current.uid,
+            "resourceVersion": current.resource_version,
+            "labels": replacement_patch(current.labels.as_ref(), want.labels),
+            "annotations": replacement_patch(current.annotations.as_ref(), want.annotations),
         }})
     }
 }
 
-fn replacement_patch(have: Option<&Labels>, want: Option<Labels>) -> Value {
-    let gone = have
+fn replacement_patch(current: Option<&Labels>, want: Option<Labels>) -> Value {
+    let gone = current
         .into_iter()
         .flatten()
         .map(|(key, _)| (key.clone(), None));
@@ -125,7 +125,7 @@ impl Cluster {
         &self,
         desired: &Ensemble,
         objects: &[String],
-        held: Option<Fence<'_>>,
+        fence: Option<Fence<'_>>,
     ) -> Result<(), Fault> {
         let params = PatchParams {
             field_manager: Some(labels::MANAGER.to_owned()),
@@ -140,7 +140,7 @@ impl Cluster {
             .into_iter()
             .filter(is_due)
         {
-            self.check_optional_fence(held).await?;
+            self.check_optional_fence(fence).await?;
             let (name, patch) = (
                 it.metadata.name.as_deref().unwrap_or_default(),
                 Patch::Merge(it.patch(desired)),
@@ -159,7 +159,7 @@ pub(super) fn storage_request(claim: &PersistentVolumeClaim) -> Option<String> {
 }
 
 /// Returns the differences in the claim templates, which require recreating the StatefulSet.
-pub(super) fn claim_differences(live: &StatefulSet, wished: &StatefulSet) -> Vec<Difference> {
+pub(super) fn claim_differences(live: &StatefulSet, desired: &StatefulSet) -> Vec<Difference> {
     let differs = |field: &str, of: fn(&PersistentVolumeClaim) -> Option<String>| {
         let value = |set: &StatefulSet| {
             of(set
@@ -169,10 +169,14 @@ pub(super) fn claim_differences(live: &StatefulSet, wished: &StatefulSet) -> Vec
                 .as_ref()?
                 .first()?)
         };
-        let [have, want] =
-            [live, wished].map(|set| value(set).unwrap_or_else(|| "<none>".to_owned()));
+        let [current, want] =
+            [live, desired].map(|set| value(set).unwrap_or_else(|| "<none>".to_owned()));
         let field = format!("spec.volumeClaimTemplates[0].{field}");
-        (have != want).then_some(Difference { field, have, want })
+        (current != want).then_some(Difference {
+            field,
+            have: current,
+            want,
+        })
     };
     let added = differs("metadata", |it| {
         labels::user_metadata_record(&it.metadata).cloned()

@@ -63,14 +63,14 @@ impl Cluster {
             Err(fault) if fault.is_already_exists() => {}
             Err(fault) => return Err(fault),
         }
-        let there: Option<PersistentVolumeClaim> = self.get(&claim.name_any()).await?;
-        let Some(there) = there else {
+        let existing: Option<PersistentVolumeClaim> = self.get(&claim.name_any()).await?;
+        let Some(existing) = existing else {
             return Ok(RestoreClaimState::Changing);
         };
-        let found = classify_claim(&there, claim);
+        let found = classify_claim(&existing, claim);
         if found == RestoreClaimState::Acquired {
             let mark = json!({labels::RESTORING: claim.annotations().get(labels::RESTORING)});
-            return if self.annotate(&there, &mark).await? {
+            return if self.annotate(&existing, &mark).await? {
                 Ok(RestoreClaimState::Acquired)
             } else {
                 Ok(RestoreClaimState::Changing)
@@ -242,12 +242,12 @@ impl Cluster {
         claim: &str,
         uuid: &str,
     ) -> Result<Option<PersistentVolumeClaim>, Fault> {
-        let there: Option<PersistentVolumeClaim> = self.get(claim).await?;
+        let existing: Option<PersistentVolumeClaim> = self.get(claim).await?;
         let ours = |claim: &PersistentVolumeClaim| {
             let mark = claim.annotations().get(labels::RESTORING);
             claim.metadata.deletion_timestamp.is_none() && mark.is_some_and(|it| it == uuid)
         };
-        Ok(there.filter(ours))
+        Ok(existing.filter(ours))
     }
 
     /// Marks the disk as bootstrapped with one voter, so that `create` can continue from it.
@@ -260,7 +260,7 @@ impl Cluster {
         uuid: &str,
         mark: &str,
     ) -> Result<Option<bool>, Fault> {
-        let Some(there) = self.owned_restore_claim(claim, uuid).await? else {
+        let Some(existing) = self.owned_restore_claim(claim, uuid).await? else {
             return Ok(Some(false));
         };
         let intent = serde_json::to_string(ensemble);
@@ -272,18 +272,18 @@ impl Cluster {
             labels::INTENT: intent,
             labels::RESTORING: Value::Null,
         });
-        Ok(self.annotate(&there, &marks).await?.then_some(true))
+        Ok(self.annotate(&existing, &marks).await?.then_some(true))
     }
 }
 
 fn classify_claim(
-    there: &PersistentVolumeClaim,
+    existing: &PersistentVolumeClaim,
     wanted: &PersistentVolumeClaim,
 ) -> RestoreClaimState {
-    let has = |mark| there.annotations().contains_key(mark);
+    let has = |mark| existing.annotations().contains_key(mark);
     match (has(labels::RESTORING), has(labels::FOUNDED)) {
-        (true, _) if there.metadata.deletion_timestamp.is_some() => RestoreClaimState::Changing,
-        (true, _) if !matches_spec(there, wanted) => RestoreClaimState::Mismatched,
+        (true, _) if existing.metadata.deletion_timestamp.is_some() => RestoreClaimState::Changing,
+        (true, _) if !matches_spec(existing, wanted) => RestoreClaimState::Mismatched,
         (true, _) => RestoreClaimState::Acquired,
         (false, true) => RestoreClaimState::Filled,
         (false, false) => RestoreClaimState::Unknown,
@@ -292,13 +292,13 @@ fn classify_claim(
 
 /// Compares size and StorageClass. If no class was requested, any matches, because the cluster
 /// fills in its default.
-fn matches_spec(there: &PersistentVolumeClaim, wanted: &PersistentVolumeClaim) -> bool {
-    let (Some(there), Some(wanted)) = (&there.spec, &wanted.spec) else {
+fn matches_spec(existing: &PersistentVolumeClaim, wanted: &PersistentVolumeClaim) -> bool {
+    let (Some(existing), Some(wanted)) = (&existing.spec, &wanted.spec) else {
         return false;
     };
     let class = wanted.storage_class_name.as_ref();
-    let has_class = class.is_none_or(|class| there.storage_class_name.as_ref() == Some(class));
-    has_class && size(there) == size(wanted)
+    let has_class = class.is_none_or(|class| existing.storage_class_name.as_ref() == Some(class));
+    has_class && size(existing) == size(wanted)
 }
 
 /// Parses the size, because the API server normalizes it: `1.5Gi` becomes `1536Mi`.

@@ -27,10 +27,10 @@ impl Cluster {
         &self,
         ensemble: &Ensemble,
         servers: usize,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
         let budget = policies::budget(ensemble, servers);
-        self.apply_one(&budget, making).await?;
+        self.apply_one(&budget, apply_options).await?;
         Ok(())
     }
 
@@ -40,16 +40,16 @@ impl Cluster {
         &self,
         ensemble: &Ensemble,
         ids: &BTreeSet<ServerId>,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
         let objects = filter_servers(manifest::build(ensemble), ids);
-        self.apply_one(&objects.config, making).await?;
+        self.apply_one(&objects.config, apply_options).await?;
         for service in &objects.services {
-            self.apply_one(service, making).await?;
+            self.apply_one(service, apply_options).await?;
         }
-        self.write_addresses(ensemble, making).await?;
+        self.write_addresses(ensemble, apply_options).await?;
         for set in &objects.stateful_sets {
-            self.apply_one(set, making).await?;
+            self.apply_one(set, apply_options).await?;
         }
         Ok(())
     }
@@ -75,18 +75,18 @@ impl Cluster {
         let both = |id: &ServerId| [name.peer_service(*id), name.election_service(*id)];
         let services = services.iter().flat_map(both).collect();
         let disks = disks.iter().map(|id| name.claim(*id)).collect();
-        let mut things = self
+        let mut objects = self
             .owned_by_name::<Service>(name, Kind::Service, services)
             .await?;
         let disks = self.owned_by_name::<PersistentVolumeClaim>(name, Kind::Disk, disks);
-        things.extend(disks.await?);
-        Ok(things)
+        objects.extend(disks.await?);
+        Ok(objects)
     }
 
     /// Deletes the objects. Fails with a conflict if one has changed since it was observed.
-    pub(crate) async fn remove_all(&self, things: &[OwnedObject]) -> Result<(), Fault> {
-        for thing in things {
-            self.remove(thing, false).await?;
+    pub(crate) async fn remove_all(&self, objects: &[OwnedObject]) -> Result<(), Fault> {
+        for object in objects {
+            self.remove(object, false).await?;
         }
         Ok(())
     }
@@ -101,9 +101,9 @@ impl Cluster {
         if names.is_empty() {
             return Ok(Vec::new());
         }
-        let mut things = self.owned_of_kind::<K>(name, kind).await?;
-        things.retain(|thing| names.contains(&thing.name));
-        Ok(things)
+        let mut objects = self.owned_of_kind::<K>(name, kind).await?;
+        objects.retain(|object| names.contains(&object.name));
+        Ok(objects)
     }
 }
 

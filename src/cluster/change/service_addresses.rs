@@ -34,17 +34,17 @@ impl AddressFile {
         let wanted = self.desired.as_ref()?;
         Some(match &self.live {
             None => ApplyResult::Created,
-            Some(there) if is_same(there, wanted) => ApplyResult::Unchanged,
+            Some(existing) if is_same(existing, wanted) => ApplyResult::Unchanged,
             Some(_) => ApplyResult::Configured,
         })
     }
 
     /// Returns the recorded addresses of Services that no longer exist.
     pub(crate) fn former(&self) -> Addresses {
-        let [mut there, now] = [&self.live, &self.desired]
+        let [mut existing, now] = [&self.live, &self.desired]
             .map(|it| it.as_ref().map(addresses::read).unwrap_or_default());
-        there.retain(|id, _| !now.contains_key(id));
-        there
+        existing.retain(|id, _| !now.contains_key(id));
+        existing
     }
 }
 
@@ -53,20 +53,20 @@ impl Cluster {
     /// ensemble.
     pub(crate) async fn address_file(&self, ensemble: &Ensemble) -> Result<AddressFile, Fault> {
         // Read the ConfigMap first, so that an update is never based on an older list of Services.
-        let there = self.get(&ensemble.name.addresses()).await?;
-        self.address_file_from(ensemble, there).await
+        let existing = self.get(&ensemble.name.addresses()).await?;
+        self.address_file_from(ensemble, existing).await
     }
 
     /// Like `address_file`, for a ConfigMap that was just read.
     pub(super) async fn address_file_from(
         &self,
         ensemble: &Ensemble,
-        there: Option<ConfigMap>,
+        existing: Option<ConfigMap>,
     ) -> Result<AddressFile, Fault> {
         let name = &ensemble.name;
-        if there
+        if existing
             .as_ref()
-            .is_some_and(|there| belongs_to_other_ensemble(there, name))
+            .is_some_and(|existing| belongs_to_other_ensemble(existing, name))
         {
             let map = name.addresses();
             let why = format!(
@@ -80,11 +80,11 @@ impl Cluster {
             let host = facts::cluster_ip(service)?;
             (prefix == name.as_str()).then_some((id, host))
         };
-        let have: Addresses = services.iter().filter_map(address).collect();
-        let wanted =
-            (!have.is_empty()).then(|| addresses::config_map(ensemble, &self.namespace, &have));
+        let current: Addresses = services.iter().filter_map(address).collect();
+        let wanted = (!current.is_empty())
+            .then(|| addresses::config_map(ensemble, &self.namespace, &current));
         Ok(AddressFile {
-            live: there,
+            live: existing,
             desired: wanted,
         })
     }
@@ -94,21 +94,21 @@ impl Cluster {
     pub(crate) async fn write_addresses(
         &self,
         ensemble: &Ensemble,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<Option<AppliedObject>, Fault> {
         let written = self.address_file(ensemble).await?;
         let Some((mut change, mut wanted)) = written.change().zip(written.desired) else {
             return Ok(None);
         };
         if change != ApplyResult::Unchanged {
-            let there = written.live.as_ref();
-            wanted.metadata.uid = there.and_then(ResourceExt::uid);
-            wanted.metadata.resource_version = there.and_then(ResourceExt::resource_version);
-            let making = ApplyOptions {
+            let existing = written.live.as_ref();
+            wanted.metadata.uid = existing.and_then(ResourceExt::uid);
+            wanted.metadata.resource_version = existing.and_then(ResourceExt::resource_version);
+            let apply_options = ApplyOptions {
                 force: true,
-                ..making
+                ..apply_options
             };
-            let (_, created) = self.apply_one(&wanted, making).await?;
+            let (_, created) = self.apply_one(&wanted, apply_options).await?;
             change = if created {
                 ApplyResult::Created
             } else {
@@ -121,14 +121,14 @@ impl Cluster {
 }
 
 /// Whether the live ConfigMap has the desired addresses, labels and user-added metadata.
-pub(crate) fn is_same(there: &ConfigMap, wanted: &ConfigMap) -> bool {
+pub(crate) fn is_same(existing: &ConfigMap, wanted: &ConfigMap) -> bool {
     let text = |map: &ConfigMap| map.data.as_ref()?.get(addresses::ADDRESSES).cloned();
-    let (have, want) = (there.metadata.labels.as_ref(), &wanted.metadata.labels);
+    let (current, want) = (existing.metadata.labels.as_ref(), &wanted.metadata.labels);
     let mut labels = want.iter().flatten();
-    let labelled = labels.all(|(key, value)| have.and_then(|all| all.get(key)) == Some(value));
+    let labelled = labels.all(|(key, value)| current.and_then(|all| all.get(key)) == Some(value));
     labelled
-        && user_metadata_record(&there.metadata) == user_metadata_record(&wanted.metadata)
-        && text(there) == text(wanted)
+        && user_metadata_record(&existing.metadata) == user_metadata_record(&wanted.metadata)
+        && text(existing) == text(wanted)
 }
 
 /// Creates a Service through `make`. A recreated Service gets its former cluster IP, which the

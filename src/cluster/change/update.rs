@@ -54,19 +54,23 @@ impl Cluster {
         &self,
         desired: &Ensemble,
         objects: &[String],
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<UpdateOutcome, Fault> {
         let wanted = |described: String| objects.contains(&described);
         let mut changed = manifest::build(desired);
         if wanted(qualified_name(&changed.budget)) {
-            self.apply_to_live_version(&changed.budget, making).await?;
+            self.apply_to_live_version(&changed.budget, apply_options)
+                .await?;
         }
         match &changed.network_policy {
             Some(policy) if wanted(qualified_name(policy)) => {
-                self.apply_to_live_version(policy, making).await?;
+                self.apply_to_live_version(policy, apply_options).await?;
             }
             Some(_) => {}
-            None => self.remove_policy(&desired.name, objects, making).await?,
+            None => {
+                self.remove_policy(&desired.name, objects, apply_options)
+                    .await?;
+            }
         }
         let former = self.address_file(desired).await?.former();
         for service in changed
@@ -74,20 +78,22 @@ impl Cluster {
             .iter()
             .filter(|it| wanted(qualified_name(*it)))
         {
-            let make = async |service: &Service| self.apply_to_live_version(service, making).await;
+            let make =
+                async |service: &Service| self.apply_to_live_version(service, apply_options).await;
             create_at_former_address(service, &former, make).await?;
         }
         if wanted(qualified_name(&changed.config)) {
-            self.apply_to_live_version(&changed.config, making).await?;
+            self.apply_to_live_version(&changed.config, apply_options)
+                .await?;
         }
-        self.write_addresses(desired, making).await?;
-        Box::pin(self.relabel(desired, objects, making.held)).await?;
+        self.write_addresses(desired, apply_options).await?;
+        Box::pin(self.relabel(desired, objects, apply_options.held)).await?;
         changed
             .stateful_sets
             .retain(|set| wanted(qualified_name(set)));
         let (mut going, mut gone) = (Vec::new(), BTreeSet::new());
         for set in &changed.stateful_sets {
-            match self.prepare_stateful_set(set, making).await? {
+            match self.prepare_stateful_set(set, apply_options).await? {
                 SetState::Present => {}
                 SetState::Deleting => going.push(qualified_name(set)),
                 SetState::Absent => gone.extend(facts::server_id(&set.metadata)),
@@ -97,7 +103,7 @@ impl Cluster {
             return Ok(UpdateOutcome::Deleting(going));
         }
         for set in &changed.stateful_sets {
-            self.apply_to_live_version(set, making).await?;
+            self.apply_to_live_version(set, apply_options).await?;
             let id = facts::server_id(&set.metadata).filter(|id| gone.contains(id));
             self.preserve_restart_marks(&desired.name, &id.into_iter().collect())
                 .await?;
@@ -114,7 +120,7 @@ impl Cluster {
     ) -> Result<BTreeSet<ServerId>, Fault> {
         let mut small = BTreeSet::new();
         for (id, claim) in self.claims(desired).await? {
-            if requested_quantity(&claim).is_some_and(|have| have < *size) {
+            if requested_quantity(&claim).is_some_and(|current| current < *size) {
                 self.grow(&claim, &size.to_string(), true).await?;
                 small.insert(id);
             }
@@ -186,7 +192,7 @@ impl Cluster {
     pub(crate) async fn remove_old_configs(
         &self,
         desired: &Ensemble,
-        held: Fence<'_>,
+        fence: Fence<'_>,
     ) -> Result<Vec<String>, Fault> {
         let used = config_map::config(desired).metadata.name;
         let prefix = desired.name.config_prefix();
@@ -194,7 +200,7 @@ impl Cluster {
             .owned_of_kind::<ConfigMap>(&desired.name, Kind::ConfigMap)
             .await?;
         let old = |name: &String| name.starts_with(&prefix) && Some(name) != used.as_ref();
-        self.check_fence(held).await?;
+        self.check_fence(fence).await?;
         let mut removed = Vec::new();
         for map in maps.into_iter().filter(|map| old(&map.name)) {
             self.remove(&map, false).await?;
@@ -207,7 +213,7 @@ impl Cluster {
         &self,
         name: &EnsembleName,
         objects: &[String],
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<(), Fault> {
         if !objects
             .iter()
@@ -218,7 +224,7 @@ impl Cluster {
         let policies = self
             .owned_of_kind::<NetworkPolicy>(name, Kind::NetworkPolicy)
             .await?;
-        self.check_optional_fence(making.held).await?;
+        self.check_optional_fence(apply_options.held).await?;
         for policy in policies {
             self.remove(&policy, false).await?;
         }
@@ -229,7 +235,7 @@ impl Cluster {
     async fn prepare_stateful_set(
         &self,
         set: &StatefulSet,
-        making: ApplyOptions<'_>,
+        apply_options: ApplyOptions<'_>,
     ) -> Result<SetState, Fault> {
         let name = set.name_any();
         let live: Option<StatefulSet> = self.get(&name).await?;
@@ -242,7 +248,7 @@ impl Cluster {
             Some(live) if goes(&live) => live,
             Some(_) => return Ok(SetState::Present),
         };
-        self.check_optional_fence(making.held).await?;
+        self.check_optional_fence(apply_options.held).await?;
         let params = DeleteParams {
             preconditions: Some(Preconditions {
                 uid: live.uid(),

@@ -122,8 +122,8 @@ fn parse_authorizer_message(message: &str) -> Option<Denied> {
     })
 }
 
-fn quoted(said: &str) -> Option<(&str, &str)> {
-    said.strip_prefix('"')?.split_once('"')
+fn quoted(message: &str) -> Option<(&str, &str)> {
+    message.strip_prefix('"')?.split_once('"')
 }
 
 #[cfg(test)]

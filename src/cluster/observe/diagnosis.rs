@@ -88,10 +88,10 @@ impl Cluster {
         let found = lists::list(&pods, &ListParams::default().fields(&named)).await;
         let found = found.unwrap_or_default();
         let has = |pod: &core::v1::Pod| {
-            let have = pod.labels();
+            let current = pod.labels();
             labels
                 .iter()
-                .all(|(key, value)| have.get(key) == Some(value))
+                .all(|(key, value)| current.get(key) == Some(value))
         };
         let stays = |pod: &core::v1::Pod| pod.metadata.deletion_timestamp.is_none();
         found.iter().filter(|it| stays(it)).any(|pod| !has(pod))
@@ -224,9 +224,9 @@ impl Cluster {
     /// Returns the running pod with this IP, if it is the only one in the namespace and does not
     /// use the host network.
     pub(crate) async fn pod_at(&self, address: IpAddr) -> Option<String> {
-        let there =
+        let existing =
             ListParams::default().fields(&format!("status.podIP={address},status.phase=Running"));
-        let [pod]: [core::v1::Pod; 1] = lists::list(&self.api(), &there)
+        let [pod]: [core::v1::Pod; 1] = lists::list(&self.api(), &existing)
             .await
             .ok()?
             .try_into()

@@ -71,10 +71,10 @@ impl Cluster {
     pub async fn observe(
         &self,
         name: &EnsembleName,
-        asking: ProbeOptions,
+        probe_options: ProbeOptions,
     ) -> Result<Option<Observed>, Fault> {
         let pods = self.pods(&self.scope_of(name)).await?;
-        self.observe_with(name, pods, asking).await
+        self.observe_with(name, pods, probe_options).await
     }
 
     /// Like `observe`, but also finds third-party ensembles. If no managed pod exists, a
@@ -82,17 +82,20 @@ impl Cluster {
     pub(crate) async fn observe_any(
         &self,
         name: &EnsembleName,
-        asking: ProbeOptions,
+        probe_options: ProbeOptions,
     ) -> Result<Option<Observed>, Fault> {
         let pods = self.pods(&self.scope_of(name)).await?;
         let other = if pods.is_empty() {
-            Box::pin(self.observe_third_party(name, asking)).await?
+            Box::pin(self.observe_third_party(name, probe_options)).await?
         } else {
             None
         };
         match other.as_ref().and_then(|seen| seen.maker.as_ref()) {
-            Some(maker) if maker.reach.is_some() && !maker.has_namesake => Ok(other),
-            _ => Ok(self.observe_with(name, pods, asking).await?.or(other)),
+            Some(managed_by) if managed_by.reach.is_some() && !managed_by.has_namesake => Ok(other),
+            _ => Ok(self
+                .observe_with(name, pods, probe_options)
+                .await?
+                .or(other)),
         }
     }
 
@@ -100,12 +103,14 @@ impl Cluster {
         &self,
         name: &EnsembleName,
         pods: Vec<Summary<Pod>>,
-        asking: ProbeOptions,
+        probe_options: ProbeOptions,
     ) -> Result<Option<Observed>, Fault> {
         let ours = self.scope_of(name);
-        let (listed, probes) = self.list_and_probe_with(&ours, pods, asking).await?;
+        let (listed, probes) = self.list_and_probe_with(&ours, pods, probe_options).await?;
         let found = self
-            .assemble_ensembles(listed, &probes, asking, |_, found| found == name.as_str())
+            .assemble_ensembles(listed, &probes, probe_options, |_, found| {
+                found == name.as_str()
+            })
             .await
             .pop();
         if found.as_ref().is_some_and(|seen| !seen.lacks_objects()) {
@@ -116,7 +121,7 @@ impl Cluster {
             instance: None,
             ..ours
         };
-        let whole = self.observe_matching(&all, asking, |_, found| found == name.as_str());
+        let whole = self.observe_matching(&all, probe_options, |_, found| found == name.as_str());
         Ok(whole.await?.pop().or(found))
     }
 
@@ -137,10 +142,12 @@ impl Cluster {
     pub(crate) async fn observe_all(
         &self,
         scope: &Scope,
-        asking: ProbeOptions,
+        probe_options: ProbeOptions,
     ) -> Result<Vec<Observed>, Fault> {
         let Some(chosen) = self.selected_ensembles(scope).await? else {
-            return self.observe_matching(scope, asking, |_, _| true).await;
+            return self
+                .observe_matching(scope, probe_options, |_, _| true)
+                .await;
         };
         let whole = Scope {
             selector: None,
@@ -148,7 +155,7 @@ impl Cluster {
         };
         let wanted =
             |namespace: &str, name: &str| chosen.contains(&(namespace.to_owned(), name.to_owned()));
-        self.observe_matching(&whole, asking, wanted).await
+        self.observe_matching(&whole, probe_options, wanted).await
     }
 
     /// Returns the ensembles with an object that matches the scope's selector, if it has one. Their
@@ -171,12 +178,12 @@ impl Cluster {
     async fn observe_matching(
         &self,
         scope: &Scope,
-        asking: ProbeOptions,
+        probe_options: ProbeOptions,
         wanted: impl Fn(&str, &str) -> bool,
     ) -> Result<Vec<Observed>, Fault> {
-        let (listed, probes) = self.list_and_probe(scope, asking).await?;
+        let (listed, probes) = self.list_and_probe(scope, probe_options).await?;
         Ok(self
-            .assemble_ensembles(listed, &probes, asking, wanted)
+            .assemble_ensembles(listed, &probes, probe_options, wanted)
             .await)
     }
 
@@ -184,9 +191,9 @@ impl Cluster {
     async fn list_and_probe(
         &self,
         scope: &Scope,
-        asking: ProbeOptions,
+        probe_options: ProbeOptions,
     ) -> Result<(ObjectLists, BTreeMap<String, Probe>), Fault> {
-        self.list_and_probe_with(scope, self.pods(scope).await?, asking)
+        self.list_and_probe_with(scope, self.pods(scope).await?, probe_options)
             .await
     }
 
@@ -194,11 +201,11 @@ impl Cluster {
         &self,
         scope: &Scope,
         pods: Vec<Summary<Pod>>,
-        asking: ProbeOptions,
+        probe_options: ProbeOptions,
     ) -> Result<(ObjectLists, BTreeMap<String, Probe>), Fault> {
         let (rest, probes) = futures::join!(
             scope.list_except_pods(&self.client),
-            self.probe_all(&pods, asking)
+            self.probe_all(&pods, probe_options)
         );
         let listed = with_original_labels(ObjectLists { pods, ..rest? });
         Ok((listed, probes))
@@ -209,7 +216,7 @@ impl Cluster {
         &self,
         mut listed: ObjectLists,
         probes: &BTreeMap<String, Probe>,
-        asking: ProbeOptions,
+        probe_options: ProbeOptions,
         wanted: impl Fn(&str, &str) -> bool,
     ) -> Vec<Observed> {
         listed.missing_rights.extend(missing_permissions(probes));
@@ -226,7 +233,7 @@ impl Cluster {
         let closer = ensembles.iter_mut().map(|seen| async {
             self.explain(seen).await;
             self.check_event_access(seen).await;
-            self.recheck_leaders(seen, asking).await;
+            self.recheck_leaders(seen, probe_options).await;
         });
         stream::iter(closer)
             .for_each_concurrent(DIAGNOSIS_CONCURRENCY, |look| look)
@@ -250,32 +257,35 @@ impl Cluster {
     async fn probe_all(
         &self,
         pods: &[Summary<Pod>],
-        asking: ProbeOptions,
+        probe_options: ProbeOptions,
     ) -> BTreeMap<String, Probe> {
-        let asking = self.effective_probe_options(asking);
+        let probe_options = self.effective_probe_options(probe_options);
         let dial = |namespace: &str| self.dial(namespace);
-        probe_all(pods, dial, asking).await
+        probe_all(pods, dial, probe_options).await
     }
 
-    fn effective_probe_options(&self, asking: ProbeOptions) -> ProbeOptions {
-        let deadline = self.patience.of(asking.deadline);
-        ProbeOptions { deadline, ..asking }
+    fn effective_probe_options(&self, probe_options: ProbeOptions) -> ProbeOptions {
+        let deadline = self.patience.of(probe_options.deadline);
+        ProbeOptions {
+            deadline,
+            ..probe_options
+        }
     }
 
     /// Probes again if there appear to be two leaders. They count only when seen twice.
-    async fn recheck_leaders(&self, seen: &mut Observed, asking: ProbeOptions) {
+    async fn recheck_leaders(&self, seen: &mut Observed, probe_options: ProbeOptions) {
         if seen.leaders().len() < 2 {
             return;
         }
         tokio::time::sleep(LEADER_RECHECK_DELAY).await;
-        let asking = self.effective_probe_options(asking);
+        let probe_options = self.effective_probe_options(probe_options);
         let dial = self.dial(&seen.namespace);
         let again = seen.members.values_mut().filter_map(|member| {
             let pod = member.pod.as_ref().filter(|pod| pod.running)?;
-            let server = Access::new(&*dial, pod, asking.deadline);
+            let server = Access::new(&*dial, pod, probe_options.deadline);
             let result = &mut member.probe;
             Some(async move {
-                *result = probe_at(server, asking.depth).await;
+                *result = probe_at(server, probe_options.depth).await;
             })
         });
         join_all(again).await;

@@ -104,7 +104,7 @@ fn belongs_to_ensemble(seen: &Observed, metadata: &ObjectMeta, object: &Value) -
 /// Whether an object selects a third-party ensemble's pods or is one of their claims. ConfigMaps
 /// are excluded, because they may hold passwords.
 fn belongs_to_third_party(seen: &Observed, name: &str, spec: &Value) -> bool {
-    let Some(maker) = &seen.maker else {
+    let Some(managed_by) = &seen.maker else {
         return false;
     };
     let selector = spec["selector"]
@@ -114,5 +114,10 @@ fn belongs_to_third_party(seen: &Observed, name: &str, spec: &Value) -> bool {
     let mut pods = seen.members.values().filter_map(|it| it.pod.as_ref());
     let is_claim =
         spec["accessModes"].is_array() && pods.any(|pod| name.ends_with(&format!("-{}", pod.name)));
-    is_claim || !selector.is_empty() && maker.labels.values().any(|pod| selects(&selector, pod))
+    is_claim
+        || !selector.is_empty()
+            && managed_by
+                .labels
+                .values()
+                .any(|pod| selects(&selector, pod))
 }

@@ -56,11 +56,11 @@ struct Cache {
 
 impl<'a> Poller<'a> {
     /// Creates a poller with an empty cache.
-    pub fn new(cluster: &'a Cluster, name: &'a EnsembleName, asking: ProbeOptions) -> Self {
+    pub fn new(cluster: &'a Cluster, name: &'a EnsembleName, probe_options: ProbeOptions) -> Self {
         Self {
             cluster,
             name,
-            probe_options: asking,
+            probe_options,
             cache: RefCell::default(),
         }
     }

@@ -187,10 +187,10 @@ impl OwnershipCheck<'_> {
 
 /// Returns the existing objects that have the name of a desired one.
 fn with_desired_names<'a, K: Resource>(
-    there: &'a [K],
+    existing: &'a [K],
     objects: &'a [K],
 ) -> impl Iterator<Item = &'a K> {
-    there.iter().filter(|object| {
+    existing.iter().filter(|object| {
         objects
             .iter()
             .any(|wanted| wanted.meta().name == object.meta().name)

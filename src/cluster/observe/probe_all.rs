@@ -43,9 +43,9 @@ struct NodeStats {
 pub(crate) async fn probe_all(
     pods: &[Summary<Pod>],
     dial: impl Fn(&str) -> Arc<dyn Dial>,
-    asking: ProbeOptions,
+    probe_options: ProbeOptions,
 ) -> BTreeMap<String, Probe> {
-    let mut waiting = targets(pods, dial, asking.depth).into_iter();
+    let mut waiting = targets(pods, dial, probe_options.depth).into_iter();
     let mut nodes = BTreeMap::<String, NodeStats>::new();
     let (mut asked, mut probes) = (FuturesUnordered::new(), BTreeMap::new());
     loop {
@@ -54,10 +54,10 @@ pub(crate) async fn probe_all(
         {
             match nodes
                 .get(&target.node)
-                .and_then(|node| node.skipped_result(asking))
+                .and_then(|node| node.skipped_result(probe_options))
             {
                 Some(probe) => drop(probes.insert(target.pod.uid.clone(), probe)),
-                None => asked.push(probe_target(target, asking)),
+                None => asked.push(probe_target(target, probe_options)),
             }
         }
         let Some((target, probe, in_time)) = asked.next().await else {
@@ -99,11 +99,14 @@ fn targets(
 }
 
 /// Probes a server and reports whether it finished within the timeout, which starts now.
-async fn probe_target(target: Target<'_>, asking: ProbeOptions) -> (Target<'_>, Probe, bool) {
+async fn probe_target(
+    target: Target<'_>,
+    probe_options: ProbeOptions,
+) -> (Target<'_>, Probe, bool) {
     let began = Instant::now();
-    let server = Access::new(&*target.dial, target.pod, asking.deadline);
-    let probe = probe_at(server, asking.depth).await;
-    (target, probe, began.elapsed() < asking.deadline)
+    let server = Access::new(&*target.dial, target.pod, probe_options.deadline);
+    let probe = probe_at(server, probe_options.depth).await;
+    (target, probe, began.elapsed() < probe_options.deadline)
 }
 
 impl NodeStats {
@@ -113,13 +116,13 @@ impl NodeStats {
     }
 
     /// Returns the result to report for skipped servers, once the node is considered unresponsive.
-    fn skipped_result(&self, asking: ProbeOptions) -> Option<Probe> {
+    fn skipped_result(&self, probe_options: ProbeOptions) -> Option<Probe> {
         let Self {
             answers,
             timeouts: silent,
         } = self;
         (!answers && MAX_NODE_TIMEOUTS <= *silent).then(|| {
-            let deadline = asking.deadline;
+            let deadline = probe_options.deadline;
             Probe::Unreachable(format!(
                 "it was not asked, because none of {silent} others on its node answered within {deadline:?}"
             ))

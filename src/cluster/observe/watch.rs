@@ -50,12 +50,12 @@ async fn open_watch(
     let events = pods.watch_metadata(&params, FROM_CACHE).await.ok()?;
     let lives =
         |event: &kube::Result<_>| ready(!matches!(event, Err(_) | Ok(WatchEvent::Error(_))));
-    let news = |event| match event {
+    let notifications = |event| match event {
         Ok(WatchEvent::Bookmark(_)) => ready(None),
         _ => ready(Some(())),
     };
     Some((
-        events.take_while(lives).filter_map(news),
+        events.take_while(lives).filter_map(notifications),
         Some(REOPEN_DELAY),
     ))
 }
@@ -92,12 +92,12 @@ mod tests {
             ready(Ok::<_, Infallible>(answer.unwrap()))
         });
         let pods = Api::default_namespaced(kube::Client::new(server, "default"));
-        let (news, began) = (
+        let (notifications, began) = (
             watch_continuously(pods, WatchParams::default()),
             Instant::now(),
         );
-        let news = news.map(|()| began.elapsed().as_secs());
-        news.collect().await
+        let notifications = notifications.map(|()| began.elapsed().as_secs());
+        notifications.collect().await
     }
 
     #[tokio::test(start_paused = true)]

@@ -107,19 +107,19 @@ mod tests {
             "connections": list(&["10.0.0.9:1", "10.0.0.9:2", "10.0.0.8:1"]),
             "secure_connections": list(&["10.0.0.8:2", "10.0.0.8:3", "10.0.0.8:4"]),
         });
-        let crowd = busiest_client(
+        let busiest = busiest_client(
             &connections,
             &BOTH,
             &json!({"max_client_cnxns": 60}),
             |_| true,
         )
         .unwrap();
-        let found = (crowd.address.as_str(), crowd.connections, crowd.limit);
+        let found = (busiest.address.as_str(), busiest.connections, busiest.limit);
         assert_eq!(found, ("10.0.0.8", 3, 60));
         let nobody = json!({"connections": []});
-        let crowd =
+        let busiest =
             busiest_client(&nobody, &BOTH, &json!({"max_client_cnxns": 0}), |_| true).unwrap();
-        assert_eq!((crowd.connections, crowd.limit), (0, 0));
+        assert_eq!((busiest.connections, busiest.limit), (0, 0));
         assert_eq!(
             busiest_client(&json!({"error": "x"}), &BOTH, &json!({}), |_| true),
             None

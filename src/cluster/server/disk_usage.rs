@@ -95,9 +95,9 @@ impl Cluster {
 
 /// File system names and paths may contain spaces, so the numbers are read backwards from the
 /// percentage.
-fn parse_volumes(paths: &[String], said: &str) -> Option<Vec<Volume>> {
+fn parse_volumes(paths: &[String], message: &str) -> Option<Vec<Volume>> {
     let bytes = |word: &str| word.parse::<u64>().ok()?.checked_mul(1024);
-    let mut lines = said.lines();
+    let mut lines = message.lines();
     let volume = |path: &String| {
         let (before, _) = lines.nth(1)?.split_once("% ")?;
         let mut numbers = before.split_whitespace().rev().skip(1);

@@ -120,12 +120,12 @@ impl Prober<'_> {
             .map_err(|why| self.unreachable(why))?;
         let [srvr, mut conf, spare] = streams;
         let begun = begin_query(&mut conf, Word::Conf, self.stream_timeout()).await;
-        let patience = match begun {
+        let timeout = match begun {
             Err(QueryError::TimedOut) => Duration::ZERO,
             _ => self.stream_timeout(),
         };
-        let patience = is_multiplexed.then_some(patience);
-        let (srvr, spare) = self.srvr(srvr, spare, patience).await?;
+        let timeout = is_multiplexed.then_some(timeout);
+        let (srvr, spare) = self.srvr(srvr, spare, timeout).await?;
         let conf = match begun {
             Ok(begun) => finish_query(&mut conf, Word::Conf, begun).ok_or(QueryError::TimedOut),
             Err(silence) => Err(silence),
@@ -171,18 +171,17 @@ impl Prober<'_> {
 
     /// Sends `srvr`. If the server closes without responding, retries on the spare stream and then
     /// on a dedicated one, since our address may be near its connection limit. Also tries a
-    /// dedicated stream after `patience` without a response.
+    /// dedicated stream after `timeout` without a response.
     async fn srvr(
         &self,
         stream: Box<dyn Stream>,
         spare: Box<dyn Stream>,
-        patience: Option<Duration>,
+        timeout: Option<Duration>,
     ) -> Result<(Srvr, Option<Box<dyn Stream>>), Probe> {
         let deadline = self.0.deadline();
-        let (answer, spare) = match Box::pin(proxy_fallback::srvr(&self.0, stream, patience)).await
-        {
+        let (answer, spare) = match Box::pin(proxy_fallback::srvr(&self.0, stream, timeout)).await {
             (Err(closed), _) if is_closed(&closed) => (
-                Box::pin(proxy_fallback::srvr(&self.0, spare, patience))
+                Box::pin(proxy_fallback::srvr(&self.0, spare, timeout))
                     .await
                     .0,
                 None,

@@ -56,25 +56,25 @@ mod tests {
 
     #[test]
     fn a_slow_api_server_gives_time() {
-        let patience = ProbeTimeout::default();
+        let timeout = ProbeTimeout::default();
         let after = |millis| {
-            patience
+            timeout
                 .clone()
                 .record_latency(Duration::from_millis(millis));
-            patience.of(USUAL)
+            timeout.of(USUAL)
         };
-        assert_eq!(patience.of(USUAL), USUAL);
+        assert_eq!(timeout.of(USUAL), USUAL);
         assert_eq!(after(50), USUAL);
         assert_eq!(after(700), Duration::from_millis(5600));
         assert_eq!(after(90_000), MAX_TIMEOUT);
-        assert_eq!(patience.of(MAX_TIMEOUT * 2), MAX_TIMEOUT * 2);
+        assert_eq!(timeout.of(MAX_TIMEOUT * 2), MAX_TIMEOUT * 2);
         assert_eq!(after(20), USUAL, "it is quick again");
     }
 
     #[test]
     fn what_is_told_holds() {
-        let patience = ProbeTimeout::told(Some(Duration::from_millis(1)));
-        patience.record_latency(Duration::from_secs(1));
-        assert_eq!(patience.of(USUAL), Duration::from_millis(1));
+        let timeout = ProbeTimeout::told(Some(Duration::from_millis(1)));
+        timeout.record_latency(Duration::from_secs(1));
+        assert_eq!(timeout.of(USUAL), Duration::from_millis(1));
     }
 }

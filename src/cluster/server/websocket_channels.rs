@@ -229,14 +229,16 @@ impl AsyncWrite for ForwardedStream {
     }
 }
 
-fn failure(said: &str) -> io::Error {
-    let kind = match said {
-        said if said.contains("refused") => io::ErrorKind::ConnectionRefused,
+fn failure(message: &str) -> io::Error {
+    let kind = match message {
+        message if message.contains("refused") => io::ErrorKind::ConnectionRefused,
         // The server closed the connection before or during the kubelet's write.
-        said if CLOSED.iter().any(|words| said.contains(words)) => io::ErrorKind::ConnectionReset,
+        message if CLOSED.iter().any(|words| message.contains(words)) => {
+            io::ErrorKind::ConnectionReset
+        }
         _ => io::ErrorKind::ConnectionAborted,
     };
-    io::Error::new(kind, said.trim().to_owned())
+    io::Error::new(kind, message.trim().to_owned())
 }
 
 #[cfg(test)]

@@ -32,41 +32,41 @@ impl<'a> DriverPoller<'a> {
     }
 
     /// Observes everything, with the default probe timeout. Records a transient API fault in
-    /// `memory` and returns `None` for it.
+    /// `state` and returns `None` for it.
     pub(crate) async fn observe_fully(
         &self,
-        memory: &RefCell<DriverState>,
+        state: &RefCell<DriverState>,
     ) -> Result<Option<Observed>, Error> {
         let found = self
             .context
             .cluster
             .observe(self.name, ProbeOptions::default());
-        self.require_found(memory, found.await)
+        self.require_found(state, found.await)
     }
 
     /// Observes and runs the planner. Returns `None` after a transient API fault.
     pub(crate) async fn observe_and_decide(
         &self,
-        memory: &RefCell<DriverState>,
+        state: &RefCell<DriverState>,
         is_quiet: bool,
         decide: impl Fn(&Observed) -> Next,
     ) -> Result<Option<Decided<Next>>, Error> {
         let waits = |next: &Next| matches!(next, Next::Wait(reason) if reason.shows_in_pods());
         let shows = |next: &Next| matches!(next, Next::Do(Step::Restart { .. }));
         let decided = self.poller.decided(is_quiet, decide, waits, shows).await;
-        self.require_found(memory, decided)
+        self.require_found(state, decided)
     }
 
     fn require_found<T>(
         &self,
-        memory: &RefCell<DriverState>,
+        state: &RefCell<DriverState>,
         found: Result<Option<T>, Fault>,
     ) -> Result<Option<T>, Error> {
         match found {
             Ok(Some(found)) => Ok(Some(found)),
             Ok(None) => Err(deleted_error(self.context, self.name)),
             Err(fault) if fault.is_transient() => {
-                memory.borrow_mut().last = fault.to_string();
+                state.borrow_mut().last = fault.to_string();
                 Ok(None)
             }
             Err(fault) => Err(fault.into()),

@@ -82,7 +82,7 @@ impl DriverState {
 }
 
 pub(crate) fn show_wait_reason(
-    memory: &RefCell<DriverState>,
+    state: &RefCell<DriverState>,
     progress: &RefCell<Progress<'_>>,
     seen: &Observed,
     reason: String,
@@ -90,7 +90,7 @@ pub(crate) fn show_wait_reason(
     progress
         .borrow_mut()
         .update(&progress_with_reason(seen, &reason));
-    memory.borrow_mut().last = reason;
+    state.borrow_mut().last = reason;
 }
 
 fn progress_with_reason(seen: &Observed, reason: &str) -> Vec<Line> {

@@ -138,7 +138,7 @@ fn with_hints(context: &Context<'_>, error: Error, name: &EnsembleName, refusal:
 fn kubectl_references(things: &[String]) -> String {
     let typed = things
         .iter()
-        .map(|thing| thing.to_lowercase().replacen(' ', "/", 1));
+        .map(|object| object.to_lowercase().replacen(' ', "/", 1));
     typed.collect::<Vec<_>>().join(" ")
 }
 
@@ -148,14 +148,14 @@ pub(crate) fn partial_creation_error(
     context: &Context<'_>,
     preflight: &Preflight,
     fault: Fault,
-    making: ApplyOptions<'_>,
+    apply_options: ApplyOptions<'_>,
 ) -> Error {
     let said = fault.to_string();
     let refused = matches!(&fault, Fault::Forbidden(denied) if !denied.right.is_named())
         || matches!(fault, Fault::Invalid(_));
     let lost = fault.is_uncertain();
     let mut error = Error::from(fault);
-    if making.dry_run || !(refused || lost) {
+    if apply_options.dry_run || !(refused || lost) {
         return error;
     }
     if lost {

@@ -269,27 +269,27 @@ impl Problems {
 
 /// Merges like a Kubernetes strategic merge patch: lists with a merge key are merged by element,
 /// and other lists are replaced.
-fn merge(have: &mut Value, more: &Value, field: &str) {
+fn merge(current: &mut Value, more: &Value, field: &str) {
     let key = match field {
         "containers" | "env" | "initContainers" | "volumes" => "name",
         "volumeMounts" => "mountPath",
         _ => "",
     };
-    match (have, more) {
-        (Value::Object(have), Value::Object(more)) => {
+    match (current, more) {
+        (Value::Object(current), Value::Object(more)) => {
             for (field, more) in more {
-                merge(have.entry(field).or_insert(Value::Null), more, field);
+                merge(current.entry(field).or_insert(Value::Null), more, field);
             }
         }
-        (Value::Array(have), Value::Array(more)) if !key.is_empty() => {
+        (Value::Array(current), Value::Array(more)) if !key.is_empty() => {
             for more in more {
-                match have.iter_mut().find(|it| it[key] == more[key]) {
+                match current.iter_mut().find(|it| it[key] == more[key]) {
                     Some(same) => merge(same, more, ""),
-                    None => have.push(more.clone()),
+                    None => current.push(more.clone()),
                 }
             }
         }
-        (have, more) => have.clone_from(more),
+        (current, more) => current.clone_from(more),
     }
 }
 

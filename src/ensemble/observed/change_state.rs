@@ -36,9 +36,9 @@ pub(crate) fn classify_change(change: &Announcement, seen: &Observed) -> ChangeS
 }
 
 /// Returns the command that reverts a change, if there is one.
-pub fn revert_command(aim: &ChangeGoal, seen: &Observed) -> Option<String> {
+pub fn revert_command(goal: &ChangeGoal, seen: &Observed) -> Option<String> {
     let name = &seen.name;
-    match aim.verb {
+    match goal.verb {
         // Before the intent is written, `--undo` would revert the previous update.
         Operation::Update if seen.updating => Some(format!("kubectl zk update {name} --undo")),
         Operation::Delete => Some(format!("kubectl zk create {name}")),
@@ -48,8 +48,8 @@ pub fn revert_command(aim: &ChangeGoal, seen: &Observed) -> Option<String> {
         Operation::Scale => {
             let list = seen.committed()?;
             let (voters, observers) = (list.voters().count(), list.observers().count());
-            let is_goal = aim.voters.map(usize::from) == Some(voters)
-                && aim.observers.map_or(0, usize::from) == observers;
+            let is_goal = goal.voters.map(usize::from) == Some(voters)
+                && goal.observers.map_or(0, usize::from) == observers;
             let observers = match observers {
                 0 => String::new(),
                 some => format!(" --observers {some}"),
@@ -63,24 +63,24 @@ pub fn revert_command(aim: &ChangeGoal, seen: &Observed) -> Option<String> {
 
 /// Whether the observed state matches the goal. A deletion is complete only when the ensemble no
 /// longer exists.
-fn is_complete(aim: &ChangeGoal, seen: &Observed) -> bool {
+fn is_complete(goal: &ChangeGoal, seen: &Observed) -> bool {
     let settled = || seen.verify().is_ok() && seen.unconverged_members().is_empty();
     let old = |id: &ServerId| seen.members.get(id).is_some_and(Member::has_outdated_pod);
-    match aim.verb {
+    match goal.verb {
         Operation::Create => seen.sealed == Fact::Known(true) && settled(),
         Operation::Scale => !seen.is_scaling() && settled(),
         Operation::Update | Operation::Undo => !seen.updating && settled(),
         Operation::Restart => {
             let all = || seen.members.keys().any(old);
-            let some = || aim.servers.iter().any(old);
-            let left = if aim.servers.is_empty() {
+            let some = || goal.servers.iter().any(old);
+            let left = if goal.servers.is_empty() {
                 all()
             } else {
                 some()
             };
             !left && settled()
         }
-        Operation::Replace => aim.servers.iter().all(|id| has_rejoined(*id, seen)),
+        Operation::Replace => goal.servers.iter().all(|id| has_rejoined(*id, seen)),
         Operation::Repair => {
             let list = seen.committed();
             list.is_some_and(|list| drifted(seen, list).is_empty())
@@ -96,12 +96,12 @@ fn has_rejoined(id: ServerId, seen: &Observed) -> bool {
 }
 
 /// Whether a replaced server may still sync by itself: its StatefulSet exists and it is not stuck.
-fn may_complete_unattended(aim: &ChangeGoal, seen: &Observed) -> bool {
+fn may_complete_unattended(goal: &ChangeGoal, seen: &Observed) -> bool {
     let comes = |id: &ServerId| {
         let member = seen.members.get(id).filter(|it| it.workload.is_some());
         member.is_some_and(|member| !member.is_stuck(seen))
     };
-    aim.verb == Operation::Replace && aim.servers.iter().any(comes)
+    goal.verb == Operation::Replace && goal.servers.iter().any(comes)
 }
 
 // Released names.
@@ -119,9 +119,9 @@ mod tests {
     use crate::ensemble::observed::Workload;
     use crate::ensemble::observed::fixture;
 
-    fn change(aim: ChangeGoal) -> Announcement {
+    fn change(goal: ChangeGoal) -> Announcement {
         Announcement {
-            aim,
+            aim: goal,
             ..Announcement::unreadable()
         }
     }

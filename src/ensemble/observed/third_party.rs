@@ -90,8 +90,8 @@ impl Observed {
     /// Whether a third-party server should have a pod but has none. False for members that are not
     /// run here, whose state is unknown.
     pub(crate) fn lacks_pod(&self, id: ServerId) -> bool {
-        let maker = self.maker.as_ref();
-        maker.is_some_and(|maker| maker.without_pods.contains(&id))
+        let managed_by = self.maker.as_ref();
+        managed_by.is_some_and(|managed_by| managed_by.without_pods.contains(&id))
     }
 
     /// Whether managed StatefulSets exist without an intent. This happens when `delete` races with

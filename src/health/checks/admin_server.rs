@@ -151,13 +151,13 @@ mod tests {
     #[test]
     fn addresses_with_many_connections() {
         let with = |connections, limit| {
-            let crowd = BusiestClient {
+            let busiest = BusiestClient {
                 address: "10.0.0.9".to_owned(),
                 connections,
                 limit,
             };
             let report = AdminReport {
-                crowd,
+                crowd: busiest,
                 ..AdminReport::default()
             };
             finding_lines(

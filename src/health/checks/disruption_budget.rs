@@ -70,8 +70,8 @@ fn min_available(seen: &Observed) -> Option<(i32, i32)> {
 fn required_min_available(seen: &Observed) -> Option<i32> {
     let wanted = seen.ensemble()?;
     let wanted = usize::from(wanted.replicas.get()) + usize::from(wanted.observers);
-    let have = seen.committed()?.servers.len();
-    i32::try_from(wanted.min(have).saturating_sub(1)).ok()
+    let current = seen.committed()?.servers.len();
+    i32::try_from(wanted.min(current).saturating_sub(1)).ok()
 }
 
 pub(super) const HIGH_BUDGET: Rule = Rule {

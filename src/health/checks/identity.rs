@@ -164,8 +164,8 @@ mod tests {
                 "no-identity: Secret zk-identity (the identity) is missing: no pod can start [kubectl zk create zk -n default]"
             ]
         );
-        for there in [Fact::Unknown, Fact::Known(Some(5))] {
-            assert!(finding_lines(&NO_IDENTITY, &with(there)).is_empty());
+        for existing in [Fact::Unknown, Fact::Known(Some(5))] {
+            assert!(finding_lines(&NO_IDENTITY, &with(existing)).is_empty());
         }
     }
 

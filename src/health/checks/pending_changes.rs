@@ -110,8 +110,8 @@ pub(super) const CHANGE_LEFT: Rule = Rule {
 /// Reports an abandoned change, with the commands to resume and to revert it.
 fn abandoned_change(seen: &Observed) -> Vec<Case> {
     let left = |change: &Announcement| {
-        let stand = classify_change(change, seen);
-        matches!(stand, ChangeState::Settling | ChangeState::Left) && !has_own_rule(change, seen)
+        let state = classify_change(change, seen);
+        matches!(state, ChangeState::Settling | ChangeState::Left) && !has_own_rule(change, seen)
     };
     let Some(change) = seen.change.as_ref().filter(|it| left(it)) else {
         return Vec::new();

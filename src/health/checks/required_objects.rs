@@ -161,8 +161,8 @@ pub(super) const NO_CONFIG: Rule = Rule {
 /// Reports missing configuration ConfigMaps, without which pods cannot start. Ignores other
 /// ConfigMaps, which may be the user's.
 fn no_config(seen: &Observed) -> Vec<Case> {
-    let have = match &seen.config_maps {
-        Fact::Known(have) if is_settled(seen) => have,
+    let current = match &seen.config_maps {
+        Fact::Known(current) if is_settled(seen) => current,
         _ => return Vec::new(),
     };
     let ours = seen.name.config_prefix();
@@ -170,7 +170,7 @@ fn no_config(seen: &Observed) -> Vec<Case> {
     for member in seen.members.values() {
         let needed = member.workload.iter().flat_map(|it| &it.config_maps);
         let needed = needed.filter(|name| name.starts_with(&ours));
-        for name in needed.filter(|name| !have.contains(*name)) {
+        for name in needed.filter(|name| !current.contains(*name)) {
             missing.entry(name).or_default().push(member.id);
         }
     }

@@ -29,26 +29,26 @@ pub(super) const UNFINISHED_SCALE: Rule = Rule {
 
 /// Detects an interrupted `scale` by comparing the desired state with the committed member list.
 fn unfinished(seen: &Observed) -> Vec<Case> {
-    let Some((goal, have)) = desired_and_committed(seen) else {
+    let Some((goal, current)) = desired_and_committed(seen) else {
         return Vec::new();
     };
     let wanted = goal.roles();
     let parts = [
         (
-            missing(&wanted, &have),
+            missing(&wanted, &current),
             ["is not a member yet", "are not members yet"],
         ),
         (
-            changing(&wanted, &have, Role::Participant),
+            changing(&wanted, &current, Role::Participant),
             ["does not vote yet", "do not vote yet"],
         ),
         (
-            changing(&wanted, &have, Role::Observer),
+            changing(&wanted, &current, Role::Observer),
             ["is to become an observer", "are to become observers"],
         ),
-        (missing(&have, &wanted), ["is to leave", "are to leave"]),
+        (missing(&current, &wanted), ["is to leave", "are to leave"]),
         (
-            leftover_servers(seen, &wanted, &have),
+            leftover_servers(seen, &wanted, &current),
             [
                 "is not a member and must be removed",
                 "are not members and must be removed",
@@ -63,7 +63,7 @@ fn unfinished(seen: &Observed) -> Vec<Case> {
     let mut clauses: Vec<String> = told.collect();
     // Without a scale in progress, a wrong budget is an external edit.
     if !clauses.is_empty() || is_announced(seen) {
-        clauses.extend(budget(seen, &wanted, &have));
+        clauses.extend(budget(seen, &wanted, &current));
     }
     if clauses.is_empty() {
         return Vec::new();
@@ -127,24 +127,24 @@ fn missing(one: &Roles, other: &Roles) -> BTreeSet<ServerId> {
     one.keys().filter(|it| lacks(it)).copied().collect()
 }
 
-fn changing(wanted: &Roles, have: &Roles, role: Role) -> BTreeSet<ServerId> {
+fn changing(wanted: &Roles, current: &Roles, role: Role) -> BTreeSet<ServerId> {
     let changes = |(id, wants): &(&ServerId, &Role)| {
-        **wants == role && have.get(id).is_some_and(|has| *has != role)
+        **wants == role && current.get(id).is_some_and(|has| *has != role)
     };
     wanted.iter().filter(changes).map(|(id, _)| *id).collect()
 }
 
 /// Returns the servers in neither list that still need cleanup. A retained disk does not count.
-fn leftover_servers(seen: &Observed, wanted: &Roles, have: &Roles) -> BTreeSet<ServerId> {
+fn leftover_servers(seen: &Observed, wanted: &Roles, current: &Roles) -> BTreeSet<ServerId> {
     let runs = seen
         .members
         .values()
         .filter(|member| member.workload.is_some() || member.pod.is_some());
-    let there = runs
+    let existing = runs
         .map(|member| member.id)
         .chain(seen.services.iter().copied());
-    let all = there.chain(seen.leaving.iter().copied());
-    all.filter(|id| !wanted.contains_key(id) && !have.contains_key(id))
+    let all = existing.chain(seen.leaving.iter().copied());
+    all.filter(|id| !wanted.contains_key(id) && !current.contains_key(id))
         .collect()
 }
 
@@ -155,12 +155,14 @@ fn is_announced(seen: &Observed) -> bool {
 }
 
 /// A disruption budget that still counts removed servers blocks all evictions.
-fn budget(seen: &Observed, wanted: &Roles, have: &Roles) -> Option<String> {
+fn budget(seen: &Observed, wanted: &Roles, current: &Roles) -> Option<String> {
     let Fact::Known(Some(kept)) = seen.budget else {
         return None;
     };
-    let listed = wanted.keys().chain(have.keys()).copied();
-    let servers: BTreeSet<ServerId> = listed.chain(leftover_servers(seen, wanted, have)).collect();
+    let listed = wanted.keys().chain(current.keys()).copied();
+    let servers: BTreeSet<ServerId> = listed
+        .chain(leftover_servers(seen, wanted, current))
+        .collect();
     let none_may_go = usize::try_from(kept).is_ok_and(|kept| servers.len() <= kept);
     let count = servers.len();
     none_may_go.then(|| format!("the disruption budget requires {kept} of {count} pods"))

@@ -15,10 +15,10 @@ const VERBS: [Operation; 8] = [
     Operation::Delete,
 ];
 
-fn change(aim: ChangeGoal) -> Announcement {
+fn change(goal: ChangeGoal) -> Announcement {
     Announcement {
         id: "theirs".to_owned(),
-        aim,
+        aim: goal,
         ..Announcement::unreadable()
     }
 }
@@ -32,10 +32,10 @@ fn theirs(verb: Operation) -> ChangeGoal {
     }
 }
 
-fn row(mine: Operation, stand: ChangeState) -> String {
+fn row(mine: Operation, state: ChangeState) -> String {
     let told = VERBS.map(|verb| {
         let announced = change(theirs(verb));
-        match resolve(&ChangeGoal::of(mine), Some(&announced), |_| stand) {
+        match resolve(&ChangeGoal::of(mine), Some(&announced), |_| state) {
             Resolution::Overtakes => 'o',
             Resolution::Refused(_) => '-',
             other => panic!("{other:?}"),
@@ -47,7 +47,7 @@ fn row(mine: Operation, stand: ChangeState) -> String {
 /// Rows are the new command and columns the announced one. `o` preempts, `-` is refused.
 #[test]
 fn every_cell() {
-    let table = |stand| VERBS.map(|mine| row(mine, stand));
+    let table = |state| VERBS.map(|mine| row(mine, state));
     //                       csruURpd: create, scale, restart, update, undo, replace, repair, delete
     let driven = [
         "--------", // create
@@ -77,9 +77,9 @@ fn the_same_goes_on_and_what_is_over_is_nothing() {
     for verb in VERBS {
         let mine = ChangeGoal::of(verb);
         let announced = change(mine.clone());
-        for stand in [ChangeState::Driven, ChangeState::Left, ChangeState::Over] {
-            let turn = resolve(&mine, Some(&announced), |_| stand);
-            assert_eq!(turn, Resolution::GoesOn);
+        for state in [ChangeState::Driven, ChangeState::Left, ChangeState::Over] {
+            let resolution = resolve(&mine, Some(&announced), |_| state);
+            assert_eq!(resolution, Resolution::GoesOn);
         }
         let over = resolve(&mine, Some(&change(theirs(verb))), |_| ChangeState::Over);
         assert_eq!(over, Resolution::Free);
@@ -97,8 +97,8 @@ fn data_may_be_given_up_while_the_rest_is_deleted() {
         delete_data: true,
         ..keep.clone()
     };
-    let told = |mine: &ChangeGoal, theirs: &ChangeGoal, stand| {
-        resolve(mine, Some(&change(theirs.clone())), |_| stand)
+    let told = |mine: &ChangeGoal, theirs: &ChangeGoal, state| {
+        resolve(mine, Some(&change(theirs.clone())), |_| state)
     };
     assert_eq!(
         told(&all, &keep, ChangeState::Driven),
@@ -118,54 +118,54 @@ fn a_newer_release_is_not_overtaken() {
     let unknown = Announcement::unreadable();
     assert_eq!(classify_change(&unknown, &seen), ChangeState::Left);
     for verb in VERBS.into_iter().filter(|verb| *verb != Operation::Delete) {
-        let turn = resolve(&ChangeGoal::of(verb), Some(&unknown), |_| ChangeState::Left);
-        assert!(matches!(turn, Resolution::Refused(_)), "{verb:?}");
+        let resolution = resolve(&ChangeGoal::of(verb), Some(&unknown), |_| ChangeState::Left);
+        assert!(matches!(resolution, Resolution::Refused(_)), "{verb:?}");
     }
 }
 
 #[test]
 fn while_the_data_is_replaced_only_what_replaces_or_deletes_it_may_follow() {
     for verb in [Operation::Restore, Operation::Quorum] {
-        let mut there = change(theirs(verb));
-        let may = |mine: ChangeGoal, there: &Announcement, stand| {
-            resolve(&mine, Some(there), |_| stand) == Resolution::Overtakes
+        let mut existing = change(theirs(verb));
+        let may = |mine: ChangeGoal, existing: &Announcement, state| {
+            resolve(&mine, Some(existing), |_| state) == Resolution::Overtakes
         };
         assert!(
             !VERBS
                 .iter()
-                .any(|mine| may(ChangeGoal::of(*mine), &there, ChangeState::Left))
+                .any(|mine| may(ChangeGoal::of(*mine), &existing, ChangeState::Left))
         );
         assert!(may(
             ChangeGoal {
                 delete_data: true,
                 ..ChangeGoal::of(Operation::Delete)
             },
-            &there,
+            &existing,
             ChangeState::Driven
         ));
         assert!(!may(
             ChangeGoal::of(Operation::Restore),
-            &there,
+            &existing,
             ChangeState::Driven
         ));
         assert!(may(
             ChangeGoal::of(Operation::Quorum),
-            &there,
+            &existing,
             ChangeState::Left
         ));
-        there.seeded = Some(Seeded {
+        existing.seeded = Some(Seeded {
             aim: theirs(verb),
             disk: String::new(),
             uuid: String::new(),
         });
         assert!(!may(
             ChangeGoal::of(Operation::Quorum),
-            &there,
+            &existing,
             ChangeState::Left
         ));
         assert!(may(
             ChangeGoal::of(Operation::Restore),
-            &there,
+            &existing,
             ChangeState::Left
         ));
         assert_eq!(

@@ -129,15 +129,15 @@ fn remaining(ids: &BTreeSet<ServerId>) -> String {
 }
 
 /// Returns the effective desired state. If the command gives only a name, that is the stored one.
-pub fn effective_ensemble(desired: &Ensemble, says_nothing: bool, there: &Intent) -> Ensemble {
-    match there {
-        Intent::Known(have) if says_nothing => (**have).clone(),
+pub fn effective_ensemble(desired: &Ensemble, name_only: bool, existing: &Intent) -> Ensemble {
+    match existing {
+        Intent::Known(current) if name_only => (**current).clone(),
         // The user cannot choose the bootstrap members.
-        Intent::Known(have) => Ensemble {
-            founders: have.founders,
+        Intent::Known(current) => Ensemble {
+            founders: current.founders,
             shutdown_delay_seconds: match desired.shutdown_delay_seconds {
                 // The original command must still match an ensemble created by an earlier release.
-                Some(DEFAULT_SHUTDOWN_DELAY) if have.shutdown_delay_seconds.is_none() => None,
+                Some(DEFAULT_SHUTDOWN_DELAY) if current.shutdown_delay_seconds.is_none() => None,
                 delay => delay,
             },
             ..desired.clone()
@@ -178,8 +178,8 @@ pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
     }
     let goes_on = match &found.intent {
         Intent::Unreadable(why) => return Err(Refusal::Unreadable(why.clone())),
-        Intent::Known(have) if **have != *desired => {
-            return Err(Refusal::Different(have.differences(desired)));
+        Intent::Known(current) if **current != *desired => {
+            return Err(Refusal::Different(current.differences(desired)));
         }
         Intent::Known(_) => true,
         Intent::Absent => false,
@@ -189,8 +189,8 @@ pub fn begin(desired: &Ensemble, found: &Existing) -> Result<Begin, Refusal> {
     let voters = voters(desired, found);
     if goes_on {
         // Only some disks may be marked yet. The rest are marked at the next quorum.
-        let there = found.claims.keys().copied().collect();
-        check_majority(desired, &there, founded, &voters)?;
+        let existing = found.claims.keys().copied().collect();
+        check_majority(desired, &existing, founded, &voters)?;
     } else {
         check_disks(desired, found, founded, &voters)?;
     }

@@ -71,13 +71,13 @@ impl ScalePlanner<'_> {
 
     /// Returns the next change to the member list, if any. The leader is changed last, on its own.
     pub(crate) fn next_reconfig(&self, config: &Membership) -> Option<MemberListChange> {
-        let have = config.roles();
-        let differs = |(id, role): &(&ServerId, &Role)| have.get(id) != Some(role);
+        let current = config.roles();
+        let differs = |(id, role): &(&ServerId, &Role)| current.get(id) != Some(role);
         let join = self.wanted.iter().filter(differs);
         let gone = |id: &ServerId| !self.wanted.contains_key(id);
         let mut change = MemberListChange {
             join: join.map(|(id, role)| (*id, *role)).collect(),
-            leave: have.keys().filter(|it| gone(it)).copied().collect(),
+            leave: current.keys().filter(|it| gone(it)).copied().collect(),
         };
         if let Some((leader, _)) = self.seen.leader()
             && change.touches(leader.id)

@@ -257,8 +257,8 @@ impl ScalePlanner<'_> {
     /// Stops `ids` and waits for their pods to terminate. Returns `None` once they have.
     fn stop_and_wait(&self, ids: &BTreeSet<ServerId>) -> Option<Next> {
         let some = |has: fn(&crate::ensemble::Member) -> bool| -> BTreeSet<ServerId> {
-            let there = |id: &ServerId| self.seen.members.get(id).is_some_and(has);
-            ids.iter().filter(|it| there(it)).copied().collect()
+            let existing = |id: &ServerId| self.seen.members.get(id).is_some_and(has);
+            ids.iter().filter(|it| existing(it)).copied().collect()
         };
         let running = some(|member| member.workload.is_some());
         let ending = some(|member| member.pod.is_some());
@@ -270,7 +270,7 @@ impl ScalePlanner<'_> {
     }
 
     fn removal(&self, ids: &BTreeSet<ServerId>) -> Step {
-        let of = |there: &BTreeSet<ServerId>| ids.intersection(there).copied().collect();
+        let of = |existing: &BTreeSet<ServerId>| ids.intersection(existing).copied().collect();
         Step::Remove {
             services: of(&self.seen.services),
             disks: if self.goal.delete_data {
@@ -283,9 +283,9 @@ impl ScalePlanner<'_> {
 
     /// Servers that have a StatefulSet or a pod.
     fn present(&self) -> impl Iterator<Item = ServerId> {
-        let there =
+        let existing =
             |member: &crate::ensemble::Member| member.workload.is_some() || member.pod.is_some();
-        let members = self.seen.members.values().filter(move |it| there(it));
+        let members = self.seen.members.values().filter(move |it| existing(it));
         members.map(|member| member.id)
     }
 

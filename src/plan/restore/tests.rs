@@ -24,7 +24,7 @@ fn giving_up(lost: impl IntoIterator<Item = u8>) -> ChangeGoal {
 }
 
 impl World {
-    fn new(aim: ChangeGoal) -> Self {
+    fn new(goal: ChangeGoal) -> Self {
         let old = || Some("old".to_owned());
         let disk = |id: u8| {
             (
@@ -36,7 +36,7 @@ impl World {
                 },
             )
         };
-        let site = RestoreState {
+        let state = RestoreState {
             has_sets: true,
             pods: vec!["pod".to_owned()],
             disks: (1..=5).map(disk).collect(),
@@ -45,10 +45,10 @@ impl World {
 
         Self {
             change: Announcement {
-                aim,
+                aim: goal,
                 ..Announcement::unreadable()
             },
-            site,
+            site: state,
             data: Data::Unread,
             beside: None,
             active: old(),
@@ -58,7 +58,7 @@ impl World {
     /// Performs one step. Returns `true` after the last.
     fn step(&mut self, fresh: String) -> bool {
         let next = next(&self.change, &self.site, &self.data);
-        let (site, aim, first) = (&mut self.site, self.change.aim.clone(), ServerId::any(1));
+        let (site, goal, first) = (&mut self.site, self.change.aim.clone(), ServerId::any(1));
         assert!(
             site.pods.is_empty() || matches!(next, Next::Stop | Next::Wait(_)),
             "{next:?} while servers run"
@@ -70,14 +70,14 @@ impl World {
                 site.disks.retain(|_, it| !it.going);
             }
             Next::Read(ids) => {
-                assert!(ids.is_disjoint(&aim.servers) && ids.len() + aim.servers.len() == 5);
+                assert!(ids.is_disjoint(&goal.servers) && ids.len() + goal.servers.len() == 5);
                 self.data = Data::Read;
             }
             Next::Drop(ids) => {
                 let is_safe =
                     self.beside.is_some() && self.active == self.beside && !ids.contains(&first);
                 assert!(
-                    is_safe || ids.is_subset(&aim.servers) && self.data == Data::Read,
+                    is_safe || ids.is_subset(&goal.servers) && self.data == Data::Read,
                     "{ids:?}"
                 );
                 site.disks
@@ -92,12 +92,12 @@ impl World {
             Next::GiveUp => panic!("no disk was taken away"),
             Next::Send(disk) => {
                 assert!(
-                    self.change.seeded.is_none() && (disk != "1" || !aim.servers.contains(&first))
+                    self.change.seeded.is_none() && (disk != "1" || !goal.servers.contains(&first))
                 );
                 (self.beside, self.data) = (
                     Some(fresh.clone()),
                     Data::Sent(Seeded {
-                        aim,
+                        aim: goal,
                         disk,
                         uuid: fresh,
                     }),
@@ -219,7 +219,7 @@ fn whichever_old_disk_comes_back_at_any_step() {
 /// A single server starts by itself after an interruption, and clients may have written since.
 #[test]
 fn what_has_finished_by_itself_is_not_restored_again_within_an_hour() {
-    let (aim, mut seen) = (ChangeGoal::of(Operation::Restore), fixture::ensemble(1, 1));
+    let (goal, mut seen) = (ChangeGoal::of(Operation::Restore), fixture::ensemble(1, 1));
     (seen.sealed, seen.now) = (Fact::Known(true), 10_000);
     let continues = [3_599, 3_600].map(|ago| {
         let (disk, uuid) = ("disk".to_owned(), "new".to_owned());
@@ -227,14 +227,14 @@ fn what_has_finished_by_itself_is_not_restored_again_within_an_hour() {
             aim: ChangeGoal::of(Operation::Create),
             seen: seen.now - ago,
             seeded: Some(Seeded {
-                aim: aim.clone(),
+                aim: goal.clone(),
                 disk,
                 uuid,
             }),
             ..Announcement::unreadable()
         };
         seen.change = Some(change);
-        resumable_uuid(&aim, &seen, &RestoreState::default()).is_some()
+        resumable_uuid(&goal, &seen, &RestoreState::default()).is_some()
     });
     assert_eq!(continues, [true, false]);
 }

@@ -33,10 +33,10 @@ impl Targets {
 }
 
 /// Decides the next step.
-pub fn next(whom: &Targets, seen: &Observed, run: &Run) -> Next {
+pub fn next(targets: &Targets, seen: &Observed, run: &Run) -> Next {
     let roll = Rollout {
         seen,
-        targets: whom.ids(seen),
+        targets: targets.ids(seen),
         leaderless: run.leaderless(),
     };
     let refused = observation_refusal(seen).map(Next::Refuse);

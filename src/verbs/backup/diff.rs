@@ -52,14 +52,14 @@ pub(super) async fn with_ensemble(
     timeout: Duration,
 ) -> Result<Exit, Error> {
     let before = BackupSource::new(context.ui, &before.file, &before.endpoint).await?;
-    let copying = BackupCapture {
+    let capture = BackupCapture {
         context,
         name,
         needs: SUBCOMMAND.needs,
         folder: &std::env::temp_dir(),
         now: Timestamp::now(),
     };
-    let now = copying.copy_leader(timeout).await?;
+    let now = capture.copy_leader(timeout).await?;
     if !now.manifest.is_good() {
         context.ui.warning(
             "the copy of the ensemble is not exact: some differences may be false, or missing",

@@ -55,7 +55,9 @@ pub(crate) fn inspect(at: &Path, program: &Path) -> LinkState {
         (Err(_), _) => LinkState::Absent,
         (Ok(_), Ok(target)) if named(&target) || is_same(at, program) => LinkState::Ours(target),
         (Ok(_), Ok(target)) => LinkState::Unrelated(format!("a link to {}", target.display())),
-        (Ok(there), Err(_)) if there.is_dir() => LinkState::Unrelated("a directory".to_owned()),
+        (Ok(existing), Err(_)) if existing.is_dir() => {
+            LinkState::Unrelated("a directory".to_owned())
+        }
         (Ok(_), Err(_)) => LinkState::Unrelated("a file".to_owned()),
     }
 }

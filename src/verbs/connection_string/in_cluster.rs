@@ -212,14 +212,17 @@ pub(crate) async fn observe(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
 ) -> Result<Observed, Error> {
-    let (cluster, asking) = (context.cluster, ProbeOptions::default());
-    if let Some(seen) = cluster.observe(&args.name, asking).await? {
+    let (cluster, probe_options) = (context.cluster, ProbeOptions::default());
+    if let Some(seen) = cluster.observe(&args.name, probe_options).await? {
         if seen.serving().next().is_none() {
             require_probe_permission(context, &seen).await?;
         }
         return Ok(seen);
     }
-    match cluster.observe_third_party(&args.name, asking).await? {
+    match cluster
+        .observe_third_party(&args.name, probe_options)
+        .await?
+    {
         Some(seen) => Ok(seen),
         None => Err(not_found_for_verb(context, &args.name, VERB.needs).await),
     }

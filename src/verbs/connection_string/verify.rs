@@ -33,15 +33,15 @@ struct Check {
 }
 
 /// Verifies every address and the chroot, and reports the results on stderr. With `--wait`, retries
-/// for `patience`, because an address may exist before it accepts connections.
+/// for `timeout`, because an address may exist before it accepts connections.
 pub(crate) async fn verify(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     found: &Resolved,
-    patience: Duration,
+    timeout: Duration,
 ) -> Result<(), Error> {
     let checks = if args.wait {
-        wait(context, args, found, patience).await?
+        wait(context, args, found, timeout).await?
     } else {
         check_all(context, args, found).await?
     };
@@ -58,7 +58,7 @@ async fn wait(
     context: &Context<'_>,
     args: &ConnectionStringArgs,
     found: &Resolved,
-    patience: Duration,
+    timeout: Duration,
 ) -> Result<Vec<Check>, Error> {
     let progress = RefCell::new(Progress::new(context.ui));
     let last = RefCell::new(Vec::new());
@@ -73,7 +73,7 @@ async fn wait(
         *last.borrow_mut() = checks;
         Ok(None)
     };
-    let result = poll::until(patience, step).await;
+    let result = poll::until(timeout, step).await;
     drop(progress);
     result.map_err(|error: Error| match error.kind {
         Kind::Deadline => verification_error(context, args, &last.borrow(), Kind::Deadline),
@@ -224,11 +224,11 @@ async fn check_session(
                 .sync("/")
                 .await
                 .map_err(session::describe_session_error)?;
-            let there = session
+            let existing = session
                 .exists(path)
                 .await
                 .map_err(session::describe_session_error)?;
-            there.is_none().then_some(path)
+            existing.is_none().then_some(path)
         }
         None => None,
     };

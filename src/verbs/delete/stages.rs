@@ -34,13 +34,13 @@ enum Stage {
 pub(super) async fn run(
     context: &Context<'_>,
     args: &DeleteArgs,
-    taken: Option<&ChangeLease<'_>>,
+    lease: Option<&ChangeLease<'_>>,
     going: &BTreeSet<ServerId>,
 ) -> Result<(), Error> {
     let first = (!going.is_empty() && !args.delete_data).then_some(Stage::ServersLosingDisks);
     let rest = [Stage::Servers, Stage::Rest, Stage::Intent];
     for stage in first.into_iter().chain(rest) {
-        let sweep = async || sweep(context, args, taken, (stage, going)).await;
+        let sweep = async || sweep(context, args, lease, (stage, going)).await;
         if args.no_wait {
             drop(sweep().await??);
         } else {
@@ -57,7 +57,7 @@ type Remaining = Result<Vec<String>, Fault>;
 async fn sweep(
     context: &Context<'_>,
     args: &DeleteArgs,
-    taken: Option<&ChangeLease<'_>>,
+    lease: Option<&ChangeLease<'_>>,
     stage: (Stage, &BTreeSet<ServerId>),
 ) -> Result<Remaining, Error> {
     let things = match stage_objects(context, args, stage).await {
@@ -65,10 +65,10 @@ async fn sweep(
         Err(fault) => return Ok(Err(fault)),
     };
     if !things.is_empty() {
-        check_lease(context, args, taken).await?;
+        check_lease(context, args, lease).await?;
     }
-    for thing in things.iter().filter(|thing| !thing.going) {
-        match remove(context, thing).await {
+    for object in things.iter().filter(|object| !object.going) {
+        match remove(context, object).await {
             // The next sweep retries it.
             Err(fault) if fault.is_stale() => {}
             removed => removed?,
@@ -78,9 +78,9 @@ async fn sweep(
 }
 
 /// Tries once more if the connection breaks: a deletion names a uid and a version, so it cannot be carried out twice.
-async fn remove(context: &Context<'_>, thing: &OwnedObject) -> Result<(), Fault> {
-    match context.cluster.remove(thing, false).await {
-        Err(fault) if fault.is_disconnect() => context.cluster.remove(thing, false).await,
+async fn remove(context: &Context<'_>, object: &OwnedObject) -> Result<(), Fault> {
+    match context.cluster.remove(object, false).await {
+        Err(fault) if fault.is_disconnect() => context.cluster.remove(object, false).await,
         removed => removed,
     }
 }
@@ -90,18 +90,18 @@ async fn remove(context: &Context<'_>, thing: &OwnedObject) -> Result<(), Fault>
 async fn check_lease(
     context: &Context<'_>,
     args: &DeleteArgs,
-    taken: Option<&ChangeLease<'_>>,
+    lease: Option<&ChangeLease<'_>>,
 ) -> Result<(), Error> {
     let (cluster, name) = (context.cluster, &args.name);
-    let Some(taken) = taken else {
+    let Some(lease) = lease else {
         return match cluster.announced(name).await {
             Err(fault) if fault.is_not_found() => Ok(()),
             Ok(_) => Err(preempted_error(context, name, "delete").await),
             Err(fault) => Err(fault.into()),
         };
     };
-    let id = taken.id();
-    match cluster.check_fence(taken.fence_token(&id)).await {
+    let id = lease.id();
+    match cluster.check_fence(lease.fence_token(&id)).await {
         Err(fault) if fault.is_stale() => Err(preempted_error(context, name, "delete").await),
         held => Ok(held?),
     }
@@ -131,23 +131,23 @@ async fn stage_objects(
     args: &DeleteArgs,
     (stage, going): (Stage, &BTreeSet<ServerId>),
 ) -> Result<Vec<OwnedObject>, Fault> {
-    let mut things = context.cluster.owned_objects(&args.name).await?;
+    let mut objects = context.cluster.owned_objects(&args.name).await?;
     let intent = args.name.intent();
-    let goes = |thing: &OwnedObject| {
+    let goes = |object: &OwnedObject| {
         going
             .iter()
-            .any(|id| args.name.stateful_set(*id) == thing.name)
+            .any(|id| args.name.stateful_set(*id) == object.name)
     };
-    let of = |thing: &OwnedObject| match thing.kind {
-        Of::StatefulSet if stage == Stage::ServersLosingDisks && goes(thing) => {
+    let of = |object: &OwnedObject| match object.kind {
+        Of::StatefulSet if stage == Stage::ServersLosingDisks && goes(object) => {
             Stage::ServersLosingDisks
         }
         Of::StatefulSet => Stage::Servers,
-        Of::ConfigMap if thing.name == intent => Stage::Intent,
+        Of::ConfigMap if object.name == intent => Stage::Intent,
         _ => Stage::Rest,
     };
-    things.retain(|thing| of(thing) == stage && (args.delete_data || !thing.is_data()));
-    Ok(things)
+    objects.retain(|object| of(object) == stage && (args.delete_data || !object.is_data()));
+    Ok(objects)
 }
 
 /// Waits until no objects remain. The timeout error names those that do.

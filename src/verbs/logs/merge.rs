@@ -34,7 +34,7 @@ enum StreamState {
 }
 
 impl<S: Stream<Item = Line> + Unpin> LogMerger<S> {
-    pub(super) fn new(logs: impl Iterator<Item = S>, patience: Option<Duration>) -> Self {
+    pub(super) fn new(logs: impl Iterator<Item = S>, timeout: Option<Duration>) -> Self {
         let log = |lines| BufferedStream {
             lines,
             next: None,
@@ -42,15 +42,15 @@ impl<S: Stream<Item = Line> + Unpin> LogMerger<S> {
         };
         Self {
             logs: logs.map(log).collect(),
-            max_wait: patience,
+            max_wait: timeout,
         }
     }
 
     /// Returns the oldest line, or `None` when all streams have ended.
     pub(super) async fn next(&mut self) -> Option<Line> {
         self.fill_buffers().await;
-        let there = self.logs.iter_mut().filter(|log| log.next.is_some());
-        there
+        let existing = self.logs.iter_mut().filter(|log| log.next.is_some());
+        existing
             .min_by_key(|log| log.next.as_ref().map(|line| line.message_start))?
             .next
             .take()
@@ -128,12 +128,12 @@ mod tests {
     }
 
     /// Returns the lines' timestamps in output order, and the arrival time of the last line.
-    async fn merged(logs: Vec<(&str, &[u64], u64)>, patience: Option<u64>) -> (Vec<u64>, u128) {
+    async fn merged(logs: Vec<(&str, &[u64], u64)>, timeout: Option<u64>) -> (Vec<u64>, u128) {
         let began = Instant::now();
         let logs = logs
             .into_iter()
             .map(|(server, times, late)| log(server, times, late).boxed());
-        let mut merged = LogMerger::new(logs, patience.map(Duration::from_millis));
+        let mut merged = LogMerger::new(logs, timeout.map(Duration::from_millis));
         let mut times = Vec::new();
         while let Some(line) = merged.next().await {
             times.push(line.text.parse().unwrap());

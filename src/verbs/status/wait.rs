@@ -68,20 +68,24 @@ pub(super) async fn wait(
     context: &Context<'_>,
     name: &EnsembleName,
     goal: Goal,
-    asking: ProbeOptions,
+    probe_options: ProbeOptions,
     timeout: Duration,
 ) -> Result<(), Error> {
     let progress = RefCell::new(Progress::new(context.ui));
     let pace = Pace::with_notifications(context.cluster.watch_pods(name));
     let last = RefCell::new(String::new());
-    let looking = Poller::new(context.cluster, name, asking);
+    let looking = Poller::new(context.cluster, name, probe_options);
     let step = || async {
         let summed = |seen: &Observed| goal.evaluate(seen);
         let waits = |(is_reached, _): &(bool, Summary)| !is_reached;
         let decided = looking.decided(pace.is_quiet(), summed, waits, |_| false);
         let (mut seen, mut next) = match decided.await {
             Ok(Some(Decided { seen, next, .. })) => (seen, next),
-            Ok(None) => match context.cluster.observe_third_party(name, asking).await? {
+            Ok(None) => match context
+                .cluster
+                .observe_third_party(name, probe_options)
+                .await?
+            {
                 Some(seen) => {
                     let next = summed(&seen);
                     (seen, next)

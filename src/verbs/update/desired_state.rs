@@ -17,14 +17,14 @@ pub(crate) async fn desired_ensemble(
     args: &UpdateArgs,
     seen: &Observed,
 ) -> Result<Ensemble, Error> {
-    let have = seen
+    let current = seen
         .ensemble()
         .cloned()
         .ok_or_else(|| unreadable(context, &args.name))?;
     if args.undo {
-        return previous_intent(context, args, have).await;
+        return previous_intent(context, args, current).await;
     }
-    apply_update(have, args.change.clone(), &args.unset)
+    apply_update(current, args.change.clone(), &args.unset)
 }
 
 /// Returns the previous intent with the current number of servers. Disks cannot shrink, so their
@@ -32,7 +32,7 @@ pub(crate) async fn desired_ensemble(
 async fn previous_intent(
     context: &Context<'_>,
     args: &UpdateArgs,
-    have: Ensemble,
+    current: Ensemble,
 ) -> Result<Ensemble, Error> {
     if args.change != UpdateFlags::default() || !args.unset.is_empty() {
         let text =
@@ -47,18 +47,18 @@ async fn previous_intent(
         );
         return Err(Error::new(Kind::Refused, text));
     };
-    let largest = context.cluster.largest_disk(&have).await?;
+    let largest = context.cluster.largest_disk(&current).await?;
     let grown =
         matches!((largest, disk_size(&before)), (Some(largest), Some(was)) if *was < largest);
     let storage = if grown {
-        have.storage
+        current.storage
     } else {
         before.storage.clone()
     };
     Ok(Ensemble {
-        replicas: have.replicas,
-        observers: have.observers,
-        founders: have.founders,
+        replicas: current.replicas,
+        observers: current.observers,
+        founders: current.founders,
         storage,
         ..before
     })

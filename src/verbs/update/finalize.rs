@@ -36,10 +36,10 @@ pub(super) async fn record_completion(
     if compared.iter().any(|it| it.template.is_some()) {
         return Err(external_edit_error(context, args));
     }
-    let (looked, passing) = (RefCell::new(seen.clone()), LastTransientFault::default());
+    let (looked, last_fault) = (RefCell::new(seen.clone()), LastTransientFault::default());
     let ended = poll::until(args.how.timeout, || async {
         let last = looked.borrow().clone();
-        let set = passing.record(context.cluster.end_update(&last, desired).await.map(Some))?;
+        let set = last_fault.record(context.cluster.end_update(&last, desired).await.map(Some))?;
         if set == Some(Written::Stale) {
             looked.replace(observe_unchanged(context, args, desired).await?);
         }
@@ -47,7 +47,7 @@ pub(super) async fn record_completion(
     });
     let ended = ended
         .await
-        .map_err(|error| passing.attach_to_timeout(error));
+        .map_err(|error| last_fault.attach_to_timeout(error));
     ended.map_err(|error| match error.kind {
         Kind::Deadline | Kind::Interrupted | Kind::Terminated => {
             error.hint(continue_hint(context, args))

@@ -15,7 +15,7 @@ pub(crate) fn check(
 ) -> Result<(), Error> {
     let changes = seen
         .ensemble()
-        .is_some_and(|have| have.image != desired.image);
+        .is_some_and(|current| current.image != desired.image);
     let Some(to) = Version::of_image(&desired.image).filter(|_| changes) else {
         return Ok(());
     };

@@ -22,22 +22,31 @@ use crate::workflow::create::reserve_name::Reservation;
 /// dependencies existed, or `None` if the lease was lost.
 pub(super) async fn apply_objects(
     context: &Context<'_>,
-    settled: &Reservation<'_>,
+    reservation: &Reservation<'_>,
     options: &CreateOptions,
-    making: ApplyOptions<'_>,
+    apply_options: ApplyOptions<'_>,
 ) -> Result<Option<i64>, Error> {
-    let (begin, found) = (&settled.begin, &settled.found);
+    let (begin, found) = (&reservation.begin, &reservation.found);
     let name = &found.ensemble.name;
     let secret = identity_to_create(&found.ensemble, begin)?;
-    let rest = apply_in_order(context.cluster, found, secret, begin.seal_first, making).await;
+    let rest = apply_in_order(
+        context.cluster,
+        found,
+        secret,
+        begin.seal_first,
+        apply_options,
+    )
+    .await;
     let (rest, since) = match rest {
-        Err(fault) if fault.is_stale() && context.cluster.has_ended(making.held).await => {
+        Err(fault) if fault.is_stale() && context.cluster.has_ended(apply_options.held).await => {
             return Ok(None);
         }
-        rest => rest.map_err(|fault| partial_creation_error(context, found, fault, making))?,
+        rest => {
+            rest.map_err(|fault| partial_creation_error(context, found, fault, apply_options))?
+        }
     };
     context.print_api_warnings();
-    let made: Vec<AppliedObject> = settled.created.iter().cloned().chain(rest).collect();
+    let made: Vec<AppliedObject> = reservation.created.iter().cloned().chain(rest).collect();
     print_apply_summary(context, name, &made, options.dry_run);
     if let Some(output) = options.output.as_ref().filter(|it| !it.is_human_readable()) {
         let namespace = Some(context.cluster.namespace.as_str());
@@ -54,24 +63,32 @@ async fn apply_in_order(
     found: &Preflight,
     secret: Option<Secret>,
     seal_first: bool,
-    making: ApplyOptions<'_>,
+    apply_options: ApplyOptions<'_>,
 ) -> Result<(Vec<AppliedObject>, i64), Fault> {
     let (objects, versions) = (&found.objects, &found.versions);
     let mut made = cluster
-        .apply(&found.ensemble, objects, versions, making)
+        .apply(&found.ensemble, objects, versions, apply_options)
         .await?;
-    let next = made.last().map_or(making, |last| making.after(last));
+    let next = made
+        .last()
+        .map_or(apply_options, |last| apply_options.after(last));
     cluster.check_fence_before_apply(next).await?;
     if let Some(secret) = secret {
-        made.push(cluster.create_identity(&secret, making).await?);
+        made.push(cluster.create_identity(&secret, apply_options).await?);
     }
     if seal_first {
-        made.push(cluster.seal(&found.ensemble, making).await?);
+        made.push(cluster.seal(&found.ensemble, apply_options).await?);
     }
     let since = cluster.now();
-    made.extend(cluster.apply_servers(objects, versions, making).await?);
+    made.extend(
+        cluster
+            .apply_servers(objects, versions, apply_options)
+            .await?,
+    );
     // A delayed StatefulSet write may have overwritten the template of an `update`.
-    let next = made.last().map_or(making, |last| making.after(last));
+    let next = made
+        .last()
+        .map_or(apply_options, |last| apply_options.after(last));
     cluster.check_fence_before_apply(next).await?;
     Ok((made, since))
 }

@@ -46,8 +46,8 @@ pub async fn discard(
         .hint(format!("to continue with it and its data: {create}"))
         .hint(format!("or delete all data, permanently: {delete}")));
     }
-    let things = unused_objects(context, name).await?;
-    let names: Vec<String> = things.iter().map(ToString::to_string).collect();
+    let objects = unused_objects(context, name).await?;
+    let names: Vec<String> = objects.iter().map(ToString::to_string).collect();
     let question = format!(
         "Permanently delete the data of ensemble {name} ({}) in namespace {}, context {}?",
         names.join(", "),
@@ -59,12 +59,12 @@ pub async fn discard(
     }
     // Another command may have reused the data while the prompt was open.
     unused_objects(context, name).await?;
-    for thing in &things {
-        context.cluster.remove(thing, false).await?;
+    for object in &objects {
+        context.cluster.remove(object, false).await?;
     }
     let gone = poll::until(DELETE_TIMEOUT, || async {
         // Compare UIDs, because another `create` may have created new objects meanwhile.
-        let is_old = |it: &OwnedObject| things.iter().any(|old| old.uid == it.uid);
+        let is_old = |it: &OwnedObject| objects.iter().any(|old| old.uid == it.uid);
         let left = context.cluster.owned_objects(name).await?;
         Ok::<_, Error>((!left.iter().any(is_old)).then_some(true))
     });
@@ -93,11 +93,11 @@ async fn unused_objects(
     context: &Context<'_>,
     name: &EnsembleName,
 ) -> Result<Vec<OwnedObject>, Error> {
-    let things = context.cluster.owned_objects(name).await?;
-    let lives = |thing: &OwnedObject| {
-        thing.kind == delete::Kind::StatefulSet || thing.name == name.intent()
+    let objects = context.cluster.owned_objects(name).await?;
+    let lives = |object: &OwnedObject| {
+        object.kind == delete::Kind::StatefulSet || object.name == name.intent()
     };
-    if things.iter().any(lives) || !context.cluster.remaining_pods(name).await?.is_empty() {
+    if objects.iter().any(lives) || !context.cluster.remaining_pods(name).await?.is_empty() {
         let create = context.in_namespace(&format!("kubectl zk create {name}"));
         let delete = context.in_namespace(&format!("kubectl zk delete {name}"));
         let text = format!("ensemble {name} exists: its data is in use");
@@ -105,5 +105,5 @@ async fn unused_objects(
             .hint(format!("to continue with it and its data: {create}"))
             .hint(format!("or to delete it and keep its disks: {delete}")));
     }
-    Ok(things)
+    Ok(objects)
 }

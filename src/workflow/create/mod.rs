@@ -64,34 +64,35 @@ async fn attempt(
     ensemble: &Ensemble,
     options: &CreateOptions,
 ) -> Result<Option<Exit>, Error> {
-    let making = ApplyOptions {
+    let apply_options = ApplyOptions {
         force: options.force_conflicts,
         dry_run: options.dry_run == DryRun::Server,
         ..ApplyOptions::default()
     };
-    let settled = Box::pin(reserve(context, ensemble, options, making)).await?;
-    let Some(taken) = &settled.lease else {
-        apply_objects(context, &settled, options, making).await?;
+    let reservation = Box::pin(reserve(context, ensemble, options, apply_options)).await?;
+    let Some(lease) = &reservation.lease else {
+        apply_objects(context, &reservation, options, apply_options).await?;
         return Ok(Some(Exit::Success));
     };
-    let id = taken.id();
-    let making = ApplyOptions {
-        held: Some(taken.fence_token(&id)),
-        ..making
+    let id = lease.id();
+    let apply_options = ApplyOptions {
+        held: Some(lease.fence_token(&id)),
+        ..apply_options
     };
     let work = async {
-        let Some(since) = apply_objects(context, &settled, options, making).await? else {
+        let Some(since) = apply_objects(context, &reservation, options, apply_options).await?
+        else {
             return Ok(None);
         };
         if !options.wait {
-            return exit_without_waiting(context, &settled.found, taken)
+            return exit_without_waiting(context, &reservation.found, lease)
                 .await
                 .map(Some);
         }
-        let finished = Box::pin(finish(context, &settled.found, since, options, taken));
+        let finished = Box::pin(finish(context, &reservation.found, since, options, lease));
         finished.await.map(Some)
     };
-    taken.abandon_on_error(Box::pin(work)).await
+    lease.abandon_on_error(Box::pin(work)).await
 }
 
 /// Waits for the quorum and prints the status. An existing quorum is verified by the first
@@ -101,18 +102,18 @@ async fn finish(
     found: &Preflight,
     since: i64,
     options: &CreateOptions,
-    taken: &ChangeLease<'_>,
+    lease: &ChangeLease<'_>,
 ) -> Result<Exit, Error> {
     let ensemble = &found.ensemble;
-    let seen = quorum_wait::wait(context, taken, &ensemble.name, since, options.timeout).await?;
-    if !taken.is_held_in(&seen) {
+    let seen = quorum_wait::wait(context, lease, &ensemble.name, since, options.timeout).await?;
+    if !lease.is_held_in(&seen) {
         require_restored_uuid(context, &ensemble.name, options).await?;
     }
-    let mut seen = Box::pin(add_missing_members(context, taken, seen, options.timeout)).await?;
+    let mut seen = Box::pin(add_missing_members(context, lease, seen, options.timeout)).await?;
     if found.existing.claims.values().any(|disk| disk.restored) {
         context.cluster.clear_restored_mark(&ensemble.name).await?;
     }
-    taken.release_and_update(&mut seen).await?;
+    lease.release_and_update(&mut seen).await?;
     if options
         .output
         .as_ref()
@@ -130,21 +131,21 @@ async fn finish(
 /// Scales the member list to the desired state, unless a step would remove something.
 async fn add_missing_members(
     context: &Context<'_>,
-    taken: &ChangeLease<'_>,
+    lease: &ChangeLease<'_>,
     seen: Observed,
     timeout: Duration,
 ) -> Result<Observed, Error> {
-    let have = seen.ensemble().cloned();
-    let unfinished = |have: &Ensemble| {
+    let current = seen.ensemble().cloned();
+    let unfinished = |current: &Ensemble| {
         seen.committed()
-            .is_some_and(|it| it.roles() != have.roles())
+            .is_some_and(|it| it.roles() != current.roles())
     };
-    let Some(have) = have.filter(unfinished) else {
+    let Some(current) = current.filter(unfinished) else {
         return Ok(seen);
     };
     let goal = Goal {
-        voters: have.replicas,
-        observers: have.observers,
+        voters: current.replicas,
+        observers: current.observers,
         delete_data: false,
     };
     let drive = Drive {
@@ -164,21 +165,21 @@ async fn add_missing_members(
     if steps.is_empty() || steps.iter().any(|step| step.is_destructive(&now)) {
         return Ok(seen);
     }
-    let driven = Box::pin(drive.run(taken)).await?;
-    quorum_wait::seal(context, &driven.seen).await
+    let result = Box::pin(drive.run(lease)).await?;
+    quorum_wait::seal(context, &result.seen).await
 }
 
 /// Exits without waiting for the quorum. A rerun continues the bootstrap.
 async fn exit_without_waiting(
     context: &Context<'_>,
     found: &Preflight,
-    taken: &ChangeLease<'_>,
+    lease: &ChangeLease<'_>,
 ) -> Result<Exit, Error> {
     if found.existing.sealed {
-        taken.release().await?;
+        lease.release().await?;
         return Ok(Exit::Success);
     }
-    taken.abandon().await;
+    lease.abandon().await;
     let name = &found.ensemble.name;
     let again = context.in_namespace(&format!("kubectl zk create {name}"));
     context.ui.hint(&format!(

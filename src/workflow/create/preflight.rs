@@ -55,13 +55,13 @@ pub(crate) async fn run_checks(
 ) -> Result<PreflightView, Error> {
     let name = name.as_str().parse();
     let name = name.map_err(|why| Error::new(Kind::Usage, format!("{why}")))?;
-    let (says_nothing, omitted) = (desired.is_empty(), desired.omitted());
+    let (name_only, omitted) = (desired.is_empty(), desired.omitted());
     let desired = with_cluster_defaults(context, desired.intent(name)?, omitted).await?;
-    let meant = |there: &Intent| {
+    let meant = |existing: &Intent| {
         effective_ensemble(
-            &with_existing_defaults(&desired, omitted, there),
-            says_nothing,
-            there,
+            &with_existing_defaults(&desired, omitted, existing),
+            name_only,
+            existing,
         )
     };
     let (found, hidden) = match context.cluster.preflight(&desired.name, meant).await {

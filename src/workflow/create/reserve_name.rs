@@ -58,7 +58,7 @@ pub(crate) async fn reserve<'a>(
     context: &'a Context<'a>,
     desired: &'a Ensemble,
     options: &CreateOptions,
-    making: ApplyOptions<'_>,
+    apply_options: ApplyOptions<'_>,
 ) -> Result<Reservation<'a>, Error> {
     for _ in 0..MAX_ATTEMPTS {
         let found = preflight(context, desired, options).await?;
@@ -71,7 +71,7 @@ pub(crate) async fn reserve<'a>(
             continue;
         }
         let begin = plan_creation(context, &found).await?;
-        let turn = check_create_conflict(context, desired, &found)?;
+        let resolution = check_create_conflict(context, desired, &found)?;
         report_disk_reuse(context, &begin);
         let name = &desired.name;
         let announced = found.existing.change.as_ref();
@@ -81,7 +81,7 @@ pub(crate) async fn reserve<'a>(
                 Vec::new()
             } else {
                 let intent = &found.objects.intent;
-                let made = context.cluster.create_intent(intent, making).await?;
+                let made = context.cluster.create_intent(intent, apply_options).await?;
                 check_admission(context, &found).await?;
                 vec![made]
             };
@@ -95,16 +95,16 @@ pub(crate) async fn reserve<'a>(
         let change = announcement_for(
             context,
             &ChangeGoal::of(Operation::Create),
-            &turn,
+            &resolution,
             announced,
         )
         .await?;
-        let Some(made) = announce(context, &found, &change, making).await? else {
+        let Some(made) = announce(context, &found, &change, apply_options).await? else {
             continue;
         };
-        let taken = ChangeLease::new(context, name, change, true);
-        let again = Box::pin(fence_and_replan(context, &taken, &found, desired, options));
-        let (begin, found) = taken
+        let lease = ChangeLease::new(context, name, change, true);
+        let again = Box::pin(fence_and_replan(context, &lease, &found, desired, options));
+        let (begin, found) = lease
             .abandon_on_error(again)
             .await?
             .unwrap_or((begin, found));
@@ -112,7 +112,7 @@ pub(crate) async fn reserve<'a>(
             begin,
             found,
             created: made,
-            lease: Some(taken),
+            lease: Some(lease),
         });
     }
     Err(Error::new(
@@ -154,7 +154,7 @@ pub(super) fn check_create_conflict(
     found: &Preflight,
 ) -> Result<Resolution, Error> {
     let now = context.cluster.now();
-    let stand = |change: &Announcement| {
+    let state = |change: &Announcement| {
         if change.is_lease_held(now) {
             ChangeState::Driven
         } else {
@@ -162,8 +162,8 @@ pub(super) fn check_create_conflict(
         }
     };
     let announced = found.existing.change.as_ref();
-    let turn = resolve(&ChangeGoal::of(Operation::Create), announced, stand);
-    match (&turn, announced) {
+    let resolution = resolve(&ChangeGoal::of(Operation::Create), announced, state);
+    match (&resolution, announced) {
         (Resolution::Refused(why), Some(change)) => {
             let name = &desired.name;
             let told = change.describe(now);
@@ -177,7 +177,7 @@ pub(super) fn check_create_conflict(
                 error.hint(format!("finish that first: {command}"))
             }))
         }
-        _ => Ok(turn),
+        _ => Ok(resolution),
     }
 }
 
@@ -186,7 +186,7 @@ async fn announce(
     context: &Context<'_>,
     found: &Preflight,
     change: &Announcement,
-    making: ApplyOptions<'_>,
+    apply_options: ApplyOptions<'_>,
 ) -> Result<Option<Vec<AppliedObject>>, Error> {
     let (cluster, name) = (context.cluster, &found.ensemble.name);
     if exists(found) {
@@ -198,9 +198,9 @@ async fn announce(
             Err(fault) => Err(fault.into()),
         };
     }
-    validate_pod_template(context, found, making).await?;
+    validate_pod_template(context, found, apply_options).await?;
     let intent = config_map::with_announcement(found.objects.intent.clone(), &annotation(change));
-    match cluster.create_intent(&intent, making).await {
+    match cluster.create_intent(&intent, apply_options).await {
         Ok(made) => Ok(Some(vec![made])),
         Err(fault) if fault.is_already_exists() => Ok(None),
         Err(fault) => Err(fault.into()),
@@ -212,14 +212,14 @@ async fn announce(
 async fn validate_pod_template(
     context: &Context<'_>,
     found: &Preflight,
-    making: ApplyOptions<'_>,
+    apply_options: ApplyOptions<'_>,
 ) -> Result<(), Error> {
     if found.ensemble.pod_template.is_none() {
         return Ok(());
     }
     let dry = ApplyOptions {
         dry_run: true,
-        ..making
+        ..apply_options
     };
     let (objects, versions) = (&found.objects, &found.versions);
     match context.cluster.apply_servers(objects, versions, dry).await {
@@ -233,14 +233,14 @@ async fn validate_pod_template(
 /// decision stands.
 async fn fence_and_replan(
     context: &Context<'_>,
-    taken: &ChangeLease<'_>,
+    lease: &ChangeLease<'_>,
     found: &Preflight,
     desired: &Ensemble,
     options: &CreateOptions,
 ) -> Result<Option<(Begin, Preflight)>, Error> {
     let (existed, disks) = (exists(found), &found.existing.claims);
     if existed && found.existing.change.is_some() || !disks.is_empty() && !existed {
-        taken.fence(FenceScope::All).await?;
+        lease.fence(FenceScope::All).await?;
     }
     if !existed && disks.is_empty() {
         return Ok(None);
@@ -269,10 +269,10 @@ async fn preflight(
     let going = RefCell::new(Vec::new());
     let look = || async {
         let remembered = RefCell::new(Intent::Absent);
-        let meant = |there: &Intent| {
-            remembered.replace(there.clone());
-            let desired = with_existing_defaults(desired, options.omitted, there);
-            preconditions::effective_ensemble(&desired, options.name_only, there)
+        let meant = |existing: &Intent| {
+            remembered.replace(existing.clone());
+            let desired = with_existing_defaults(desired, options.omitted, existing);
+            preconditions::effective_ensemble(&desired, options.name_only, existing)
         };
         let found = context.cluster.preflight(&desired.name, meant).await?;
         if found.terminating.is_empty() {

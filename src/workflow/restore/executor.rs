@@ -130,11 +130,15 @@ impl RestoreReconciler<'_> {
         let Some(source) = &self.source else {
             return Ok(Data::Unread);
         };
-        let (aim, uuid) = (change.aim.clone(), new_uuid()?);
+        let (goal, uuid) = (change.aim.clone(), new_uuid()?);
         change.seeded.iter_mut().for_each(|it| it.disk.clear());
         self.lease.reannounce(change).await?;
         source.send(self.helper, &uuid, Some(self.epoch)).await?;
-        Ok(Data::Sent(Seeded { aim, disk, uuid }))
+        Ok(Data::Sent(Seeded {
+            aim: goal,
+            disk,
+            uuid,
+        }))
     }
 }
 
@@ -173,26 +177,26 @@ impl Reconciler for RestoreReconciler<'_> {
 }
 
 /// Turns the announcement into that of an unfinished `create`.
-pub(super) async fn hand_over_to_create(taken: &ChangeLease<'_>) -> Result<(), Error> {
-    taken
+pub(super) async fn hand_over_to_create(lease: &ChangeLease<'_>) -> Result<(), Error> {
+    lease
         .reannounce(Announcement {
             aim: ChangeGoal::of(Operation::Create),
             left: true,
-            ..taken.change()
+            ..lease.change()
         })
         .await
 }
 
-async fn renew_forever<T>(fill: &DiskHelper<'_>, taken: &ChangeLease<'_>) -> T {
+async fn renew_forever<T>(helper: &DiskHelper<'_>, lease: &ChangeLease<'_>) -> T {
     loop {
         tokio::time::sleep(RENEW_INTERVAL).await;
-        let seen = fill
+        let seen = helper
             .context
             .cluster
-            .observe(&fill.ensemble.name, ProbeOptions::nobody())
+            .observe(&helper.ensemble.name, ProbeOptions::nobody())
             .await;
-        if let Some(seen) = seen.ok().flatten().filter(|seen| taken.is_held_in(seen)) {
-            taken.renew(&seen).await;
+        if let Some(seen) = seen.ok().flatten().filter(|seen| lease.is_held_in(seen)) {
+            lease.renew(&seen).await;
         }
     }
 }

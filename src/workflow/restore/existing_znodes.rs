@@ -35,15 +35,15 @@ impl ZnodeScanner<'_, '_> {
             let (above, name) = node.path.rsplit_once('/').unwrap_or_default();
             let list = lists.get(above);
             let is_missing = list.is_some_and(|names| !names.contains(name));
-            let there = if is_missing || missing.contains(above) {
+            let existing = if is_missing || missing.contains(above) {
                 ZnodeState::Missing
             } else {
                 self.znode_state(node, list.is_none(), &mut lists).await?
             };
-            if there == ZnodeState::Missing {
+            if existing == ZnodeState::Missing {
                 missing.insert(node.path.as_str());
             }
-            all.push(there);
+            all.push(existing);
             let state = || format!("{} of {} znodes", all.len(), wanted.len());
             self.progress.count("looked at", state);
         }

@@ -123,12 +123,10 @@ impl<'a> DiskHelper<'a> {
     /// Fills the first disk. The pod touches nothing until the data is sent, so it does no harm if it was created late.
     pub(super) async fn upload(
         &self,
-        filling: &FillParams<'_>,
+        params: &FillParams<'_>,
         mut data: &File,
     ) -> Result<(), Error> {
-        let pod = self
-            .create_pod(restore::pod(self.ensemble, filling))
-            .await?;
+        let pod = self.create_pod(restore::pod(self.ensemble, params)).await?;
         let say = self.progress_reporter(ServerId::any(1));
         let mut stream = self.open(&pod, ServerId::any(1), &say).await?;
         let sent = async {
@@ -143,7 +141,7 @@ impl<'a> DiskHelper<'a> {
                 }
                 stream.write_all(&piece[..count]).await?;
                 if sent / PROGRESS_BYTES != (sent + count as u64) / PROGRESS_BYTES {
-                    say(format!("{} of {}", bytes(sent), bytes(filling.size)));
+                    say(format!("{} of {}", bytes(sent), bytes(params.size)));
                 }
                 sent += count as u64;
             }
@@ -156,7 +154,7 @@ impl<'a> DiskHelper<'a> {
         let broken = !matches!(sent, Ok(Ok(())));
         tokio::select! {
             biased;
-            true = read_marker(&mut stream, filling.uuid.as_bytes()) => {}
+            true = read_marker(&mut stream, params.uuid.as_bytes()) => {}
             ended = self.wait_for_success(&pod, broken, &say) => ended?,
         }
         drop(stream);
@@ -348,12 +346,12 @@ impl<'a> DiskHelper<'a> {
     }
 
     async fn pod_state(&self, uid: &str) -> Result<HelperPodState, Error> {
-        let filler = self
+        let state = self
             .context
             .cluster
             .helper_pod_state(self.ensemble, uid)
             .await?;
-        filler.ok_or_else(|| self.failed("someone deleted it, or restores to this disk, too"))
+        state.ok_or_else(|| self.failed("someone deleted it, or restores to this disk, too"))
     }
 
     /// Connects to the helper pod. Returns `None` if it is not listening yet.

@@ -60,22 +60,22 @@ pub(crate) struct InPlaceRestore<'a> {
 
 impl InPlaceRestore<'_> {
     /// Restarts the ensemble from the newest disk that is not listed in `--lost`.
-    pub(crate) async fn repair(&self, aim: ChangeGoal) -> Result<Exit, Error> {
-        Box::pin(self.run(aim, None, "repair")).await
+    pub(crate) async fn repair(&self, goal: ChangeGoal) -> Result<Exit, Error> {
+        Box::pin(self.run(goal, None, "repair")).await
     }
 
     /// Replaces the ensemble's data with a backup.
     pub(crate) async fn restore(&self, backup: PreparedSnapshot) -> Result<Exit, Error> {
-        let aim = ChangeGoal {
+        let goal = ChangeGoal {
             desired: Some(backup.file.sha256.clone()),
             ..ChangeGoal::of(Operation::Restore)
         };
-        Box::pin(self.run(aim, Some(backup), "restore")).await
+        Box::pin(self.run(goal, Some(backup), "restore")).await
     }
 
     async fn run(
         &self,
-        aim: ChangeGoal,
+        goal: ChangeGoal,
         backup: Option<PreparedSnapshot>,
         what: &str,
     ) -> Result<Exit, Error> {
@@ -85,37 +85,38 @@ impl InPlaceRestore<'_> {
             ..Attempt::deletion()
         };
         let seen = require_managed(context, self.name, what).await?;
-        let site = context
+        let state = context
             .cluster
             .restore_objects(self.name)
             .await?
             .restore_state();
-        let phase = Phase::of(&aim, &seen, &site);
+        let phase = Phase::of(&goal, &seen, &state);
         if let Phase::Replaced(uuid) = phase {
             context.ui.status(
                 "an earlier run has replaced the data: continuing with the start of the servers",
             );
             return self.start_with_new_data(uuid).await;
         }
-        lease::check_conflict(context, &seen, &aim, &attempt).await?;
+        lease::check_conflict(context, &seen, &goal, &attempt).await?;
         let consequences = if phase == Phase::Fresh {
-            self.preflight(&aim, &seen, backup.as_ref(), what).await?
+            self.preflight(&goal, &seen, backup.as_ref(), what).await?
         } else {
             preflight::check_refusal(context, restore::unreachable_refusal(&seen), &seen, what)?;
             preflight::resume_warning(self.backs_up(&seen))
         };
         if self.report.is_dry_run() {
-            return self.preview(&aim, &seen, site, &consequences).await;
+            return self.preview(&goal, &seen, state, &consequences).await;
         }
         // Prompt even when resuming, because the servers may have served clients since.
-        self.confirm_and_back_up(&aim, &seen, &consequences).await?;
-        let taken = lease::acquire(context, self.name, &aim, FenceScope::All, &attempt).await?;
+        self.confirm_and_back_up(&goal, &seen, &consequences)
+            .await?;
+        let lease = lease::acquire(context, self.name, &goal, FenceScope::All, &attempt).await?;
         let work = async {
             let now = require_managed(context, self.name, what).await?;
             if phase == Phase::Fresh {
-                preflight::check_refusal(context, restore::refusal(&aim, &now), &now, what)?;
+                preflight::check_refusal(context, restore::refusal(&goal, &now), &now, what)?;
             }
-            if !phase.still_holds(&taken.change(), &seen, &now) {
+            if !phase.still_holds(&lease.change(), &seen, &now) {
                 let text = format!(
                     "nothing was changed: ensemble {} is not as it was when the command began",
                     self.name
@@ -123,9 +124,9 @@ impl InPlaceRestore<'_> {
                 return Err(Error::new(Kind::Refused, text)
                     .hint(context.in_namespace(&format!("kubectl zk status {}", self.name))));
             }
-            self.seed(&taken, &now, backup).await
+            self.seed(&lease, &now, backup).await
         };
-        let uuid = taken.abandon_on_error(Box::pin(work)).await?;
+        let uuid = lease.abandon_on_error(Box::pin(work)).await?;
         self.start_with_new_data(uuid).await
     }
 
@@ -158,7 +159,7 @@ impl InPlaceRestore<'_> {
 
     async fn seed(
         &self,
-        taken: &ChangeLease<'_>,
+        lease: &ChangeLease<'_>,
         seen: &Observed,
         source: Option<PreparedSnapshot>,
     ) -> Result<String, Error> {
@@ -167,12 +168,12 @@ impl InPlaceRestore<'_> {
             .map(|(_, it)| it.zxid.epoch())
             .max()
             .unwrap_or(0);
-        let fill = &self.disk_helper(seen, taken)?;
-        taken.mark_begun();
+        let fill = &self.disk_helper(seen, lease)?;
+        lease.mark_begun();
         let seeded = RestoreReconciler {
             folder: &self.flags.save_to,
             helper: fill,
-            lease: taken,
+            lease,
             source,
             epoch,
             data: Data::Unread,
@@ -189,14 +190,14 @@ impl InPlaceRestore<'_> {
             // A leftover helper pod would block the server's disk. If this fails, the next run
             // deletes it.
             drop(fill.delete_pod().await);
-            let id = taken.id();
+            let id = lease.id();
             self.context
                 .cluster
-                .has_ended(Some(taken.fence_token(&id)))
+                .has_ended(Some(lease.fence_token(&id)))
                 .await
         };
         let is_overtaken = tokio::time::timeout(CLEANUP_TIMEOUT, tidy_up).await == Ok(true);
-        Err(self.with_recovery_hints(error, &taken.change(), seen, is_overtaken))
+        Err(self.with_recovery_hints(error, &lease.change(), seen, is_overtaken))
     }
 
     fn with_recovery_hints(
@@ -227,13 +228,13 @@ impl InPlaceRestore<'_> {
     /// Runs the preflight checks, and returns a description of the consequences.
     async fn preflight(
         &self,
-        aim: &ChangeGoal,
+        goal: &ChangeGoal,
         seen: &Observed,
         backup: Option<&PreparedSnapshot>,
         what: &str,
     ) -> Result<String, Error> {
         let (context, folder) = (self.context, &self.flags.save_to);
-        preflight::check_refusal(context, restore::refusal(aim, seen), seen, what)?;
+        preflight::check_refusal(context, restore::refusal(goal, seen), seen, what)?;
         if let Some(backup) = backup {
             let data = &backup.profile;
             let fits =
@@ -241,7 +242,7 @@ impl InPlaceRestore<'_> {
             fits.map_err(|it| it.hint("or restore under another name: a new ensemble gets the settings that its data needs"))?;
             Box::pin(requirements::require_free_space(context, data, seen)).await?;
             requirements::warn_of_applications(context.ui, data);
-        } else if let Some(update) = seen.max_buffer_fix().filter(|_| aim.servers.is_empty()) {
+        } else if let Some(update) = seen.max_buffer_fix().filter(|_| goal.servers.is_empty()) {
             let text = format!(
                 "cannot repair ensemble {}: its data is larger than jute.maxbuffer allows, and not damaged",
                 self.name
@@ -254,7 +255,7 @@ impl InPlaceRestore<'_> {
             Some(it) => {
                 preflight::restore_warning(context, seen, &it.manifest, self.backs_up(seen)).await
             }
-            None => preflight::repair_warning(context, seen, aim).await,
+            None => preflight::repair_warning(context, seen, goal).await,
         })
     }
 
@@ -264,12 +265,12 @@ impl InPlaceRestore<'_> {
 
     async fn confirm_and_back_up(
         &self,
-        aim: &ChangeGoal,
+        goal: &ChangeGoal,
         seen: &Observed,
-        cost: &str,
+        consequences: &str,
     ) -> Result<(), Error> {
         let (context, folder) = (self.context, &self.flags.save_to);
-        preflight::confirm_by_name(context, seen, cost, self.flags.confirm.as_deref())?;
+        preflight::confirm_by_name(context, seen, consequences, self.flags.confirm.as_deref())?;
         if self.backs_up(seen) {
             let backup = Box::pin(safety_backup::take(
                 context,
@@ -278,7 +279,7 @@ impl InPlaceRestore<'_> {
                 self.timeout,
             ))
             .await;
-            let hint = match aim.verb {
+            let hint = match goal.verb {
                 Operation::Quorum => "nothing was changed",
                 _ => "nothing was changed; to go ahead without this backup, add --no-backup",
             };
@@ -314,24 +315,24 @@ impl InPlaceRestore<'_> {
             .await?
             .restore_state()
             .uuid();
-        let taken = ChangeLease::new(context, name, change.clone(), true);
+        let lease = ChangeLease::new(context, name, change.clone(), true);
         if context.cluster.helper_pod(name).await?.is_some() {
             // The restore may still be running. Preempt its lease before deleting its pod.
-            taken.reannounce(taken.change()).await?;
-            self.disk_helper(&seen, &taken)?
+            lease.reannounce(lease.change()).await?;
+            self.disk_helper(&seen, &lease)?
                 .delete_pod_and_wait()
                 .await?;
         }
-        hand_over_to_create(&taken).await?;
+        hand_over_to_create(&lease).await?;
         self.start(old, RestoreStep::StartWithOldData).await
     }
 
     fn disk_helper<'a>(
         &'a self,
         seen: &'a Observed,
-        taken: &'a ChangeLease<'a>,
+        lease: &'a ChangeLease<'a>,
     ) -> Result<DiskHelper<'a>, Error> {
-        let ownership = Ownership::Change(taken);
+        let ownership = Ownership::Change(lease);
         // The driver's deadline passes first, so that the error names the user's timeout.
         let timeout = self.timeout + Duration::from_secs(1);
         Ok(DiskHelper::new(

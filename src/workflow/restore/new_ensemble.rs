@@ -48,14 +48,14 @@ pub(crate) async fn from_file(
         ));
     }
     let given = BackupSource::new(ui, file, &reading.endpoint).await?;
-    let unpacked = PreparedSnapshot::new(ui, &given, reading.allow_inexact)?;
+    let prepared = PreparedSnapshot::new(ui, &given, reading.allow_inexact)?;
     // `create` prints its objects, not these steps.
     let report = StepReport::new(&StepFlags {
         dry_run: DryRun::None,
         output: Format::Table,
     });
     let restored = Box::pin(restore_first_disk(
-        context, name, unpacked, desired, timeout, &report,
+        context, name, prepared, desired, timeout, &report,
     ))
     .await;
     // Suggest the Role of `restore`, because that of `create` would not help.
@@ -70,7 +70,7 @@ pub(crate) async fn from_file(
 async fn restore_first_disk(
     context: &Context<'_>,
     name: &EnsembleName,
-    unpacked: PreparedSnapshot,
+    prepared: PreparedSnapshot,
     desired: EnsembleFlags,
     timeout: Duration,
     report: &StepReport,
@@ -78,16 +78,16 @@ async fn restore_first_disk(
     let (ui, omitted) = (context.ui, desired.omitted());
     let explicit = ExplicitSettings::of(&desired.change);
     let ensemble = desired
-        .over(unpacked.stored_settings(ui, name)?)?
+        .over(prepared.stored_settings(ui, name)?)?
         .with_single_bootstrap_server();
-    let ensemble = requirements::adapt_settings(ui, &unpacked.profile, &ensemble, &explicit)?;
+    let ensemble = requirements::adapt_settings(ui, &prepared.profile, &ensemble, &explicit)?;
     let ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
     requirements::require_references(context, &ensemble).await?;
     ensemble.warnings().iter().for_each(|it| ui.warning(it));
     let preflight = context
         .cluster
-        .preflight(name, |there| {
-            with_existing_defaults(&ensemble, omitted, there)
+        .preflight(name, |existing| {
+            with_existing_defaults(&ensemble, omitted, existing)
         })
         .await?;
     let ensemble = preflight.ensemble;
@@ -96,13 +96,13 @@ async fn restore_first_disk(
     }
     if let Some(uuid) = context
         .cluster
-        .awaits_create(&ensemble, &unpacked.mark)
+        .awaits_create(&ensemble, &prepared.mark)
         .await?
     {
         ui.status("an earlier run filled the disk of server 1: continuing with that disk");
         return Ok((ensemble, uuid));
     }
-    let uuid = unpacked.write(context, &ensemble, timeout, report).await?;
+    let uuid = prepared.write(context, &ensemble, timeout, report).await?;
     Ok((ensemble, uuid))
 }
 

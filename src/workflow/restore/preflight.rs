@@ -208,9 +208,9 @@ fn backup_notice(backs_up: bool) -> &'static str {
 pub(super) async fn repair_warning(
     context: &Context<'_>,
     seen: &Observed,
-    aim: &ChangeGoal,
+    goal: &ChangeGoal,
 ) -> String {
-    let left = &seen.disks - &aim.servers;
+    let left = &seen.disks - &goal.servers;
     let far = join_all(
         left.iter()
             .map(|id| describe_last_transaction(context, seen, *id)),
@@ -218,12 +218,12 @@ pub(super) async fn repair_warning(
     .await
     .concat();
     let left = servers(left.into_iter());
-    let lost = if aim.servers.is_empty() {
+    let lost = if goal.servers.is_empty() {
         String::new()
     } else {
         format!(
             "given up, with all data: {}\n",
-            servers(aim.servers.iter().copied())
+            servers(goal.servers.iter().copied())
         )
     };
     format!(
@@ -263,11 +263,11 @@ async fn describe_last_transaction(context: &Context<'_>, seen: &Observed, id: S
 pub(super) fn confirm_by_name(
     context: &Context<'_>,
     seen: &Observed,
-    cost: &str,
+    consequences: &str,
     confirm: Option<&str>,
 ) -> Result<(), Error> {
     let name = seen.name.as_str();
-    warn(context, seen, "replaces", cost);
+    warn(context, seen, "replaces", consequences);
     let typed = match confirm {
         Some(typed) => Some(typed.to_owned()),
         None => context

@@ -53,21 +53,21 @@ pub(crate) struct PreparedSnapshot {
 impl PreparedSnapshot {
     /// Reads the data, and refuses it unless it is exact and complete, or `allow_inexact` is set.
     pub(crate) fn new(ui: &Ui, from: &BackupSource, allow_inexact: bool) -> Result<Self, Error> {
-        let unpacked = Dataset::open(ui, from).and_then(|it| Self::read(&it));
-        let unpacked = unpacked.map_err(|why| from.unrestorable(why))?;
-        unpacked.summary.require_restorable(ui, allow_inexact)?;
-        Ok(unpacked)
+        let prepared = Dataset::open(ui, from).and_then(|it| Self::read(&it));
+        let prepared = prepared.map_err(|why| from.unrestorable(why))?;
+        prepared.summary.require_restorable(ui, allow_inexact)?;
+        Ok(prepared)
     }
 
     /// Like `new`, for a fresh capture. The mark is the tree's digest, because each capture of the
     /// same znodes yields a different file.
     pub(crate) fn from_capture(ui: &Ui, copy: Backup, allow_inexact: bool) -> Result<Self, Error> {
         let from = BackupSource::from_path(copy.manifest.name.as_ref());
-        let unpacked =
+        let prepared =
             Self::read(&Dataset::of_backup(ui, copy)).map_err(|why| from.unrestorable(why))?;
-        unpacked.summary.require_restorable(ui, allow_inexact)?;
-        let mark = format!("digest {:x}", unpacked.digest);
-        Ok(Self { mark, ..unpacked })
+        prepared.summary.require_restorable(ui, allow_inexact)?;
+        let mark = format!("digest {:x}", prepared.digest);
+        Ok(Self { mark, ..prepared })
     }
 
     pub(super) fn read(dataset: &Dataset<'_>) -> Result<Self, ReadError> {
@@ -129,19 +129,19 @@ impl PreparedSnapshot {
     /// Sends the snapshot to the first disk. With `beside`, it is staged next to the existing data.
     pub(super) async fn send(
         &self,
-        fill: &DiskHelper<'_>,
+        helper: &DiskHelper<'_>,
         uuid: &str,
         beside: Option<u32>,
     ) -> Result<(), Error> {
-        let filling = FillParams {
+        let params = FillParams {
             uuid,
             beside,
             zxid: self.summary.zxid,
-            now: fill.context.cluster.now(),
+            now: helper.context.cluster.now(),
             size: self.file.size,
             sha256: &self.file.sha256,
         };
-        Box::pin(fill.upload(&filling, &self.snapshot)).await
+        Box::pin(helper.upload(&params, &self.snapshot)).await
     }
 
     /// Creates, fills and marks the first disk. Returns the new ensemble's UUID.
@@ -153,14 +153,14 @@ impl PreparedSnapshot {
         report: &StepReport,
     ) -> Result<String, Error> {
         let uuid = new_uuid()?;
-        let fill = DiskHelper::new(context, ensemble, Ownership::Claim(&uuid), timeout);
-        let claim = prepare_claim(&fill, &uuid, report.is_dry_run()).await?;
+        let helper = DiskHelper::new(context, ensemble, Ownership::Claim(&uuid), timeout);
+        let claim = prepare_claim(&helper, &uuid, report.is_dry_run()).await?;
         report.record([RestoreStep::CreateDisk]);
         if report.is_dry_run() {
             report.record([RestoreStep::WriteData]);
             return Ok(uuid);
         }
-        self.send(&fill, &uuid, None).await?;
+        self.send(&helper, &uuid, None).await?;
         // A `create` that started before the disk existed has not seen it.
         require_name_free(context, &ensemble.name, &claim).await?;
         let mark = || async {
@@ -169,7 +169,7 @@ impl PreparedSnapshot {
                 .mark_filled(&claim, ensemble, &uuid, &self.mark);
             Ok::<_, Error>(marked.await?)
         };
-        if !poll::until(fill.time_left(), mark)
+        if !poll::until(helper.time_left(), mark)
             .await
             .map_err(with_rerun_hint)?
         {

@@ -74,10 +74,10 @@ pub(crate) async fn run(
         with_data: options.overwrite,
         ephemeral: None,
     };
-    let there = look.scan(&wanted).await.map_err(scan_error)?;
+    let existing = look.scan(&wanted).await.map_err(scan_error)?;
     let ephemeral = look.ephemeral.take();
     drop(look);
-    require_parent(context, options, &mut session, &wanted[0], there[0]).await?;
+    require_parent(context, options, &mut session, &wanted[0], existing[0]).await?;
     // The session would expire while the user considers the prompt.
     let _ = session.close().await;
     if let Some(path) = ephemeral {
@@ -86,11 +86,11 @@ pub(crate) async fn run(
         );
         return Err(Error::new(Kind::Refused, text).hint("stop that client first, or use --to"));
     }
-    let others = count(&there, |it| matches!(it, ZnodeState::Differs(..)));
-    let deeds = skip_large_sequence_gaps(context, plan_ops(&wanted, &there));
-    require_max_buffer(context, options, &deeds).await?;
-    let created = count(&there, |it| *it == ZnodeState::Missing);
-    let skipped: u64 = deeds
+    let others = count(&existing, |it| matches!(it, ZnodeState::Differs(..)));
+    let ops = skip_large_sequence_gaps(context, plan_ops(&wanted, &existing));
+    require_max_buffer(context, options, &ops).await?;
+    let created = count(&existing, |it| *it == ZnodeState::Missing);
+    let skipped: u64 = ops
         .iter()
         .filter(|it| matches!(it, Op::AdvanceCounter(..)))
         .map(|it| u64::from(it.times()))
@@ -109,7 +109,7 @@ pub(crate) async fn run(
     confirm_overwrite(context, options, others)?;
     let work = async {
         let mut session = open(context, options).await?;
-        apply_ops(context, &mut session, &deeds).await?;
+        apply_ops(context, &mut session, &ops).await?;
         // A failure to close the session does not affect the result.
         let _ = session.close().await;
         Ok::<_, Error>(())
@@ -123,7 +123,7 @@ pub(crate) async fn run(
     report.record(steps);
 
     let is_root = usize::from(wanted[0].path.is_empty());
-    let rest = there.len() - created - others - is_root;
+    let rest = existing.len() - created - others - is_root;
     context.ui.status(&format!(
         "ensemble/{}: znodes created: {created}, overwritten: {others}, left as they are: {rest}",
         options.name
@@ -131,8 +131,8 @@ pub(crate) async fn run(
     Ok(Exit::Success)
 }
 
-fn count(there: &[ZnodeState], is: impl Fn(&ZnodeState) -> bool) -> usize {
-    there.iter().filter(|it| is(it)).count()
+fn count(existing: &[ZnodeState], is: impl Fn(&ZnodeState) -> bool) -> usize {
+    existing.iter().filter(|it| is(it)).count()
 }
 
 /// Reads the znodes to restore from the backup, mapped to their destination paths.
@@ -190,9 +190,9 @@ fn read_desired_znodes(
 async fn require_max_buffer(
     context: &Context<'_>,
     options: &SubtreeOptions,
-    deeds: &[Op<'_>],
+    ops: &[Op<'_>],
 ) -> Result<(), Error> {
-    let Some(largest) = deeds
+    let Some(largest) = ops
         .iter()
         .max_by_key(|it| it.size())
         .filter(|it| MAX_BATCH_BYTES < it.size())
@@ -234,10 +234,10 @@ async fn require_parent(
     options: &SubtreeOptions,
     session: &mut ServerSession,
     first: &DesiredZnode,
-    there: ZnodeState,
+    existing: ZnodeState,
 ) -> Result<(), Error> {
     let above = parent(&first.path).unwrap_or_default();
-    if there != ZnodeState::Missing || above.is_empty() {
+    if existing != ZnodeState::Missing || above.is_empty() {
         return Ok(());
     }
     if session.exists(above).await.map_err(scan_error)?.is_some() {
@@ -275,11 +275,11 @@ fn confirm_overwrite(
 }
 
 /// Drops, with a warning, the sequence counter adjustments that would take too long.
-fn skip_large_sequence_gaps<'a>(context: &Context<'_>, mut deeds: Vec<Op<'a>>) -> Vec<Op<'a>> {
-    deeds.retain(|deed| {
-        let times = deed.times();
+fn skip_large_sequence_gaps<'a>(context: &Context<'_>, mut ops: Vec<Op<'a>>) -> Vec<Op<'a>> {
+    ops.retain(|op| {
+        let times = op.times();
         if MAX_SEQUENCE_GAP < times {
-            let above = parent(deed.path()).filter(|above| !above.is_empty());
+            let above = parent(op.path()).filter(|above| !above.is_empty());
             context.ui.warning(&format!(
                 "the numbers of sequential znodes below {} begin again: {times} are missing, which would take too long",
                 above.unwrap_or("/")
@@ -287,27 +287,27 @@ fn skip_large_sequence_gaps<'a>(context: &Context<'_>, mut deeds: Vec<Op<'a>>) -
         }
         times <= MAX_SEQUENCE_GAP
     });
-    deeds
+    ops
 }
 
 /// Sends the operations in batches that fit the server's request limit.
 async fn apply_ops(
     context: &Context<'_>,
     session: &mut ServerSession,
-    deeds: &[Op<'_>],
+    ops: &[Op<'_>],
 ) -> Result<(), Error> {
     let mut progress = Progress::new(context.ui);
-    let all: u64 = deeds.iter().map(|deed| u64::from(deed.times())).sum();
+    let all: u64 = ops.iter().map(|op| u64::from(op.times())).sum();
     let (mut batch, mut paths, mut done) = (Batch::default(), Vec::new(), 0_u64);
-    for deed in deeds {
-        for _ in 0..deed.times() {
-            if MAX_BATCH_BYTES < batch.size() + deed.size() {
+    for op in ops {
+        for _ in 0..op.times() {
+            if MAX_BATCH_BYTES < batch.size() + op.size() {
                 send(session, &batch, &paths).await?;
                 (batch, paths) = (Batch::default(), Vec::new());
                 progress.count("written", || format!("{}%", done * 100 / all));
             }
-            deed.add(&mut batch);
-            paths.resize(batch.count(), deed.path());
+            op.add(&mut batch);
+            paths.resize(batch.count(), op.path());
             done += 1;
         }
     }

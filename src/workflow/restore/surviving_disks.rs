@@ -65,17 +65,20 @@ impl Survivor {
 /// Returns the newest data by epoch and then zxid, as an election would (ZooKeeper:
 /// `FastLeaderElection.totalOrderPredicate`).
 pub(super) async fn newest_survivor(
-    fill: &DiskHelper<'_>,
+    helper: &DiskHelper<'_>,
     ids: &BTreeSet<ServerId>,
     folder: &Path,
 ) -> Result<Survivor, Error> {
-    let uuid = fill.context.cluster.uuid(&fill.ensemble.name).await?;
+    let uuid = helper.context.cluster.uuid(&helper.ensemble.name).await?;
     let mut states: Vec<DiskState> = Vec::new();
     let mut newest: Option<Survivor> = None;
     let mut unreadable: Option<(ServerId, Error)> = None;
     for &id in ids {
-        match read_disk(fill, id, &uuid, folder).await? {
-            Disk::Empty => fill.context.ui.status(&format!("server {id} has no data")),
+        match read_disk(helper, id, &uuid, folder).await? {
+            Disk::Empty => helper
+                .context
+                .ui
+                .status(&format!("server {id} has no data")),
             Disk::Unreadable(error) => unreadable = unreadable.or(Some((id, error))),
             Disk::Data(survivor) => {
                 states.push(survivor.state());
@@ -107,24 +110,24 @@ pub(super) async fn newest_survivor(
         );
         let partial = "a copy that may lack data needs --allow-inexact";
         return Err(with_ways_on(
-            manual_choice_error(fill.context, &fill.ensemble.name, &text).hint(partial),
+            manual_choice_error(helper.context, &helper.ensemble.name, &text).hint(partial),
             id,
         ));
     }
-    let (context, profile) = (fill.context, &newest.data.profile);
-    requirements::require_settings(context, profile, fill.ensemble, Severity::Fatal).map_err(|error| {
+    let (context, profile) = (helper.context, &newest.data.profile);
+    requirements::require_settings(context, profile, helper.ensemble, Severity::Fatal).map_err(|error| {
         let inexact = if newest.state().logs == Logs::Complete { "" } else { " --allow-inexact" };
         let create = format!(
             "a new ensemble gets the default settings, and those that the data needs: kubectl zk create NAME --from {}{inexact}",
             shell::quote(&newest.copy.to_string_lossy())
         );
         // `update` is refused while the repair is unfinished.
-        let undo = context.in_namespace(&format!("kubectl zk restore {} --undo", fill.ensemble.name));
-        let update = format!("to keep this ensemble, run {undo}, which may report that the servers crash, and then: {}", requirements::update_command(context, profile, fill.ensemble));
+        let undo = context.in_namespace(&format!("kubectl zk restore {} --undo", helper.ensemble.name));
+        let update = format!("to keep this ensemble, run {undo}, which may report that the servers crash, and then: {}", requirements::update_command(context, profile, helper.ensemble));
         Error { hints: vec![context.in_namespace(&create), update], ..error }
     })?;
     requirements::warn_of_applications(context.ui, profile);
-    fill.context.ui.status(&format!(
+    helper.context.ui.status(&format!(
         "the ensemble continues with the data of server {}",
         newest.id
     ));
@@ -146,18 +149,21 @@ fn manual_choice_error(context: &Context<'_>, name: &EnsembleName, why: &str) ->
 
 /// Copies a disk into `folder`, and reads the copy.
 async fn read_disk(
-    fill: &DiskHelper<'_>,
+    helper: &DiskHelper<'_>,
     id: ServerId,
     uuid: &str,
     folder: &Path,
 ) -> Result<Disk, Error> {
-    let (ui, time) = (fill.context.ui, Timestamp::now().strftime("%Y%m%d-%H%M%S"));
+    let (ui, time) = (
+        helper.context.ui,
+        Timestamp::now().strftime("%Y%m%d-%H%M%S"),
+    );
     let path = folder.join(format!(
         "{}-{time}.tgz",
-        fill.ensemble.name.stateful_set(id)
+        helper.ensemble.name.stateful_set(id)
     ));
     let mut copy = NamedTempFile::new_in(folder).map_err(|why| write_error(&path, why))?;
-    fill.download(id, uuid, copy.as_file_mut()).await?;
+    helper.download(id, uuid, copy.as_file_mut()).await?;
     let source =
         BackupSource::from_file(&path, copy.reopen().map_err(|why| write_error(&path, why))?);
     let data = Dataset::open(ui, &source).and_then(|it| PreparedSnapshot::read(&it));
@@ -187,11 +193,11 @@ async fn read_disk(
         Err(why) if why.is_damage() => {
             let restore = format!(
                 "to restore other data: kubectl zk restore {} --from FILE",
-                fill.ensemble.name
+                helper.ensemble.name
             );
             let error = why
                 .explain(what, &path)
-                .hint(fill.context.in_namespace(&restore));
+                .hint(helper.context.in_namespace(&restore));
             return Ok(Disk::Unreadable(Error {
                 kind: Kind::Refused,
                 ..error

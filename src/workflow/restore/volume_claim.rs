@@ -13,12 +13,12 @@ use crate::workflow::restore::helper_pod::with_rerun_hint;
 /// Creates or takes over the first claim and returns its name. Fails if any other object has the
 /// ensemble's name. A dry run fails in the same cases, and changes nothing.
 pub(super) async fn prepare_claim(
-    fill: &DiskHelper<'_>,
+    helper: &DiskHelper<'_>,
     uuid: &str,
     is_dry_run: bool,
 ) -> Result<String, Error> {
-    let (context, name) = (fill.context, &fill.ensemble.name);
-    let Some(claim) = restore::claim(fill.ensemble, uuid) else {
+    let (context, name) = (helper.context, &helper.ensemble.name);
+    let Some(claim) = restore::claim(helper.ensemble, uuid) else {
         let why = "its data was not on disks, but in its pods";
         return Err(refused(name, why).hint("give it disks: --storage SIZE"));
     };
@@ -34,7 +34,7 @@ pub(super) async fn prepare_claim(
         }
         Ok::<_, Error>(Some(prepared).filter(|it| *it != RestoreClaimState::Changing))
     };
-    let prepared = poll::until(fill.time_left(), prepare)
+    let prepared = poll::until(helper.time_left(), prepare)
         .await
         .map_err(with_rerun_hint)?;
     let delete = context.in_namespace(&format!("kubectl zk delete {name} --delete-data"));
@@ -79,8 +79,8 @@ pub(super) async fn require_name_free(
     name: &EnsembleName,
     disk: &str,
 ) -> Result<(), Error> {
-    let things = context.cluster.owned_objects(name).await?;
-    let Some(other) = things.iter().find(|thing| thing.name != disk) else {
+    let objects = context.cluster.owned_objects(name).await?;
+    let Some(other) = objects.iter().find(|object| object.name != disk) else {
         return Ok(());
     };
     let why = format!("{other} exists, and no existing data is replaced");

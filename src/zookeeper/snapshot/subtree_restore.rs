@@ -138,25 +138,25 @@ pub(crate) enum Op<'a> {
     AdvanceCounter(String, u32),
 }
 
-/// Returns the operations in order. `there` has the current state of each znode in `wanted`.
-pub(crate) fn plan_ops<'a>(wanted: &'a [DesiredZnode], there: &[ZnodeState]) -> Vec<Op<'a>> {
+/// Returns the operations in order. `existing` has the current state of each znode in `wanted`.
+pub(crate) fn plan_ops<'a>(wanted: &'a [DesiredZnode], existing: &[ZnodeState]) -> Vec<Op<'a>> {
     let mut created: HashMap<&str, i32> = HashMap::new();
-    for (node, there) in wanted.iter().zip(there) {
-        if *there == ZnodeState::Missing {
+    for (node, existing) in wanted.iter().zip(existing) {
+        if *existing == ZnodeState::Missing {
             let parent = parent(&node.path).unwrap_or_default();
             *created.entry(parent).or_default() += 1;
         }
     }
-    let (mut deeds, mut later) = (Vec::new(), Vec::new());
-    for (node, there) in wanted.iter().zip(there) {
-        let had = match *there {
+    let (mut ops, mut later) = (Vec::new(), Vec::new());
+    for (node, existing) in wanted.iter().zip(existing) {
+        let had = match *existing {
             ZnodeState::Missing => {
-                deeds.push(Op::Create(node));
+                ops.push(Op::Create(node));
                 0
             }
             ZnodeState::Exists(had) => had,
             ZnodeState::Differs(had, version) => {
-                deeds.push(Op::SetData(node, version));
+                ops.push(Op::SetData(node, version));
                 had
             }
         };
@@ -164,7 +164,7 @@ pub(crate) fn plan_ops<'a>(wanted: &'a [DesiredZnode], there: &[ZnodeState]) -> 
         let missing = node.children.saturating_sub(will_have);
         if let Ok(missing @ 1..) = u32::try_from(missing) {
             let when = if missing <= MAX_INLINE_ADVANCE {
-                &mut deeds
+                &mut ops
             } else {
                 &mut later
             };
@@ -174,8 +174,8 @@ pub(crate) fn plan_ops<'a>(wanted: &'a [DesiredZnode], there: &[ZnodeState]) -> 
             ));
         }
     }
-    deeds.append(&mut later);
-    deeds
+    ops.append(&mut later);
+    ops
 }
 
 impl Op<'_> {

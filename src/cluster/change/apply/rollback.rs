@@ -27,9 +27,9 @@ impl Cluster {
         &self,
         object: &K,
         made: &ObjectMeta,
-        held: Fence<'_>,
+        fence: Fence<'_>,
     ) -> Result<(), Fault> {
-        let Err(fault) = self.check_fence(held).await else {
+        let Err(fault) = self.check_fence(fence).await else {
             return Ok(());
         };
         // A server that was created late must not start. If it has already started, its resource
@@ -38,7 +38,7 @@ impl Cluster {
         if fault.is_stale()
             && (is_server
                 || !self
-                    .is_object_needed(held.name, &qualified_name(object))
+                    .is_object_needed(fence.name, &qualified_name(object))
                     .await)
         {
             let preconditions = Preconditions {

@@ -22,14 +22,14 @@ pub(super) struct Config {
 }
 
 /// Reads through a session on `spare`. A port-forward does not report that the server rejected a
-/// stream, so after `patience` a second stream is tried concurrently.
+/// stream, so after `timeout` a second stream is tried concurrently.
 pub(super) async fn read_on_spare(
     server: Access<'_>,
     spare: Box<dyn Stream>,
-    patience: Duration,
+    timeout: Duration,
 ) -> Config {
     let mut first = Box::pin(read(server, spare));
-    let config = match tokio::time::timeout(patience, &mut first).await {
+    let config = match tokio::time::timeout(timeout, &mut first).await {
         Ok(None) => read_on_new_stream(server).await,
         Ok(config) => config,
         Err(_) => tokio::select! {

@@ -12,17 +12,17 @@ use crate::zookeeper::four_letter::word::Word;
 /// A server's response to a four-letter word.
 type Response = Result<Vec<u8>, QueryError>;
 
-/// Returns the response to `srvr`, and whether it came over `shared`. After `patience`, the query
+/// Returns the response to `srvr`, and whether it came over `shared`. After `timeout`, the query
 /// is also sent on a dedicated stream. Both run concurrently, so an unresponsive server costs no
 /// extra time.
 pub(super) async fn srvr(
     server: &Access<'_>,
     shared: Box<dyn Stream>,
-    patience: Option<Duration>,
+    timeout: Option<Duration>,
 ) -> (Response, bool) {
     let deadline = server.deadline();
     let alone = async {
-        tokio::time::sleep(patience?).await;
+        tokio::time::sleep(timeout?).await;
         let said = query_word(server.client().await.ok()?, Word::Srvr, deadline).await;
         is_answer(&said).then_some(said)
     };

@@ -21,11 +21,11 @@ fn what_may_be_added() {
         },
     });
     let template = PodTemplate::new(template).unwrap();
-    let have = json!({"spec": {
+    let current = json!({"spec": {
         "volumes": [{"name": "data"}],
         "containers": [{"name": "zookeeper-server-2", "image": "zookeeper:3.9.5", "env": [{"name": "ZK_SERVER_ID", "value": "2"}]}],
     }});
-    let whole = template.over(have, "zookeeper-server-2");
+    let whole = template.over(current, "zookeeper-server-2");
     assert_eq!(
         whole,
         json!({

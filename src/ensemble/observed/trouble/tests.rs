@@ -103,14 +103,14 @@ fn pods_without_a_node() {
     });
     let what = format!("its pod cannot be scheduled: {unheard}");
     check(&lost, 13, &what, true);
-    let there = Member {
+    let existing = Member {
         claim: Some(Claim {
             reason: None,
             ..claim.clone()
         }),
         ..lost
     };
-    check(&there, 13, &what, false);
+    check(&existing, 13, &what, false);
     check(
         &Member {
             claim: Some(claim),

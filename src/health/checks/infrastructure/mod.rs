@@ -33,9 +33,9 @@ fn one_zone(seen: &Observed) -> Vec<Case> {
     }
     zones.retain(|_, ids| !has_majority_without(seen, ids));
     let case = |(zone, ids): (&str, Vec<ServerId>)| {
-        let there = servers(ids.iter().copied());
+        let existing = servers(ids.iter().copied());
         Case::new(format!(
-            "the loss of zone {zone}, with {there}, would cost the quorum"
+            "the loss of zone {zone}, with {existing}, would cost the quorum"
         ))
         .about(ids)
     };

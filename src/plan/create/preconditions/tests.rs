@@ -258,9 +258,9 @@ fn applied_without_its_secret_it_is_finished_with_a_new_identity() {
 
 #[test]
 fn a_name_alone_means_the_ensemble_that_is_there() {
-    let there = Intent::Known(Box::new(of(5)));
-    assert_eq!(effective_ensemble(&of(3), true, &there), of(5));
-    assert_eq!(effective_ensemble(&of(3), false, &there), of(3));
+    let existing = Intent::Known(Box::new(of(5)));
+    assert_eq!(effective_ensemble(&of(3), true, &existing), of(5));
+    assert_eq!(effective_ensemble(&of(3), false, &existing), of(3));
     assert_eq!(effective_ensemble(&of(3), true, &Intent::Absent), of(3));
 }
 
@@ -268,9 +268,9 @@ fn a_name_alone_means_the_ensemble_that_is_there() {
 /// marked.
 #[test]
 fn a_founded_ensemble_without_a_majority_of_its_disks_is_refused_even_if_its_intent_is_there() {
-    let there = Intent::Known(Box::new(of(3)));
+    let existing = Intent::Known(Box::new(of(3)));
     let cut_off = Existing {
-        intent: there.clone(),
+        intent: existing.clone(),
         sealed: true,
         ..empty()
     };
@@ -286,7 +286,7 @@ fn a_founded_ensemble_without_a_majority_of_its_disks_is_refused_even_if_its_int
         begin(&of(3), &made_again),
         Err(Refusal::DisksGone { .. })
     ));
-    made_again.intent = there;
+    made_again.intent = existing;
     assert!(
         begin(&of(3), &made_again).is_ok(),
         "marks may be half written"
@@ -295,10 +295,10 @@ fn a_founded_ensemble_without_a_majority_of_its_disks_is_refused_even_if_its_int
         storage: crate::ensemble::intent::Storage::Ephemeral,
         ..of(3)
     };
-    let there = Existing {
+    let existing = Existing {
         intent: Intent::Known(Box::new(ephemeral.clone())),
         sealed: true,
         ..empty()
     };
-    assert!(begin(&ephemeral, &there).is_ok());
+    assert!(begin(&ephemeral, &existing).is_ok());
 }

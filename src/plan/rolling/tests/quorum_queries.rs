@@ -20,9 +20,9 @@ pub(crate) fn leader(seen: &Observed) -> Option<ServerId> {
 
 pub(crate) fn is_old(member: &Member) -> bool {
     let wanted = member.workload.as_ref().map(|it| it.revision.clone());
-    let have = member.pod.as_ref().map(|pod| pod.revision.clone());
-    match (wanted.flatten(), have.flatten()) {
-        (Some(wanted), Some(have)) => wanted != have,
+    let current = member.pod.as_ref().map(|pod| pod.revision.clone());
+    match (wanted.flatten(), current.flatten()) {
+        (Some(wanted), Some(current)) => wanted != current,
         _ => false,
     }
 }

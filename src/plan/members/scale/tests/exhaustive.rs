@@ -34,9 +34,9 @@ struct Case {
 impl Case {
     /// Returns the down voters that will remain voters.
     fn missing(&self) -> BTreeSet<ServerId> {
-        let [have, wanted] = [self.from, self.to].map(|size| size.roles());
+        let [current, wanted] = [self.from, self.to].map(|size| size.roles());
         let votes = |id: &ServerId| {
-            let roles = [have.get(id), wanted.get(id)];
+            let roles = [current.get(id), wanted.get(id)];
             roles == [Some(&Role::Participant); 2]
         };
         self.down.iter().copied().filter(votes).collect()

@@ -126,9 +126,9 @@ fn after_a_loss(plan: &mut TestDriver, world: &mut World) {
 }
 
 fn joiners(from: Goal, to: Goal) -> Vec<ServerId> {
-    let have = from.roles();
+    let current = from.roles();
     let wanted = to.roles().into_keys();
-    wanted.filter(|id| !have.contains_key(id)).collect()
+    wanted.filter(|id| !current.contains_key(id)).collect()
 }
 
 #[test]

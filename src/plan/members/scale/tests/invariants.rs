@@ -158,8 +158,8 @@ impl InvariantChecker {
     ) -> InvariantResult {
         let (_, list) = leading(seen).ok_or("nothing is removed without a leader")?;
         let gone: BTreeSet<ServerId> = services | disks;
-        let there = present(seen);
-        holds(gone.is_disjoint(&there), "who is there keeps its things")?;
+        let existing = present(seen);
+        holds(gone.is_disjoint(&existing), "who is there keeps its things")?;
         let free = |id: &ServerId| !self.wanted.contains_key(id) && !list.servers.contains_key(id);
         holds(gone.iter().all(free), "members keep their things")?;
         let asked = disks.is_empty() || self.goal.delete_data;
@@ -195,8 +195,8 @@ pub(crate) fn runs(seen: &Observed, id: ServerId) -> bool {
 /// Servers that have a StatefulSet or a pod.
 pub(crate) fn present(seen: &Observed) -> BTreeSet<ServerId> {
     let members = seen.members.values();
-    let there = members.filter(|member| member.workload.is_some() || member.pod.is_some());
-    there.map(|member| member.id).collect()
+    let existing = members.filter(|member| member.workload.is_some() || member.pod.is_some());
+    existing.map(|member| member.id).collect()
 }
 
 /// Returns whether the budget keeps all but one of `servers` available.

@@ -70,12 +70,12 @@ impl<'a> ReconfigCheck<'a> {
     /// Checks that the change moves towards the goal. An observer may leave to rejoin as a voter.
     fn leads_to(&self, wanted: &Roles) -> InvariantResult {
         holds(!self.touched.is_empty(), "a change changes something")?;
-        let have = |id: &ServerId| self.list.servers.get(id).map(|line| line.role);
+        let current = |id: &ServerId| self.list.servers.get(id).map(|line| line.role);
         let towards = |(id, role): (&ServerId, &Role)| {
-            wanted.get(id) == Some(role) && have(id) != Some(*role)
+            wanted.get(id) == Some(role) && current(id) != Some(*role)
         };
         holds(self.join.iter().all(towards), "who joins is wanted so")?;
-        let goes = |id: &ServerId| match have(id) {
+        let goes = |id: &ServerId| match current(id) {
             Some(Role::Observer) => wanted.get(id) != Some(&Role::Observer),
             Some(Role::Participant) => !wanted.contains_key(id),
             None => false,

@@ -108,14 +108,14 @@ impl Case<'_> {
     }
 }
 
-fn check(start: &InitialState, whom: Targets) {
-    let chosen = match &whom {
+fn check(start: &InitialState, targets: Targets) {
+    let chosen = match &targets {
         Targets::All => start.all(),
         Targets::These(ids) => ids.clone(),
     };
     let case = Case {
         start,
-        whom,
+        whom: targets,
         chosen,
     };
     case.check();
