@@ -124,6 +124,7 @@ async fn back_up(
         context,
         name,
         needs: VERB.needs,
+        with_settings: true,
         folder: &place.temp_dir,
         now,
     };

@@ -178,6 +178,7 @@ async fn copy(context: &Context<'_>, args: &CloneArgs) -> Result<Backup, Error> 
         context,
         name: &args.name,
         needs: VERB.needs,
+        with_settings: true,
         folder: &std::env::temp_dir(),
         now: Timestamp::now(),
     };

@@ -48,6 +48,8 @@ pub(crate) struct BackupCapture<'a> {
     pub(crate) name: &'a EnsembleName,
     /// The permissions of the verb that requested the capture.
     pub(crate) needs: &'a [Need],
+    /// Whether the manifest records the ensemble's settings.
+    pub(crate) with_settings: bool,
     /// A directory with space for twice the data.
     pub(crate) folder: &'a Path,
     /// The start time of the capture.
@@ -160,7 +162,11 @@ impl BackupCapture<'_> {
     }
 
     async fn source(&self, from_disk: bool) -> Source<'_> {
-        let (ensemble, uid) = self.settings(from_disk).await;
+        let (ensemble, uid) = if self.with_settings {
+            self.settings(from_disk).await
+        } else {
+            (None, None)
+        };
         Source {
             name: self.name.as_str(),
             namespace: &self.context.cluster.namespace,

@@ -56,6 +56,7 @@ pub(super) async fn with_ensemble(
         context,
         name,
         needs: SUBCOMMAND.needs,
+        with_settings: false,
         folder: &std::env::temp_dir(),
         now: Timestamp::now(),
     };

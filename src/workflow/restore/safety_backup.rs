@@ -33,6 +33,7 @@ pub(super) async fn take(
         context,
         name,
         needs: RESTORE_NEEDS,
+        with_settings: true,
         folder: &destination.temp_dir,
         now,
     };
