@@ -59,7 +59,9 @@ pub async fn run(
     } else {
         NON_INTERACTIVE_TIMEOUT
     };
-    let output = match tokio::time::timeout(limit, command.output()).await {
+    // `Command::output` would capture standard error, and so hide the plugin's prompt.
+    let run = async { command.spawn()?.wait_with_output().await };
+    let output = match tokio::time::timeout(limit, run).await {
         Err(_) => {
             return Err(BadCredentials::TimedOut {
                 command: name,

@@ -1,4 +1,4 @@
-//! During shell completion at a terminal, a credential plugin may run but must not prompt.
+//! At a terminal, a credential plugin may prompt, except during shell completion.
 
 use std::fs;
 use std::path::Path;
@@ -29,9 +29,13 @@ fn kubeconfig(dir: &Path, mode: &str) -> String {
 
 /// Returns the terminal output, and the credential plugin's record if it ran.
 fn pressed(mode: &str) -> (String, Option<String>) {
+    at_terminal(mode, "__complete status ''")
+}
+
+fn at_terminal(mode: &str, arguments: &str) -> (String, Option<String>) {
     let dir = tempfile::tempdir().unwrap();
     let kubeconfig = kubeconfig(dir.path(), mode);
-    let ask = concat!(env!("CARGO_BIN_EXE_kubectl-zk"), " __complete status ''");
+    let ask = &format!("{} {arguments}", env!("CARGO_BIN_EXE_kubectl-zk"));
     let mut terminal = Command::new("script");
     terminal
         .args(["--quiet", "--return", "--command", ask, "/dev/null"])
@@ -56,4 +60,10 @@ fn a_plugin_that_may_ask_is_told_not_to() {
         assert_eq!(screen, ":4\r\n");
         assert!(info.unwrap().contains(r#""interactive":false"#), "{mode}");
     }
+}
+
+#[test]
+fn the_prompt_of_a_login_reaches_the_terminal() {
+    let (screen, _) = at_terminal("IfAvailable", "version");
+    assert!(screen.starts_with("please\r\n"), "{screen}");
 }
