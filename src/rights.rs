@@ -294,7 +294,7 @@ fn subject(holder: &Holder) -> Subject {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::RbacObjects as Rights;
 #[doc(hidden)]

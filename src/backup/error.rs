@@ -31,7 +31,7 @@ pub(crate) enum ReadError {
     Truncated(Format),
     #[error("it is {0} that is damaged")]
     Damaged(Format),
-    /// A limit of `docs/limits.md`.
+    /// The input exceeds a limit in `docs/limits.md`.
     #[error("{0}")]
     Limit(String),
     #[error("{name} is a link to {target}, which is missing")]

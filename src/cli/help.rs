@@ -27,8 +27,8 @@ Examples:
 
 const OPTIONS: &str = "Use \"kubectl zk options\" for flags that every verb accepts.";
 
-/// Verbs that share flags with `create`, but keep the current value when a flag is omitted.
-const VERBS_WITHOUT_DEFAULTS: [&str; 2] = ["update", "diff"];
+/// Verbs that share flags with `create`, but keep the existing value when a flag is omitted.
+const VERBS_WITHOUT_DEFAULTS: [&str; 3] = ["update", "diff", "clone"];
 
 /// Adds the help texts. `-h` and `--help` are identical, and only `options` lists the global flags.
 pub(crate) fn with_help(command: Command) -> Command {

@@ -50,7 +50,7 @@ impl Context<'_> {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::manifest_output as manifests;
 #[doc(hidden)]

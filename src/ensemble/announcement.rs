@@ -265,7 +265,7 @@ impl ChangeGoal {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::Announcement as Change;
 #[doc(hidden)]

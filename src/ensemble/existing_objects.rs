@@ -82,7 +82,7 @@ pub struct RetainedDisk {
     pub restored: bool,
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::ConflictingObject as Stranger;
 #[doc(hidden)]

@@ -51,6 +51,6 @@ pub(crate) fn abridged(text: &str) -> String {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::format_member_counts as counted;

@@ -323,7 +323,7 @@ impl Ensemble {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::voter_count as size;
 

@@ -44,7 +44,7 @@ pub use server_mode::Mode;
 pub use version::Version;
 pub use zxid::Zxid;
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::address_drift as addresses;
 #[doc(hidden)]

@@ -283,7 +283,7 @@ impl Observed {
 #[cfg(test)]
 pub(crate) mod fixture;
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::ContainerExit as End;
 #[doc(hidden)]

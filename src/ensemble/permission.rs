@@ -120,7 +120,7 @@ fn split_subresource(resource: &str) -> (&str, &str) {
     resource.split_at(resource.find('/').unwrap_or(resource.len()))
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::Permission as Right;
 

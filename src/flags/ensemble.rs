@@ -37,7 +37,7 @@ pub struct EnsembleFlags {
     /// OpenShift, 1000 elsewhere]
     #[arg(long, value_name = "UID|none", value_parser = user, help_heading = "Pod options")]
     pub run_as_user: Option<User>,
-    /// What can be changed later, too.
+    /// The flags shared with `update`.
     #[command(flatten)]
     pub change: UpdateFlags,
 }
@@ -99,6 +99,6 @@ impl EnsembleFlags {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::UpdateFlags as Change;

@@ -56,7 +56,7 @@ impl ExitCodeFlags {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::ExitCodeFlags as Fails;
 

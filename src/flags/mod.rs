@@ -16,6 +16,6 @@ pub(crate) mod selector;
 pub(crate) mod unset;
 pub(crate) mod update;
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::dry_run as common;

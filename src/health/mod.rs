@@ -42,6 +42,6 @@ pub(crate) fn assess(seen: &Observed) -> Health {
     Health { summary, findings }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::evaluation as review;

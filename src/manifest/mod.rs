@@ -79,7 +79,7 @@ pub fn build(ensemble: &Ensemble) -> Objects {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::policies as guard;
 #[doc(hidden)]

@@ -284,6 +284,6 @@ pub(super) fn non_empty(map: BTreeMap<String, String>) -> Option<BTreeMap<String
     Some(map).filter(|map| !map.is_empty())
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::ServerParams as Role;

@@ -178,7 +178,7 @@ fn helper_container(server: Container, script: &str, env: &[(&str, &str)]) -> Co
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::FillParams as Filling;
 

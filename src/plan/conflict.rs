@@ -107,7 +107,7 @@ fn rule_for(mine: &ChangeGoal, theirs: &ChangeGoal, state: ChangeState) -> Resol
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::Resolution as Turn;
 #[doc(hidden)]

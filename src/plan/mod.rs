@@ -16,7 +16,7 @@ pub mod run_state;
 pub mod simulate;
 pub mod step;
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::conflict as turn;
 #[doc(hidden)]

@@ -365,7 +365,7 @@ pub(crate) fn unreachable_refusal(seen: &Observed) -> Option<Refusal> {
     silent.map(|it| Refusal::Unreachable(it.id))
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::RestoreState as Site;
 

@@ -116,6 +116,6 @@ pub(crate) const HEALTH_NEEDS: &[Need] = &[
     ),
 ];
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::IfDenied as Without;

@@ -59,6 +59,6 @@ impl VerbSpec {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::VerbSpec as Verb;

@@ -159,7 +159,7 @@ impl FromStr for Format {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::serialize as value;
 #[doc(hidden)]

@@ -68,7 +68,7 @@ pub struct CreateArgs {
     #[command(flatten)]
     desired: EnsembleFlags,
     /// Backup to take the data and settings from; flags override its settings. Also accepts
-    /// s3://BUCKET/KEY, a server's data directory, an archive of either, a snapshot, or - for
+    /// s3://BUCKET/KEY, a server's data directory, an archive of one, a snapshot, or - for
     /// standard input. Also requires the permissions of `restore`, and fails if the ensemble is
     /// already complete
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, conflicts_with_all = ["discard_data", "dry_run", "ephemeral", "no_wait", "with_identity"])]
@@ -190,7 +190,7 @@ pub(crate) async fn run(invocation: &Invocation<'_>, mut args: CreateArgs) -> Re
     converge(context, ensemble, options).await
 }
 
-/// How long to wait for the cluster, which is optional.
+/// How long a client dry run waits for existing settings before it prints the defaults.
 const CLUSTER_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Prints the manifests for `--dry-run=client`. If only a name is given and `reach` connects to a
@@ -232,6 +232,6 @@ pub async fn print(
     Ok(Exit::Success)
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use crate::workflow::create::discard_data as discard;

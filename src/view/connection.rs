@@ -121,7 +121,7 @@ impl View for Connection {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::client_formats as software;
 #[doc(hidden)]

@@ -20,7 +20,7 @@ pub mod version;
 /// The version of every view.
 pub const API_VERSION: &str = "kubectl-zk/v1";
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::exec as answers;
 #[doc(hidden)]

@@ -297,7 +297,7 @@ impl Connect<'_> {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::MembershipChange as Change;
 #[doc(hidden)]

@@ -22,7 +22,7 @@ pub mod message;
 pub mod session;
 pub mod snapshot;
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::jute as wire;
 #[doc(hidden)]

@@ -20,7 +20,7 @@ pub mod token_refresh;
 pub(crate) mod validate;
 pub mod warnings;
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::sender as send;
 #[doc(hidden)]

@@ -218,7 +218,7 @@ fn patch_params() -> PatchParams {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::Fence as Held;
 #[doc(hidden)]

@@ -329,6 +329,6 @@ fn metadata_diff(unapplied: CreateOnceObject, desired: &Ensemble) -> Option<Comp
     })
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::CompareMethod as By;

@@ -212,6 +212,6 @@ pub(super) fn owned_object<K: Resource<DynamicType = ()>>(object: &K, kind: Kind
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::OwnedObject as Thing;

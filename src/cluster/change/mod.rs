@@ -18,7 +18,7 @@ pub mod servers;
 pub(crate) mod service_addresses;
 pub mod update;
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::announcement as announce;
 #[doc(hidden)]

@@ -170,7 +170,7 @@ async fn with_deadline(
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::ReconfigError as Undone;
 

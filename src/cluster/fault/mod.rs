@@ -17,6 +17,7 @@ use std::time::Duration;
 use crate::cluster::fault::config_error::BadConfig;
 use crate::cluster::fault::forbidden::Denied;
 use crate::cluster::fault::plugin_error::BadCredentials;
+use crate::ensemble::observed::trouble::admission::is_refused_user;
 
 /// A failed API request.
 /// \n`Display` matches kubectl's `StandardErrorMessage`, without any `error: ` prefix.
@@ -149,6 +150,11 @@ impl Fault {
         matches!(self, Self::Forbidden(denied) if denied.message.contains("exceeded quota"))
     }
 
+    /// Whether an OpenShift security context constraint rejects the user id of a pod.
+    pub(crate) fn is_user_rejected(&self) -> bool {
+        is_refused_user(&self.to_string())
+    }
+
     /// Whether a claim cannot grow because its StorageClass lacks `allowVolumeExpansion`.
     pub(crate) fn is_resize_unsupported(&self) -> bool {
         matches!(self, Self::Forbidden(denied) if denied.message.contains("must support resize"))
@@ -270,6 +276,6 @@ fn in_parentheses(reason: &str) -> String {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::forbidden as denied;

@@ -278,6 +278,6 @@ pub(crate) fn time_of(event: &Event) -> Option<jiff::Timestamp> {
     last.or(event.event_time.as_ref().map(|time| time.0))
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use crate::cluster::observe::object_dump as documents;

@@ -301,6 +301,6 @@ fn missing_permissions(probes: &BTreeMap<String, Probe>) -> Vec<Permission> {
     sorted_unique(probes.values().filter_map(right))
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::poller as again;

@@ -210,6 +210,6 @@ fn record_probes(
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::Poller as Again;

@@ -298,6 +298,6 @@ fn retained_disk(claim: &PersistentVolumeClaim) -> RetainedDisk {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::network_policies as policies;

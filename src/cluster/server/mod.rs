@@ -16,7 +16,7 @@ pub(crate) mod tcp;
 pub(crate) mod tls;
 pub(crate) mod websocket_channels;
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::probe_options as asking;
 #[doc(hidden)]

@@ -45,6 +45,6 @@ pub enum Depth {
     Whole,
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::ProbeOptions as Asking;

@@ -44,7 +44,7 @@ impl ProbeTimeout {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::ProbeTimeout as Patience;
 

@@ -109,7 +109,7 @@ fn mebibytes(text: &str) -> Option<i128> {
     Some((i128::from(number.ok()?) * unit + MEBIBYTE - 1) / MEBIBYTE)
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::InvalidHeapFlag as Unfit;
 #[doc(hidden)]

@@ -104,7 +104,7 @@ fn may_complete_unattended(goal: &ChangeGoal, seen: &Observed) -> bool {
     goal.verb == Operation::Replace && goal.servers.iter().any(comes)
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::ChangeState as Stand;
 #[doc(hidden)]

@@ -113,7 +113,7 @@ impl Observed {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::EditScope as Part;
 #[doc(hidden)]

@@ -122,7 +122,7 @@ pub struct BusiestClient {
     pub limit: u64,
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::BusiestClient as Crowd;
 #[doc(hidden)]

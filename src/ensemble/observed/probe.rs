@@ -110,6 +110,6 @@ pub struct Monitor {
     pub digest_mismatches: Option<u64>,
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::ProbeResponse as Answer;

@@ -102,6 +102,6 @@ impl Observed {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::ManagedBy as Maker;

@@ -4,7 +4,7 @@ pub mod bootstrap;
 pub mod preconditions;
 pub mod scheduling;
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::bootstrap as founding;
 #[doc(hidden)]

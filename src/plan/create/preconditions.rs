@@ -316,7 +316,7 @@ fn check_disks(
     Err(Refusal::Unfinished { left, voters })
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::effective_ensemble as meant;
 

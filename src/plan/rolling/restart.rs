@@ -115,7 +115,7 @@ fn unmarked(roll: &Rollout<'_>) -> BTreeSet<ServerId> {
         .collect()
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::Targets as Whom;
 

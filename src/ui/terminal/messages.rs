@@ -33,7 +33,9 @@ pub(crate) fn error_chain(error: &dyn Error) -> String {
         if !told.contains(&text) {
             // Parentheses break up what would be a long chain of colons.
             let (before, after) = (told.matches(": ").count(), text.matches(": ").count());
-            told = if before > 0 && before + after > 1 {
+            told = if before > 1 && told.ends_with(')') {
+                format!("{told}; {text}")
+            } else if before > 0 && before + after > 1 {
                 format!("{told} ({text})")
             } else {
                 format!("{told}: {text}")

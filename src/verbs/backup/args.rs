@@ -123,8 +123,8 @@ pub(crate) enum BackupCommand {
     Show(ShowArgs),
     /// Compare a backup with another, or with an ensemble
     ///
-    /// Prints + for each new node, - for each one that is gone, and ~ for each one with other data or another ACL. Nodes
-    /// that end with their session are left out, and so is the member list. Exits with 1 if there is any difference.
+    /// Prints + for each added znode, - for each removed one, and ~ for each one with different data or a different ACL.
+    /// Ephemeral znodes and the member list are ignored. Exits with 1 if there is any difference.
     Diff {
         #[command(flatten)]
         before: SourceArgs,

@@ -18,6 +18,20 @@ use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::CreateMode;
 use crate::zookeeper::message::record::Acl;
 
+#[derive(Debug, thiserror::Error)]
+enum ChrootError {
+    #[error("the ACL of {0} does not let everyone create znodes (NoAuth)")]
+    Denied(String),
+    #[error("{0}")]
+    Other(String),
+}
+
+impl From<SessionError> for ChrootError {
+    fn from(error: SessionError) -> Self {
+        Self::Other(session::describe_session_error(error))
+    }
+}
+
 /// Creates the missing znodes. After a failure, those already created stay and a rerun continues.
 pub(crate) async fn create(
     context: &Context<'_>,
@@ -33,14 +47,20 @@ pub(crate) async fn create(
     };
     let chroot = &found.string.chroot;
     let path = chroot.path().unwrap_or("/");
-    let failed = |why: String| {
-        let status = format!("kubectl zk status {}", args.name);
-        let message = format!("cannot create the znode {path}: {why}");
-        if why.ends_with("(NoAuth)") {
-            let hint = "create it with a client that the ACL allows, or choose another --chroot";
-            return Error::new(Kind::Cluster, message).hint(hint);
-        }
-        Error::new(Kind::Cluster, message).hint(context.in_namespace(&status))
+    let failed = |why: ChrootError| {
+        let hint = match why {
+            ChrootError::Denied(_) => {
+                "create it with a client that the ACL allows, or choose another --chroot".to_owned()
+            }
+            ChrootError::Other(_) => {
+                context.in_namespace(&format!("kubectl zk status {}", args.name))
+            }
+        };
+        Error::new(
+            Kind::Cluster,
+            format!("cannot create the znode {path}: {why}"),
+        )
+        .hint(hint)
     };
     if path.starts_with("/zookeeper/") {
         context
@@ -60,7 +80,7 @@ pub(crate) async fn create(
 }
 
 /// A session with a serving server, preferably the leader.
-async fn connect(context: &Context<'_>, seen: &Observed) -> Result<ServerSession, String> {
+async fn connect(context: &Context<'_>, seen: &Observed) -> Result<ServerSession, ChrootError> {
     let leads = |mode| matches!(mode, Mode::Leader | Mode::Standalone);
     let mut serving: Vec<(bool, &Pod)> = seen
         .serving()
@@ -76,46 +96,35 @@ async fn connect(context: &Context<'_>, seen: &Observed) -> Result<ServerSession
             Err(why) => last = format!("pod {}: {why}", pod.name),
         }
     }
-    Err(last)
+    Err(ChrootError::Other(last))
 }
 
 /// Creates the missing znodes and reads the last one back. Returns the number created.
-async fn create_missing(session: &mut ServerSession, chroot: &Chroot) -> Result<usize, String> {
+async fn create_missing(
+    session: &mut ServerSession,
+    chroot: &Chroot,
+) -> Result<usize, ChrootError> {
     let mut made = 0;
-    sync(session).await?;
+    session.sync("/").await?;
     for node in chroot.nodes() {
         // On a create, the server checks the parent's ACL before it checks whether the znode
         // exists.
-        if session
-            .exists(node)
-            .await
-            .map_err(session::describe_session_error)?
-            .is_none()
-        {
+        if session.exists(node).await?.is_none() {
             made += usize::from(create_znode(session, node).await?);
         }
     }
-    sync(session).await?;
+    session.sync("/").await?;
     let path = chroot.path().unwrap_or("/");
-    match session
-        .exists(path)
-        .await
-        .map_err(session::describe_session_error)?
-    {
+    match session.exists(path).await? {
         Some(_) => Ok(made),
-        None => Err("it was created, but is gone again".to_owned()),
+        None => Err(ChrootError::Other(
+            "it was created, but is gone again".to_owned(),
+        )),
     }
 }
 
-async fn sync(session: &mut ServerSession) -> Result<(), String> {
-    session
-        .sync("/")
-        .await
-        .map_err(session::describe_session_error)
-}
-
 /// Returns false if the znode already exists.
-async fn create_znode(session: &mut ServerSession, node: &str) -> Result<bool, String> {
+async fn create_znode(session: &mut ServerSession, node: &str) -> Result<bool, ChrootError> {
     let acl = [Acl::world(Acl::ALL)];
     match session
         .create(node, &[], &acl, CreateMode::Persistent)
@@ -125,13 +134,11 @@ async fn create_znode(session: &mut ServerSession, node: &str) -> Result<bool, S
         Err(SessionError::Server(Code::NodeExists)) => Ok(false),
         Err(SessionError::Server(Code::NoAuth)) => {
             let above = &node[..node.rfind('/').unwrap_or(0).max(1)];
-            Err(format!(
-                "the ACL of {above} does not let everyone create znodes (NoAuth)"
-            ))
+            Err(ChrootError::Denied(above.to_owned()))
         }
-        Err(error) => Err(format!(
+        Err(error) => Err(ChrootError::Other(format!(
             "{node}: {}",
             session::describe_session_error(error)
-        )),
+        ))),
     }
 }

@@ -32,7 +32,7 @@ use crate::workflow::create::reserve_name::reserve;
 use crate::workflow::create::restore_checks::require_restored_uuid;
 use crate::workflow::create::resume::require_sealed_and_idle;
 
-mod admission;
+pub(super) mod admission;
 mod apply;
 pub mod discard_data;
 pub(crate) mod options;

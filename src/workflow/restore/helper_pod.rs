@@ -27,7 +27,6 @@ use crate::engine::lease::preempted_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
-use crate::ensemble::observed::trouble::admission::is_refused_user;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::restore;
@@ -203,7 +202,7 @@ impl<'a> DiskHelper<'a> {
         };
         self.created.replace(made.as_ref().ok().cloned());
         made.map_err(|fault| {
-            if is_refused_user(&fault.to_string()) {
+            if fault.is_user_rejected() {
                 let hint =
                     "to let OpenShift choose the user, use create --from or clone with --run-as-user none";
                 Error::from(fault).hint(hint)

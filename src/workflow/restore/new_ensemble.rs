@@ -23,8 +23,11 @@ use crate::plan::create::preconditions::object_conflict;
 use crate::plan::restore::sizing::Setting;
 use crate::plan::restore::step::RestoreStep;
 use crate::ui::Format;
+use crate::workflow::create::admission::check_admission;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
+use crate::workflow::create::permissions::CREATE_NEEDS;
+use crate::workflow::restore::preflight::require_permissions;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::workflow::restore::requirements;
 use crate::workflow::restore::requirements::ExplicitSettings;
@@ -144,7 +147,14 @@ pub(crate) async fn create(
         must_exist: false,
         ..CreateOptions::for_resume(Some(uuid), report.status_format(), timeout)
     };
-    if !report.is_dry_run() {
+    if report.is_dry_run() {
+        require_permissions(context, &ensemble, &[CREATE_NEEDS], "clone").await?;
+        let objects = context
+            .cluster
+            .preflight(name, |_| ensemble.clone())
+            .await?;
+        Box::pin(check_admission(context, &objects)).await?;
+    } else {
         Box::pin(converge(context, ensemble, options)).await?;
     }
     report.record([RestoreStep::StartWithNewData]);

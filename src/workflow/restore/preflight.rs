@@ -82,36 +82,8 @@ pub(super) async fn check_can_finish(
     folder: &Path,
 ) -> Result<(), Error> {
     tempfile::tempfile_in(folder).map_err(|why| write_error(folder, why))?;
-    let is_needed = |it: &Need| {
-        it.without == IfDenied::Fails
-            && (it.resource != NETWORK_POLICIES || ensemble.network_policy)
-    };
-    for need in [RESTORE_NEEDS, CREATE_NEEDS, IN_PLACE_NEEDS]
-        .into_iter()
-        .flatten()
-        .filter(|it| is_needed(it))
-    {
-        let on = need.group_and_resource();
-        if !context
-            .cluster
-            .may(
-                need.right,
-                on,
-                first_resource_name(&ensemble.name, need.right, on),
-            )
-            .await?
-        {
-            let role = context.in_namespace("kubectl zk rbac create restore update delete");
-            let error = Error::new(
-                Kind::Refused,
-                format!(
-                    "nothing was changed; this right is missing: {}",
-                    need.rule()
-                ),
-            );
-            return Err(error.hint(format!("this Role has all that it takes: {role}")));
-        }
-    }
+    let needs = [RESTORE_NEEDS, CREATE_NEEDS, IN_PLACE_NEEDS];
+    require_permissions(context, ensemble, &needs, "create restore update delete").await?;
     Box::pin(check_can_start(context, ensemble)).await
 }
 
@@ -294,4 +266,52 @@ pub(super) fn warn(context: &Context<'_>, seen: &Observed, action: &str, consequ
         "this {action} the data of ensemble {} in namespace {}, context {}:\n{consequences}",
         seen.name, seen.namespace, context.cluster.context
     ));
+}
+
+/// Fails if a permission is missing. `verbs` are those whose Role grants all of them.
+pub(super) async fn require_permissions(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+    needs: &[&[Need]],
+    verbs: &str,
+) -> Result<(), Error> {
+    let is_needed = |it: &Need| {
+        it.without == IfDenied::Fails
+            && (it.resource != NETWORK_POLICIES || ensemble.network_policy)
+    };
+    for need in needs.iter().copied().flatten().filter(|it| is_needed(it)) {
+        let on = need.group_and_resource();
+        if !context
+            .cluster
+            .may(
+                need.right,
+                on,
+                first_resource_name(&ensemble.name, need.right, on),
+            )
+            .await?
+        {
+            let role = context.in_namespace(&format!("kubectl zk rbac {verbs}"));
+            let error = Error::new(
+                Kind::Refused,
+                format!(
+                    "nothing was changed; this right is missing: {}",
+                    need.rule()
+                ),
+            );
+            return Err(error.hint(format!("this Role has all that it takes: {role}")));
+        }
+    }
+    Ok(())
+}
+
+/// Checks for a dry run that the user may fill a new disk, and that its helper pod is admitted.
+pub(super) async fn check_can_fill(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+) -> Result<(), Error> {
+    require_permissions(context, ensemble, &[RESTORE_NEEDS], "restore").await?;
+    match context.cluster.admit(restore::swap_pod(ensemble, "")).await {
+        Err(fault) if !fault.is_already_exists() => Err(fault.into()),
+        _ => Ok(()),
+    }
 }

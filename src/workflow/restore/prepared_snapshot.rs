@@ -31,6 +31,7 @@ use crate::workflow::restore::helper_pod::DiskHelper;
 use crate::workflow::restore::helper_pod::Ownership;
 use crate::workflow::restore::helper_pod::claim_lost_error;
 use crate::workflow::restore::helper_pod::with_rerun_hint;
+use crate::workflow::restore::preflight::check_can_fill;
 use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::restore::volume_claim::prepare_claim;
 use crate::workflow::restore::volume_claim::require_name_free;
@@ -157,6 +158,7 @@ impl PreparedSnapshot {
         let claim = prepare_claim(&helper, &uuid, report.is_dry_run()).await?;
         report.record([RestoreStep::CreateDisk]);
         if report.is_dry_run() {
+            Box::pin(check_can_fill(context, ensemble)).await?;
             report.record([RestoreStep::WriteData]);
             return Ok(uuid);
         }

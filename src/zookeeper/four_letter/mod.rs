@@ -67,7 +67,7 @@ pub(crate) fn json_schema(word: Word, generator: &mut SchemaGenerator) -> Schema
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::line_parser as lines;
 #[doc(hidden)]

@@ -62,7 +62,7 @@ where
     query_until(stream, word, deadline, |_| false).await
 }
 
-/// Also stops reading when `done` accepts the bytes received so far.
+/// Like `query_word`, but also stops when `done` accepts the bytes received so far.
 pub(crate) async fn query_until<S>(
     mut stream: S,
     word: Word,
@@ -177,7 +177,7 @@ fn classify_io_error(error: &io::Error) -> QueryError {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::QueryError as Silence;
 #[doc(hidden)]

@@ -29,7 +29,7 @@ pub mod tree_records;
 pub mod txn_log;
 pub mod znode;
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::file_format as file;
 #[doc(hidden)]

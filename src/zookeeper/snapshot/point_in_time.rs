@@ -171,7 +171,7 @@ fn for_each_znode(
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::SnapshotSummary as Exact;
 #[doc(hidden)]

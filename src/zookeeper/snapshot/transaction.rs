@@ -212,7 +212,7 @@ fn decode_ephemerals(decoder: &mut Decoder<'_>) -> Result<Option<Vec<String>>, M
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::TxnOp as Change;
 

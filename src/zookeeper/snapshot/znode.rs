@@ -160,7 +160,7 @@ impl StoredZnode {
     }
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::StatPersisted as Persisted;
 #[doc(hidden)]

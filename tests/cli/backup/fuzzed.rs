@@ -10,7 +10,7 @@ use crate::backup::samples::Scratch;
 
 /// A target that refused everything would never reach the code behind the checksums.
 #[test]
-fn the_target_accepts_real_files() {
+fn the_target_reads_real_files_to_their_end() {
     let disk = Scratch::new(DISK, "true");
     input::read("archive", &fs::read(DISK).unwrap()).unwrap();
     let snapshot = fs::read(disk.path("in/version-2/snapshot.0")).unwrap();

@@ -109,7 +109,7 @@ async fn a_node_that_is_on_its_way_is_waited_for() {
     server 1: follower
     server 2: pending: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (a node is being prepared for it)
     server 3: follower
-    error: ensemble zk has no verified quorum yet: no server leads; server 2: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (a node is being prepared for it) (timed out after 20s)
+    error: ensemble zk has no verified quorum yet: no server leads; server 2: its pod cannot be scheduled: 0/3 nodes are available: 3 Insufficient memory (a node is being prepared for it); timed out after 20s
     hint: kubectl zk status zk -n default
     hint: run the same command again to keep waiting
     ");

@@ -136,3 +136,18 @@ async fn subtree() {
     ");
     assert_eq!(predict_and_run(&world, &command, "").await, "");
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_dry_run_fails_where_the_real_run_would() {
+    for permission in [
+        "create pods",
+        "patch persistentvolumeclaims",
+        "create services",
+    ] {
+        let world = original().await;
+        world.api.deny(permission);
+        let refused = world.zk("clone zk new --dry-run").await;
+        assert!(refused.failed().stderr.contains(permission), "{refused}");
+        assert_eq!(refused.stdout, "");
+    }
+}

@@ -46,7 +46,7 @@ pub struct AppliedObject {
     pub change: ApplyResult,
 }
 
-// Released names.
+// Former public names, kept for compatibility.
 #[doc(hidden)]
 pub use self::AppliedObject as Made;
 #[doc(hidden)]

@@ -1,4 +1,5 @@
-//! Classifies errors from Kubernetes, container runtimes and registries as transient or permanent.
+//! Recognises the error messages of Kubernetes, container runtimes and registries, and which of
+//! them are transient.
 
 /// Timeouts, throttling, conflicts and server errors, in lower case.
 const TRANSIENT: [&str; 21] = [
