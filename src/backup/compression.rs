@@ -14,9 +14,9 @@ use flate2::bufread::GzDecoder;
 use flate2::write::GzEncoder;
 use lzma_rust2::XzReader;
 
-use crate::backup::error::ReadError;
-use crate::backup::format;
-use crate::backup::format::Format;
+use crate::backup::format_detection;
+use crate::backup::format_detection::Format;
+use crate::backup::read_error::ReadError;
 use crate::backup::snappy::SnappyDecoder;
 
 /// A file may be compressed again on its way, by a web server for example.
@@ -102,7 +102,7 @@ pub(crate) fn decompress<'a>(
 ) -> Result<(Format, Box<dyn Read + 'a>), ReadError> {
     let mut content: Box<dyn Read + 'a> = Box::new(input);
     for _ in 0..=MAX_LAYERS {
-        let head = format::head(&mut content)?;
+        let head = format_detection::head(&mut content)?;
         let format = Format::of(&head);
         let input = BufReader::with_capacity(64 << 10, Cursor::new(head).chain(content));
         let decoder: Box<dyn Read + 'a> = match format {

@@ -6,14 +6,14 @@ use std::io;
 use std::io::Read;
 use std::io::Write as _;
 
-use crate::backup::archive;
-use crate::backup::archive::Backup;
+use crate::backup::archive_writer;
+use crate::backup::archive_writer::Backup;
 use crate::backup::container::Container;
-use crate::backup::container::entry::Entry;
-use crate::backup::error::ReadError;
-use crate::backup::flaw::Flaw;
-use crate::backup::format::Format;
-use crate::backup::layout::DataDir;
+use crate::backup::container::file_listing::Entry;
+use crate::backup::format_detection::Format;
+use crate::backup::incomplete_data::Flaw;
+use crate::backup::layout_detection::DataDir;
+use crate::backup::read_error::ReadError;
 use crate::backup::stray_files;
 use crate::backup::temp_file::TempFile;
 use crate::backup::txn_logs::Continuity;
@@ -67,7 +67,7 @@ pub(super) fn load(
         .filter(|zxid| base.zxid < *zxid);
     let continuity = logs.continuity(newer.collect())?;
     let folder = std::env::temp_dir();
-    let mut backup = archive::replay(
+    let mut backup = archive_writer::replay(
         Source::of_file(name),
         &mut base.tree,
         &logs,

@@ -12,20 +12,20 @@ use std::path::PathBuf;
 use jiff::Timestamp;
 use tempfile::NamedTempFile;
 
-use crate::backup::archive;
-use crate::backup::archive::Backup;
-use crate::backup::bucket;
+use crate::backup::archive_writer;
+use crate::backup::archive_writer::Backup;
+use crate::backup::bucket_errors;
 use crate::backup::compression::Compression;
 use crate::backup::file_name;
 use crate::backup::manifest::Manifest;
 use crate::cluster::bucket::Bucket;
-use crate::cluster::bucket::address::Address;
+use crate::cluster::bucket::s3_url::Address;
 use crate::engine::output_file;
 use crate::engine::output_file::OutputKind;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::backup::S3EndpointFlags;
-use crate::flags::file::write_error;
+use crate::flags::file_argument::write_error;
 use crate::poll::signal;
 use crate::ui::Progress;
 use crate::ui::Ui;
@@ -83,7 +83,7 @@ impl<'a> BackupDestination<'a> {
         now: Timestamp,
     ) -> Result<Self, Error> {
         let named = options.path.as_path();
-        let address = bucket::parse_address(named)?;
+        let address = bucket_errors::parse_address(named)?;
         let is_folder = address
             .as_ref()
             .map_or_else(|| output_file::is_folder(named), |it| it.is_folder);
@@ -207,7 +207,9 @@ impl<'a> BackupDestination<'a> {
     }
 
     fn existing(&self) -> Option<Manifest> {
-        File::open(&self.path).ok().and_then(archive::read_manifest)
+        File::open(&self.path)
+            .ok()
+            .and_then(archive_writer::read_manifest)
     }
 
     async fn pack(
@@ -218,7 +220,7 @@ impl<'a> BackupDestination<'a> {
     ) -> Result<(), Error> {
         let time = now.as_second().unsigned_abs();
         tokio::select! {
-            done = archive::write(to, time, backup, self.compression) => done.map(drop).map_err(|it| self.write_error(it)),
+            done = archive_writer::write(to, time, backup, self.compression) => done.map(drop).map_err(|it| self.write_error(it)),
             ended = signal() => Err(ended.into()),
         }
     }
@@ -230,13 +232,13 @@ impl<'a> BackupDestination<'a> {
         mut file: File,
         made: &Manifest,
     ) -> Result<Option<u64>, Error> {
-        let failed = |why| bucket::to_error("write", to, why);
+        let failed = |why| bucket_errors::to_error("write", to, why);
         if !made.is_good() {
             let begins = bucket
-                .read_prefix(&to.key, archive::MANIFEST_PREFIX_SIZE)
+                .read_prefix(&to.key, archive_writer::MANIFEST_PREFIX_SIZE)
                 .await;
             let existing = begins.map_err(failed)?;
-            if existing.is_some_and(|it| !may_replace(made, archive::read_manifest(&*it))) {
+            if existing.is_some_and(|it| !may_replace(made, archive_writer::read_manifest(&*it))) {
                 return Ok(None);
             }
         }
@@ -286,7 +288,7 @@ async fn bucket_sink(
     name: Option<String>,
     options: &DestinationOptions,
 ) -> Result<(PathBuf, Sink), Error> {
-    let bucket = Box::new(Box::pin(bucket::open(&named, &options.endpoint)).await?);
+    let bucket = Box::new(Box::pin(bucket_errors::open(&named, &options.endpoint)).await?);
     let file = name.map_or_else(|| named.clone(), |it| named.join(&it));
     Ok((
         file.to_string().into(),

@@ -9,9 +9,9 @@ use serde::Deserialize;
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::backup::container::entry::MAX_MANIFEST;
-use crate::backup::error::ReadError;
-use crate::backup::flaw::Flaw;
+use crate::backup::container::file_listing::MAX_MANIFEST;
+use crate::backup::incomplete_data::Flaw;
+use crate::backup::read_error::ReadError;
 use crate::ensemble::formatting::hex;
 use crate::ui::format::serialize;
 use crate::view::API_VERSION;

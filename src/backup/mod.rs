@@ -3,23 +3,23 @@
 //! Every verb reads data through `reader`. It opens a `source` as a `container` of files, lets `layout` decide what those files
 //! are, and reads them as a backup (`manifest`) or as a server's data directory (`data_dir`).
 
-pub(crate) mod archive;
-pub(crate) mod bucket;
+pub(crate) mod archive_writer;
+pub(crate) mod bucket_errors;
 pub(crate) mod capture;
 pub(crate) mod checksum;
 pub(crate) mod compression;
 mod container;
 mod data_dir;
 pub(crate) mod destination;
-pub(crate) mod error;
 pub(crate) mod file_name;
-pub(crate) mod flaw;
-pub(crate) mod format;
-mod layout;
+pub(crate) mod format_detection;
+pub(crate) mod incomplete_data;
+pub(crate) mod input_source;
+mod layout_detection;
 pub(crate) mod manifest;
+pub(crate) mod read_error;
 pub(crate) mod reader;
 mod snappy;
-pub(crate) mod source;
 mod stray_files;
 pub(crate) mod temp_file;
 mod txn_logs;

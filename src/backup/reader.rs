@@ -4,24 +4,24 @@ use std::io;
 use std::io::Read;
 use std::path::Path;
 
-use crate::backup::archive;
-use crate::backup::archive::Backup;
+use crate::backup::archive_writer;
+use crate::backup::archive_writer::Backup;
 use crate::backup::checksum::Sha256Stream;
 use crate::backup::container::Container;
-use crate::backup::container::entry::Entry;
-use crate::backup::container::entry::Listing;
+use crate::backup::container::file_listing::Entry;
+use crate::backup::container::file_listing::Listing;
 use crate::backup::data_dir;
 use crate::backup::data_dir::Diagnosis;
-use crate::backup::error::ReadError;
-use crate::backup::flaw;
-use crate::backup::flaw::Flaw;
-use crate::backup::format::Format;
-use crate::backup::layout::Layout;
+use crate::backup::format_detection::Format;
+use crate::backup::incomplete_data;
+use crate::backup::incomplete_data::Flaw;
+use crate::backup::input_source::BackupSource;
+use crate::backup::input_source::spool;
+use crate::backup::layout_detection::Layout;
 use crate::backup::manifest;
 use crate::backup::manifest::Manifest;
 use crate::backup::manifest::Tally;
-use crate::backup::source::BackupSource;
-use crate::backup::source::spool;
+use crate::backup::read_error::ReadError;
 use crate::ensemble::formatting::abridged;
 use crate::error::Error;
 use crate::error::Kind;
@@ -235,7 +235,7 @@ impl<'a> Dataset<'a> {
             zxid: summary.zxid,
             ..TransactionTail::default()
         };
-        let mut backup = archive::replay(source, &mut tree, &since, None, folder)?;
+        let mut backup = archive_writer::replay(source, &mut tree, &since, None, folder)?;
         backup.manifest.exact = !summary.is_fuzzy && summary.digest.is_some();
         backup.manifest.verified = if summary.diagnosis.flaws.is_empty() {
             self.manifest.as_ref().and_then(|it| it.verified)
@@ -272,8 +272,12 @@ impl Summary {
             [Flaw::Replicas(..)] => "may be damaged",
             _ => "may lack data",
         };
-        let text = format!("{} {verdict}: {}", self.name, flaw::describe(flaws));
-        Err(Error::new(Kind::Refused, text).hint(flaw::remedy(flaws)))
+        let text = format!(
+            "{} {verdict}: {}",
+            self.name,
+            incomplete_data::describe(flaws)
+        );
+        Err(Error::new(Kind::Refused, text).hint(incomplete_data::remedy(flaws)))
     }
 
     /// Prints the warnings, and one more if the tree may lack data.

@@ -6,7 +6,7 @@ use std::io::BufRead;
 use std::io::Cursor;
 use std::io::Read;
 
-use crate::backup::format::SNAPPY;
+use crate::backup::format_detection::SNAPPY;
 
 /// snappy-java writes blocks of 32 KiB.
 const MAX_BLOCK: usize = 16 << 20;

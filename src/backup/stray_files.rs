@@ -5,15 +5,15 @@ use std::io::BufReader;
 use std::io::Read as _;
 
 use crate::backup::container::Container;
-use crate::backup::container::entry::DATA_FOLDERS;
-use crate::backup::container::entry::Entry;
-use crate::backup::container::entry::Location;
-use crate::backup::container::entry::MAX_LOG;
-use crate::backup::container::entry::Role;
-use crate::backup::error::ReadError;
-use crate::backup::flaw::Flaw;
-use crate::backup::format::Format;
-use crate::backup::layout::DataDir;
+use crate::backup::container::file_listing::DATA_FOLDERS;
+use crate::backup::container::file_listing::Entry;
+use crate::backup::container::file_listing::Location;
+use crate::backup::container::file_listing::MAX_LOG;
+use crate::backup::container::file_listing::Role;
+use crate::backup::format_detection::Format;
+use crate::backup::incomplete_data::Flaw;
+use crate::backup::layout_detection::DataDir;
+use crate::backup::read_error::ReadError;
 use crate::zookeeper::snapshot::txn_log;
 
 /// `last` is the last transaction that was read.

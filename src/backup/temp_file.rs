@@ -7,7 +7,7 @@ use std::io::Write;
 use std::path::Path;
 use std::path::PathBuf;
 
-use crate::backup::error::ReadError;
+use crate::backup::read_error::ReadError;
 
 pub(crate) struct TempFile {
     file: File,

@@ -13,10 +13,10 @@ use std::io::Write as _;
 use std::ops::Range;
 
 use crate::backup::container::Container;
-use crate::backup::container::entry::Entry;
-use crate::backup::container::entry::MAX_LOG;
-use crate::backup::error::ReadError;
-use crate::backup::flaw::Flaw;
+use crate::backup::container::file_listing::Entry;
+use crate::backup::container::file_listing::MAX_LOG;
+use crate::backup::incomplete_data::Flaw;
+use crate::backup::read_error::ReadError;
 use crate::backup::temp_file::TempFile;
 use crate::ui::format::units::size;
 use crate::zookeeper::snapshot::point_in_time::History;

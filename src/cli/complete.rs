@@ -5,9 +5,9 @@
 //! whether to offer files too. Completion never fails, never takes longer than [`DEADLINE`], and
 //! never writes to stderr, which would garble the user's prompt.
 
-pub(crate) mod candidates;
+pub(crate) mod cluster_lookups;
 mod cursor;
-mod values;
+mod flag_values;
 
 use std::ffi::OsString;
 use std::path::Path;
@@ -21,11 +21,11 @@ use clap::CommandFactory as _;
 use clap::FromArgMatches as _;
 
 use crate::cli::arguments::Cli;
-use crate::cli::complete::candidates::Candidate;
-use crate::cli::complete::candidates::CandidateKind;
+use crate::cli::complete::cluster_lookups::Candidate;
+use crate::cli::complete::cluster_lookups::CandidateKind;
 use crate::cli::complete::cursor::PartialLine;
 use crate::cli::complete::cursor::Position;
-use crate::cli::complete::values::ValueSource;
+use crate::cli::complete::flag_values::ValueSource;
 use crate::cli::global_flags::Globals;
 use crate::cli::global_flags::normalize_bool_flags;
 use crate::cli::help::brief;
@@ -34,7 +34,7 @@ use crate::cluster::Cluster;
 use crate::cluster::Connection;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::flags::parse::any_ensemble;
+use crate::flags::value_parsers::any_ensemble;
 use crate::ui::Ui;
 use crate::ui::UiOptions;
 use crate::ui::terminal::escape;
@@ -129,7 +129,7 @@ impl CompletionRequest {
                 prefix,
             } => {
                 let again = typed.value(arg.get_id().as_str()).is_some();
-                let existing = match values::source_for(typed.command.get_name(), arg, again) {
+                let existing = match flag_values::source_for(typed.command.get_name(), arg, again) {
                     ValueSource::Files => return (Vec::new(), FILES),
                     ValueSource::Directories => return (Vec::new(), DIRECTORIES),
                     ValueSource::Fixed(candidates) => candidates,
@@ -158,7 +158,7 @@ async fn look_up(
     };
     let name = typed.value("name");
     let name = name.and_then(|name| any_ensemble(name).ok());
-    let asked = candidates::fetch(wanted, name, connection, reach);
+    let asked = cluster_lookups::fetch(wanted, name, connection, reach);
     // Boxed because the connection future is large.
     tokio::time::timeout(DEADLINE, Box::pin(asked))
         .await

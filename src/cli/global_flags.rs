@@ -7,8 +7,8 @@ use std::time::Duration;
 use clap::Args;
 
 use crate::cluster::Connection;
-use crate::flags::parse::namespace;
-use crate::flags::parse::probe_timeout;
+use crate::flags::value_parsers::namespace;
+use crate::flags::value_parsers::probe_timeout;
 use crate::ui::ColorChoice;
 
 /// kubectl's boolean flags, which accept an optional `=true` or `=false`.
@@ -200,5 +200,5 @@ fn request_timeout(text: &str) -> Result<Duration, String> {
     if let Ok(seconds) = text.parse() {
         return Ok(Duration::from_secs(seconds));
     }
-    crate::flags::parse::duration(text)
+    crate::flags::value_parsers::duration(text)
 }

@@ -40,7 +40,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use crate::cluster::server::multiplexing::Multiplexing;
+use crate::cluster::server::multiplexing_support::Multiplexing;
 use crate::cluster::server::probe_options::ProbeOptions;
 
 /// A statically typed, namespaced Kubernetes resource.

@@ -2,8 +2,8 @@
 
 use crate::engine::Context;
 use crate::ensemble::Ensemble;
-use crate::ensemble::intent::defaults;
-use crate::ensemble::intent::defaults::OmittedFlags;
+use crate::ensemble::intent::default_image_and_user;
+use crate::ensemble::intent::default_image_and_user::OmittedFlags;
 use crate::ensemble::observed::Intent;
 use crate::error::Error;
 
@@ -20,7 +20,7 @@ pub(crate) async fn with_cluster_defaults(
         return Ok(ensemble);
     }
     match context.cluster.assigns_user_ids().await {
-        Ok(is_assigned) => ensemble.placement.run_as_user = defaults::user(&ensemble, is_assigned),
+        Ok(is_assigned) => ensemble.placement.run_as_user = default_image_and_user::user(&ensemble, is_assigned),
         Err(fault) if fault.is_forbidden() => context.ui.warning(
             "API discovery is forbidden, so it is unknown whether this is OpenShift: if it is, create the ensemble with --run-as-user none",
         ),

@@ -19,7 +19,7 @@ use crate::cluster::server::admin_report::properties;
 use crate::cluster::server::admin_report::report;
 use crate::cluster::server::admin_report::running_max_buffer;
 use crate::engine::Context;
-use crate::engine::session::open_any_session;
+use crate::engine::client_session::open_any_session;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;

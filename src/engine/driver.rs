@@ -2,7 +2,7 @@
 //! for each wait. `control_loop` is the part that a restore shares.
 
 pub(crate) mod control_loop;
-mod endpoints;
+mod endpoint_removal;
 mod observation;
 mod state;
 
@@ -22,6 +22,7 @@ use crate::engine::driver::control_loop::reconcile;
 use crate::engine::driver::observation::DriverPoller;
 use crate::engine::driver::state::DriverState;
 use crate::engine::driver::state::show_wait_reason;
+use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::executor::StepOptions;
 use crate::engine::executor::StepOutcome;
 use crate::engine::executor::perform;
@@ -32,7 +33,6 @@ use crate::engine::quorum_wait::stage_fingerprint;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::RUN_AGAIN;
 use crate::engine::refusal_hints::refusal_error;
-use crate::engine::target::missing_permissions_hint;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -339,7 +339,7 @@ impl<N: Fn(&Observed, &Run) -> Next> Reconciler for EnsembleReconciler<'_, N> {
         match &outcome {
             StepOutcome::Done => {
                 state.borrow_mut().record_step(step.clone());
-                let warning = endpoints::remove(drive.context, &seen, &step).await;
+                let warning = endpoint_removal::remove(drive.context, &seen, &step).await;
                 if let Some(warning) = warning.filter(|_| !state.borrow().warned_of_endpoints) {
                     state.borrow_mut().warned_of_endpoints = true;
                     drive.context.ui.warning(&warning);

@@ -13,12 +13,12 @@ use crate::cluster::change::announcement::FenceScope;
 use crate::cluster::change::intent::Written;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::identity;
-use crate::engine::identity::change_id;
+use crate::engine::ensemble_lookup::deleted_error;
+use crate::engine::id_generation;
+use crate::engine::id_generation::change_id;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::refusal_error;
-use crate::engine::retry::LastTransientFault;
-use crate::engine::target::deleted_error;
+use crate::engine::transient_faults::LastTransientFault;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
@@ -167,7 +167,7 @@ pub(crate) async fn announcement_for(
         });
     }
     Ok(Announcement {
-        id: identity::change_id()?,
+        id: id_generation::change_id()?,
         aim: goal.clone(),
         since: now,
         seen: now,

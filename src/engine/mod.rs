@@ -1,14 +1,15 @@
 //! Logic shared by the verbs: finding the target ensemble, acquiring the change lease, driving a
 //! plan, and waiting for a quorum.
 
+pub(crate) mod client_session;
 pub(crate) mod cluster_defaults;
 pub(crate) mod diagnostics;
 pub(crate) mod driver;
+pub(crate) mod ensemble_lookup;
 pub(crate) mod executor;
 pub(crate) mod four_letter;
-pub(crate) mod identity;
+pub(crate) mod id_generation;
 pub(crate) mod invocation;
-pub(crate) mod label_check;
 pub(crate) mod lease;
 pub mod manifest_output;
 pub(crate) mod observe;
@@ -16,14 +17,13 @@ pub(crate) mod output_file;
 pub(crate) mod plan_output;
 pub mod quorum_wait;
 pub(crate) mod refusal_hints;
-pub(crate) mod retry;
-pub(crate) mod rolling_restart;
+pub(crate) mod relabelled_error;
+pub(crate) mod rolling_flags;
 pub(crate) mod server_log;
 pub(crate) mod service_address;
-pub(crate) mod session;
 pub(crate) mod startup_failure;
-pub(crate) mod target;
-pub(crate) mod unmanaged;
+pub(crate) mod transient_faults;
+pub(crate) mod unmanaged_error;
 
 use crate::cluster::Cluster;
 use crate::ui::Ui;

@@ -6,14 +6,14 @@ use std::slice;
 use futures::future::OptionFuture;
 use futures::join;
 
-use crate::cluster::observe::identity::UneditedIdentities;
+use crate::cluster::observe::identity_secret::UneditedIdentities;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::Depth as ProbeDepth;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::diagnostics::add_diagnostics;
 use crate::engine::diagnostics::add_volume_usage;
-use crate::engine::target::not_found;
+use crate::engine::ensemble_lookup::not_found;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;

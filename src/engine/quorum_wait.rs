@@ -13,6 +13,8 @@ use crate::cluster::observe::poller::Decided;
 use crate::cluster::observe::poller::Poller;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
+use crate::engine::ensemble_lookup::deleted_error;
+use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::four_letter::STARTUP_PROBE_TIMEOUT;
 use crate::engine::four_letter::require_probe_permission;
 use crate::engine::lease::ChangeLease;
@@ -20,20 +22,18 @@ use crate::engine::lease::preempted_error;
 use crate::engine::startup_failure::explain_wait_error;
 use crate::engine::startup_failure::startup_error;
 use crate::engine::startup_failure::wait_reason;
-use crate::engine::target::deleted_error;
-use crate::engine::target::missing_permissions_hint;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Fact;
-use crate::ensemble::observed::lifecycle::Stage;
 use crate::ensemble::observed::quorum;
+use crate::ensemble::observed::server_stage::Stage;
 use crate::error::Error;
-use crate::plan::create::bootstrap;
-use crate::plan::create::bootstrap::Next;
-use crate::plan::create::bootstrap::Waiting;
+use crate::plan::create::await_quorum;
+use crate::plan::create::await_quorum::Next;
+use crate::plan::create::await_quorum::Waiting;
 use crate::poll;
 use crate::poll::Pace;
 use crate::ui::Line;
@@ -66,7 +66,7 @@ pub(crate) async fn wait(
     let decide = |seen: &Observed| {
         let mut waiting = waiting.borrow_mut();
         waiting.waited = i64::try_from(began.elapsed().as_secs()).unwrap_or(i64::MAX);
-        bootstrap::next(seen, &waiting)
+        await_quorum::next(seen, &waiting)
     };
     let step = || async {
         let waits = |next: &Next| matches!(next, Next::Wait(_));

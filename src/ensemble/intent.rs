@@ -1,7 +1,7 @@
 //! The intent: the validated desired state of an ensemble. It is the only input of `manifest`, and
 //! is stored as `ensemble.json` in the ensemble's ConfigMap.
 
-pub(crate) mod defaults;
+pub(crate) mod default_image_and_user;
 pub(crate) mod harmful_settings;
 pub mod heap;
 pub mod image;

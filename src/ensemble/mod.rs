@@ -26,7 +26,7 @@ pub(crate) mod text_input;
 pub mod version;
 pub mod zxid;
 
-pub(crate) use crate::ensemble::observed::peer_service::PeerService;
+pub(crate) use crate::ensemble::observed::manual_peer_service::PeerService;
 pub(crate) use chroot::Chroot;
 pub use connect_string::Address;
 pub(crate) use connect_string::ConnectString;

@@ -3,17 +3,17 @@
 
 pub mod backup_schedule;
 pub mod change_state;
-pub(crate) mod disks;
+pub(crate) mod disk_rescue;
 pub mod drift;
 pub(crate) mod external_members;
-pub(crate) mod fact;
 pub mod identity;
 pub mod inspection;
-pub mod lifecycle;
-pub(crate) mod peer_service;
+pub(crate) mod known_or_hidden;
+pub(crate) mod manual_peer_service;
 mod pod;
 pub mod probe;
 pub mod quorum;
+pub mod server_stage;
 pub mod service_routing;
 pub mod third_party;
 pub mod tls;
@@ -30,16 +30,16 @@ use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::LastBackup;
-pub(crate) use crate::ensemble::observed::disks::Claim;
+pub(crate) use crate::ensemble::observed::disk_rescue::Claim;
 pub use crate::ensemble::observed::drift::EditScope;
 pub(crate) use crate::ensemble::observed::drift::ExternalEdit;
 pub(crate) use crate::ensemble::observed::drift::Relabelled;
 pub(crate) use crate::ensemble::observed::drift::StrayPod;
-pub(crate) use crate::ensemble::observed::fact::Fact;
 use crate::ensemble::observed::identity::Identity;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Volumes;
 use crate::ensemble::observed::inspection::Znodes;
+pub(crate) use crate::ensemble::observed::known_or_hidden::Fact;
 pub use crate::ensemble::observed::pod::ContainerExit;
 pub use crate::ensemble::observed::pod::FailingContainer;
 pub use crate::ensemble::observed::pod::Pod;
@@ -299,9 +299,9 @@ pub use self::change_state as standing;
 #[doc(hidden)]
 pub use self::drift as foreign;
 #[doc(hidden)]
-pub use self::lifecycle as stage;
-#[doc(hidden)]
 pub use self::probe as answer;
+#[doc(hidden)]
+pub use self::server_stage as stage;
 #[doc(hidden)]
 pub use self::service_routing as route;
 #[doc(hidden)]

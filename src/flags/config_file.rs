@@ -8,7 +8,7 @@ use crate::ensemble::intent::setting;
 use crate::ensemble::java_properties;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::file;
+use crate::flags::file_argument;
 
 /// After this many problems, the file is probably not a `zoo.cfg`, and the rest is not checked.
 const MAX_PROBLEMS: usize = 30;
@@ -21,8 +21,8 @@ const MAX_MESSAGE: usize = 400;
 /// # Errors
 /// Fails if the file cannot be read or has invalid lines.
 pub(crate) fn read(path: &Path) -> Result<BTreeMap<String, String>, Error> {
-    parse_settings(&file::read_text(path)?)
-        .map_err(|wrong| invalid_lines_error(&file::display_name(path), &wrong))
+    parse_settings(&file_argument::read_text(path)?)
+        .map_err(|wrong| invalid_lines_error(&file_argument::display_name(path), &wrong))
 }
 
 /// Parses a Java properties file, or returns a message for each line that cannot be used.

@@ -1,21 +1,25 @@
 //! Command-line flags and value parsers that several verbs share.
 
+pub(crate) mod apply_to_intent;
 pub(crate) mod backup;
 pub(crate) mod config_file;
+pub mod create;
 pub(crate) mod cron;
 pub mod dry_run;
-pub mod ensemble;
 pub mod fail_on;
-pub(crate) mod file;
-pub(crate) mod merge;
-pub mod parse;
+pub(crate) mod file_argument;
 mod pod_template;
 pub(crate) mod preflight;
 pub(crate) mod quantity;
 pub(crate) mod selector;
 pub(crate) mod unset;
 pub(crate) mod update;
+pub mod value_parsers;
 
 // Former public names, kept for compatibility.
 #[doc(hidden)]
+pub use self::create as ensemble;
+#[doc(hidden)]
 pub use self::dry_run as common;
+#[doc(hidden)]
+pub use self::value_parsers as parse;

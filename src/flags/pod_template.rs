@@ -14,9 +14,9 @@ use crate::ensemble::intent::pod_template::SERVER;
 use crate::ensemble::security::RESERVED_PORTS;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::file;
+use crate::flags::file_argument;
 use crate::manifest::pod_overrides;
-use crate::manifest::yaml;
+use crate::manifest::yaml_input;
 
 /// The fields whose values are maps of quantities.
 const QUANTITIES: [&str; 2] = ["limits", "requests"];
@@ -50,10 +50,14 @@ const MAX_PROBLEMS: usize = 100;
 /// # Errors
 /// Fails if the file cannot be read, is not YAML or JSON, or has a field that cannot be set.
 pub(super) fn read(path: &Path) -> Result<PodTemplate, Error> {
-    let text = file::read_text(path)?;
-    let unusable =
-        |why: String| Error::new(Kind::Usage, format!("{}: {why}", file::display_name(path)));
-    let mut document = yaml::documents(&text)
+    let text = file_argument::read_text(path)?;
+    let unusable = |why: String| {
+        Error::new(
+            Kind::Usage,
+            format!("{}: {why}", file_argument::display_name(path)),
+        )
+    };
+    let mut document = yaml_input::documents(&text)
         .and_then(single_document)
         .map_err(unusable)?;
     normalize(&mut document);

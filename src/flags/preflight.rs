@@ -5,7 +5,7 @@ use clap::Args;
 use clap::Command;
 use clap::FromArgMatches;
 
-use crate::flags::ensemble::EnsembleFlags;
+use crate::flags::create::EnsembleFlags;
 
 /// The flags, each of which needs `--pre`. The help of `create` lists them.
 #[derive(Debug)]

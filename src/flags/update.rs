@@ -11,16 +11,16 @@ use crate::ensemble::intent::PullPolicy;
 use crate::ensemble::intent::placement::AntiAffinity;
 use crate::ensemble::intent::placement::Toleration;
 use crate::ensemble::intent::service::ServiceType;
-use crate::flags::parse::Edit;
-use crate::flags::parse::annotation;
-use crate::flags::parse::cidr;
-use crate::flags::parse::key_value;
-use crate::flags::parse::label;
-use crate::flags::parse::label_key;
-use crate::flags::parse::object_name;
-use crate::flags::parse::shutdown_delay;
-use crate::flags::parse::toleration;
 use crate::flags::quantity;
+use crate::flags::value_parsers::Edit;
+use crate::flags::value_parsers::annotation;
+use crate::flags::value_parsers::cidr;
+use crate::flags::value_parsers::key_value;
+use crate::flags::value_parsers::label;
+use crate::flags::value_parsers::label_key;
+use crate::flags::value_parsers::object_name;
+use crate::flags::value_parsers::shutdown_delay;
+use crate::flags::value_parsers::toleration;
 
 /// The settings of an ensemble that can be changed later.
 #[derive(Args, Clone, Debug, Default, PartialEq)]

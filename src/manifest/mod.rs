@@ -5,16 +5,16 @@ pub(crate) mod backup_job;
 pub mod config_map;
 mod env_escape;
 mod environment;
+pub mod helper_pods;
 pub mod identity;
 pub mod pod;
 pub(crate) mod pod_overrides;
 pub mod policies;
-pub mod restore;
 pub mod scheduling;
 pub mod services;
 pub mod stateful_set;
 pub mod stateful_set_pod;
-pub(crate) mod yaml;
+pub(crate) mod yaml_input;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::core::v1::ConfigMap;
@@ -80,6 +80,8 @@ pub fn build(ensemble: &Ensemble) -> Objects {
 }
 
 // Former public names, kept for compatibility.
+#[doc(hidden)]
+pub use self::helper_pods as restore;
 #[doc(hidden)]
 pub use self::policies as guard;
 #[doc(hidden)]

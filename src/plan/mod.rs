@@ -8,7 +8,7 @@ pub mod conflict;
 pub mod create;
 pub mod disk_loss;
 pub mod members;
-pub(crate) mod observation;
+pub(crate) mod observation_queries;
 pub mod refusal;
 pub mod restore;
 pub mod rolling;

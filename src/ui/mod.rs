@@ -23,7 +23,7 @@ pub(crate) use terminal::PromptError;
 pub use terminal::Ui;
 pub(crate) use terminal::UiError;
 pub(crate) use terminal::UiOptions;
-pub use terminal::capture::Capture;
 pub(crate) use terminal::color::ColorChoice;
 pub use terminal::progress::Line;
 pub(crate) use terminal::progress::Progress;
+pub use terminal::test_capture::Capture;

@@ -1,12 +1,12 @@
 //! [`Ui`] writes data, messages and prompts to the appropriate streams.
 
-pub(crate) mod capture;
 pub(crate) mod color;
-pub(crate) mod console;
 pub mod escape;
 pub(crate) mod messages;
 pub mod progress;
 pub(crate) mod screen;
+pub(crate) mod streams;
+pub(crate) mod test_capture;
 
 use std::error::Error;
 use std::io;
@@ -16,12 +16,12 @@ use std::sync::PoisonError;
 
 use crate::ui::format::table::TableStyle;
 use crate::ui::format::wrap;
-use crate::ui::terminal::capture::Capture;
 use crate::ui::terminal::color::ColorChoice;
 use crate::ui::terminal::color::Environment;
-use crate::ui::terminal::console::Console;
-use crate::ui::terminal::console::Stream;
 use crate::ui::terminal::screen::Screen;
+use crate::ui::terminal::streams::Console;
+use crate::ui::terminal::streams::Stream;
+use crate::ui::terminal::test_capture::Capture;
 
 /// The user's terminal options.
 #[derive(Clone, Copy, Debug, Default)]

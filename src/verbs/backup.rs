@@ -3,10 +3,10 @@
 
 mod args;
 pub(super) mod diff;
-mod offline;
 mod prune;
 mod schedule;
 mod show;
+mod subcommands;
 mod txn_log;
 
 use jiff::Timestamp;
@@ -15,7 +15,7 @@ use crate::backup::capture::BackupCapture;
 use crate::backup::capture::require_exact;
 use crate::backup::capture::require_leaders_digest;
 use crate::backup::destination::BackupDestination;
-use crate::backup::source::BackupSource;
+use crate::backup::input_source::BackupSource;
 use crate::engine::Context;
 use crate::engine::invocation::Invocation;
 use crate::ensemble::EnsembleName;
@@ -82,7 +82,7 @@ pub const VERB: VerbSpec = VerbSpec {
 /// Runs `backup` or one of its subcommands. Only those that need the cluster connect to it.
 pub(crate) async fn dispatch(invocation: &Invocation<'_>, args: BackupArgs) -> Result<Exit, Error> {
     match args.offline() {
-        Some(command) => offline::run(invocation, command).await,
+        Some(command) => subcommands::run(invocation, command).await,
         None => run(&invocation.context().await?, args).await,
     }
 }

@@ -12,10 +12,10 @@ use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::ensemble::EnsembleFlags;
+use crate::flags::create::EnsembleFlags;
 use crate::flags::fail_on::ExitCodeFlags;
-use crate::flags::parse;
 use crate::flags::preflight::PreflightFlags;
+use crate::flags::value_parsers;
 use crate::health::assess;
 use crate::health::evaluation::Outcome;
 use crate::health::evaluation::review;
@@ -60,7 +60,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct CheckArgs {
     /// Name of the ensemble [default: the only one in the namespace]
-    #[arg(value_parser = parse::any_ensemble)]
+    #[arg(value_parser = value_parsers::any_ensemble)]
     pub name: Option<EnsembleName>,
     /// Run the preflight checks of `create` without creating anything; accepts the flags of
     /// `create` that describe an ensemble

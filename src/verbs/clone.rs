@@ -5,7 +5,7 @@ use std::time::Duration;
 use clap::Args;
 use jiff::Timestamp;
 
-use crate::backup::archive::Backup;
+use crate::backup::archive_writer::Backup;
 use crate::backup::capture::BackupCapture;
 use crate::backup::capture::require_leaders_digest;
 use crate::cluster::Connection;
@@ -15,10 +15,10 @@ use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
+use crate::flags::create::EnsembleFlags;
 use crate::flags::dry_run::StepFlags;
-use crate::flags::ensemble::EnsembleFlags;
-use crate::flags::parse;
-use crate::flags::parse::duration;
+use crate::flags::value_parsers;
+use crate::flags::value_parsers::duration;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::NETWORK_POLICIES;
@@ -97,13 +97,13 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub(crate) struct CloneArgs {
     /// Name of the source ensemble
-    #[arg(value_parser = parse::any_ensemble)]
+    #[arg(value_parser = value_parsers::any_ensemble)]
     pub name: EnsembleName,
     /// Name of the new ensemble
     #[arg(value_name = "NEW")]
     new: EnsembleName,
     /// Namespace of the new ensemble; defaults to from -n, or from its context
-    #[arg(long, value_name = "NAME", value_parser = parse::namespace)]
+    #[arg(long, value_name = "NAME", value_parser = value_parsers::namespace)]
     to_namespace: Option<String>,
     /// Kubeconfig context of the new ensemble; defaults to the source's context
     #[arg(long, value_name = "NAME")]

@@ -23,9 +23,9 @@ use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::parse;
-use crate::flags::parse::dns_name;
-use crate::flags::parse::duration;
+use crate::flags::value_parsers;
+use crate::flags::value_parsers::dns_name;
+use crate::flags::value_parsers::duration;
 use crate::rights::requirement::PORT_FORWARD;
 use crate::rights::requirement::required;
 use crate::rights::verb_spec::Group;
@@ -85,7 +85,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct ConnectionStringArgs {
     /// Name of the ensemble
-    #[arg(value_parser = parse::any_ensemble)]
+    #[arg(value_parser = value_parsers::any_ensemble)]
     pub name: EnsembleName,
     /// List every server by its own address: the members of the committed configuration
     #[arg(long, conflicts_with = "external")]

@@ -11,15 +11,15 @@ use crate::cluster::change::announcement::FenceScope;
 use crate::cluster::change::delete::OwnedObject;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::label_check;
+use crate::engine::ensemble_lookup::missing_permissions_hint;
+use crate::engine::ensemble_lookup::not_found;
+use crate::engine::ensemble_lookup::unless_deleted;
 use crate::engine::lease;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::refusal_error;
-use crate::engine::target::missing_permissions_hint;
-use crate::engine::target::not_found;
-use crate::engine::target::unless_deleted;
-use crate::engine::unmanaged;
+use crate::engine::relabelled_error;
+use crate::engine::unmanaged_error;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
@@ -30,8 +30,8 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
-use crate::flags::parse;
-use crate::flags::parse::duration;
+use crate::flags::value_parsers;
+use crate::flags::value_parsers::duration;
 use crate::plan::disk_loss;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
@@ -99,7 +99,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct DeleteArgs {
     /// Name of the ensemble
-    #[arg(value_parser = parse::ensemble)]
+    #[arg(value_parser = value_parsers::ensemble)]
     pub name: EnsembleName,
     /// Also delete the disks and the identity: the data is lost permanently
     #[arg(long)]
@@ -131,13 +131,16 @@ pub async fn run(context: &Context<'_>, args: DeleteArgs) -> Result<Exit, Error>
         .observe(name, ProbeOptions::default())
         .await?;
     let objects = context.cluster.owned_objects(name).await?;
-    label_check::refuse_relabelled(context, name, "delete").await?;
+    relabelled_error::refuse_relabelled(context, name, "delete").await?;
     let goes = |object: &OwnedObject| args.delete_data || !object.is_data();
     let seen = match (seen, objects.iter().any(goes)) {
         (Some(seen), _) if !seen.is_managed() && objects.is_empty() => {
-            return Err(
-                unless_deleted(context, name, unmanaged::delete_error(context, &seen)).await,
-            );
+            return Err(unless_deleted(
+                context,
+                name,
+                unmanaged_error::delete_error(context, &seen),
+            )
+            .await);
         }
         (_, false) => return Err(nothing_to_delete(context, name, &objects).await),
         (seen, true) => seen,
@@ -265,7 +268,7 @@ async fn nothing_to_delete(
             .cluster
             .observe_third_party(name, ProbeOptions::default());
         return match other.await {
-            Ok(Some(seen)) => unmanaged::change_error(context, &seen, "delete"),
+            Ok(Some(seen)) => unmanaged_error::change_error(context, &seen, "delete"),
             _ => not_found(context, name).await,
         };
     }

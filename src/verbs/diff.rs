@@ -7,18 +7,18 @@ use crate::cluster::change::compare::Compared;
 use crate::cluster::change::compare::State;
 use crate::cluster::fault::Fault;
 use crate::engine::Context;
-use crate::engine::target::missing_permissions_hint;
-use crate::engine::target::require_managed;
+use crate::engine::ensemble_lookup::missing_permissions_hint;
+use crate::engine::ensemble_lookup::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Permission;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::ensemble::Unset;
-use crate::flags::ensemble::UpdateFlags;
-use crate::flags::merge::apply_update;
-use crate::flags::parse;
+use crate::flags::apply_to_intent::apply_update;
+use crate::flags::create::Unset;
+use crate::flags::create::UpdateFlags;
+use crate::flags::value_parsers;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::NETWORK_POLICIES;
@@ -67,7 +67,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct DiffArgs {
     /// Name of the ensemble
-    #[arg(value_parser = parse::ensemble)]
+    #[arg(value_parser = value_parsers::ensemble)]
     pub name: EnsembleName,
     #[command(flatten)]
     change: UpdateFlags,

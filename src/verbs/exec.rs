@@ -8,9 +8,9 @@ use serde_json::Value;
 
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
+use crate::engine::ensemble_lookup::not_found_for_verb;
+use crate::engine::ensemble_lookup::servers_with_pods;
 use crate::engine::four_letter::FourLetterClient;
-use crate::engine::target::not_found_for_verb;
-use crate::engine::target::servers_with_pods;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
@@ -18,7 +18,7 @@ use crate::ensemble::formatting;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::parse;
+use crate::flags::value_parsers;
 use crate::rights::requirement::DISCOVER_UNMANAGED;
 use crate::rights::requirement::PORT_FORWARD;
 use crate::rights::requirement::WHY_PROBE;
@@ -61,7 +61,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct ExecArgs {
     /// Name of the ensemble
-    #[arg(value_parser = parse::any_ensemble)]
+    #[arg(value_parser = value_parsers::any_ensemble)]
     pub name: EnsembleName,
     /// Four-letter words to send
     #[arg(required = true, value_name = "WORD")]

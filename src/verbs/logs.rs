@@ -15,16 +15,16 @@ use crate::cluster::Fault;
 use crate::cluster::observe::logs::LogOptions;
 use crate::cluster::observe::logs::Since;
 use crate::engine::Context;
+use crate::engine::ensemble_lookup::not_found_for_verb;
+use crate::engine::ensemble_lookup::servers_with_pods;
 use crate::engine::server_log::Level;
-use crate::engine::target::not_found_for_verb;
-use crate::engine::target::servers_with_pods;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::flags::parse;
-use crate::flags::parse::count;
-use crate::flags::parse::duration;
+use crate::flags::value_parsers;
+use crate::flags::value_parsers::count;
+use crate::flags::value_parsers::duration;
 use crate::poll;
 use crate::rights::requirement::DISCOVER_UNMANAGED;
 use crate::rights::requirement::required;
@@ -73,7 +73,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct LogsArgs {
     /// Name of the ensemble
-    #[arg(value_parser = parse::any_ensemble)]
+    #[arg(value_parser = value_parsers::any_ensemble)]
     pub name: EnsembleName,
     /// Only the server with this id (can be repeated)
     #[arg(long = "id", value_name = "N", value_delimiter = ',')]

@@ -13,7 +13,7 @@ use crate::ensemble::intent::labels::is_object_name;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::parse;
+use crate::flags::value_parsers;
 use crate::rights;
 use crate::rights::Grant;
 use crate::rights::Holder;
@@ -61,7 +61,7 @@ pub struct RbacArgs {
     holder: Vec<String>,
     /// Where RBAC allows, restrict the Role to the servers, disks and identity of this ensemble,
     /// which must have been made by `create`
-    #[arg(long, value_name = "NAME", value_parser = parse::ensemble, conflicts_with = "all_namespaces")]
+    #[arg(long, value_name = "NAME", value_parser = value_parsers::ensemble, conflicts_with = "all_namespaces")]
     ensemble: Option<EnsembleName>,
     /// Name of the Role [default: kubectl-zk followed by the verbs]
     #[arg(long, value_name = "ROLE")]

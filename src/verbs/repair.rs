@@ -10,11 +10,11 @@ use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::driver::DriveResult;
 use crate::engine::driver::is_idle;
+use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::plan_output::print_dry_run;
 use crate::engine::plan_output::print_result;
 use crate::engine::plan_output::require_complete_plan;
 use crate::engine::refusal_hints::Attempt;
-use crate::engine::target::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
@@ -25,8 +25,8 @@ use crate::error::Exit;
 use crate::flags::backup::ReplaceDataFlags;
 use crate::flags::dry_run::DryRun;
 use crate::flags::dry_run::StepFlags;
-use crate::flags::parse;
-use crate::flags::parse::duration;
+use crate::flags::value_parsers;
+use crate::flags::value_parsers::duration;
 use crate::plan::members::addresses;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
@@ -91,7 +91,7 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
 #[command(group(clap::ArgGroup::new("what").required(true).args(["addresses", "quorum"])))]
 pub struct RepairArgs {
     /// Name of the ensemble
-    #[arg(value_parser = parse::ensemble)]
+    #[arg(value_parser = value_parsers::ensemble)]
     pub name: EnsembleName,
     /// Update member addresses that differ from those of their Services
     #[arg(long, conflicts_with = "confirm")]

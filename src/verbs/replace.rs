@@ -10,14 +10,14 @@ use crate::cluster::change::apply::options::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::driver::DriveResult;
+use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::lease::ChangeLease;
 use crate::engine::plan_output::print_result;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::RUN_AGAIN;
-use crate::engine::retry::LastTransientFault;
-use crate::engine::rolling_restart::RollingFlags;
-use crate::engine::target::require_managed;
+use crate::engine::rolling_flags::RollingFlags;
+use crate::engine::transient_faults::LastTransientFault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -28,7 +28,7 @@ use crate::ensemble::formatting::join;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::parse;
+use crate::flags::value_parsers;
 use crate::plan::rolling::replace;
 use crate::plan::rolling::replace::Goal;
 use crate::plan::run_state::Run;
@@ -91,7 +91,7 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
 #[derive(Args, Debug)]
 pub struct ReplaceArgs {
     /// Name of the ensemble
-    #[arg(value_parser = parse::ensemble)]
+    #[arg(value_parser = value_parsers::ensemble)]
     pub name: EnsembleName,
     /// ID of the server to replace
     #[arg(long, value_name = "ID")]

@@ -16,11 +16,11 @@ use crate::cluster::observe::logs::Container;
 use crate::cluster::observe::logs::Tail;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
+use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::four_letter::FourLetterClient;
 use crate::engine::observe::Depth;
 use crate::engine::observe::observe;
 use crate::engine::output_file::OutputKind;
-use crate::engine::target::missing_permissions_hint;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
@@ -29,8 +29,8 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::flags::file::write_error;
-use crate::flags::parse;
+use crate::flags::file_argument::write_error;
+use crate::flags::value_parsers;
 use crate::health::assess;
 use crate::health::evaluation::review;
 use crate::rights::requirement::BUDGETS;
@@ -94,7 +94,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct ReportArgs {
     /// Name of the ensemble
-    #[arg(value_parser = parse::any_ensemble)]
+    #[arg(value_parser = value_parsers::any_ensemble)]
     pub name: EnsembleName,
     /// Output file (a gzipped tar archive), directory, or - for standard output
     /// [default: NAME-report-TIME.tgz]

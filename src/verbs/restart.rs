@@ -8,13 +8,13 @@ use crate::cluster::change::announcement::FenceScope;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
+use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::plan_output::print_result;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::RUN_AGAIN;
-use crate::engine::rolling_restart::RollingFlags;
-use crate::engine::rolling_restart::warn_of_drift;
-use crate::engine::rolling_restart::warn_of_outage;
-use crate::engine::target::require_managed;
+use crate::engine::rolling_flags::RollingFlags;
+use crate::engine::rolling_flags::warn_of_drift;
+use crate::engine::rolling_flags::warn_of_outage;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -23,7 +23,7 @@ use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Exit;
-use crate::flags::parse;
+use crate::flags::value_parsers;
 use crate::plan::rolling::restart;
 use crate::plan::rolling::restart::Targets;
 use crate::plan::run_state::Run;
@@ -98,7 +98,7 @@ pub const VERB: verb_spec::VerbSpec = verb_spec::VerbSpec {
 #[derive(Args, Debug)]
 pub struct RestartArgs {
     /// Name of the ensemble
-    #[arg(value_parser = parse::ensemble)]
+    #[arg(value_parser = value_parsers::ensemble)]
     pub name: EnsembleName,
     /// Server to restart (can be repeated) [default: all]
     #[arg(long, value_name = "ID")]

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use clap::Args;
 
-use crate::backup::source::BackupSource;
+use crate::backup::input_source::BackupSource;
 use crate::cluster::change::delete::Kind as Of;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
@@ -19,15 +19,15 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::Size;
 use crate::ensemble::intent::Storage;
-use crate::ensemble::intent::defaults::OmittedFlags;
+use crate::ensemble::intent::default_image_and_user::OmittedFlags;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::BackupReadFlags;
 use crate::flags::backup::ReplaceDataFlags;
 use crate::flags::dry_run::StepFlags;
-use crate::flags::parse;
-use crate::flags::parse::duration;
+use crate::flags::value_parsers;
+use crate::flags::value_parsers::duration;
 use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::STEP_FORMATS;
 use crate::rights::verb_spec::VerbSpec;
@@ -79,7 +79,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub(crate) struct RestoreArgs {
     /// Name of the ensemble
-    #[arg(value_parser = parse::ensemble)]
+    #[arg(value_parser = value_parsers::ensemble)]
     pub name: EnsembleName,
     /// A backup, also as s3://BUCKET/KEY; a server's data directory; an archive of either; or a snapshot; - for standard input
     #[arg(long, value_name = "FILE", value_hint = clap::ValueHint::AnyPath, required_unless_present_any = ["undo", "discard"])]

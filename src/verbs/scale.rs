@@ -11,6 +11,7 @@ use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::driver::DriveResult;
 use crate::engine::driver::is_idle;
+use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::lease::ChangeLease;
 use crate::engine::plan_output::print_dry_run;
 use crate::engine::plan_output::print_result;
@@ -18,7 +19,6 @@ use crate::engine::plan_output::require_complete_plan;
 use crate::engine::quorum_wait;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::create;
-use crate::engine::target::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -31,8 +31,8 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
-use crate::flags::parse;
-use crate::flags::parse::duration;
+use crate::flags::value_parsers;
+use crate::flags::value_parsers::duration;
 use crate::plan::create::preconditions;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
@@ -144,7 +144,7 @@ pub const VERB: VerbSpec = VerbSpec {
 #[derive(Args, Debug)]
 pub struct ScaleArgs {
     /// Name of the ensemble
-    #[arg(value_parser = parse::ensemble)]
+    #[arg(value_parser = value_parsers::ensemble)]
     pub name: EnsembleName,
     /// Number of voting servers, 1 to 9, preferably odd
     #[arg(long, value_name = "N", required_unless_present = "observers")]

@@ -11,21 +11,21 @@ use crate::cluster::observe::lists::CHUNK;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
+use crate::engine::ensemble_lookup::missing_permissions_hint;
 use crate::engine::observe::Depth;
 use crate::engine::observe::observe;
 use crate::engine::observe::observe_all;
 use crate::engine::server_log::down_server_warnings;
-use crate::engine::target::missing_permissions_hint;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::fail_on::ExitCodeFlags;
-use crate::flags::parse;
-use crate::flags::parse::count;
-use crate::flags::parse::duration;
 use crate::flags::selector::selector;
+use crate::flags::value_parsers;
+use crate::flags::value_parsers::count;
+use crate::flags::value_parsers::duration;
 use crate::health;
 use crate::health::Health;
 use crate::poll;
@@ -80,7 +80,7 @@ const WATCH_INTERVAL: Duration = Duration::from_secs(2);
 #[derive(Args, Debug)]
 pub struct StatusArgs {
     /// Name of the ensemble [default: all in the namespace]
-    #[arg(value_parser = parse::any_ensemble)]
+    #[arg(value_parser = value_parsers::any_ensemble)]
     pub name: Option<EnsembleName>,
     /// List ensembles in all namespaces
     #[arg(short = 'A', long, conflicts_with = "name")]

@@ -13,7 +13,7 @@ use crate::ensemble::Zxid;
 use crate::ensemble::membership::Role;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::ProbeResponse;
-use crate::ensemble::observed::lifecycle::Stage;
+use crate::ensemble::observed::server_stage::Stage;
 use crate::ui::Cell;
 use crate::ui::Tone;
 use crate::ui::format::units;

@@ -18,7 +18,7 @@ use crate::backup::capture::observer::ReceivedData;
 use crate::backup::compression::decompress;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
-use crate::cluster::server::login::LoginPolicy;
+use crate::cluster::server::superuser_login::LoginPolicy;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;

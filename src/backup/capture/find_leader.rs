@@ -6,8 +6,8 @@ use futures::future::join_all;
 
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
+use crate::engine::ensemble_lookup::servers_with_pods;
 use crate::engine::four_letter::FourLetterClient;
-use crate::engine::target::servers_with_pods;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;

@@ -11,22 +11,22 @@ use std::time::Duration;
 use jiff::Timestamp;
 use serde_json::Value;
 
-use crate::backup::archive;
-use crate::backup::archive::Backup;
+use crate::backup::archive_writer;
+use crate::backup::archive_writer::Backup;
 use crate::backup::capture::find_leader::Leader;
 use crate::backup::capture::find_leader::find_leader;
 use crate::backup::capture::observer::ReceiveError;
 use crate::backup::capture::observer::ReceivedData;
 use crate::backup::capture::observer::receive;
-use crate::backup::error::ReadError;
+use crate::backup::input_source::BackupSource;
+use crate::backup::read_error::ReadError;
 use crate::backup::reader::Dataset;
 use crate::backup::reader::Form;
 use crate::backup::reader::Summary;
-use crate::backup::source::BackupSource;
 use crate::cluster::server::access::Access;
 use crate::engine::Context;
-use crate::engine::target::missing_permissions_hint;
-use crate::engine::target::not_found_for_verb;
+use crate::engine::ensemble_lookup::missing_permissions_hint;
+use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Permission;
 use crate::ensemble::observed::Intent;
@@ -94,7 +94,7 @@ impl BackupCapture<'_> {
         mut received: ReceivedData,
     ) -> Result<Backup, Error> {
         let since = &received.since;
-        let made = archive::replay(
+        let made = archive_writer::replay(
             source,
             &mut received.tree,
             since,

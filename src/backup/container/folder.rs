@@ -6,12 +6,12 @@ use std::path::Path;
 
 use walkdir::WalkDir;
 
-use crate::backup::container::entry::DATA_FOLDERS;
-use crate::backup::container::entry::Listing;
-use crate::backup::container::entry::Location;
-use crate::backup::container::entry::Role;
-use crate::backup::container::entry::split;
-use crate::backup::error::ReadError;
+use crate::backup::container::file_listing::DATA_FOLDERS;
+use crate::backup::container::file_listing::Listing;
+use crate::backup::container::file_listing::Location;
+use crate::backup::container::file_listing::Role;
+use crate::backup::container::file_listing::split;
+use crate::backup::read_error::ReadError;
 
 pub(super) fn list(root: &Path) -> Result<Listing, ReadError> {
     let mut listing = Listing::default();

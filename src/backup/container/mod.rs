@@ -1,8 +1,8 @@
 //! A folder, a tar or zip archive, or a single file, seen as a list of files. Nothing is ever unpacked under its own name.
 
-pub(super) mod entry;
+pub(super) mod file_listing;
 mod folder;
-mod sparse;
+mod sparse_tar;
 mod tar;
 mod zip;
 
@@ -14,16 +14,16 @@ use std::io::Seek as _;
 use std::ops::ControlFlow;
 
 use crate::backup::compression::decompress;
-use crate::backup::container::entry::Entry;
-use crate::backup::container::entry::Listing;
-use crate::backup::container::entry::Location;
+use crate::backup::container::file_listing::Entry;
+use crate::backup::container::file_listing::Listing;
+use crate::backup::container::file_listing::Location;
 use crate::backup::container::zip::Zip;
-use crate::backup::error::ReadError;
-use crate::backup::format;
-use crate::backup::format::Format;
-use crate::backup::source::BackupSource;
-use crate::backup::source::Metered;
-use crate::backup::source::spool;
+use crate::backup::format_detection;
+use crate::backup::format_detection::Format;
+use crate::backup::input_source::BackupSource;
+use crate::backup::input_source::Metered;
+use crate::backup::input_source::spool;
+use crate::backup::read_error::ReadError;
 use crate::ui::Ui;
 
 pub(super) struct Container<'a> {
@@ -54,7 +54,7 @@ impl<'a> Container<'a> {
                 folder::list(&source.path)?,
             ));
         }
-        let outer = Format::of(&format::head(source.open()?)?);
+        let outer = Format::of(&format_detection::head(source.open()?)?);
         let (format, mut content) = decompress(Metered::new(ui, source.open()?))?;
         let (listing, kind) = match format {
             Format::Tar => (tar::list(content)?, Kind::Tar(source.open()?)),

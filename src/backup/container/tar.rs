@@ -8,12 +8,12 @@ use std::ops::ControlFlow;
 
 use tar::EntryType;
 
-use crate::backup::container::entry::Listing;
-use crate::backup::container::entry::Location;
-use crate::backup::container::entry::MAX_NAME;
-use crate::backup::container::sparse::SparseHeader;
-use crate::backup::error::ReadError;
-use crate::backup::format::Format;
+use crate::backup::container::file_listing::Listing;
+use crate::backup::container::file_listing::Location;
+use crate::backup::container::file_listing::MAX_NAME;
+use crate::backup::container::sparse_tar::SparseHeader;
+use crate::backup::format_detection::Format;
+use crate::backup::read_error::ReadError;
 
 /// The `tar` crate keeps an entry's long names, extended attributes and sparse map in memory.
 const MAX_HEADERS: u64 = 1 << 20;

@@ -11,13 +11,13 @@ use zip::ZipArchive;
 use zip::result::ZipError;
 
 use crate::backup::compression::Decoded;
-use crate::backup::container::entry::Listing;
-use crate::backup::container::entry::Location;
-use crate::backup::container::entry::MAX_ENTRIES;
-use crate::backup::container::entry::too_many_entries;
-use crate::backup::error::ReadError;
-use crate::backup::format;
-use crate::backup::format::Format;
+use crate::backup::container::file_listing::Listing;
+use crate::backup::container::file_listing::Location;
+use crate::backup::container::file_listing::MAX_ENTRIES;
+use crate::backup::container::file_listing::too_many_entries;
+use crate::backup::format_detection;
+use crate::backup::format_detection::Format;
+use crate::backup::read_error::ReadError;
 
 /// Signatures of APPNOTE.TXT, sections 4.3.12 and 4.3.16.
 const CENTRAL_HEADER: &[u8] = b"PK\x01\x02";
@@ -61,7 +61,7 @@ impl<'a> Zip<'a> {
             let name = entry.name_raw().to_vec();
             let path = listing.add_name(&String::from_utf8_lossy(&name))?;
             if entry.is_symlink() {
-                let target = format::head(&mut entry).map_err(decoding)?;
+                let target = format_detection::head(&mut entry).map_err(decoding)?;
                 listing.add_link(path, String::from_utf8_lossy(&target).into_owned())?;
             } else if !entry.is_dir() {
                 listing.add_file(

@@ -27,19 +27,19 @@ use base64::prelude::BASE64_STANDARD;
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
 
-use crate::cluster::access::config_file;
+use crate::cluster::access::client_certificate;
 use crate::cluster::access::env::Env;
+use crate::cluster::access::file_reader;
 use crate::cluster::access::flags::Connection;
 use crate::cluster::access::kubeconfig::Chosen;
+use crate::cluster::access::kubeconfig_validation;
 use crate::cluster::access::proxy;
+use crate::cluster::access::request_retry::REQUEST_TIMEOUT;
+use crate::cluster::access::request_retry::Sender;
 use crate::cluster::access::resolve;
-use crate::cluster::access::sender::REQUEST_TIMEOUT;
-use crate::cluster::access::sender::Sender;
 use crate::cluster::access::settings::Settings;
-use crate::cluster::access::tls;
 use crate::cluster::access::token_refresh::Login;
 use crate::cluster::access::token_refresh::login;
-use crate::cluster::access::validate;
 use crate::cluster::access::warnings::Warnings;
 use crate::cluster::fault::Fault;
 use crate::cluster::fault::config_error::BadConfig;
@@ -66,7 +66,7 @@ pub struct Connected {
 /// one, and builds the client. Sends nothing yet.
 pub async fn connect(connection: &Connection, env: &Env) -> Result<Connected, Fault> {
     let mut settings = resolve::settings(connection, env)?;
-    validate::files(&settings)?;
+    kubeconfig_validation::files(&settings)?;
     let login = login(&mut settings.user, &settings.cluster, env).await?;
     let warnings = Warnings::default();
     let client = client(&settings, warnings.clone(), login)?;
@@ -153,21 +153,21 @@ fn transport(config: &Config) -> Result<Client, Fault> {
     let builder = || Builder::new(TokioExecutor::new());
     let namespace = config.default_namespace.clone();
     let Some(proxy) = config.proxy_url.clone() else {
-        let https = tls::connector(config, http)?;
+        let https = client_certificate::connector(config, http)?;
         return Ok(Client::new(builder().build(https), namespace));
     };
     Ok(match proxy.scheme_str() {
         Some("socks5") => {
-            let https = tls::connector(config, socks(proxy, http))?;
+            let https = client_certificate::connector(config, socks(proxy, http))?;
             Client::new(builder().build(https), namespace)
         }
         Some("https") => {
-            let http = tls::connector(config, http)?;
-            let https = tls::connector(config, tunnel(proxy, http))?;
+            let http = client_certificate::connector(config, http)?;
+            let https = client_certificate::connector(config, tunnel(proxy, http))?;
             Client::new(builder().build(https), namespace)
         }
         _ => {
-            let https = tls::connector(config, tunnel(proxy, http))?;
+            let https = client_certificate::connector(config, tunnel(proxy, http))?;
             Client::new(builder().build(https), namespace)
         }
     })
@@ -228,7 +228,7 @@ fn authority(settings: &Settings) -> Result<Option<Vec<Vec<u8>>>, BadConfig> {
         ),
         (_, Some(path)) if !path.is_empty() => (
             PathBuf::from(path),
-            config_file::bytes(path).map_err(|error| error.to_string()),
+            file_reader::bytes(path).map_err(|error| error.to_string()),
         ),
         _ => return Ok(None),
     };

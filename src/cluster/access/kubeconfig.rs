@@ -13,13 +13,13 @@ use kube::config::Cluster;
 use kube::config::Context;
 use kube::config::Kubeconfig;
 
-use crate::cluster::access::config_file;
 use crate::cluster::access::env::Env;
+use crate::cluster::access::file_reader;
 use crate::cluster::access::flags::Connection;
 use crate::cluster::access::go_yaml;
 use crate::cluster::fault::config_error::BadConfig;
 use crate::cluster::fault::connection;
-use crate::manifest::yaml;
+use crate::manifest::yaml_input;
 
 /// Returns the merged kubeconfig, or `None` if no file exists. In order of precedence:
 ///
@@ -112,7 +112,7 @@ fn read(path: &Path) -> Result<Option<Kubeconfig>, BadConfig> {
         why,
     };
     // The file is read only once, because it may be a pipe.
-    let text = config_file::text(path).map_err(|error| unreadable(error.to_string()))?;
+    let text = file_reader::text(path).map_err(|error| unreadable(error.to_string()))?;
     // An error must refer to the lines of the original text.
     let mut read = match go_yaml::normalize(&text).map(|normalized| parse(&normalized)) {
         Some(Ok(read)) => read,
@@ -129,7 +129,7 @@ fn read(path: &Path) -> Result<Option<Kubeconfig>, BadConfig> {
 /// Parses and merges the documents of one file.
 fn parse(text: &str) -> Result<Kubeconfig, String> {
     let documents: Vec<Kubeconfig> =
-        serde_saphyr::from_str_multiple(text).map_err(|error| yaml::explain(&error))?;
+        serde_saphyr::from_str_multiple(text).map_err(|error| yaml_input::explain(&error))?;
     let mut documents = documents.into_iter();
     let first = documents.next().unwrap_or_default();
     documents

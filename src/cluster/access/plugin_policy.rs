@@ -6,8 +6,8 @@ use std::path::PathBuf;
 
 use serde::Deserialize;
 
-use crate::cluster::access::config_file;
 use crate::cluster::access::env::Env;
+use crate::cluster::access::file_reader;
 use crate::cluster::fault::plugin_error::BadCredentials;
 
 #[derive(Default, Deserialize)]
@@ -30,7 +30,7 @@ pub(crate) fn allow(command: &str, env: &Env) -> Result<(), BadCredentials> {
         return Ok(());
     };
     let denied = |why: String| Err(BadCredentials::Denied(why));
-    let text = match config_file::text(&path) {
+    let text = match file_reader::text(&path) {
         Ok(text) => text,
         Err(why) => return denied(format!("{} cannot be read: {why}", path.display())),
     };

@@ -10,16 +10,16 @@ use kube::config::Kubeconfig;
 use secrecy::ExposeSecret;
 use secrecy::SecretString;
 
-use crate::cluster::access::config_file;
 use crate::cluster::access::env::Env;
+use crate::cluster::access::file_reader;
 use crate::cluster::access::flags::Connection;
 use crate::cluster::access::in_cluster;
 use crate::cluster::access::kubeconfig;
 use crate::cluster::access::kubeconfig::Chosen;
+use crate::cluster::access::kubeconfig_validation;
 use crate::cluster::access::overrides;
 use crate::cluster::access::proxy;
 use crate::cluster::access::settings::Settings;
-use crate::cluster::access::validate;
 use crate::cluster::fault::config_error::BadConfig;
 use crate::ensemble::intent::labels::is_namespace;
 
@@ -32,13 +32,13 @@ pub fn settings(connection: &Connection, env: &Env) -> Result<Settings, BadConfi
     let mut chosen = select_context(connection, env)?;
     overrides::cluster(&mut chosen.cluster, connection);
     overrides::user(&mut chosen.user, connection);
-    validate::check(&chosen)?;
+    kubeconfig_validation::check(&chosen)?;
     let server = server(&chosen)?;
     if server.scheme_str() != Some("https") {
-        chosen.user = validate::without_credentials(chosen.user);
+        chosen.user = kubeconfig_validation::without_credentials(chosen.user);
     }
-    validate::reject_auth_provider(&chosen.user)?;
-    validate::apply_defaults(&mut chosen.user);
+    kubeconfig_validation::reject_auth_provider(&chosen.user)?;
+    kubeconfig_validation::apply_defaults(&mut chosen.user);
     read_token(&mut chosen.user)?;
     check_token(&chosen.user)?;
     let proxy = proxy::choose(&server, &chosen, env)?;
@@ -98,7 +98,7 @@ fn read_token(user: &mut AuthInfo) -> Result<(), BadConfig> {
     let Some(path) = user.token_file.clone().map(PathBuf::from) else {
         return Ok(());
     };
-    match config_file::bytes(&path).and_then(|bytes| std::io::read_to_string(&*bytes)) {
+    match file_reader::bytes(&path).and_then(|bytes| std::io::read_to_string(&*bytes)) {
         Ok(read) if read.trim().is_empty() => {
             let path = path.display();
             return Err(BadConfig::Refused(format!("tokenFile {path} is empty")));
@@ -109,9 +109,9 @@ fn read_token(user: &mut AuthInfo) -> Result<(), BadConfig> {
         }
         Err(_) if user.token.is_some() => user.token_file = None,
         Err(error) => {
-            return Err(BadConfig::Refused(validate::describe_open_error(
-                &path, &error,
-            )));
+            return Err(BadConfig::Refused(
+                kubeconfig_validation::describe_open_error(&path, &error),
+            ));
         }
     }
     Ok(())

@@ -1,8 +1,8 @@
 //! A client for S3 and compatible servers. Objects are transferred in parts, so memory use is
 //! constant. Each part has a deadline and is retried.
 
-pub(crate) mod address;
 mod credential_provider;
+pub(crate) mod s3_url;
 mod settings;
 mod transport;
 
@@ -26,8 +26,8 @@ use object_store::aws::Checksum;
 use object_store::path::Path;
 
 use crate::cluster::access::env::Env;
-use crate::cluster::bucket::address::Address;
 use crate::cluster::bucket::credential_provider::Provider;
+use crate::cluster::bucket::s3_url::Address;
 use crate::cluster::bucket::settings::Settings;
 use crate::cluster::bucket::transport::Transport;
 

@@ -9,8 +9,8 @@ use http::Uri;
 use object_store::aws::AmazonS3Builder;
 use object_store::aws::AmazonS3ConfigKey;
 
-use crate::cluster::access::config_file;
 use crate::cluster::access::env::Env;
+use crate::cluster::access::file_reader;
 use crate::cluster::bucket::credential_provider::Provider;
 use crate::cluster::bucket::credential_provider::is_true;
 
@@ -228,7 +228,7 @@ fn profile(env: &Env) -> Result<Profile, String> {
         let Some(path) = env.os(variable).map(PathBuf::from).or(usual) else {
             return Ok(None);
         };
-        match config_file::text(&path) {
+        match file_reader::text(&path) {
             Err(why) if why.kind() == ErrorKind::FileTooLarge => {
                 Err(format!("cannot read {}: {why}", path.display()))
             }

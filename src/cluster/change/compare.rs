@@ -15,9 +15,9 @@ use serde_json::Value;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
+use crate::cluster::change::custom_metadata::CreateOnceObject;
+use crate::cluster::change::custom_metadata::claim_differences;
 use crate::cluster::change::field_ownership::is_refusal;
-use crate::cluster::change::relabel::CreateOnceObject;
-use crate::cluster::change::relabel::claim_differences;
 use crate::cluster::change::service_addresses::AddressFile;
 use crate::cluster::change::service_addresses::is_same;
 use crate::cluster::fault::Fault;

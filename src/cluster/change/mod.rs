@@ -1,17 +1,17 @@
 //! Creates, updates and deletes an ensemble's objects.
 
-pub(crate) mod admission;
+pub(crate) mod admission_dry_run;
 pub mod announcement;
 pub mod apply;
 pub(crate) mod backup_schedule;
 pub mod compare;
+mod custom_metadata;
 pub mod delete;
 pub mod disk_annotations;
 pub(crate) mod field_ownership;
 pub mod intent;
-pub(crate) mod pods;
+pub(crate) mod pod_deletion;
 pub mod reconfigure;
-mod relabel;
 pub mod reset_backoff;
 pub mod restore;
 pub mod servers;

@@ -25,8 +25,8 @@ use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::intent::labels;
-use crate::manifest::restore::claim;
-use crate::manifest::restore::pod_name;
+use crate::manifest::helper_pods::claim;
+use crate::manifest::helper_pods::pod_name;
 
 /// The result of preparing the disk for a restore.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -228,7 +228,8 @@ mod tests {
 
     #[test]
     fn tls_hints_say_which_flag_helps() {
-        let hint = |detail| crate::cluster::fault::hints::tls(detail).unwrap_or_default();
+        let hint =
+            |detail| crate::cluster::fault::connection_hints::tls(detail).unwrap_or_default();
         assert!(
             hint("certificate signed by unknown authority").contains("--certificate-authority")
         );

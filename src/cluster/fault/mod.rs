@@ -6,9 +6,9 @@
 pub mod api_status;
 pub mod config_error;
 pub mod connection;
+pub mod connection_hints;
 pub mod forbidden;
 pub mod from_kube;
-pub mod hints;
 pub mod plugin_error;
 
 use std::fmt;
@@ -235,8 +235,10 @@ impl Fault {
                 "see which server this is: kubectl config view --minify"
             }
             Self::Dns { .. } => "check the server's name: kubectl config view --minify",
-            Self::Tls(detail) => return hints::tls(detail),
-            Self::Unconnected(detail) | Self::Cut(detail) => return hints::connection(detail),
+            Self::Tls(detail) => return connection_hints::tls(detail),
+            Self::Unconnected(detail) | Self::Cut(detail) => {
+                return connection_hints::connection(detail);
+            }
             Self::Proxy(_) => "check HTTPS_PROXY and NO_PROXY, or proxy-url in the kubeconfig",
             Self::Unauthorized => "the credentials are wrong or expired: kubectl auth whoami",
             Self::Conflict { .. } => "the object changed in the meantime: run the command again",
@@ -277,5 +279,7 @@ fn in_parentheses(reason: &str) -> String {
 }
 
 // Former public names, kept for compatibility.
+#[doc(hidden)]
+pub use self::connection_hints as hints;
 #[doc(hidden)]
 pub use self::forbidden as denied;

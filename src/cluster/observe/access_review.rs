@@ -10,7 +10,7 @@ use kube::api::PostParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::diagnosis::is_unscheduled;
+use crate::cluster::observe::failure_causes::is_unscheduled;
 use crate::cluster::observe::lists::Scope;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;

@@ -2,8 +2,8 @@
 //! disruption budget, and pods that pose as its servers.
 
 use crate::cluster::observe::lists::ObjectLists;
-use crate::cluster::observe::summary::Budget;
-use crate::cluster::observe::summary::Metadata;
+use crate::cluster::observe::object_summary::Budget;
+use crate::cluster::observe::object_summary::Metadata;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;

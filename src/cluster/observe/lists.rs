@@ -16,9 +16,9 @@ use kube::api::ObjectList;
 use serde::de::DeserializeOwned;
 
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::summary;
-use crate::cluster::observe::summary::Fact;
-use crate::cluster::observe::summary::Summary;
+use crate::cluster::observe::object_summary;
+use crate::cluster::observe::object_summary::Fact;
+use crate::cluster::observe::object_summary::Summary;
 use crate::ensemble::Permission;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Workload;
@@ -55,13 +55,13 @@ impl Default for Scope {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ObjectLists {
     /// All pods with the convention's label.
-    pub pods: Vec<Summary<summary::Pod>>,
+    pub pods: Vec<Summary<object_summary::Pod>>,
     pub config_maps: Option<Vec<Summary<ConfigMap>>>,
     pub stateful_sets: Vec<Summary<Workload>>,
-    pub claims: Vec<Summary<summary::Claim>>,
+    pub claims: Vec<Summary<object_summary::Claim>>,
     /// Includes unmanaged Services when searching for manually created ensembles.
-    pub services: Vec<Summary<summary::Service>>,
-    pub budgets: Option<Vec<Summary<summary::Budget>>>,
+    pub services: Vec<Summary<object_summary::Service>>,
+    pub budgets: Option<Vec<Summary<object_summary::Budget>>>,
     /// The missing permissions, such as `list statefulsets.apps`.
     pub missing_rights: Vec<Permission>,
 }
@@ -69,7 +69,10 @@ pub(crate) struct ObjectLists {
 impl Scope {
     /// Lists the pods. They come first, so that servers can be probed while the rest is fetched. A
     /// missing permission is an error here, since nothing can be observed without pods.
-    pub(crate) async fn pods(&self, client: &Client) -> Result<Vec<Summary<summary::Pod>>, Fault> {
+    pub(crate) async fn pods(
+        &self,
+        client: &Client,
+    ) -> Result<Vec<Summary<object_summary::Pod>>, Fault> {
         let convention = format!("{}={}", labels::NAME, labels::POD);
         list_summaries(&self.api(client), &self.labelled(&convention)).await
     }

@@ -3,10 +3,10 @@
 //! ensembles may use the same pod labels.
 
 use crate::cluster::observe::lists::ObjectLists;
-use crate::cluster::observe::summary::Metadata;
-use crate::cluster::observe::summary::Pod;
-use crate::cluster::observe::summary::Service;
-use crate::cluster::observe::summary::Summary;
+use crate::cluster::observe::object_summary::Metadata;
+use crate::cluster::observe::object_summary::Pod;
+use crate::cluster::observe::object_summary::Service;
+use crate::cluster::observe::object_summary::Summary;
 use crate::ensemble::Observed;
 use crate::ensemble::PeerService;
 use crate::ensemble::ServerId;

@@ -8,8 +8,8 @@ use futures::stream::FuturesUnordered;
 use tokio::time::Instant;
 
 use crate::cluster::Dial;
-use crate::cluster::observe::summary::Pod;
-use crate::cluster::observe::summary::Summary;
+use crate::cluster::observe::object_summary::Pod;
+use crate::cluster::observe::object_summary::Summary;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::probe::probe_at;
 use crate::cluster::server::probe_options::Depth;

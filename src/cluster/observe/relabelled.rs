@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
 use crate::cluster::observe::lists::ObjectLists;
-use crate::cluster::observe::summary::Metadata;
-use crate::cluster::observe::summary::Summary;
+use crate::cluster::observe::object_summary::Metadata;
+use crate::cluster::observe::object_summary::Summary;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::observed::Relabelled;
 

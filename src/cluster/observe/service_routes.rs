@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use crate::cluster::observe::lists::ObjectLists;
-use crate::cluster::observe::summary::Metadata;
-use crate::cluster::observe::summary::Pod;
-use crate::cluster::observe::summary::Service;
-use crate::cluster::observe::summary::Summary;
+use crate::cluster::observe::object_summary::Metadata;
+use crate::cluster::observe::object_summary::Pod;
+use crate::cluster::observe::object_summary::Service;
+use crate::cluster::observe::object_summary::Summary;
 use crate::ensemble::Permission;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;

@@ -8,7 +8,7 @@ use secrecy::ExposeSecret as _;
 use secrecy::SecretString;
 
 use crate::cluster::server::dial::Dial;
-use crate::cluster::server::multiplexing::Multiplexing;
+use crate::cluster::server::multiplexing_support::Multiplexing;
 use crate::cluster::server::stream::Stream;
 use crate::cluster::server::stream::Unreachable;
 use crate::cluster::server::tls;

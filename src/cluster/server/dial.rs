@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 
-use crate::cluster::server::multiplexing::Multiplexing;
+use crate::cluster::server::multiplexing_support::Multiplexing;
 use crate::cluster::server::stream::Stream;
 use crate::cluster::server::stream::Unreachable;
 use crate::cluster::server::tcp;

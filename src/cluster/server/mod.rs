@@ -5,16 +5,16 @@ pub(crate) mod admin_report;
 pub(crate) mod connection_limit;
 pub mod dial;
 mod disk_usage;
-pub(crate) mod login;
-pub mod multiplexing;
+pub mod multiplexing_support;
 pub mod port_forward;
+pub(crate) mod port_forward_channels;
 pub mod probe;
 pub mod probe_options;
 pub mod probe_timeout;
 pub mod stream;
+pub(crate) mod superuser_login;
 pub(crate) mod tcp;
 pub(crate) mod tls;
-pub(crate) mod websocket_channels;
 
 // Former public names, kept for compatibility.
 #[doc(hidden)]

@@ -11,10 +11,10 @@ use kube::Resource as _;
 
 use crate::cluster::fault::Fault;
 use crate::cluster::server::dial::Dial;
-use crate::cluster::server::multiplexing::Multiplexing;
+use crate::cluster::server::multiplexing_support::Multiplexing;
+use crate::cluster::server::port_forward_channels;
 use crate::cluster::server::stream::Stream;
 use crate::cluster::server::stream::Unreachable;
-use crate::cluster::server::websocket_channels;
 
 /// Dials through the API server: `pods/portforward`.
 #[derive(Clone)]
@@ -59,7 +59,8 @@ impl PortForward {
             }
             fault => fault.into(),
         })?;
-        let streams = websocket_channels::open(connection.into_stream(), ports, &self.multiplexing);
+        let streams =
+            port_forward_channels::open(connection.into_stream(), ports, &self.multiplexing);
         let boxed = |stream| Box::new(stream) as Box<dyn Stream>;
         Ok(streams.into_iter().map(boxed).collect())
     }

@@ -1,6 +1,6 @@
 //! Probes one server for its state. Failures are returned as values, within the timeout.
 
-mod config;
+mod config_znode;
 mod proxy_fallback;
 mod responses;
 
@@ -9,7 +9,7 @@ use std::time::Duration;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::connection_limit::check_connection_limit;
-use crate::cluster::server::probe::config::Config;
+use crate::cluster::server::probe::config_znode::Config;
 use crate::cluster::server::probe::responses::from_mntr;
 use crate::cluster::server::probe::responses::from_srvr;
 use crate::cluster::server::probe_options::Depth;
@@ -147,7 +147,11 @@ impl Prober<'_> {
         numbers: Option<StopCondition>,
     ) -> (Config, (u64, Option<Monitor>)) {
         if let Some(spare) = spare.take_if(|_| conf == Err(QueryError::NotWhitelisted)) {
-            let listed = Box::pin(config::read_on_spare(self.0, spare, self.stream_timeout()));
+            let listed = Box::pin(config_znode::read_on_spare(
+                self.0,
+                spare,
+                self.stream_timeout(),
+            ));
             let (config, (_, monitor)) = futures::join!(listed, self.monitor(None, numbers));
             return (config, (2, monitor));
         }
@@ -267,9 +271,9 @@ impl Prober<'_> {
                         .and_then(|it| it.parse().ok()),
                 }
             }
-            Err(QueryError::NotWhitelisted) => {
-                config::read_on_new_stream(self.0).await.unwrap_or_default()
-            }
+            Err(QueryError::NotWhitelisted) => config_znode::read_on_new_stream(self.0)
+                .await
+                .unwrap_or_default(),
             Err(_) => Config::default(),
         }
     }

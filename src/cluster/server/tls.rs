@@ -26,7 +26,7 @@ use rustls::pki_types::UnixTime;
 use rustls::pki_types::pem::PemObject as _;
 use tokio_rustls::TlsConnector;
 
-use crate::cluster::access::tls::identity;
+use crate::cluster::access::client_certificate::identity;
 use crate::cluster::server::stream::Stream;
 use crate::ensemble::observed::tls::Tls;
 

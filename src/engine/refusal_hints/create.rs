@@ -7,7 +7,7 @@ use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::diff::format_diff_value;
-use crate::ensemble::observed::trouble::messages;
+use crate::ensemble::observed::trouble::message_shortening;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::plan::create::preconditions::Refusal;
@@ -161,7 +161,7 @@ pub(crate) fn partial_creation_error(
     if lost {
         return error.hint("what was created is kept: run the same command again to continue");
     }
-    if let Some(quota) = messages::quota_name(&said) {
+    if let Some(quota) = message_shortening::quota_name(&said) {
         let describe = format!("kubectl describe resourcequota {quota}");
         error = error.hint(context.in_namespace(&describe));
     }

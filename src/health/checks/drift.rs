@@ -17,7 +17,7 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::observed::EditScope;
 use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::StrayPod;
-use crate::ensemble::observed::lifecycle::Stage;
+use crate::ensemble::observed::server_stage::Stage;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::checks::required_objects::reconcile_command;
 use crate::health::finding::Severity;

@@ -1,12 +1,12 @@
 //! Planners for creating an ensemble.
 
-pub mod bootstrap;
+pub mod await_quorum;
 pub mod preconditions;
 pub mod scheduling;
 
 // Former public names, kept for compatibility.
 #[doc(hidden)]
-pub use self::bootstrap as founding;
+pub use self::await_quorum as founding;
 #[doc(hidden)]
 pub use self::preconditions as begin;
 #[doc(hidden)]

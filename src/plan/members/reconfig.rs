@@ -15,7 +15,7 @@ use crate::ensemble::observed::quorum::Unverified;
 use crate::plan::disk_loss;
 use crate::plan::members::addresses;
 use crate::plan::members::scale::ScalePlanner;
-use crate::plan::observation::wait_for_server;
+use crate::plan::observation_queries::wait_for_server;
 use crate::plan::refusal::Refusal;
 use crate::plan::step::Next;
 use crate::plan::step::Reason;

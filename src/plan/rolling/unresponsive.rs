@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
-use crate::plan::observation::voters;
+use crate::plan::observation_queries::voters;
 use crate::plan::rolling::Rollout;
 use crate::plan::rolling::has_quorum_without;
 use crate::plan::step::Next;

@@ -1,6 +1,6 @@
 //! Draws and erases the progress block at the end of stderr.
 
-use crate::ui::terminal::console::Console;
+use crate::ui::terminal::streams::Console;
 
 const CLEAR_BELOW: &str = "\u{1b}[J";
 

@@ -11,16 +11,16 @@ use clap::ValueHint;
 
 use crate::backup::compression::Compression;
 use crate::backup::destination::DestinationOptions;
-use crate::cluster::bucket::address::Address;
+use crate::cluster::bucket::s3_url::Address;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::flags::backup::S3EndpointFlags;
 use crate::flags::cron;
 use crate::flags::dry_run::DryRun;
-use crate::flags::parse;
-use crate::flags::parse::at_least_one;
-use crate::flags::parse::duration;
 use crate::flags::quantity;
+use crate::flags::value_parsers;
+use crate::flags::value_parsers::at_least_one;
+use crate::flags::value_parsers::duration;
 use crate::manifest::backup_job::Store;
 use crate::ui::Format;
 
@@ -44,7 +44,7 @@ pub struct BackupArgs {
     #[command(subcommand)]
     pub(crate) offline: Option<BackupCommand>,
     /// Name of the ensemble
-    #[arg(value_parser = parse::any_ensemble, required = true)]
+    #[arg(value_parser = value_parsers::any_ensemble, required = true)]
     pub name: Option<EnsembleName>,
     /// Same as -o; a name without a dot must be an existing directory
     #[arg(value_name = "FOLDER", value_hint = ValueHint::DirPath)]
@@ -102,7 +102,7 @@ pub(super) struct ScheduleFlags {
     pub(super) image: Option<String>,
     /// Secret that provides the backup jobs with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and
     /// AWS_REGION
-    #[arg(long, value_name = "NAME", requires = "to", value_parser = parse::object_name)]
+    #[arg(long, value_name = "NAME", requires = "to", value_parser = value_parsers::object_name)]
     pub(super) s3_secret: Option<String>,
     /// Ephemeral storage of the backup jobs; a bucket needs twice the size of the data
     /// [default: the cluster's default]
@@ -174,13 +174,13 @@ pub(crate) struct ShowArgs {
 #[derive(Args, Debug)]
 pub(crate) struct LegacyScheduleArgs {
     /// The ensemble, which `create` made
-    #[arg(value_parser = parse::ensemble)]
+    #[arg(value_parser = value_parsers::ensemble)]
     pub(super) name: EnsembleName,
     /// When, as in a crontab
     #[arg(long, value_name = "CRON", value_parser = cron::schedule)]
     pub(super) at: String,
     /// The PersistentVolumeClaim that gets the backups
-    #[arg(long, value_name = "NAME", value_parser = parse::object_name)]
+    #[arg(long, value_name = "NAME", value_parser = value_parsers::object_name)]
     pub(super) claim: String,
     /// An image that has kubectl-zk
     #[arg(long, value_name = "IMAGE")]
@@ -238,7 +238,7 @@ impl BackupCommand {
             return None;
         };
         let name = after.to_str().filter(|_| !after.exists())?;
-        Some((before, parse::ensemble(name).ok()?, *timeout))
+        Some((before, value_parsers::ensemble(name).ok()?, *timeout))
     }
 }
 
@@ -248,7 +248,7 @@ fn cron_or_none(text: &str) -> Result<String, String> {
 
 fn store(text: &str) -> Result<Store, String> {
     if let Some(claim) = text.strip_prefix("pvc/") {
-        return parse::object_name(claim).map(Store::Claim);
+        return value_parsers::object_name(claim).map(Store::Claim);
     }
     let mut folder = Address::parse(text)?.ok_or("expected pvc/CLAIM or s3://BUCKET/FOLDER/")?;
     folder.is_folder = true;

@@ -11,9 +11,9 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use crate::backup::capture::BackupCapture;
+use crate::backup::input_source::BackupSource;
 use crate::backup::reader::Dataset;
 use crate::backup::reader::Summary;
-use crate::backup::source::BackupSource;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;

@@ -7,14 +7,14 @@ use std::num::NonZeroU32;
 
 use jiff::Timestamp;
 
-use crate::backup::archive;
+use crate::backup::archive_writer;
 use crate::backup::destination::BackupDestination;
 use crate::backup::destination::Sink;
 use crate::backup::file_name::is_generated;
+use crate::backup::input_source::BackupSource;
+use crate::backup::input_source::fetch;
 use crate::backup::manifest::Manifest;
 use crate::backup::reader::Dataset;
-use crate::backup::source::BackupSource;
-use crate::backup::source::fetch;
 use crate::cluster::bucket::BucketError;
 use crate::error::Error;
 use crate::error::Kind;
@@ -184,13 +184,13 @@ async fn manifest(
 ) -> Result<Option<Manifest>, BucketError> {
     if let Sink::Bucket { bucket, named, .. } = &place.sink {
         let begins = bucket
-            .read_prefix(&named.join(name).key, archive::MANIFEST_PREFIX_SIZE)
+            .read_prefix(&named.join(name).key, archive_writer::MANIFEST_PREFIX_SIZE)
             .await?;
-        return Ok(begins.and_then(|it| archive::read_manifest(&*it)));
+        return Ok(begins.and_then(|it| archive_writer::read_manifest(&*it)));
     }
     Ok(File::open(place.temp_dir.join(name))
         .ok()
-        .and_then(archive::read_manifest))
+        .and_then(archive_writer::read_manifest))
 }
 
 async fn remove(place: &BackupDestination<'_>, name: &str) -> Result<(), BucketError> {
@@ -232,7 +232,8 @@ mod tests {
 
     #[test]
     fn one_that_is_not_exact_takes_the_place_of_none_that_is() {
-        let any = archive::read_manifest(File::open("tests/cli/restore/zk.tgz").unwrap()).unwrap();
+        let any =
+            archive_writer::read_manifest(File::open("tests/cli/restore/zk.tgz").unwrap()).unwrap();
         let on = |day: u8, exact| {
             let taken_at = format!("2026-12-0{day}T00:00:00Z");
             (

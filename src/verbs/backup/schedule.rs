@@ -9,8 +9,8 @@ use serde_json::Value;
 
 use crate::cluster::change::backup_schedule::ScheduleObject;
 use crate::engine::Context;
+use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::manifest_output;
-use crate::engine::target::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::placement::DEFAULT_USER;
@@ -19,7 +19,7 @@ use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
-use crate::flags::parse;
+use crate::flags::value_parsers;
 use crate::manifest::backup_job::Schedule;
 use crate::manifest::backup_job::Store;
 use crate::rights::Grant;
@@ -89,7 +89,7 @@ pub(super) fn print(
         }),
     };
     let format = args.output.as_ref().unwrap_or(&Format::Yaml);
-    parse::check_image(schedule.image)?;
+    value_parsers::check_image(schedule.image)?;
     let documents = documents(&schedule, &Ensemble::new(args.name.clone()), verb)?;
     Ok(ui.data(&manifest_output::render_documents(&documents, format)?)?)
 }
@@ -101,7 +101,7 @@ async fn apply_schedule(
     args: &BackupArgs,
 ) -> Result<(), Error> {
     let dry_run = args.schedule.dry_run;
-    parse::check_image(schedule.image)?;
+    value_parsers::check_image(schedule.image)?;
     let name = schedule.ensemble;
     let settings = settings(context, name, dry_run == DryRun::Client).await?;
     let documents = documents(schedule, &settings, verb)?;

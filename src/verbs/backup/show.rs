@@ -3,9 +3,9 @@
 
 use std::collections::HashMap;
 
+use crate::backup::input_source::BackupSource;
 use crate::backup::manifest::Manifest;
 use crate::backup::reader;
-use crate::backup::source::BackupSource;
 use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;

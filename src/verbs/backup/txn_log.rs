@@ -6,9 +6,9 @@ use std::io::Read;
 use jiff::Timestamp;
 
 use crate::backup::compression::decompress;
-use crate::backup::error::ReadError;
-use crate::backup::format::Format;
-use crate::backup::source::BackupSource;
+use crate::backup::format_detection::Format;
+use crate::backup::input_source::BackupSource;
+use crate::backup::read_error::ReadError;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Ui;

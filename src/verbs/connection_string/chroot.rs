@@ -3,7 +3,7 @@
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
-use crate::engine::session;
+use crate::engine::client_session;
 use crate::ensemble::Chroot;
 use crate::ensemble::Mode;
 use crate::ensemble::Observed;
@@ -28,7 +28,7 @@ enum ChrootError {
 
 impl From<SessionError> for ChrootError {
     fn from(error: SessionError) -> Self {
-        Self::Other(session::describe_session_error(error))
+        Self::Other(client_session::describe_session_error(error))
     }
 }
 
@@ -67,7 +67,7 @@ pub(crate) async fn create(
             .ui
             .warning("/zookeeper is reserved for ZooKeeper itself: better choose another --chroot");
     }
-    session::refuse_standalone(context, seen, &format!("create the znode {path}")).await?;
+    client_session::refuse_standalone(context, seen, &format!("create the znode {path}")).await?;
     let mut session = connect(context, seen).await.map_err(failed)?;
     let made = create_missing(&mut session, chroot).await;
     // A failure to close the session does not affect the result.
@@ -91,7 +91,7 @@ async fn connect(context: &Context<'_>, seen: &Observed) -> Result<ServerSession
     let dial = context.cluster.dial(&seen.namespace);
     let mut last = "no server serves".to_owned();
     for (_, pod) in serving {
-        match session::open(Access::new(&*dial, pod, context.cluster.deadline())).await {
+        match client_session::open(Access::new(&*dial, pod, context.cluster.deadline())).await {
             Ok(session) => return Ok(session),
             Err(why) => last = format!("pod {}: {why}", pod.name),
         }
@@ -138,7 +138,7 @@ async fn create_znode(session: &mut ServerSession, node: &str) -> Result<bool, C
         }
         Err(error) => Err(ChrootError::Other(format!(
             "{node}: {}",
-            session::describe_session_error(error)
+            client_session::describe_session_error(error)
         ))),
     }
 }

@@ -7,7 +7,7 @@ use crate::cluster::server::access::Destination;
 use crate::cluster::server::access::ServerSession;
 use crate::cluster::server::probe::probe_at;
 use crate::cluster::server::probe_options::Depth;
-use crate::engine::session::open;
+use crate::engine::client_session::open;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::security::CLIENT_PORT;
 

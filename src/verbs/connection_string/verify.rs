@@ -13,7 +13,7 @@ use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Destination;
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
-use crate::engine::session;
+use crate::engine::client_session;
 use crate::ensemble::connect_string::Route;
 use crate::error::Error;
 use crate::error::Kind;
@@ -148,7 +148,7 @@ async fn check_directly(context: &Context<'_>, found: &Resolved, route: &Route) 
         Destination::Host(host, port),
         context.cluster.deadline(),
     );
-    let opened = session::open(server).await;
+    let opened = client_session::open(server).await;
     Check {
         address: route.address.to_string(),
         via: "from this machine".to_owned(),
@@ -223,11 +223,11 @@ async fn check_session(
             session
                 .sync("/")
                 .await
-                .map_err(session::describe_session_error)?;
+                .map_err(client_session::describe_session_error)?;
             let existing = session
                 .exists(path)
                 .await
-                .map_err(session::describe_session_error)?;
+                .map_err(client_session::describe_session_error)?;
             existing.is_none().then_some(path)
         }
         None => None,

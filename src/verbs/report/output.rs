@@ -9,13 +9,13 @@ use std::path::PathBuf;
 use regex::bytes::Regex;
 
 use crate::backup::compression::decompress;
-use crate::backup::format;
-use crate::backup::format::Format;
+use crate::backup::format_detection;
+use crate::backup::format_detection::Format;
 use crate::engine::output_file;
 use crate::engine::output_file::OutputKind;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::file::write_error;
+use crate::flags::file_argument::write_error;
 use crate::ui::Ui;
 
 /// Resolves the output path and its kind. `name` is the file name to use in a folder.
@@ -51,7 +51,7 @@ fn may_hold_data(file: &File) -> bool {
     match decompress(file) {
         Ok((Format::Tar, content)) => {
             // A tar archive starts with the name of its first file.
-            let head = format::head(content).unwrap_or_default();
+            let head = format_detection::head(content).unwrap_or_default();
             !Regex::new(r"^[a-z0-9.-]+-report-\d{8}-\d{6}/").is_ok_and(|it| it.is_match(&head))
         }
         Ok((format, _)) => format.is_readable(),

@@ -2,11 +2,11 @@
 
 use clap::Args;
 
-use crate::engine::rolling_restart::RollingFlags;
+use crate::engine::rolling_flags::RollingFlags;
 use crate::ensemble::EnsembleName;
-use crate::flags::ensemble::Unset;
-use crate::flags::ensemble::UpdateFlags;
-use crate::flags::parse;
+use crate::flags::create::Unset;
+use crate::flags::create::UpdateFlags;
+use crate::flags::value_parsers;
 
 /// Update an ensemble: image, memory, settings and other flags of `create`; affected servers are
 /// restarted one at a time
@@ -17,7 +17,7 @@ use crate::flags::parse;
 #[derive(Args, Debug)]
 pub struct UpdateArgs {
     /// Name of the ensemble
-    #[arg(value_parser = parse::ensemble)]
+    #[arg(value_parser = value_parsers::ensemble)]
     pub name: EnsembleName,
     #[command(flatten)]
     pub(crate) change: UpdateFlags,

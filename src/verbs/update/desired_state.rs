@@ -6,9 +6,9 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::ensemble::UpdateFlags;
-use crate::flags::merge::apply_update;
-use crate::flags::merge::disk_size;
+use crate::flags::apply_to_intent::apply_update;
+use crate::flags::apply_to_intent::disk_size;
+use crate::flags::create::UpdateFlags;
 use crate::verbs::update::args::UpdateArgs;
 
 /// Applies the flags to the current intent, or returns the previous intent for `--undo`.

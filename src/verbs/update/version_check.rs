@@ -5,7 +5,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::Version;
 use crate::error::Error;
-use crate::flags::parse::check_release;
+use crate::flags::value_parsers::check_release;
 
 /// Rejects a version that is too old. Warns about downgrades and versions with known data loss.
 pub(crate) fn check(

@@ -20,7 +20,7 @@ use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::ensemble::EnsembleFlags;
+use crate::flags::create::EnsembleFlags;
 use crate::manifest;
 use crate::plan::create::preconditions::effective_ensemble;
 use crate::plan::create::scheduling;

@@ -11,10 +11,10 @@ use crate::cluster::change::intent::Written;
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_existing_defaults;
-use crate::engine::label_check;
 use crate::engine::lease::ChangeLease;
 use crate::engine::lease::announcement_for;
 use crate::engine::refusal_hints::create::create_refusal_error;
+use crate::engine::relabelled_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::ChangeGoal;
@@ -137,7 +137,7 @@ pub(super) async fn plan_creation(
         Err(refusal) => refusal,
     };
     if !found.existing.strangers.is_empty() {
-        label_check::refuse_relabelled(context, &found.ensemble.name, "create").await?;
+        relabelled_error::refuse_relabelled(context, &found.ensemble.name, "create").await?;
     }
     Err(create_refusal_error(
         context,

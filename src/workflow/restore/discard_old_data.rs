@@ -3,7 +3,7 @@
 
 use crate::cluster::Fault;
 use crate::engine::Context;
-use crate::engine::target::require_managed;
+use crate::engine::ensemble_lookup::require_managed;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;

@@ -8,9 +8,9 @@ use crate::cluster::server::access::ServerSession;
 use crate::ui::Progress;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
-use crate::zookeeper::snapshot::subtree_restore::DesiredZnode;
-use crate::zookeeper::snapshot::subtree_restore::ZnodeState;
-use crate::zookeeper::snapshot::subtree_restore::children;
+use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
+use crate::zookeeper::snapshot::subtree_requests::ZnodeState;
+use crate::zookeeper::snapshot::subtree_requests::children;
 
 pub(super) struct ZnodeScanner<'a, 'b> {
     pub(super) session: &'a mut ServerSession,

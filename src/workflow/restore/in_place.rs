@@ -5,11 +5,11 @@ use std::time::Duration;
 
 use crate::cluster::change::announcement::FenceScope;
 use crate::engine::Context;
+use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::lease;
 use crate::engine::lease::ChangeLease;
 use crate::engine::refusal_hints::Attempt;
 use crate::engine::refusal_hints::RUN_AGAIN;
-use crate::engine::target::require_managed;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
@@ -39,8 +39,8 @@ use crate::workflow::restore::helper_pod::Ownership;
 use crate::workflow::restore::helper_pod::RERUN_HINT;
 use crate::workflow::restore::preflight;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::requirements;
 use crate::workflow::restore::safety_backup;
+use crate::workflow::restore::sizing_checks;
 use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::restore::surviving_disks::stale_disks_error;
 
@@ -238,10 +238,10 @@ impl InPlaceRestore<'_> {
         if let Some(backup) = backup {
             let data = &backup.profile;
             let fits =
-                requirements::require_settings(context, data, intent(seen)?, Severity::Unusable);
+                sizing_checks::require_settings(context, data, intent(seen)?, Severity::Unusable);
             fits.map_err(|it| it.hint("or restore under another name: a new ensemble gets the settings that its data needs"))?;
-            Box::pin(requirements::require_free_space(context, data, seen)).await?;
-            requirements::warn_of_applications(context.ui, data);
+            Box::pin(sizing_checks::require_free_space(context, data, seen)).await?;
+            sizing_checks::warn_of_applications(context.ui, data);
         } else if let Some(update) = seen.max_buffer_fix().filter(|_| goal.servers.is_empty()) {
             let text = format!(
                 "cannot repair ensemble {}: its data is larger than jute.maxbuffer allows, and not damaged",
@@ -249,7 +249,7 @@ impl InPlaceRestore<'_> {
             );
             return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&update)));
         }
-        requirements::require_references(context, intent(seen)?).await?;
+        sizing_checks::require_references(context, intent(seen)?).await?;
         preflight::check_can_finish(context, intent(seen)?, folder).await?;
         Ok(match backup {
             Some(it) => {

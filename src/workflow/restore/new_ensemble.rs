@@ -3,22 +3,22 @@
 use std::path::Path;
 use std::time::Duration;
 
-use crate::backup::source::BackupSource;
+use crate::backup::input_source::BackupSource;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_cluster_defaults;
 use crate::engine::cluster_defaults::with_existing_defaults;
 use crate::engine::refusal_hints::create::create_refusal_error;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
-use crate::ensemble::intent::defaults::OmittedFlags;
+use crate::ensemble::intent::default_image_and_user::OmittedFlags;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
 use crate::flags::backup::BackupReadFlags;
+use crate::flags::create::EnsembleFlags;
 use crate::flags::dry_run::DryRun;
 use crate::flags::dry_run::StepFlags;
-use crate::flags::ensemble::EnsembleFlags;
-use crate::flags::file::is_standard_input;
+use crate::flags::file_argument::is_standard_input;
 use crate::plan::create::preconditions::object_conflict;
 use crate::plan::restore::sizing::Setting;
 use crate::plan::restore::step::RestoreStep;
@@ -29,8 +29,8 @@ use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::restore::preflight::require_permissions;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::requirements;
-use crate::workflow::restore::requirements::ExplicitSettings;
+use crate::workflow::restore::sizing_checks;
+use crate::workflow::restore::sizing_checks::ExplicitSettings;
 use crate::workflow::restore::step_report::StepReport;
 
 /// Reads the backup of `create --from` and passes it to `restore_first_disk`.
@@ -83,9 +83,9 @@ async fn restore_first_disk(
     let ensemble = desired
         .over(prepared.stored_settings(ui, name)?)?
         .with_single_bootstrap_server();
-    let ensemble = requirements::adapt_settings(ui, &prepared.profile, &ensemble, &explicit)?;
+    let ensemble = sizing_checks::adapt_settings(ui, &prepared.profile, &ensemble, &explicit)?;
     let ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
-    requirements::require_references(context, &ensemble).await?;
+    sizing_checks::require_references(context, &ensemble).await?;
     ensemble.warnings().iter().for_each(|it| ui.warning(it));
     let preflight = context
         .cluster
@@ -121,9 +121,9 @@ pub(crate) async fn settings_for_data(
         is_storage_explicit.then_some(Setting::Storage),
     ));
     let ensemble =
-        requirements::adapt_settings(context.ui, &snapshot.profile, ensemble, &explicit)?;
+        sizing_checks::adapt_settings(context.ui, &snapshot.profile, ensemble, &explicit)?;
     // Only a warning, because no server starts before `create`.
-    if let Err(missing) = requirements::require_references(context, &ensemble).await {
+    if let Err(missing) = sizing_checks::require_references(context, &ensemble).await {
         context.ui.warning(&missing.message);
     }
     with_cluster_defaults(context, ensemble, omitted).await

@@ -18,8 +18,8 @@ use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Probe;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::file::write_error;
-use crate::manifest::restore;
+use crate::flags::file_argument::write_error;
+use crate::manifest::helper_pods;
 use crate::plan::create::preconditions::object_conflict;
 use crate::plan::restore::Refusal;
 use crate::rights::first_resource_name;
@@ -114,7 +114,11 @@ async fn check_can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(
         }
         applied => applied?,
     };
-    match context.cluster.admit(restore::swap_pod(ensemble, "")).await {
+    match context
+        .cluster
+        .admit(helper_pods::swap_pod(ensemble, ""))
+        .await
+    {
         // Stopping the servers frees their share of the quota.
         Err(fault) if fault.is_already_exists() || fault.is_quota_exceeded() => Ok(()),
         admitted => Ok(admitted?),
@@ -310,7 +314,11 @@ pub(super) async fn check_can_fill(
     ensemble: &Ensemble,
 ) -> Result<(), Error> {
     require_permissions(context, ensemble, &[RESTORE_NEEDS], "restore").await?;
-    match context.cluster.admit(restore::swap_pod(ensemble, "")).await {
+    match context
+        .cluster
+        .admit(helper_pods::swap_pod(ensemble, ""))
+        .await
+    {
         Err(fault) if !fault.is_already_exists() => Err(fault.into()),
         _ => Ok(()),
     }

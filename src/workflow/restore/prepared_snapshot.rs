@@ -4,24 +4,24 @@ use std::collections::BTreeMap;
 use std::fs::File;
 use std::time::Duration;
 
-use crate::backup::archive::Backup;
+use crate::backup::archive_writer::Backup;
 use crate::backup::checksum;
-use crate::backup::error::ReadError;
+use crate::backup::input_source::BackupSource;
 use crate::backup::manifest::Manifest;
+use crate::backup::read_error::ReadError;
 use crate::backup::reader::Dataset;
 use crate::backup::reader::Summary;
-use crate::backup::source::BackupSource;
 use crate::backup::temp_file::TempFile;
 use crate::engine::Context;
-use crate::engine::identity::new_uuid;
+use crate::engine::id_generation::new_uuid;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::data_profile::DataProfile;
-use crate::ensemble::intent::defaults;
+use crate::ensemble::intent::default_image_and_user;
 use crate::ensemble::intent::service::Exposure;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::manifest::restore::FillParams;
+use crate::manifest::helper_pods::FillParams;
 use crate::plan::restore::step::RestoreStep;
 use crate::poll;
 use crate::ui::Ui;
@@ -35,8 +35,8 @@ use crate::workflow::restore::preflight::check_can_fill;
 use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::restore::volume_claim::prepare_claim;
 use crate::workflow::restore::volume_claim::require_name_free;
+use crate::zookeeper::snapshot::data_profiler::Profiler;
 use crate::zookeeper::snapshot::point_in_time::SnapshotSummary;
-use crate::zookeeper::snapshot::profiler::Profiler;
 use crate::zookeeper::snapshot::strip_sessions::SessionStripper;
 
 /// The snapshot that is written to the disk: the data without its sessions and ephemerals.
@@ -120,7 +120,7 @@ impl PreparedSnapshot {
         })?;
         Ok(Ensemble {
             name: name.clone(),
-            image: defaults::image_from_backup(&known.image).to_owned(),
+            image: default_image_and_user::image_from_backup(&known.image).to_owned(),
             service: Exposure::default(),
             annotations: BTreeMap::new(),
             ..known

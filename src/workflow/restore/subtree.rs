@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
+use crate::backup::input_source::BackupSource;
 use crate::backup::reader;
-use crate::backup::source::BackupSource;
 use crate::cluster::server::access::ServerSession;
-use crate::cluster::server::login::LoginPolicy;
+use crate::cluster::server::superuser_login::LoginPolicy;
 use crate::engine::Context;
-use crate::engine::session;
-use crate::engine::target::not_found_for_verb;
+use crate::engine::client_session;
+use crate::engine::ensemble_lookup::not_found_for_verb;
 use crate::ensemble::Chroot;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::data_profile::DataProfile;
@@ -25,18 +25,18 @@ use crate::ui::Progress;
 use crate::workflow::restore::existing_znodes::ZnodeScanner;
 use crate::workflow::restore::helper_pod::with_rerun_hint;
 use crate::workflow::restore::permissions::RESTORE_NEEDS;
-use crate::workflow::restore::requirements;
+use crate::workflow::restore::sizing_checks;
 use crate::workflow::restore::step_report::StepReport;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::multi::Batch;
-use crate::zookeeper::snapshot::profiler::Profiler;
-use crate::zookeeper::snapshot::subtree_restore::DesiredZnode;
-use crate::zookeeper::snapshot::subtree_restore::Op;
-use crate::zookeeper::snapshot::subtree_restore::SubtreeSelector;
-use crate::zookeeper::snapshot::subtree_restore::ZnodeState;
-use crate::zookeeper::snapshot::subtree_restore::is_below;
-use crate::zookeeper::snapshot::subtree_restore::plan_ops;
+use crate::zookeeper::snapshot::data_profiler::Profiler;
+use crate::zookeeper::snapshot::subtree_requests::DesiredZnode;
+use crate::zookeeper::snapshot::subtree_requests::Op;
+use crate::zookeeper::snapshot::subtree_requests::SubtreeSelector;
+use crate::zookeeper::snapshot::subtree_requests::ZnodeState;
+use crate::zookeeper::snapshot::subtree_requests::is_below;
+use crate::zookeeper::snapshot::subtree_requests::plan_ops;
 use crate::zookeeper::snapshot::znode::parent;
 
 /// The batch size in bytes, unless a single znode is larger. Servers accept at most 1 MiB by
@@ -206,7 +206,7 @@ async fn require_max_buffer(
         largest_znode: (largest.size() as u64, formatting::abridged(largest.path())),
         ..DataProfile::default()
     };
-    requirements::require_settings(context, &data, &ensemble, Severity::Unusable)
+    sizing_checks::require_settings(context, &data, &ensemble, Severity::Unusable)
 }
 
 /// Opens a session, as the superuser if the password is readable, because ACLs may exclude everyone
@@ -223,9 +223,9 @@ async fn open(context: &Context<'_>, options: &SubtreeOptions) -> Result<ServerS
     // Only the plugin's own ensembles have that password, and their servers never run standalone.
     if password.is_none() || seen.maker.is_some() {
         let action = format!("restore znodes to ensemble {}", options.name);
-        session::refuse_standalone(context, &seen, &action).await?;
+        client_session::refuse_standalone(context, &seen, &action).await?;
     }
-    session::open_any_session(context, &seen, password.as_ref(), REQUEST_TIMEOUT).await
+    client_session::open_any_session(context, &seen, password.as_ref(), REQUEST_TIMEOUT).await
 }
 
 /// With `--to`, the parent znode must already exist, because the backup does not define it.
@@ -327,8 +327,8 @@ async fn send(session: &mut ServerSession, batch: &Batch, paths: &[&str]) -> Res
         }
         Err(why) => {
             let text = "not all znodes were restored; those that were stay";
-            let error =
-                Error::new(Kind::Cluster, text).caused_by(session::describe_session_error(why));
+            let error = Error::new(Kind::Cluster, text)
+                .caused_by(client_session::describe_session_error(why));
             let error = with_rerun_hint(error);
             Err(match batch.count() {
                 2.. => error,
@@ -359,5 +359,5 @@ fn rejected_znode_error(path: &str, code: Code) -> Error {
 
 fn scan_error(why: SessionError) -> Error {
     let text = "cannot see which znodes exist; nothing was changed";
-    Error::new(Kind::Cluster, text).caused_by(session::describe_session_error(why))
+    Error::new(Kind::Cluster, text).caused_by(client_session::describe_session_error(why))
 }

@@ -7,26 +7,26 @@ use std::path::PathBuf;
 use jiff::Timestamp;
 use tempfile::NamedTempFile;
 
-use crate::backup::error::ReadError;
-use crate::backup::flaw::Flaw;
-use crate::backup::format::Format;
+use crate::backup::format_detection::Format;
+use crate::backup::incomplete_data::Flaw;
+use crate::backup::input_source::BackupSource;
+use crate::backup::read_error::ReadError;
 use crate::backup::reader::Dataset;
-use crate::backup::source::BackupSource;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::file::write_error;
-use crate::manifest::restore;
+use crate::flags::file_argument::write_error;
+use crate::manifest::helper_pods;
 use crate::plan::restore::sizing::Severity;
 use crate::plan::restore::surviving_disks;
 use crate::plan::restore::surviving_disks::DiskState;
 use crate::plan::restore::surviving_disks::Logs;
 use crate::workflow::restore::helper_pod::DiskHelper;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::requirements;
+use crate::workflow::restore::sizing_checks;
 
 /// The data read from one server's disk.
 pub(super) struct Survivor {
@@ -46,7 +46,7 @@ impl Survivor {
     fn state(&self) -> DiskState {
         let zxid = self.data.summary.zxid;
         // A restored server has no log before its first client. A restore raises the epoch far beyond that of its data.
-        let is_restored = (zxid >> 32) + restore::EPOCH_MARGIN <= i64::from(self.epoch);
+        let is_restored = (zxid >> 32) + helper_pods::EPOCH_MARGIN <= i64::from(self.epoch);
         let logs = match &self.data.summary.diagnosis.flaws[..] {
             [] => Logs::Complete,
             [Flaw::NoLog] if is_restored => Logs::Plausible,
@@ -115,7 +115,7 @@ pub(super) async fn newest_survivor(
         ));
     }
     let (context, profile) = (helper.context, &newest.data.profile);
-    requirements::require_settings(context, profile, helper.ensemble, Severity::Fatal).map_err(|error| {
+    sizing_checks::require_settings(context, profile, helper.ensemble, Severity::Fatal).map_err(|error| {
         let inexact = if newest.state().logs == Logs::Complete { "" } else { " --allow-inexact" };
         let create = format!(
             "a new ensemble gets the default settings, and those that the data needs: kubectl zk create NAME --from {}{inexact}",
@@ -123,10 +123,10 @@ pub(super) async fn newest_survivor(
         );
         // `update` is refused while the repair is unfinished.
         let undo = context.in_namespace(&format!("kubectl zk restore {} --undo", helper.ensemble.name));
-        let update = format!("to keep this ensemble, run {undo}, which may report that the servers crash, and then: {}", requirements::update_command(context, profile, helper.ensemble));
+        let update = format!("to keep this ensemble, run {undo}, which may report that the servers crash, and then: {}", sizing_checks::update_command(context, profile, helper.ensemble));
         Error { hints: vec![context.in_namespace(&create), update], ..error }
     })?;
-    requirements::warn_of_applications(context.ui, profile);
+    sizing_checks::warn_of_applications(context.ui, profile);
     helper.context.ui.status(&format!(
         "the ensemble continues with the data of server {}",
         newest.id

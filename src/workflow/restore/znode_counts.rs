@@ -2,7 +2,7 @@
 
 use crate::cluster::server::access::ServerSession;
 use crate::engine::Context;
-use crate::engine::session;
+use crate::engine::client_session;
 use crate::ensemble::Observed;
 use crate::ensemble::formatting::count;
 use crate::ui::terminal::escape;
@@ -14,7 +14,8 @@ const MAX_LISTED: usize = 20;
 /// Returns one line per top-level znode, or an empty string if no server responds.
 pub(super) async fn describe(context: &Context<'_>, seen: &Observed) -> String {
     let deadline = context.cluster.deadline();
-    let Ok(mut session) = session::open_any_session(context, seen, None, deadline).await else {
+    let Ok(mut session) = client_session::open_any_session(context, seen, None, deadline).await
+    else {
         return String::new();
     };
     let lines = lines(&mut session).await;

@@ -15,15 +15,15 @@
 //! 11. `subtree_restore`: restoring a subtree into a serving ensemble.
 
 pub(crate) mod child_lists;
+pub(crate) mod data_profiler;
 pub mod file_format;
 pub mod learner;
 pub mod point_in_time;
-pub(crate) mod profiler;
 pub mod record_buffer;
 pub mod replay;
 pub mod statistics;
 pub mod strip_sessions;
-pub mod subtree_restore;
+pub mod subtree_requests;
 pub mod transaction;
 pub mod tree_records;
 pub mod txn_log;
@@ -41,7 +41,7 @@ pub use self::statistics as contents;
 #[doc(hidden)]
 pub use self::strip_sessions as parted;
 #[doc(hidden)]
-pub use self::subtree_restore as subtree;
+pub use self::subtree_requests as subtree;
 #[doc(hidden)]
 pub use self::tree_records as tree;
 #[doc(hidden)]

@@ -4,8 +4,8 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::FailingContainer;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::trouble::Trouble;
-use crate::ensemble::observed::trouble::messages;
-use crate::ensemble::observed::trouble::transient;
+use crate::ensemble::observed::trouble::error_patterns;
+use crate::ensemble::observed::trouble::message_shortening;
 use crate::ensemble::shell;
 
 /// The reasons for which a container waits while the kubelet retries a pull.
@@ -26,7 +26,7 @@ impl Pod {
         let why = self.pull_error(if message.is_empty() { reason } else { message });
         let lasting = match reason.as_str() {
             "InvalidImageName" | "ErrImageNeverPull" => true,
-            "ImageInspectError" => self.is_overdue(seen.now) && !transient::is_transient(why),
+            "ImageInspectError" => self.is_overdue(seen.now) && !error_patterns::is_transient(why),
             reason if PULL_RETRY_REASONS.contains(&reason) => {
                 self.is_permanent_pull_error(why, seen.now)
             }
@@ -35,9 +35,9 @@ impl Pod {
         let what = format!(
             "image {} cannot be pulled: {}",
             self.image,
-            messages::image_pull_cause(why)
+            message_shortening::image_pull_cause(why)
         );
-        if transient::is_short_name(why) {
+        if error_patterns::is_short_name(why) {
             return Some(self.diagnose_short_name(&what, seen));
         }
         let fix = Some(self.describe_command());
@@ -47,16 +47,16 @@ impl Pod {
     /// Whether retrying cannot resolve the pull error in `message`.
     pub(super) fn is_permanent_pull_error(&self, message: &str, now: i64) -> bool {
         let why = self.pull_error(message);
-        transient::is_refused_pull(why)
-            || transient::is_short_name(why)
-            || transient::is_registry_unreachable(why) && self.is_overdue(now)
+        error_patterns::is_refused_pull(why)
+            || error_patterns::is_short_name(why)
+            || error_patterns::is_registry_unreachable(why) && self.is_overdue(now)
     }
 
     /// The error in a container's status, or the one in the pod's event if the status only reports a back-off.
     fn pull_error<'a>(&'a self, message: &'a str) -> &'a str {
         let event = self.event.as_deref();
         event
-            .filter(|_| transient::is_bare_back_off(message))
+            .filter(|_| error_patterns::is_bare_back_off(message))
             .unwrap_or(message)
     }
 

@@ -4,8 +4,8 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::trouble::Trouble;
-use crate::ensemble::observed::trouble::messages;
-use crate::ensemble::observed::trouble::transient;
+use crate::ensemble::observed::trouble::error_patterns;
+use crate::ensemble::observed::trouble::message_shortening;
 
 /// How long a provisioner or an autoscaler that reports no problem may take before someone should look at it, in seconds.
 const MAX_PROVISIONING_SECS: i64 = 300;
@@ -43,7 +43,9 @@ impl Member {
     fn waits_for_volume(&self, pod: &Pod) -> bool {
         let is_pending = self.claim.as_ref().is_some_and(|it| it.phase == "Pending");
         let why = pod.unschedulable.as_deref();
-        is_pending && pod.node.is_none() && why.is_none_or(messages::is_waiting_for_binding)
+        is_pending
+            && pod.node.is_none()
+            && why.is_none_or(message_shortening::is_waiting_for_binding)
     }
 
     /// Diagnoses an unbound claim. Provisioners retry after a warning, so only a missing
@@ -55,7 +57,7 @@ impl Member {
         let (what, lasting) = match &claim.reason {
             Some(why) if is_late => (
                 format!("its disk {} is not available: {why}", claim.name),
-                transient::is_storage_class_missing(why),
+                error_patterns::is_storage_class_missing(why),
             ),
             None if is_told && self.waits_for_volume(pod) => (
                 format!(
@@ -92,7 +94,7 @@ impl Pod {
     /// without reporting it, and other pods may free capacity.
     pub(super) fn diagnose_scheduling(&self, now: i64) -> Option<Trouble> {
         let message = self.unschedulable.as_ref()?;
-        let why = messages::first_sentence(message);
+        let why = message_shortening::first_sentence(message);
         let makes_room = if self.makes_room {
             " (a node is being prepared for it)"
         } else {
@@ -100,7 +102,7 @@ impl Pod {
         };
         Some(Trouble {
             what: format!("its pod cannot be scheduled: {why}{makes_room}"),
-            lasting: transient::is_claim_missing(message) && self.is_overdue(now),
+            lasting: error_patterns::is_claim_missing(message) && self.is_overdue(now),
             fix: Some(self.describe_command()),
         })
     }

@@ -5,8 +5,8 @@ use crate::ensemble::observed::FailingContainer;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::trouble::GRACE_PERIOD_SECS;
 use crate::ensemble::observed::trouble::Trouble;
-use crate::ensemble::observed::trouble::messages;
-use crate::ensemble::observed::trouble::transient;
+use crate::ensemble::observed::trouble::error_patterns;
+use crate::ensemble::observed::trouble::message_shortening;
 
 /// The start script's exit code for permanent errors (`EX_CONFIG` in sysexits.h).
 pub(super) const EX_CONFIG: i32 = 78;
@@ -140,7 +140,7 @@ impl Pod {
         }
         let why = end.why();
         let in_vain = match end.code {
-            EX_CONFIG if messages::is_service_address_missing(&end.message) => {
+            EX_CONFIG if message_shortening::is_service_address_missing(&end.message) => {
                 SERVICE_PROPAGATION_SECS < self.age(now)
             }
             EX_CONFIG => true,
@@ -199,7 +199,7 @@ impl Pod {
                 let is_final = if other.fails_to_pull() {
                     self.is_permanent_pull_error(&other.what, now)
                 } else {
-                    !transient::is_transient(&other.what)
+                    !error_patterns::is_transient(&other.what)
                 };
                 return Some(Trouble {
                     what: format!("its container waits for another: {}", other.what),
@@ -216,13 +216,13 @@ impl Pod {
             }));
         }
         // `create` recreates the identity from the disks' annotations.
-        let fix = match messages::ensemble_missing_identity(message) {
+        let fix = match message_shortening::ensemble_missing_identity(message) {
             Some(ensemble) => format!("kubectl zk create {ensemble}"),
             None => self.describe_command(),
         };
         Some(Trouble {
             what: format!("its container cannot be created: {reason}: {message}"),
-            lasting: !patient && !transient::is_transient(message),
+            lasting: !patient && !error_patterns::is_transient(message),
             fix: Some(fix),
         })
     }
@@ -230,7 +230,9 @@ impl Pod {
     /// Whether the kubelet last reported the identity Secret as missing.
     pub(crate) fn lacks_identity(&self) -> bool {
         let waiting = self.waiting.as_ref();
-        waiting.is_some_and(|(_, message)| messages::ensemble_missing_identity(message).is_some())
+        waiting.is_some_and(|(_, message)| {
+            message_shortening::ensemble_missing_identity(message).is_some()
+        })
     }
 
     pub(crate) fn never_ran(&self) -> bool {

@@ -14,7 +14,7 @@ use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::ContainerExit;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::fixture;
-use crate::ensemble::observed::lifecycle::Stage;
+use crate::ensemble::observed::server_stage::Stage;
 use crate::ensemble::observed::trouble::pod::EX_CONFIG;
 
 fn member(pod: Pod) -> Member {

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use crate::cluster::observe::lists::ObjectLists;
 use crate::cluster::observe::manual_ensembles;
-use crate::cluster::observe::summary::Metadata;
+use crate::cluster::observe::object_summary::Metadata;
 
 /// The object lists, partitioned by ensemble.
 pub(crate) struct Partitions {

@@ -13,7 +13,7 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::ensemble::UpdateFlags;
+use crate::flags::create::UpdateFlags;
 use crate::plan::restore::sizing;
 use crate::plan::restore::sizing::Mismatch;
 use crate::plan::restore::sizing::Setting;

@@ -6,7 +6,7 @@ use std::io::IsTerminal as _;
 use std::io::Stdout;
 use std::io::Write as _;
 
-use crate::ui::terminal::capture::Capture;
+use crate::ui::terminal::test_capture::Capture;
 
 /// A standard stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

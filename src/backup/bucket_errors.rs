@@ -5,7 +5,7 @@ use std::path::Path;
 use crate::cluster::Env;
 use crate::cluster::bucket::Bucket;
 use crate::cluster::bucket::BucketError;
-use crate::cluster::bucket::address::Address;
+use crate::cluster::bucket::s3_url::Address;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::backup::S3EndpointFlags;

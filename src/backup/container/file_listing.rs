@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use std::io::Read;
 use std::path::PathBuf;
 
-use crate::backup::error::LISTED;
-use crate::backup::error::ReadError;
-use crate::backup::format;
-use crate::backup::format::Format;
+use crate::backup::format_detection;
+use crate::backup::format_detection::Format;
+use crate::backup::read_error::LISTED;
+use crate::backup::read_error::ReadError;
 use crate::ui::format::units::size;
 use crate::zookeeper::snapshot::txn_log;
 
@@ -174,7 +174,7 @@ impl Listing {
         bytes: u64,
         content: impl Read,
     ) -> Result<(), ReadError> {
-        let entry = Entry::new(path, location, &format::head(content)?);
+        let entry = Entry::new(path, location, &format_detection::head(content)?);
         entry.check_size(bytes)?;
         self.add_example(entry.path.clone());
         if entry.role != Role::Other

@@ -3,7 +3,7 @@
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
-use crate::engine::unmanaged;
+use crate::engine::unmanaged_error;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::Permission;
@@ -38,7 +38,7 @@ pub(crate) async fn require_managed(
                 .observe_third_party(name, ProbeOptions::default())
                 .await?
             {
-                Some(seen) => unmanaged::change_error(context, &seen, verb),
+                Some(seen) => unmanaged_error::change_error(context, &seen, verb),
                 None => not_found(context, name).await,
             },
         );
@@ -56,7 +56,12 @@ pub(crate) async fn require_managed(
     if seen.is_managed() {
         Ok(seen)
     } else {
-        Err(unless_deleted(context, name, unmanaged::change_error(context, &seen, verb)).await)
+        Err(unless_deleted(
+            context,
+            name,
+            unmanaged_error::change_error(context, &seen, verb),
+        )
+        .await)
     }
 }
 

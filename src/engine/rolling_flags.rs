@@ -11,7 +11,7 @@ use crate::ensemble::Observed;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::flags::dry_run::DryRun;
-use crate::flags::parse::duration;
+use crate::flags::value_parsers::duration;
 use crate::health::checks::drift::FOREIGN_FIELD;
 use crate::health::checks::drift::config::OTHER_CONFIG;
 use crate::health::checks::drift::removed_fields::REMOVED_FIELD;

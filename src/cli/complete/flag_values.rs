@@ -3,8 +3,8 @@
 use clap::Arg;
 use clap::ValueHint;
 
-use crate::cli::complete::candidates::Candidate;
-use crate::cli::complete::candidates::CandidateKind;
+use crate::cli::complete::cluster_lookups::Candidate;
+use crate::cli::complete::cluster_lookups::CandidateKind;
 use crate::ensemble::Size;
 use crate::rights::verb_spec::VerbSpec;
 use crate::verbs;

@@ -12,12 +12,12 @@ use crate::ensemble::intent::setting;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::config_file;
-use crate::flags::file;
-use crate::flags::parse::Edit;
-use crate::flags::parse::check_image;
+use crate::flags::file_argument;
 use crate::flags::pod_template;
 use crate::flags::unset::Unset;
 use crate::flags::update::UpdateFlags;
+use crate::flags::value_parsers::Edit;
+use crate::flags::value_parsers::check_image;
 
 impl UpdateFlags {
     /// Applies the flags to `current` and validates the result.
@@ -113,7 +113,10 @@ impl UpdateFlags {
         let files = [&self.config_file, &self.pod_template]
             .into_iter()
             .flatten();
-        match files.filter(|path| file::is_standard_input(path)).count() {
+        match files
+            .filter(|path| file_argument::is_standard_input(path))
+            .count()
+        {
             2 => Err(Error::new(
                 Kind::Usage,
                 "only one of --config-file and --pod-template can read standard input",

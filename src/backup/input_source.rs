@@ -10,19 +10,19 @@ use std::io::Write as _;
 use std::path::Path;
 use std::path::PathBuf;
 
-use crate::backup::bucket;
-use crate::backup::error::LISTED;
-use crate::backup::error::ReadError;
-use crate::backup::format;
-use crate::backup::format::Format;
+use crate::backup::bucket_errors;
+use crate::backup::format_detection;
+use crate::backup::format_detection::Format;
+use crate::backup::read_error::LISTED;
+use crate::backup::read_error::ReadError;
 use crate::backup::temp_file::TempFile;
 use crate::cluster::bucket::Bucket;
 use crate::cluster::bucket::BucketError;
-use crate::cluster::bucket::address::Address;
+use crate::cluster::bucket::s3_url::Address;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::backup::S3EndpointFlags;
-use crate::flags::file;
+use crate::flags::file_argument;
 use crate::ui::Progress;
 use crate::ui::Ui;
 use crate::ui::format::units::size;
@@ -45,13 +45,13 @@ impl BackupSource {
         let is_stream = path
             .metadata()
             .is_ok_and(|it| !it.is_file() && !it.is_dir());
-        let copy = match bucket::parse_address(path)? {
+        let copy = match bucket_errors::parse_address(path)? {
             Some(address) => Box::pin(download(ui, &address, endpoint)).await?,
-            None if file::is_standard_input(path) && io::stdin().is_terminal() => {
+            None if file_argument::is_standard_input(path) && io::stdin().is_terminal() => {
                 let error = Error::new(Kind::Usage, "standard input is a terminal");
                 return Err(error.hint("pipe the data into the command, or name a file"));
             }
-            None if file::is_standard_input(path) => spool(Metered::new(ui, io::stdin())),
+            None if file_argument::is_standard_input(path) => spool(Metered::new(ui, io::stdin())),
             None if is_stream => File::open(path).and_then(|it| spool(Metered::new(ui, it))),
             None => return Ok(source),
         };
@@ -112,14 +112,14 @@ impl BackupSource {
 
     /// Returns the name to use in messages.
     pub(crate) fn name(&self) -> String {
-        file::display_name(&self.path)
+        file_argument::display_name(&self.path)
     }
 }
 
 /// Copies a stream to a temporary file. Of a format that cannot be read, it copies only enough to name it.
 pub(super) fn spool(mut input: impl Read) -> io::Result<File> {
     let mut copy = TempFile::new()?;
-    let head = format::head(&mut input)?;
+    let head = format_detection::head(&mut input)?;
     copy.write_all(&head)?;
     if Format::of(&head).is_readable() {
         io::copy(&mut input, &mut copy)?;
@@ -159,8 +159,8 @@ async fn download(
     address: &Address,
     endpoint: &S3EndpointFlags,
 ) -> Result<io::Result<File>, Error> {
-    let bucket = bucket::open(address, endpoint).await?;
-    let failed = |why| bucket::to_error("read", address, why);
+    let bucket = bucket_errors::open(address, endpoint).await?;
+    let failed = |why| bucket_errors::to_error("read", address, why);
     if address.is_folder {
         let names = bucket.list(&address.key).await.map_err(failed)?;
         return Err(folder_error(address, names));

@@ -7,16 +7,16 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::Size;
 use crate::ensemble::intent;
 use crate::ensemble::intent::Storage;
-use crate::ensemble::intent::defaults::OmittedFlags;
+use crate::ensemble::intent::default_image_and_user::OmittedFlags;
 use crate::ensemble::intent::roles::MAX_OBSERVERS;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::flags::parse::User;
-use crate::flags::parse::check_release;
-use crate::flags::parse::object_name;
-use crate::flags::parse::user;
 pub(crate) use crate::flags::unset::Unset;
 pub use crate::flags::update::UpdateFlags;
+use crate::flags::value_parsers::User;
+use crate::flags::value_parsers::check_release;
+use crate::flags::value_parsers::object_name;
+use crate::flags::value_parsers::user;
 
 /// The desired ensemble. The defaults are [`Ensemble::new`]'s.
 #[derive(Args, Debug, Default, PartialEq)]

@@ -29,7 +29,7 @@ use tokio_tungstenite::tungstenite::error::ProtocolError;
 use tokio_util::io::ReaderStream;
 
 use crate::cluster::fault::connection::describe_disconnect;
-use crate::cluster::server::multiplexing::Multiplexing;
+use crate::cluster::server::multiplexing_support::Multiplexing;
 
 /// The kubelet's errors when a server closes without responding, as it does at its connection limit
 /// (containerd 2).

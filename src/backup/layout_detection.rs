@@ -4,15 +4,15 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
-use crate::backup::container::entry::Entry;
-use crate::backup::container::entry::Listing;
-use crate::backup::container::entry::Location;
-use crate::backup::container::entry::Role;
-use crate::backup::container::entry::VERSION_2;
-use crate::backup::container::entry::split;
-use crate::backup::error::LISTED;
-use crate::backup::error::ReadError;
-use crate::backup::format::Format;
+use crate::backup::container::file_listing::Entry;
+use crate::backup::container::file_listing::Listing;
+use crate::backup::container::file_listing::Location;
+use crate::backup::container::file_listing::Role;
+use crate::backup::container::file_listing::VERSION_2;
+use crate::backup::container::file_listing::split;
+use crate::backup::format_detection::Format;
+use crate::backup::read_error::LISTED;
+use crate::backup::read_error::ReadError;
 
 pub(super) enum Layout<'a> {
     /// Holds the manifest.

@@ -29,7 +29,7 @@ use crate::ensemble::observed::Claim;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Workload;
-use crate::ensemble::observed::trouble::transient;
+use crate::ensemble::observed::trouble::error_patterns;
 
 /// The event reasons with which the cluster autoscaler and Karpenter report whether they add a node
 /// for a pod.
@@ -127,7 +127,7 @@ impl Cluster {
         });
         let newest = events.iter().map(lists::time_of).max().flatten();
         let is_current = |event: &Event| match &event.message {
-            Some(text) if transient::is_storage_class_missing(text) => {
+            Some(text) if error_patterns::is_storage_class_missing(text) => {
                 lists::time_of(event) == newest
             }
             _ => is_warning(event),
@@ -147,7 +147,7 @@ impl Cluster {
         self.explain_claim(&self.namespace, &mut claim).await;
         claim
             .reason
-            .filter(|it| transient::is_storage_class_missing(it))
+            .filter(|it| error_patterns::is_storage_class_missing(it))
     }
 
     /// Returns an event message that explains why a container has not started: the error behind a
@@ -156,7 +156,7 @@ impl Cluster {
         let about = ("Pod", &*pod.name, &*pod.uid);
         let own = pod.waiting.iter().map(|(_, message)| message);
         let mut messages = own.chain(pod.other.iter().map(|it| &it.what));
-        if messages.any(|it| transient::is_bare_back_off(it)) {
+        if messages.any(|it| error_patterns::is_bare_back_off(it)) {
             let failed = |event: &Event| {
                 let message = event.message.as_deref().unwrap_or_default();
                 message.starts_with("Failed to pull image")

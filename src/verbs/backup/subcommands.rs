@@ -1,14 +1,14 @@
 //! Dispatches the `backup` subcommands that need no cluster, and implements `verify`.
 
+use crate::backup::input_source::BackupSource;
 use crate::backup::reader;
-use crate::backup::source::BackupSource;
 use crate::cluster::Fault;
 use crate::engine::invocation::Invocation;
 use crate::error::Error;
 use crate::error::Exit;
 use crate::error::Kind;
-use crate::flags::file::is_standard_input;
-use crate::flags::parse;
+use crate::flags::file_argument::is_standard_input;
+use crate::flags::value_parsers;
 use crate::ui::Ui;
 use crate::ui::format::units::size;
 use crate::verbs::backup::VERB;
@@ -18,7 +18,7 @@ use crate::verbs::backup::diff::diff;
 use crate::verbs::backup::schedule;
 use crate::verbs::backup::show::show;
 use crate::verbs::backup::txn_log::TxnLog;
-use crate::zookeeper::snapshot::profiler::Profiler;
+use crate::zookeeper::snapshot::data_profiler::Profiler;
 use crate::zookeeper::snapshot::statistics::Contents;
 
 pub(super) async fn run(
@@ -53,7 +53,7 @@ pub(super) async fn run(
                     "only one of the two backups can come from standard input",
                 ));
             }
-            if let Ok(name) = parse::ensemble(&after.to_string_lossy()) {
+            if let Ok(name) = value_parsers::ensemble(&after.to_string_lossy()) {
                 ui.status(&format!("comparing with ./{name} on this machine; for the ensemble, write ensemble/{name}"));
             }
             let after = BackupSource::new(ui, after, &before.endpoint).await?;

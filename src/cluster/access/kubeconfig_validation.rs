@@ -12,7 +12,7 @@ use kube::config::ExecConfig;
 use secrecy::ExposeSecret as _;
 use secrecy::SecretString;
 
-use crate::cluster::access::config_file;
+use crate::cluster::access::file_reader;
 use crate::cluster::access::kubeconfig::Chosen;
 use crate::cluster::access::settings::Settings;
 use crate::cluster::fault::config_error::BadConfig;
@@ -45,7 +45,7 @@ pub(crate) fn files(settings: &Settings) -> Result<(), BadConfig> {
         let Some(path) = path.as_deref().filter(|path| !path.is_empty()) else {
             continue;
         };
-        config_file::check(path).map_err(|error| {
+        file_reader::check(path).map_err(|error| {
             let why = describe_open_error(Path::new(path), &error);
             refused(format!(
                 "unable to read {what} {path} for {of} due to {why}"

@@ -4,7 +4,7 @@ use std::io;
 use std::path::Path;
 use std::path::PathBuf;
 
-use crate::backup::format::Format;
+use crate::backup::format_detection::Format;
 use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
