@@ -111,7 +111,7 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             [CompletionResult]::new('--pod-template', '--pod-template', [CompletionResultType]::ParameterName, 'File with a partial Kubernetes pod template to add to the pods, or - for standard input')
             [CompletionResult]::new('--service-account', '--service-account', [CompletionResultType]::ParameterName, 'ServiceAccount of the pods; stored in the pod template')
             [CompletionResult]::new('--network-policy', '--network-policy', [CompletionResultType]::ParameterName, 'Allow only members to connect to the peer and election ports')
-            [CompletionResult]::new('--from', '--from', [CompletionResultType]::ParameterName, 'Backup to take the data and settings from; flags override its settings. Also accepts s3://BUCKET/KEY, a server''s data directory, an archive of either, a snapshot, or - for standard input. Also requires the permissions of `restore`, and fails if the ensemble is already complete')
+            [CompletionResult]::new('--from', '--from', [CompletionResultType]::ParameterName, 'Backup to take the data and settings from; flags override its settings. Also accepts s3://BUCKET/KEY, a server''s data directory, an archive of one, a snapshot, or - for standard input. Also requires the permissions of `restore`, and fails if the ensemble is already complete')
             [CompletionResult]::new('--s3-endpoint', '--s3-endpoint', [CompletionResultType]::ParameterName, 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]')
             [CompletionResult]::new('--dry-run', '--dry-run', [CompletionResultType]::ParameterName, 'Only show what would be created: client (the default without a value) prints it, server validates it on the API server')
             [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'Output format for the created objects: yaml, json, name, jsonpath=…, custom-columns=… [default: the ensemble''s status]')
@@ -974,8 +974,8 @@ Register-ArgumentCompleter -Native -CommandName 'kubectl-zk' -ScriptBlock {
             break
         }
         'kubectl-zk;clone' {
-            [CompletionResult]::new('--to-namespace', '--to-namespace', [CompletionResultType]::ParameterName, 'Namespace of the new ensemble [default: from -n, or from its context]')
-            [CompletionResult]::new('--to-context', '--to-context', [CompletionResultType]::ParameterName, 'Kubeconfig context of the new ensemble [default: the source''s context]')
+            [CompletionResult]::new('--to-namespace', '--to-namespace', [CompletionResultType]::ParameterName, 'Namespace of the new ensemble; defaults to from -n, or from its context')
+            [CompletionResult]::new('--to-context', '--to-context', [CompletionResultType]::ParameterName, 'Kubeconfig context of the new ensemble; defaults to the source''s context')
             [CompletionResult]::new('--replicas', '--replicas', [CompletionResultType]::ParameterName, 'Number of voting servers, 1 to 9, preferably odd [default: 3]')
             [CompletionResult]::new('--observers', '--observers', [CompletionResultType]::ParameterName, 'Number of additional, non-voting servers [default: 0]')
             [CompletionResult]::new('--storage-class', '--storage-class', [CompletionResultType]::ParameterName, 'StorageClass of the disks [default: the cluster''s default]')

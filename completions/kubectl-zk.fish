@@ -111,7 +111,7 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l pod-tem
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l service-account -d 'ServiceAccount of the pods; stored in the pod template' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l network-policy -d 'Allow only members to connect to the peer and election ports' -r -f -a "true\t''
 false\t''"
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Backup to take the data and settings from; flags override its settings. Also accepts s3://BUCKET/KEY, a server\'s data directory, an archive of either, a snapshot, or - for standard input. Also requires the permissions of `restore`, and fails if the ensemble is already complete' -r -F
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l from -d 'Backup to take the data and settings from; flags override its settings. Also accepts s3://BUCKET/KEY, a server\'s data directory, an archive of one, a snapshot, or - for standard input. Also requires the permissions of `restore`, and fails if the ensemble is already complete' -r -F
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l s3-endpoint -d 'Endpoint for s3:// locations outside AWS [default: resolved as by the AWS tools]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand create" -l dry-run -d 'Only show what would be created: client (the default without a value) prints it, server validates it on the API server' -r -f -a "none\t'Apply the changes'
 client\t'Send no changes to the API server'
@@ -882,8 +882,8 @@ complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l insecu
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -l disable-compression -d 'Do not request compressed responses'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s q -l quiet -d 'Print only the requested output'
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand restore" -s y -l yes -d 'Answer yes to all prompts'
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-namespace -d 'Namespace of the new ensemble [default: from -n, or from its context]' -r
-complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-context -d 'Kubeconfig context of the new ensemble [default: the source\'s context]' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-namespace -d 'Namespace of the new ensemble; defaults to from -n, or from its context' -r
+complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l to-context -d 'Kubeconfig context of the new ensemble; defaults to the source\'s context' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l replicas -d 'Number of voting servers, 1 to 9, preferably odd [default: 3]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l observers -d 'Number of additional, non-voting servers [default: 0]' -r
 complete -c kubectl-zk -n "__fish_kubectl_zk_using_subcommand clone" -l storage-class -d 'StorageClass of the disks [default: the cluster\'s default]' -r

@@ -36,9 +36,9 @@ fn of_create() {
                                             --config overrides it
           --from <FILE>                     Backup to take the data and settings from; flags override
                                             its settings. Also accepts s3://BUCKET/KEY, a server's data
-                                            directory, an archive of either, a snapshot, or - for
-                                            standard input. Also requires the permissions of `restore`,
-                                            and fails if the ensemble is already complete
+                                            directory, an archive of one, a snapshot, or - for standard
+                                            input. Also requires the permissions of `restore`, and fails
+                                            if the ensemble is already complete
           --s3-endpoint <URL>               Endpoint for s3:// locations outside AWS [default: resolved
                                             as by the AWS tools]
           --allow-inexact                   Accept an inexact backup, which mixes older and newer znodes

@@ -112,7 +112,17 @@ async fn new_ensemble() {
 
 #[tokio::test(start_paused = true)]
 async fn clone() {
-    insta::assert_snapshot!(predict_and_run(&original().await, "clone zk new", "").await, @"
+    let without_storage = original().await.zk("clone zk new --dry-run").await;
+    assert!(
+        without_storage
+            .failed()
+            .stderr
+            .contains("no default StorageClass")
+    );
+    let world = crate::preflight::world(3);
+    world.zk("create zk").await.succeeded();
+    crate::clone::ready(&world);
+    insta::assert_snapshot!(predict_and_run(&world, "clone zk new", "").await, @"
     create a disk for server 1
     write the data to the disk of server 1
     start server 1, and let the others join
