@@ -3,9 +3,9 @@
 
 use crate::cluster::Cluster;
 use crate::cluster::Fault;
-use crate::cluster::change::announcement::Fence;
 use crate::cluster::change::delete::OwnedObject;
-use crate::cluster::change::restore::HelperPodState;
+use crate::cluster::change::lease_and_fencing::Fence;
+use crate::cluster::change::restore_disk::HelperPodState;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;

@@ -14,10 +14,10 @@ use tempfile::NamedTempFile;
 
 use crate::backup::archive_writer;
 use crate::backup::archive_writer::Backup;
-use crate::backup::bucket_errors;
 use crate::backup::compression::Compression;
 use crate::backup::file_name;
 use crate::backup::manifest::Manifest;
+use crate::backup::open_bucket;
 use crate::cluster::bucket::Bucket;
 use crate::cluster::bucket::s3_url::Address;
 use crate::engine::output_file;
@@ -83,7 +83,7 @@ impl<'a> BackupDestination<'a> {
         now: Timestamp,
     ) -> Result<Self, Error> {
         let named = options.path.as_path();
-        let address = bucket_errors::parse_address(named)?;
+        let address = open_bucket::parse_address(named)?;
         let is_folder = address
             .as_ref()
             .map_or_else(|| output_file::is_folder(named), |it| it.is_folder);
@@ -232,7 +232,7 @@ impl<'a> BackupDestination<'a> {
         mut file: File,
         made: &Manifest,
     ) -> Result<Option<u64>, Error> {
-        let failed = |why| bucket_errors::to_error("write", to, why);
+        let failed = |why| open_bucket::to_error("write", to, why);
         if !made.is_good() {
             let begins = bucket
                 .read_prefix(&to.key, archive_writer::MANIFEST_PREFIX_SIZE)
@@ -288,7 +288,7 @@ async fn bucket_sink(
     name: Option<String>,
     options: &DestinationOptions,
 ) -> Result<(PathBuf, Sink), Error> {
-    let bucket = Box::new(Box::pin(bucket_errors::open(&named, &options.endpoint)).await?);
+    let bucket = Box::new(Box::pin(open_bucket::open(&named, &options.endpoint)).await?);
     let file = name.map_or_else(|| named.clone(), |it| named.join(&it));
     Ok((
         file.to_string().into(),

@@ -10,9 +10,9 @@ use std::io::Write as _;
 use std::path::Path;
 use std::path::PathBuf;
 
-use crate::backup::bucket_errors;
 use crate::backup::format_detection;
 use crate::backup::format_detection::Format;
+use crate::backup::open_bucket;
 use crate::backup::read_error::LISTED;
 use crate::backup::read_error::ReadError;
 use crate::backup::temp_file::TempFile;
@@ -45,7 +45,7 @@ impl BackupSource {
         let is_stream = path
             .metadata()
             .is_ok_and(|it| !it.is_file() && !it.is_dir());
-        let copy = match bucket_errors::parse_address(path)? {
+        let copy = match open_bucket::parse_address(path)? {
             Some(address) => Box::pin(download(ui, &address, endpoint)).await?,
             None if file_argument::is_standard_input(path) && io::stdin().is_terminal() => {
                 let error = Error::new(Kind::Usage, "standard input is a terminal");
@@ -159,8 +159,8 @@ async fn download(
     address: &Address,
     endpoint: &S3EndpointFlags,
 ) -> Result<io::Result<File>, Error> {
-    let bucket = bucket_errors::open(address, endpoint).await?;
-    let failed = |why| bucket_errors::to_error("read", address, why);
+    let bucket = open_bucket::open(address, endpoint).await?;
+    let failed = |why| open_bucket::to_error("read", address, why);
     if address.is_folder {
         let names = bucket.list(&address.key).await.map_err(failed)?;
         return Err(folder_error(address, names));

@@ -4,7 +4,6 @@
 //! are, and reads them as a backup (`manifest`) or as a server's data directory (`data_dir`).
 
 pub(crate) mod archive_writer;
-pub(crate) mod bucket_errors;
 pub(crate) mod capture;
 pub(crate) mod checksum;
 pub(crate) mod compression;
@@ -17,6 +16,7 @@ pub(crate) mod incomplete_data;
 pub(crate) mod input_source;
 mod layout_detection;
 pub(crate) mod manifest;
+pub(crate) mod open_bucket;
 pub(crate) mod read_error;
 pub(crate) mod reader;
 mod snappy;

@@ -12,8 +12,8 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-use crate::cluster::change::announcement::FenceScope;
 use crate::cluster::change::apply::options::ApplyOptions;
+use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::observe::poller::Decided;
 use crate::engine::Context;
 use crate::engine::driver::control_loop::Decision;

@@ -5,7 +5,7 @@ use k8s_openapi::api::core::v1::Secret;
 use crate::ensemble::Ensemble;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::manifest::identity;
+use crate::manifest::identity_secret;
 use crate::plan::create::preconditions::Begin;
 use crate::plan::create::preconditions::Identity;
 
@@ -37,7 +37,7 @@ pub(crate) fn change_id() -> Result<String, Error> {
 pub(crate) fn new_uuid() -> Result<String, Error> {
     let mut id = [0; 16];
     getrandom::fill(&mut id).map_err(random_error)?;
-    Ok(identity::uuid(id))
+    Ok(identity_secret::uuid(id))
 }
 
 fn random_error(error: getrandom::Error) -> Error {
@@ -53,9 +53,9 @@ pub(crate) fn new_identity(ensemble: &Ensemble, uuid: Option<&str>) -> Result<Se
     let mut password = [0; 24];
     getrandom::fill(&mut password).map_err(random_error)?;
     let uuid = uuid.map_or_else(new_uuid, |known| Ok(known.to_owned()))?;
-    Ok(identity::secret(
+    Ok(identity_secret::secret(
         ensemble,
         &uuid,
-        &identity::password(password),
+        &identity_secret::password(password),
     ))
 }

@@ -8,9 +8,9 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use crate::cluster::Fault;
-use crate::cluster::change::announcement::Fence;
-use crate::cluster::change::announcement::FenceScope;
-use crate::cluster::change::intent::Written;
+use crate::cluster::change::lease_and_fencing::Fence;
+use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::deleted_error;

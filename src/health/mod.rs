@@ -4,11 +4,11 @@
 //! test.
 
 pub mod checks;
-pub mod evaluation;
 pub mod finding;
 mod max_buffer;
 mod resource_limits;
 pub mod rule;
+pub mod rule_outcomes;
 pub mod verdict;
 
 use crate::ensemble::Observed;
@@ -44,4 +44,4 @@ pub(crate) fn assess(seen: &Observed) -> Health {
 
 // Former public names, kept for compatibility.
 #[doc(hidden)]
-pub use self::evaluation as review;
+pub use self::rule_outcomes as review;

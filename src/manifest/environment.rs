@@ -10,7 +10,7 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::manifest::addresses;
 use crate::manifest::env_escape::escape_expansion;
-use crate::manifest::identity;
+use crate::manifest::identity_secret;
 
 /// Builds a server's environment. `founders` are the ids in the bootstrap member list.
 pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) -> Vec<EnvVar> {
@@ -24,8 +24,8 @@ pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) ->
             "ZK_ADDRESSES",
             format!("/addresses/{}", addresses::ADDRESSES),
         ),
-        secret(ensemble, "ZK_ENSEMBLE", identity::ENSEMBLE),
-        secret(ensemble, "ZK_SUPER_DIGEST", identity::DIGEST),
+        secret(ensemble, "ZK_ENSEMBLE", identity_secret::ENSEMBLE),
+        secret(ensemble, "ZK_SUPER_DIGEST", identity_secret::DIGEST),
         variable("ZK_SERVER_HEAP", ensemble.heap_mebibytes().to_string()),
         variable("JMXDISABLE", "true".to_owned()),
         variable("ZOO_LOG_DIR", "/logs".to_owned()),

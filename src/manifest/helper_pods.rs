@@ -17,7 +17,7 @@ use crate::ensemble::security::RESTORE_PORT;
 use crate::manifest;
 use crate::manifest::pod::DATA;
 use crate::manifest::pod::helper_metadata;
-use crate::manifest::stateful_set_pod;
+use crate::manifest::predicted_pod_and_claim;
 
 const FILL_SCRIPT: &str = include_str!("files/fill.sh");
 const READ_SCRIPT: &str = include_str!("files/read.sh");
@@ -85,7 +85,7 @@ pub fn claim(ensemble: &Ensemble, uuid: &str) -> Option<PersistentVolumeClaim> {
 
 /// Builds the first server's claim without the restore annotation.
 pub(crate) fn empty_claim(ensemble: &Ensemble) -> Option<PersistentVolumeClaim> {
-    stateful_set_pod::disk(manifest::build(ensemble).stateful_sets.first()?)
+    predicted_pod_and_claim::disk(manifest::build(ensemble).stateful_sets.first()?)
 }
 
 /// Builds the helper pod that fills the first disk.
@@ -149,7 +149,7 @@ fn helper_pod(
             restart_policy: Some("Never".to_owned()),
             termination_grace_period_seconds: Some(1),
             topology_spread_constraints: None,
-            volumes: Some(vec![stateful_set_pod::volume(disk)]),
+            volumes: Some(vec![predicted_pod_and_claim::volume(disk)]),
             ..server
         }),
         status: None,

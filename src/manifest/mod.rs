@@ -2,18 +2,18 @@
 
 pub mod addresses;
 pub(crate) mod backup_job;
-pub mod config_map;
+pub mod config_maps;
 mod env_escape;
 mod environment;
 pub mod helper_pods;
-pub mod identity;
+pub mod identity_secret;
 pub mod pod;
 pub(crate) mod pod_overrides;
 pub mod policies;
+pub mod predicted_pod_and_claim;
 pub mod scheduling;
 pub mod services;
 pub mod stateful_set;
-pub mod stateful_set_pod;
 pub(crate) mod yaml_input;
 
 use k8s_openapi::api::apps::v1::StatefulSet;
@@ -47,7 +47,7 @@ pub struct Objects {
 pub fn build(ensemble: &Ensemble) -> Objects {
     let founders: Vec<ServerId> = ensemble.bootstrap_ids().collect();
     let servers: Vec<ServerId> = ensemble.roles().into_keys().collect();
-    let config = config_map::config(ensemble);
+    let config = config_maps::config(ensemble);
     let config_name = config.metadata.name.clone().unwrap_or_default();
     let server = |&id: &ServerId| {
         stateful_set::build(
@@ -66,7 +66,7 @@ pub fn build(ensemble: &Ensemble) -> Objects {
         ]
     };
     Objects {
-        intent: config_map::intent(ensemble, None),
+        intent: config_maps::intent(ensemble, None),
         budget: policies::budget(ensemble, servers.len()),
         network_policy: policies::network_policy(ensemble),
         services: servers
@@ -81,8 +81,12 @@ pub fn build(ensemble: &Ensemble) -> Objects {
 
 // Former public names, kept for compatibility.
 #[doc(hidden)]
+pub use self::config_maps as config_map;
+#[doc(hidden)]
 pub use self::helper_pods as restore;
+#[doc(hidden)]
+pub use self::identity_secret as identity;
 #[doc(hidden)]
 pub use self::policies as guard;
 #[doc(hidden)]
-pub use self::stateful_set_pod as first_pod;
+pub use self::predicted_pod_and_claim as first_pod;

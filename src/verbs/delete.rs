@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use clap::Args;
 
-use crate::cluster::change::announcement::FenceScope;
 use crate::cluster::change::delete::OwnedObject;
+use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::missing_permissions_hint;

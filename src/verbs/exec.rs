@@ -27,9 +27,9 @@ use crate::rights::verb_spec::Group;
 use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Format;
 use crate::ui::format::serialize;
-use crate::view::exec::AnswerList;
-use crate::view::exec::AnswerView;
-use crate::view::exec::Said;
+use crate::view::exec_json::AnswerList;
+use crate::view::exec_json::AnswerView;
+use crate::view::exec_json::Said;
 use crate::zookeeper::four_letter::parse_json;
 use crate::zookeeper::four_letter::word::Word;
 

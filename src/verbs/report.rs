@@ -32,7 +32,7 @@ use crate::error::Exit;
 use crate::flags::file_argument::write_error;
 use crate::flags::value_parsers;
 use crate::health::assess;
-use crate::health::evaluation::review;
+use crate::health::rule_outcomes::review;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::PORT_FORWARD;

@@ -13,10 +13,10 @@ use ring::digest::SHA256;
 use ring::digest::digest;
 
 use crate::cluster::Fault;
-use crate::cluster::change::announcement::FenceScope;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::compare::CompareMethod;
 use crate::cluster::change::compare::Compared;
+use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::driver::Drive;
 use crate::engine::driver::DriveResult;

@@ -6,7 +6,7 @@ pub(crate) mod backup_contents;
 pub mod check;
 pub mod connection;
 pub mod diff;
-pub mod exec;
+pub mod exec_json;
 pub mod log;
 pub mod preflight;
 pub(crate) mod redact;
@@ -22,6 +22,6 @@ pub const API_VERSION: &str = "kubectl-zk/v1";
 
 // Former public names, kept for compatibility.
 #[doc(hidden)]
-pub use self::exec as answers;
+pub use self::exec_json as answers;
 #[doc(hidden)]
 pub use self::server_status as server;

@@ -11,7 +11,7 @@ use crate::view::backup_contents::ContentsView;
 use crate::view::check::CheckView;
 use crate::view::connection::Connection;
 use crate::view::diff::DiffView;
-use crate::view::exec::AnswerList;
+use crate::view::exec_json::AnswerList;
 use crate::view::log::LogLine;
 use crate::view::preflight::PreflightView;
 use crate::view::status::EnsembleStatus;

@@ -8,17 +8,17 @@ use kube::api::PostParams;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
-use crate::manifest::stateful_set_pod;
+use crate::manifest::predicted_pod_and_claim;
 
 impl Cluster {
     /// Creates the StatefulSet's pod in a dry run.
     pub(crate) async fn admit_pod(&self, set: &StatefulSet) -> Result<(), Fault> {
-        self.admit(stateful_set_pod::pod(set)).await
+        self.admit(predicted_pod_and_claim::pod(set)).await
     }
 
     /// Creates the StatefulSet's claim in a dry run.
     pub(crate) async fn admit_disk(&self, set: &StatefulSet) -> Result<(), Fault> {
-        self.admit(stateful_set_pod::disk(set)).await
+        self.admit(predicted_pod_and_claim::disk(set)).await
     }
 
     pub(crate) async fn admit<K: Object>(&self, object: Option<K>) -> Result<(), Fault> {

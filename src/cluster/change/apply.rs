@@ -25,14 +25,14 @@ use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::ApplyResult;
 use crate::cluster::change::service_addresses::create_at_former_address;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::Versions;
-use crate::cluster::observe::facts::qualified_name;
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::object_facts::Versions;
+use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels;
 use crate::manifest::Objects;
 use crate::manifest::addresses::Addresses;
-use crate::manifest::config_map;
+use crate::manifest::config_maps;
 
 impl Cluster {
     /// Creates the intent, which reserves the ensemble's name. The second of two concurrent
@@ -66,7 +66,7 @@ impl Cluster {
         ensemble: &Ensemble,
         apply_options: ApplyOptions<'_>,
     ) -> Result<AppliedObject, Fault> {
-        let seal = config_map::seal(ensemble);
+        let seal = config_maps::seal(ensemble);
         match self.post(&seal, apply_options).await {
             Err(fault) if fault.is_already_exists() => Ok(AppliedObject {
                 object: qualified_name(&seal),
@@ -227,7 +227,7 @@ impl Cluster {
         }
         let change = match before.get(&name) {
             _ if created => ApplyResult::Created,
-            Some(before) if *before == facts::version(&after) => ApplyResult::Unchanged,
+            Some(before) if *before == object_facts::version(&after) => ApplyResult::Unchanged,
             _ => ApplyResult::Configured,
         };
         Ok(AppliedObject {

@@ -21,7 +21,7 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::facts;
+use crate::cluster::observe::object_facts;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::backup_schedule::LastBackup;
@@ -65,11 +65,12 @@ impl Cluster {
                 continue;
             };
             let about = existing.metadata;
-            let is_labelled = facts::label(&about, labels::MANAGED_BY) == Some(labels::MANAGER);
+            let is_labelled =
+                object_facts::label(&about, labels::MANAGED_BY) == Some(labels::MANAGER);
             has_job |= is_labelled && kind.kind == "CronJob";
             let is_ours = match kind.kind.as_str() {
                 // The intent of an ensemble `zk-backup` has that name, too.
-                "ConfigMap" => facts::is_ours(&about, ensemble),
+                "ConfigMap" => object_facts::is_ours(&about, ensemble),
                 _ => is_labelled || has_job,
             };
             all.insert(

@@ -21,12 +21,12 @@ use crate::cluster::change::field_ownership::is_refusal;
 use crate::cluster::change::service_addresses::AddressFile;
 use crate::cluster::change::service_addresses::is_same;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::apply_preview::preview_apply;
-use crate::cluster::observe::facts::managed_fields::external_fields;
-use crate::cluster::observe::facts::managed_fields::revert_fields;
-use crate::cluster::observe::facts::qualified_name;
 use crate::cluster::observe::lists;
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::object_facts::apply_preview::preview_apply;
+use crate::cluster::observe::object_facts::managed_fields::external_fields;
+use crate::cluster::observe::object_facts::managed_fields::revert_fields;
+use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
@@ -174,7 +174,7 @@ impl Cluster {
     ) -> Result<Option<Compared>, Fault> {
         let live: Option<StatefulSet> = self.read(&set.name_any(), by).await?;
         let live = live.filter(|live| live.metadata.deletion_timestamp.is_none());
-        let id = facts::server_id(&set.metadata);
+        let id = object_facts::server_id(&set.metadata);
         let Some(live) = live else {
             return Ok(Some(missing(&set)));
         };
@@ -219,7 +219,7 @@ impl Cluster {
 
     async fn unwanted_policy(&self, name: &EnsembleName) -> Result<Option<Compared>, Fault> {
         let live: Option<NetworkPolicy> = self.get(name.as_str()).await?;
-        let ours = live.filter(|policy| facts::is_ours(&policy.metadata, name));
+        let ours = live.filter(|policy| object_facts::is_ours(&policy.metadata, name));
         Ok(ours.map(|policy| Compared {
             state: State::Unwanted,
             ..missing(&policy)

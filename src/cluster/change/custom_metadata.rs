@@ -17,12 +17,12 @@ use serde_json::json;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
-use crate::cluster::change::announcement::Fence;
 use crate::cluster::change::delete::ensemble_selector;
+use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::qualified_name;
 use crate::cluster::observe::lists;
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::diff::Difference;
 use crate::ensemble::diff::differences;
@@ -101,7 +101,7 @@ impl Cluster {
                 .await?;
             let found = found
                 .map(|it| it.metadata)
-                .filter(|it| facts::is_ours(it, name));
+                .filter(|it| object_facts::is_ours(it, name));
             all.extend(found.map(|metadata| {
                 self.as_create_once(&Secret {
                     metadata,

@@ -24,9 +24,9 @@ use kube::api::Preconditions;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::qualified_name;
 use crate::cluster::observe::lists;
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 
@@ -103,7 +103,7 @@ impl Cluster {
         if let Some(secret) = self
             .get::<Secret>(&name.identity())
             .await?
-            .filter(|secret| facts::is_ours(&secret.metadata, name))
+            .filter(|secret| object_facts::is_ours(&secret.metadata, name))
         {
             objects.push(owned_object(&secret, Kind::Identity));
         }
@@ -151,13 +151,13 @@ impl Cluster {
     pub async fn relabelled(&self, name: &EnsembleName) -> Result<Option<(String, String)>, Fault> {
         let sets: Vec<StatefulSet> = lists::list(&self.api(), &ListParams::default()).await?;
         let is_server = |set: &StatefulSet| {
-            let id = facts::server_id(&set.metadata);
+            let id = object_facts::server_id(&set.metadata);
             id.is_some_and(|id| set.name_any() == name.stateful_set(id))
         };
         let other = |set: &StatefulSet| {
-            let instance = facts::label(&set.metadata, labels::INSTANCE).unwrap_or_default();
+            let instance = object_facts::label(&set.metadata, labels::INSTANCE).unwrap_or_default();
             let made_by_us =
-                facts::label(&set.metadata, labels::MANAGED_BY) == Some(labels::MANAGER);
+                object_facts::label(&set.metadata, labels::MANAGED_BY) == Some(labels::MANAGER);
             let moved = is_server(set) && made_by_us && instance != name.as_str();
             moved.then(|| (set.name_any(), instance.to_owned()))
         };

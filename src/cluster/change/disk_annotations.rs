@@ -18,7 +18,7 @@ use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Claim;
-use crate::manifest::identity;
+use crate::manifest::identity_secret;
 
 /// The number of attempts on conflict. Controllers write to claims while they are new.
 const MARKING_TRIES: usize = 5;
@@ -54,7 +54,7 @@ impl DiskMark<'_> {
     }
 
     fn annotations(&self) -> BTreeMap<String, String> {
-        let voters = identity::id_list(self.voters.iter().copied());
+        let voters = identity_secret::id_list(self.voters.iter().copied());
         BTreeMap::from([
             (labels::FOUNDED.to_owned(), self.uuid.to_owned()),
             (labels::VOTERS.to_owned(), voters),
@@ -139,7 +139,7 @@ impl Cluster {
         let uuid = secret
             .data
             .as_ref()
-            .and_then(|data| data.get(identity::ENSEMBLE));
+            .and_then(|data| data.get(identity_secret::ENSEMBLE));
         Ok(uuid
             .map(|bytes| String::from_utf8_lossy(&bytes.0).into_owned())
             .unwrap_or_default())

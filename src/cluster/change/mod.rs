@@ -1,7 +1,6 @@
 //! Creates, updates and deletes an ensemble's objects.
 
 pub(crate) mod admission_dry_run;
-pub mod announcement;
 pub mod apply;
 pub(crate) mod backup_schedule;
 pub mod compare;
@@ -9,25 +8,30 @@ mod custom_metadata;
 pub mod delete;
 pub mod disk_annotations;
 pub(crate) mod field_ownership;
-pub mod intent;
+pub mod lease_and_fencing;
 pub(crate) mod pod_deletion;
 pub mod reconfigure;
 pub mod reset_backoff;
-pub mod restore;
+pub mod restore_disk;
 pub mod servers;
 pub(crate) mod service_addresses;
 pub mod update;
+pub mod write_desired_state;
 
 // Former public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::announcement as announce;
 #[doc(hidden)]
 pub use self::delete as remove;
 #[doc(hidden)]
 pub use self::disk_annotations as disks;
 #[doc(hidden)]
+pub use self::lease_and_fencing as announce;
+#[doc(hidden)]
 pub use self::reset_backoff as retry;
 #[doc(hidden)]
+pub use self::restore_disk as restore;
+#[doc(hidden)]
 pub use self::update as objects;
+#[doc(hidden)]
+pub use self::write_desired_state as intent;
 #[doc(hidden)]
 pub use crate::cluster::change::apply::options as making;

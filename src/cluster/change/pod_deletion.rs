@@ -19,7 +19,7 @@ use serde_json::json;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::facts::stateful_set::RESTARTED;
+use crate::cluster::observe::object_facts::stateful_set::RESTARTED;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;

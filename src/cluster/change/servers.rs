@@ -13,7 +13,7 @@ use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::delete::Kind;
 use crate::cluster::change::delete::OwnedObject;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::facts;
+use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
@@ -110,7 +110,7 @@ impl Cluster {
 /// Keeps only the Services and StatefulSets of these servers.
 fn filter_servers(objects: Objects, ids: &BTreeSet<ServerId>) -> Objects {
     let of_them = |metadata: &ObjectMeta| {
-        let id = facts::server_id(metadata);
+        let id = object_facts::server_id(metadata);
         id.is_some_and(|id| ids.contains(&id))
     };
     let Objects {

@@ -11,9 +11,9 @@ use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::ApplyResult;
 use crate::cluster::change::delete::ensemble_selector;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::qualified_name;
 use crate::cluster::observe::lists;
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::object_facts::qualified_name;
 use crate::cluster::observe::preflight::belongs_to_other_ensemble;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels::user_metadata_record;
@@ -76,8 +76,8 @@ impl Cluster {
         }
         let services: Vec<Service> = lists::list(&self.api(), &ensemble_selector(name)).await?;
         let address = |service: &Service| {
-            let (prefix, id) = facts::peer_service(service)?;
-            let host = facts::cluster_ip(service)?;
+            let (prefix, id) = object_facts::peer_service(service)?;
+            let host = object_facts::cluster_ip(service)?;
             (prefix == name.as_str()).then_some((id, host))
         };
         let current: Addresses = services.iter().filter_map(address).collect();
@@ -138,7 +138,7 @@ pub(crate) async fn create_at_former_address<T>(
     former: &Addresses,
     make: impl AsyncFn(&Service) -> Result<T, Fault>,
 ) -> Result<T, Fault> {
-    let id = facts::peer_service(service).map(|(_, id)| id);
+    let id = object_facts::peer_service(service).map(|(_, id)| id);
     let Some(host) = id.and_then(|id| former.get(&id)) else {
         return make(service).await;
     };

@@ -15,21 +15,21 @@ use kube::api::Preconditions;
 use serde_json::json;
 
 use crate::cluster::Cluster;
-use crate::cluster::change::announcement::Fence;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::custom_metadata::claim_differences;
 use crate::cluster::change::custom_metadata::storage_request;
 use crate::cluster::change::delete::Kind;
+use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::change::service_addresses::create_at_former_address;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::qualified_name;
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::manifest;
-use crate::manifest::config_map;
+use crate::manifest::config_maps;
 
 /// Whether a StatefulSet can be applied.
 enum SetState {
@@ -96,7 +96,7 @@ impl Cluster {
             match self.prepare_stateful_set(set, apply_options).await? {
                 SetState::Present => {}
                 SetState::Deleting => going.push(qualified_name(set)),
-                SetState::Absent => gone.extend(facts::server_id(&set.metadata)),
+                SetState::Absent => gone.extend(object_facts::server_id(&set.metadata)),
             }
         }
         if !going.is_empty() {
@@ -104,7 +104,7 @@ impl Cluster {
         }
         for set in &changed.stateful_sets {
             self.apply_to_live_version(set, apply_options).await?;
-            let id = facts::server_id(&set.metadata).filter(|id| gone.contains(id));
+            let id = object_facts::server_id(&set.metadata).filter(|id| gone.contains(id));
             self.preserve_restart_marks(&desired.name, &id.into_iter().collect())
                 .await?;
         }
@@ -181,11 +181,11 @@ impl Cluster {
                 let map = name.intent();
                 Fault::Answer(format!(
                     "{} of ConfigMap {map}: {error}",
-                    config_map::BEFORE
+                    config_maps::BEFORE
                 ))
             })
         };
-        data.get(config_map::BEFORE).map(read).transpose()
+        data.get(config_maps::BEFORE).map(read).transpose()
     }
 
     /// Deletes all configuration ConfigMaps except the desired one, and returns their names.
@@ -194,7 +194,7 @@ impl Cluster {
         desired: &Ensemble,
         fence: Fence<'_>,
     ) -> Result<Vec<String>, Fault> {
-        let used = config_map::config(desired).metadata.name;
+        let used = config_maps::config(desired).metadata.name;
         let prefix = desired.name.config_prefix();
         let maps = self
             .owned_of_kind::<ConfigMap>(&desired.name, Kind::ConfigMap)

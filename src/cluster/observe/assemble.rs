@@ -9,9 +9,9 @@ use k8s_openapi::api::core::v1::ConfigMap;
 
 use crate::cluster::observe::drift;
 use crate::cluster::observe::drift::budget_misses_pods;
-use crate::cluster::observe::facts;
 use crate::cluster::observe::lists::ObjectLists;
 use crate::cluster::observe::manual_ensembles;
+use crate::cluster::observe::object_facts;
 use crate::cluster::observe::object_summary::Metadata;
 use crate::cluster::observe::object_summary::Summary;
 use crate::cluster::observe::relabelled;
@@ -29,7 +29,7 @@ use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
 use crate::manifest::addresses;
 use crate::manifest::backup_job;
-use crate::manifest::config_map;
+use crate::manifest::config_maps;
 
 /// Returns the namespace and name of each ensemble in the lists. The name is the instance label or,
 /// for a manually created ensemble, the prefix of its peer Services.
@@ -38,7 +38,7 @@ pub(crate) fn ensemble_names(listed: &ObjectLists) -> BTreeSet<(String, String)>
     let pods = listed.pods.iter().map(|pod| &pod.meta);
     let intents = listed.config_maps.iter().flatten().filter(|map| {
         let data = map.fact.data.as_ref();
-        data.is_some_and(|data| data.contains_key(config_map::INTENT))
+        data.is_some_and(|data| data.contains_key(config_maps::INTENT))
     });
     let ours = sets.chain(pods).chain(intents.map(|map| &map.meta));
     let known = ours.filter_map(|about| Some((about.namespace.clone(), about.instance.clone()?)));
@@ -81,7 +81,7 @@ pub(crate) fn assemble_ensemble(
         leaving: named(name.intent())
             .flatten()
             .map_or_else(BTreeSet::new, |map| {
-                facts::ids(&map.metadata, labels::LEAVING)
+                object_facts::ids(&map.metadata, labels::LEAVING)
             }),
         updating: named(name.intent()).flatten().is_some_and(is_updating),
         services: ids_of(&listed.services, &of_it),
@@ -263,9 +263,9 @@ pub(crate) fn intent(map: Option<&ConfigMap>) -> Intent {
     match map
         .data
         .as_ref()
-        .and_then(|data| data.get(config_map::INTENT))
+        .and_then(|data| data.get(config_maps::INTENT))
     {
-        None => Intent::Unreadable(format!("it has no {}", config_map::INTENT)),
+        None => Intent::Unreadable(format!("it has no {}", config_maps::INTENT)),
         Some(text) => match serde_json::from_str::<Ensemble>(text) {
             Ok(ensemble) => Intent::Known(Box::new(ensemble)),
             Err(error) => Intent::Unreadable(error.to_string()),

@@ -5,7 +5,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::Api;
 
 use crate::cluster::Cluster;
-use crate::cluster::observe::facts;
+use crate::cluster::observe::object_facts;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::backup_schedule::Backups;
@@ -31,7 +31,7 @@ fn backups(job: CronJob) -> Backups {
         .spec
         .as_ref()
         .and_then(|it| max_schedule_interval(&it.schedule));
-    let last = due.or(facts::created(&job.metadata));
+    let last = due.or(object_facts::created(&job.metadata));
     Backups {
         next: last.zip(pause).map(|(last, pause)| last + pause),
         suspended: job.spec.and_then(|spec| spec.suspend) == Some(true),

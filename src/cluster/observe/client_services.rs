@@ -14,8 +14,8 @@ use kube::api::ListParams;
 
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::facts;
 use crate::cluster::observe::lists;
+use crate::cluster::observe::object_facts;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
@@ -91,7 +91,7 @@ impl Cluster {
         name: &EnsembleName,
     ) -> Result<BTreeMap<ServerId, ClientService>, Fault> {
         let all: Vec<Service> = lists::list(&self.api(), &ListParams::default()).await?;
-        let of_it = |service: &Service| match facts::peer_service(service) {
+        let of_it = |service: &Service| match object_facts::peer_service(service) {
             Some((prefix, id)) if prefix == name.as_str() => Some(id),
             _ => None,
         };
@@ -142,11 +142,11 @@ impl ClientService {
         let convention = selector.get(labels::NAME).map(String::as_str) == Some(labels::POD);
         Self {
             name: service.name_any(),
-            is_known: match facts::label(&service.metadata, labels::INSTANCE) {
+            is_known: match object_facts::label(&service.metadata, labels::INSTANCE) {
                 Some(instance) => instance == name.as_str(),
                 None => convention,
             },
-            is_ours: facts::is_ours(&service.metadata, name),
+            is_ours: object_facts::is_ours(&service.metadata, name),
             port: port.and_then(|port| number(port.port)),
             exposure,
             target: port.and_then(|port| port.target_port.clone()),
@@ -163,7 +163,7 @@ impl ClientService {
         };
         Endpoint {
             pod: pod.name_any(),
-            ready: facts::pod(pod).ready,
+            ready: object_facts::pod(pod).ready,
             host_ip: pod
                 .status
                 .as_ref()
@@ -172,7 +172,7 @@ impl ClientService {
             secrets: pod
                 .spec
                 .as_ref()
-                .map(facts::containers::secrets)
+                .map(object_facts::containers::secrets)
                 .unwrap_or_default(),
         }
     }

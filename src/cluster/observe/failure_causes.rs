@@ -16,9 +16,9 @@ use kube::ResourceExt as _;
 use kube::api::ListParams;
 
 use crate::cluster::Cluster;
-use crate::cluster::observe::facts;
 use crate::cluster::observe::lists;
 use crate::cluster::observe::lists::Subject;
+use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
@@ -143,7 +143,7 @@ impl Cluster {
     /// there is none or the lookup fails.
     pub(crate) async fn missing_storage_class(&self, claim: &str) -> Option<String> {
         let found = self.api::<PersistentVolumeClaim>().get(claim).await.ok()?;
-        let mut claim = facts::claim(&found);
+        let mut claim = object_facts::claim(&found);
         self.explain_claim(&self.namespace, &mut claim).await;
         claim
             .reason
@@ -188,7 +188,7 @@ impl Cluster {
         if let Some(node) = pod.node.as_ref().filter(|_| mute) {
             let nodes: Api<Node> = Api::all(self.client.clone());
             let node = nodes.get(node).await.ok();
-            pod.node_trouble = node.as_ref().and_then(facts::node_trouble);
+            pod.node_trouble = node.as_ref().and_then(object_facts::node_trouble);
         }
     }
 

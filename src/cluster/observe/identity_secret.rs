@@ -9,17 +9,17 @@ use kube::Api;
 use kube::core::ObjectMeta;
 
 use crate::cluster::Cluster;
-use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::managed_fields::editor;
 use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::object_facts::managed_fields::editor;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::identity::Identity;
-use crate::manifest::identity::DIGEST;
-use crate::manifest::identity::ENSEMBLE;
-use crate::manifest::identity::PASSWORD;
+use crate::manifest::identity_secret::DIGEST;
+use crate::manifest::identity_secret::ENSEMBLE;
+use crate::manifest::identity_secret::PASSWORD;
 
 /// The maximum number of ensembles queried concurrently.
 const CONCURRENCY: usize = 16;
@@ -100,7 +100,7 @@ fn unedited_entry(metadata: ObjectMeta) -> Option<((String, String), Identity)> 
 
 fn unedited_identity(metadata: &ObjectMeta) -> Identity {
     Identity {
-        since: facts::created(metadata).unwrap_or(0),
+        since: object_facts::created(metadata).unwrap_or(0),
         edited: None,
         lacks: missing_keys(metadata),
     }

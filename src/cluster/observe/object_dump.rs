@@ -17,8 +17,8 @@ use serde_json::json;
 use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::facts;
 use crate::cluster::observe::lists::list;
+use crate::cluster::observe::object_facts;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::labels::Labels;
@@ -95,7 +95,7 @@ fn belongs_to_ensemble(seen: &Observed, metadata: &ObjectMeta, object: &Value) -
     let is_set = seen.is_third_party() && name == Some(seen.name.as_str());
     let leads = !seen.is_managed() && spec["selector"][labels::NAME] == labels::POD;
     let is_named = is_pod || is_set || relabelled.any(|it| it == name);
-    facts::is_ours(metadata, &seen.name)
+    object_facts::is_ours(metadata, &seen.name)
         || is_named
         || leads
         || belongs_to_third_party(seen, name.unwrap_or_default(), spec)

@@ -19,11 +19,11 @@ use serde::Deserialize;
 use serde::Deserializer;
 use serde::de::DeserializeOwned;
 
-use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::managed_fields::editor;
-use crate::cluster::observe::facts::managed_fields::external_fields;
-use crate::cluster::observe::facts::qualified_name;
-use crate::cluster::observe::facts::stateful_set::workload;
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::object_facts::managed_fields::editor;
+use crate::cluster::observe::object_facts::managed_fields::external_fields;
+use crate::cluster::observe::object_facts::qualified_name;
+use crate::cluster::observe::object_facts::stateful_set::workload;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
@@ -35,11 +35,11 @@ use crate::ensemble::observed::Workload;
 use crate::ensemble::security;
 use crate::manifest::addresses;
 use crate::manifest::backup_job;
-use crate::manifest::config_map;
+use crate::manifest::config_maps;
 
 /// The ConfigMap keys that a summary retains.
 const RETAINED_KEYS: [&str; 3] = [
-    config_map::INTENT,
+    config_maps::INTENT,
     addresses::ADDRESSES,
     backup_job::LAST_BACKUP_KEY,
 ];
@@ -133,7 +133,7 @@ impl<'de, T: Fact> Deserialize<'de> for Summary<T> {
 impl Metadata {
     fn of<K: Resource<DynamicType = ()>>(object: &K) -> Self {
         let metadata = object.meta();
-        let server = facts::server_id(metadata);
+        let server = object_facts::server_id(metadata);
         let workload = server.filter(|_| K::kind(&()) == "StatefulSet");
         let fields = external_fields(metadata);
         let fields = fields.iter();
@@ -141,10 +141,10 @@ impl Metadata {
         Self {
             namespace: object.namespace().unwrap_or_default(),
             name: object.name_any(),
-            instance: facts::label(metadata, labels::INSTANCE).map(str::to_owned),
+            instance: object_facts::label(metadata, labels::INSTANCE).map(str::to_owned),
             relabelled: None,
             server,
-            created: facts::created(metadata),
+            created: object_facts::created(metadata),
             external_edits: foreign.collect(),
         }
     }
@@ -156,7 +156,7 @@ impl Fact for Pod {
     fn of(pod: &v1::Pod) -> Self {
         Self {
             labels: pod.labels().clone(),
-            facts: facts::pod(pod),
+            facts: object_facts::pod(pod),
         }
     }
 }
@@ -176,7 +176,7 @@ impl Fact for Claim {
         let intent = claim.annotations().get(labels::INTENT);
         Self {
             has_intent: intent.is_some_and(|it| serde_json::from_str::<Ensemble>(it).is_ok()),
-            facts: facts::claim(claim),
+            facts: object_facts::claim(claim),
         }
     }
 }
@@ -205,7 +205,7 @@ impl Fact for ConfigMap {
     }
 
     fn edited(map: &Self) -> Option<ExternalEdit> {
-        let editor = editor(&map.metadata).filter(|_| config_map::has_hash_mismatch(map))?;
+        let editor = editor(&map.metadata).filter(|_| config_maps::has_hash_mismatch(map))?;
         Some(ExternalEdit {
             object: qualified_name(map),
             server: None,
@@ -227,9 +227,9 @@ impl Fact for Service {
                 .into_iter()
                 .flatten()
         };
-        let peer = facts::peer_service(service);
+        let peer = object_facts::peer_service(service);
         Self {
-            address: facts::cluster_ip(service),
+            address: object_facts::cluster_ip(service),
             peer: peer.map(|(name, id)| (name.to_owned(), id)),
             selector: spec.and_then(|it| it.selector.clone()).unwrap_or_default(),
             ports: ports().map(|port| port.port).collect(),
@@ -246,7 +246,7 @@ impl Fact for Budget {
         let selector = budget.spec.as_ref().and_then(|it| it.selector.as_ref());
         let plain = selector.filter(|it| it.match_expressions.iter().flatten().next().is_none());
         Self {
-            min_available: facts::min_available(budget),
+            min_available: object_facts::min_available(budget),
             selector: plain.and_then(|it| it.match_labels.clone()),
         }
     }

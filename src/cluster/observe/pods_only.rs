@@ -11,10 +11,10 @@ use crate::cluster::fault::Fault;
 use crate::cluster::observe::assemble;
 use crate::cluster::observe::assemble::assemble_ensemble;
 use crate::cluster::observe::assemble::ensemble_names;
-use crate::cluster::observe::facts;
 use crate::cluster::observe::lists;
 use crate::cluster::observe::lists::ObjectLists;
 use crate::cluster::observe::lists::Scope;
+use crate::cluster::observe::object_facts;
 use crate::cluster::observe::object_summary::Pod;
 use crate::cluster::observe::object_summary::Service;
 use crate::cluster::observe::object_summary::Summary;
@@ -59,7 +59,7 @@ impl Cluster {
     /// Returns the desired state and the UID of its ConfigMap, in one request.
     pub async fn intent(&self, name: &EnsembleName) -> Result<(Intent, Option<String>), Fault> {
         let map: Option<ConfigMap> = self.get(&name.intent()).await?;
-        let ours = map.filter(|map| facts::is_ours(&map.metadata, name));
+        let ours = map.filter(|map| object_facts::is_ours(&map.metadata, name));
         let known = |map: ConfigMap| (assemble::intent(Some(&map)), map.metadata.uid);
         Ok(ours.map_or((Intent::Absent, None), known))
     }

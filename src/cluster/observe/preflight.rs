@@ -20,10 +20,10 @@ use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::assemble;
-use crate::cluster::observe::facts;
-use crate::cluster::observe::facts::Versions;
-use crate::cluster::observe::facts::qualified_name;
 use crate::cluster::observe::lists;
+use crate::cluster::observe::object_facts;
+use crate::cluster::observe::object_facts::Versions;
+use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
@@ -35,8 +35,8 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Intent;
 use crate::manifest;
 use crate::manifest::Objects;
-use crate::manifest::config_map;
-use crate::manifest::identity;
+use crate::manifest::config_maps;
+use crate::manifest::identity_secret;
 use crate::manifest::services;
 
 /// The desired and the existing objects, and their versions.
@@ -66,7 +66,7 @@ impl Cluster {
         let intent: Option<ConfigMap> = self.get(&name.intent()).await?;
         let ours = intent
             .as_ref()
-            .filter(|map| facts::is_ours(&map.metadata, name));
+            .filter(|map| object_facts::is_ours(&map.metadata, name));
         let known = ours.map_or(Intent::Absent, |map| assemble::intent(Some(map)));
         let claims: Vec<PersistentVolumeClaim> = self.list_all().await?;
         let claims: Vec<&PersistentVolumeClaim> = claims
@@ -121,7 +121,10 @@ impl Cluster {
             claims: claims
                 .iter()
                 .filter_map(|claim| {
-                    Some((facts::server_id(&claim.metadata)?, retained_disk(claim)))
+                    Some((
+                        object_facts::server_id(&claim.metadata)?,
+                        retained_disk(claim),
+                    ))
                 })
                 .collect(),
             rivals: conflicting_services(&all_services, others, &objects, &finder),
@@ -157,7 +160,7 @@ struct OwnershipCheck<'a> {
 
 impl OwnershipCheck<'_> {
     fn is_ours<K: Resource>(&self, object: &K) -> bool {
-        facts::is_ours(object.meta(), self.name)
+        object_facts::is_ours(object.meta(), self.name)
     }
 
     fn record_all<'k, K: Resource<DynamicType = ()> + 'k>(
@@ -174,7 +177,7 @@ impl OwnershipCheck<'_> {
             self.terminating.push(qualified_name(object));
         }
         if self.is_ours(object) {
-            let version = facts::version(object.meta());
+            let version = object_facts::version(object.meta());
             self.versions.insert(qualified_name(object), version);
         } else {
             self.strangers.push(ConflictingObject {
@@ -200,9 +203,9 @@ fn with_desired_names<'a, K: Resource>(
 /// Whether the addresses ConfigMap belongs to another ensemble: it holds an intent or has another
 /// instance label. One that lost its labels is still ours.
 pub(crate) fn belongs_to_other_ensemble(map: &ConfigMap, name: &EnsembleName) -> bool {
-    let of = facts::label(&map.metadata, labels::INSTANCE);
+    let of = object_facts::label(&map.metadata, labels::INSTANCE);
     let mut data = map.data.iter();
-    let intent = data.any(|data| data.contains_key(config_map::INTENT));
+    let intent = data.any(|data| data.contains_key(config_maps::INTENT));
     intent || of.is_some_and(|of| of != name.as_str())
 }
 
@@ -263,12 +266,12 @@ pub(crate) fn known_identity(secret: &Secret) -> Identity {
     let uuid = secret
         .data
         .as_ref()
-        .and_then(|data| data.get(identity::ENSEMBLE));
+        .and_then(|data| data.get(identity_secret::ENSEMBLE));
     Identity {
         uuid: uuid
             .map(|bytes| String::from_utf8_lossy(&bytes.0).into_owned())
             .unwrap_or_default(),
-        founders: facts::ids(&secret.metadata, labels::VOTERS),
+        founders: object_facts::ids(&secret.metadata, labels::VOTERS),
     }
 }
 
@@ -291,7 +294,7 @@ fn retained_disk(claim: &PersistentVolumeClaim) -> RetainedDisk {
     let has = |mark| claim.annotations().contains_key(mark);
     RetainedDisk {
         founded: claim.annotations().get(labels::FOUNDED).cloned(),
-        voters: facts::ids(&claim.metadata, labels::VOTERS),
+        voters: object_facts::ids(&claim.metadata, labels::VOTERS),
         // A disk marked as bootstrapped is in permanent use, so it no longer counts as restoring.
         restored: claim.annotations().contains_key(labels::RESTORED),
         restoring: has(labels::RESTORING) && !has(labels::FOUNDED),

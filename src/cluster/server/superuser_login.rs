@@ -6,7 +6,7 @@ use secrecy::SecretString;
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::ensemble::EnsembleName;
-use crate::manifest::identity;
+use crate::manifest::identity_secret;
 
 /// What to do if the password cannot be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,7 +49,7 @@ impl Cluster {
     pub async fn password(&self, name: &EnsembleName) -> Result<SecretString, Fault> {
         let secret: Secret = self.api().get(&name.identity()).await?;
         let data = secret.data.unwrap_or_default();
-        let bytes = data.get(identity::PASSWORD).map(|bytes| &bytes.0);
+        let bytes = data.get(identity_secret::PASSWORD).map(|bytes| &bytes.0);
         let text = bytes.and_then(|bytes| String::from_utf8(bytes.clone()).ok());
         let missing = || Fault::Answer(format!("Secret {} contains no password", name.identity()));
         text.map(SecretString::from).ok_or_else(missing)

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use crate::cluster::change::compare::CompareMethod;
-use crate::cluster::change::intent::Written;
+use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::deleted_error;

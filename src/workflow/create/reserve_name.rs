@@ -3,11 +3,11 @@
 
 use std::cell::RefCell;
 
-use crate::cluster::change::announcement::FenceScope;
-use crate::cluster::change::announcement::annotation;
 use crate::cluster::change::apply::options::AppliedObject;
 use crate::cluster::change::apply::options::ApplyOptions;
-use crate::cluster::change::intent::Written;
+use crate::cluster::change::lease_and_fencing::FenceScope;
+use crate::cluster::change::lease_and_fencing::annotation;
+use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::observe::preflight::Preflight;
 use crate::engine::Context;
 use crate::engine::cluster_defaults::with_existing_defaults;
@@ -25,7 +25,7 @@ use crate::ensemble::observed::change_state::ChangeState;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
-use crate::manifest::config_map;
+use crate::manifest::config_maps;
 use crate::plan::conflict::Resolution;
 use crate::plan::conflict::resolve;
 use crate::plan::create::preconditions;
@@ -199,7 +199,7 @@ async fn announce(
         };
     }
     validate_pod_template(context, found, apply_options).await?;
-    let intent = config_map::with_announcement(found.objects.intent.clone(), &annotation(change));
+    let intent = config_maps::with_announcement(found.objects.intent.clone(), &annotation(change));
     match cluster.create_intent(&intent, apply_options).await {
         Ok(made) => Ok(Some(vec![made])),
         Err(fault) if fault.is_already_exists() => Ok(None),

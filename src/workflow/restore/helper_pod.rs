@@ -17,7 +17,7 @@ use tokio::io::AsyncWriteExt as _;
 use tokio::time::Instant;
 
 use crate::cluster::Unreachable;
-use crate::cluster::change::restore::HelperPodState;
+use crate::cluster::change::restore_disk::HelperPodState;
 use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Destination;
 use crate::cluster::server::stream::Stream;

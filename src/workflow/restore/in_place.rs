@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use crate::cluster::change::announcement::FenceScope;
+use crate::cluster::change::lease_and_fencing::FenceScope;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::require_managed;
 use crate::engine::lease;

@@ -1,6 +1,6 @@
 //! Creates the claim that a backup is restored to, or takes over the claim of an interrupted run.
 
-use crate::cluster::change::restore::RestoreClaimState;
+use crate::cluster::change::restore_disk::RestoreClaimState;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;

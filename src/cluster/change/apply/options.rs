@@ -1,6 +1,6 @@
 //! The options and results of applying objects.
 
-use crate::cluster::change::announcement::Fence;
+use crate::cluster::change::lease_and_fencing::Fence;
 
 /// Options for creating or applying objects.
 #[derive(Clone, Copy, Debug, Default)]

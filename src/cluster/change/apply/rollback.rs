@@ -10,10 +10,10 @@ use kube::api::Preconditions;
 
 use crate::cluster::Cluster;
 use crate::cluster::Object;
-use crate::cluster::change::announcement::Fence;
+use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::assemble;
-use crate::cluster::observe::facts::qualified_name;
+use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::announcement::Operation;

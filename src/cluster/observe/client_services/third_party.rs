@@ -8,8 +8,8 @@ use kube::api::ListParams;
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::client_services::ClientService;
-use crate::cluster::observe::facts;
 use crate::cluster::observe::lists;
+use crate::cluster::observe::object_facts;
 use crate::ensemble::Observed;
 use crate::manifest::services::selects;
 
@@ -35,8 +35,9 @@ impl Cluster {
             selector.is_some_and(|selector| selects(selector, pod.labels()))
         });
         all.sort_by_key(|service| service.name_any().len());
-        let (addressed, headless): (Vec<&Service>, Vec<&Service>) =
-            all.iter().partition(|it| facts::cluster_ip(it).is_some());
+        let (addressed, headless): (Vec<&Service>, Vec<&Service>) = all
+            .iter()
+            .partition(|it| object_facts::cluster_ip(it).is_some());
         // The ports at which servers answered come first.
         let answering = seen.serving().filter_map(|(it, _)| it.pod.as_ref());
         let served = answering.chain(pods).filter_map(|it| it.client_port);

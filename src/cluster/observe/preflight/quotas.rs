@@ -9,7 +9,7 @@ use kube::ResourceExt as _;
 
 use crate::cluster::Cluster;
 use crate::ensemble::Quantity;
-use crate::manifest::stateful_set_pod;
+use crate::manifest::predicted_pod_and_claim;
 
 impl Cluster {
     /// Describes a quota that the new servers would exceed, counting claims only with `new_disks`.
@@ -54,7 +54,10 @@ fn pod_usage(set: &StatefulSet, key: &str) -> Option<i128> {
     if matches!(key, "pods" | "count/pods") {
         return Some(1_000);
     }
-    let containers = stateful_set_pod::pod(set)?.spec?.containers.into_iter();
+    let containers = predicted_pod_and_claim::pod(set)?
+        .spec?
+        .containers
+        .into_iter();
     let each = containers.filter_map(|it| match key.strip_prefix("limits.") {
         Some(name) => millis(it.resources?.limits?.get(name)?),
         None => millis(
@@ -67,7 +70,10 @@ fn pod_usage(set: &StatefulSet, key: &str) -> Option<i128> {
 }
 
 fn disk_usage(set: &StatefulSet, key: &str) -> Option<i128> {
-    let requests = stateful_set_pod::disk(set)?.spec?.resources?.requests?;
+    let requests = predicted_pod_and_claim::disk(set)?
+        .spec?
+        .resources?
+        .requests?;
     match key.trim_start_matches("count/") {
         "persistentvolumeclaims" => Some(1_000),
         "requests.storage" => millis(requests.get("storage")?),

@@ -7,8 +7,8 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::fixture;
 use crate::health::checks::tests::finding_lines;
-use crate::health::evaluation::Outcome;
-use crate::health::evaluation::review;
+use crate::health::rule_outcomes::Outcome;
+use crate::health::rule_outcomes::review;
 
 /// Returns the findings when server 1, at transaction 1,000,000 of epoch 2, reports these values.
 fn findings_with(rule: &Rule, tell: impl FnOnce(&mut Monitor, &mut AdminReport)) -> String {

@@ -2,7 +2,7 @@
 
 use crate::ensemble::Observed;
 use crate::health::assess;
-use crate::health::evaluation::review;
+use crate::health::rule_outcomes::review;
 use crate::ui::TextOptions;
 use crate::ui::View as _;
 use crate::view::check::CheckView;

@@ -19,7 +19,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::OwnerReference;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
-use crate::cluster::observe::facts::containers::server;
+use crate::cluster::observe::object_facts::containers::server;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::ServerId;

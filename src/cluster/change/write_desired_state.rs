@@ -13,14 +13,14 @@ use serde_json::json;
 use crate::cluster::Cluster;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::assemble;
-use crate::cluster::observe::facts;
+use crate::cluster::observe::object_facts;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::intent::labels;
-use crate::manifest::config_map;
-use crate::manifest::identity;
+use crate::manifest::config_maps;
+use crate::manifest::identity_secret;
 
 /// The result of a compare-and-set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,7 +43,7 @@ impl Cluster {
         let list = if leaving.is_empty() {
             Value::Null
         } else {
-            identity::id_list(leaving.iter().copied()).into()
+            identity_secret::id_list(leaving.iter().copied()).into()
         };
         self.write_intent(seen, desired, None, json!({labels::LEAVING: list}))
             .await
@@ -81,13 +81,13 @@ impl Cluster {
         let api = self.api::<ConfigMap>();
         let now = api.get(&seen.name.intent()).await?;
         let same = assemble::intent(Some(&now)) == seen.intent
-            && facts::ids(&now.metadata, labels::LEAVING) == seen.leaving
+            && object_facts::ids(&now.metadata, labels::LEAVING) == seen.leaving
             && assemble::is_updating(&now) == seen.updating
             && is_same(assemble::change(&now).as_ref(), seen.change.as_ref());
         if !same {
             return Ok(Written::Stale);
         }
-        let wanted = config_map::intent(desired, before);
+        let wanted = config_maps::intent(desired, before);
         let patch = json!({
             "metadata": {
                 "resourceVersion": now.resource_version(),

@@ -8,7 +8,7 @@ use k8s_openapi::api::core::v1::PodSpec;
 use k8s_openapi::api::core::v1::PodStatus;
 use k8s_openapi::api::core::v1::Volume;
 
-use crate::cluster::observe::facts::server_detection;
+use crate::cluster::observe::object_facts::server_detection;
 use crate::ensemble::Quantity;
 use crate::ensemble::observed::FailingContainer;
 use crate::ensemble::security::CLIENT_PORT;

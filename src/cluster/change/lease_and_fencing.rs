@@ -23,7 +23,7 @@ use crate::cluster::Cluster;
 use crate::cluster::Env;
 use crate::cluster::Object;
 use crate::cluster::access::env;
-use crate::cluster::change::intent::Written;
+use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::assemble;
 use crate::cluster::observe::lists;

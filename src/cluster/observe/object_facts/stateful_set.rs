@@ -5,8 +5,8 @@ use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::apps::v1::StatefulSetStatus;
 use k8s_openapi::api::core::v1::PodSpec;
 
-use crate::cluster::observe::facts::containers::server;
-use crate::cluster::observe::facts::label;
+use crate::cluster::observe::object_facts::containers::server;
+use crate::cluster::observe::object_facts::label;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;
 use k8s_openapi::api::core::v1::Container;

@@ -20,15 +20,15 @@ use crate::cluster::change::delete::OwnedObject;
 use crate::cluster::change::delete::ensemble_selector;
 use crate::cluster::change::delete::owned_object;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::facts;
 use crate::cluster::observe::lists;
+use crate::cluster::observe::object_facts;
 use crate::cluster::observe::preflight::known_identity;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::manifest::helper_pods::empty_claim;
-use crate::manifest::identity;
+use crate::manifest::identity_secret;
 use crate::plan::restore::Disk;
 use crate::plan::restore::RestoreState;
 
@@ -81,7 +81,7 @@ impl Cluster {
             lists::list(&self.api(), &ensemble_selector(name)).await?;
         let claims = claims
             .into_iter()
-            .filter_map(|it| Some((facts::server_id(&it.metadata)?, it)));
+            .filter_map(|it| Some((object_facts::server_id(&it.metadata)?, it)));
         // Check the name too, because a copy of a claim has the same labels.
         let claims = claims
             .filter(|(id, it)| it.name_any() == name.claim(*id))
@@ -129,7 +129,7 @@ impl Cluster {
         if let Some(secret) = &found.secret {
             let patch = Patch::Merge(json!({
                 "metadata": {"uid": secret.uid(), "resourceVersion": secret.resource_version()},
-                "data": {identity::ENSEMBLE: ByteString(uuid.into())},
+                "data": {identity_secret::ENSEMBLE: ByteString(uuid.into())},
             }));
             self.api::<Secret>()
                 .patch(&secret.name_any(), &PatchParams::default(), &patch)

@@ -16,8 +16,8 @@ use serde_json::Value;
 use serde_json::json;
 
 use crate::cluster::Cluster;
-pub(crate) use crate::cluster::change::restore::helper_pod_state::HelperPodState;
-use crate::cluster::change::restore::helper_pod_state::state_of;
+pub(crate) use crate::cluster::change::restore_disk::helper_pod_state::HelperPodState;
+use crate::cluster::change::restore_disk::helper_pod_state::state_of;
 use crate::cluster::fault::Fault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
