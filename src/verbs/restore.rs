@@ -217,6 +217,9 @@ async fn restore(
         .write(context, &ensemble, args.timeout, report)
         .await?;
     if report.is_dry_run() {
+        context
+            .ui
+            .hint("this only fills the first disk; `create` then starts the servers");
         return Ok(Exit::Success);
     }
     let create = context.in_namespace(&format!("kubectl zk create {}", args.name));

@@ -65,6 +65,17 @@ fn restored(zk: &Ensemble<'_>) {
     let (later, old) = (acknowledged(&write(zk, "/undone")), zk.identity());
     let restore =
         format!("restore zk --from {from} --save-to {to} -o jsonpath='{{.steps[*].action}}'");
+    // The servers could not start again under a quota that was lowered.
+    zk.namespace
+        .kubectl(&["create", "quota", "low", "--hard=pods=1"])
+        .ok();
+    await_until("the quota stops the restore", || {
+        zk.namespace
+            .zk(&["restore", "zk", "--from", from, "--dry-run"])
+            .stderr
+            .contains("could not start again")
+    });
+    zk.namespace.kubectl(&["delete", "quota", "low"]).ok();
     let planned = plugin(&format!("{restore} --dry-run")).stdout;
     assert!(planned.starts_with("backUp stopAll writeData"), "{planned}");
     assert_eq!(zk.identity(), old);

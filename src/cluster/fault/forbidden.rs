@@ -4,6 +4,7 @@
 use std::fmt;
 
 use crate::ensemble::Permission;
+use crate::ensemble::Quantity;
 use crate::ensemble::shell;
 
 /// A 403 response and the request details parsed from its message.
@@ -126,6 +127,20 @@ fn quoted(message: &str) -> Option<(&str, &str)> {
     message.strip_prefix('"')?.split_once('"')
 }
 
+/// Compares the lists in `exceeded quota: q, requested: pods=1, used: pods=3, limited: pods=2`.
+pub(super) fn usage_exceeds_limit(message: &str) -> bool {
+    let lists = message
+        .split_once(", used: ")
+        .and_then(|(_, rest)| rest.split_once(", limited: "));
+    // A `Quantity` is positive, so zero is `None`, which sorts first.
+    let amount = |entry: &str| entry.split_once('=')?.1.parse::<Quantity>().ok();
+    lists.is_some_and(|(used, limits)| {
+        used.split(',')
+            .zip(limits.split(','))
+            .any(|(used, limit)| amount(limit) < amount(used))
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -212,5 +227,19 @@ mod tests {
             r#"configmaps "zk" is forbidden: unable to create new content in namespace n because it is being terminated"#,
             &["wait until it is gone: kubectl wait --for=delete namespace/n"],
         );
+    }
+
+    #[test]
+    fn a_full_quota_differs_from_a_lowered_one() {
+        for (used, limited, is_over) in [
+            ("pods=3", "pods=3", false),
+            ("pods=1", "pods=0", true),
+            ("memory=3Gi,pods=3", "memory=3100Mi,pods=3", false),
+            ("cpu=1,memory=3Gi", "cpu=1,memory=2500Mi", true),
+        ] {
+            let message =
+                format!("exceeded quota: q, requested: pods=1, used: {used}, limited: {limited}");
+            assert_eq!(usage_exceeds_limit(&message), is_over, "{message}");
+        }
     }
 }

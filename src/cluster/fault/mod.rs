@@ -150,6 +150,12 @@ impl Fault {
         matches!(self, Self::Forbidden(denied) if denied.message.contains("exceeded quota"))
     }
 
+    /// Whether the usage already exceeds a quota without this request, because the quota was lowered.
+    /// Pods that stop may then be unable to start again.
+    pub(crate) fn is_over_quota(&self) -> bool {
+        matches!(self, Self::Forbidden(denied) if forbidden::usage_exceeds_limit(&denied.message))
+    }
+
     /// Whether an OpenShift security context constraint rejects the user id of a pod.
     pub(crate) fn is_user_rejected(&self) -> bool {
         is_refused_user(&self.to_string())

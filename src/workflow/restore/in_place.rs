@@ -139,6 +139,9 @@ impl InPlaceRestore<'_> {
         consequences: &str,
     ) -> Result<Exit, Error> {
         let context = self.context;
+        if let Some(typed) = &self.flags.confirm {
+            preflight::check_typed_name(self.name, typed)?;
+        }
         let resolution = conflict::resolve_observed(goal, seen);
         let change =
             lease::announcement_for(context, goal, &resolution, seen.change.as_ref()).await?;

@@ -27,6 +27,7 @@ use crate::workflow::create::admission::check_admission;
 use crate::workflow::create::converge;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::permissions::CREATE_NEEDS;
+use crate::workflow::restore::preflight::check_can_start;
 use crate::workflow::restore::preflight::require_permissions;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::workflow::restore::sizing_checks;
@@ -154,6 +155,7 @@ pub(crate) async fn create(
             .preflight(name, |_| ensemble.clone())
             .await?;
         Box::pin(check_admission(context, &objects)).await?;
+        Box::pin(check_can_start(context, &ensemble)).await?;
     } else {
         Box::pin(converge(context, ensemble, options)).await?;
     }

@@ -10,6 +10,7 @@ use crate::engine::Context;
 use crate::engine::refusal_hints::create::create_refusal_error;
 use crate::engine::server_log::fold_log;
 use crate::ensemble::Ensemble;
+use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::ChangeGoal;
@@ -88,7 +89,10 @@ pub(super) async fn check_can_finish(
 }
 
 /// Checks for anything that would block `create` or the helper pods.
-async fn check_can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(), Error> {
+pub(super) async fn check_can_start(
+    context: &Context<'_>,
+    ensemble: &Ensemble,
+) -> Result<(), Error> {
     let preflight = context
         .cluster
         .preflight(&ensemble.name, |_| ensemble.clone())
@@ -119,6 +123,17 @@ async fn check_can_start(context: &Context<'_>, ensemble: &Ensemble) -> Result<(
         .admit(helper_pods::swap_pod(ensemble, ""))
         .await
     {
+        Err(fault) if fault.is_over_quota() => {
+            let error = Error::new(
+                Kind::Refused,
+                "nothing was changed, because the servers could not start again",
+            );
+            Err(error.caused_by(fault).hint(
+                context.in_namespace(
+                    "raise the quota that this shows: kubectl describe resourcequota",
+                ),
+            ))
+        }
         // Stopping the servers frees their share of the quota.
         Err(fault) if fault.is_already_exists() || fault.is_quota_exceeded() => Ok(()),
         admitted => Ok(admitted?),
@@ -251,11 +266,7 @@ pub(super) fn confirm_by_name(
             .prompt("To go ahead, type the ensemble's name:")?,
     };
     match typed {
-        Some(typed) if typed == name => Ok(()),
-        Some(typed) => Err(Error::new(
-            Kind::Refused,
-            format!("nothing was changed: {typed:?} is not the ensemble's name"),
-        )),
+        Some(typed) => check_typed_name(&seen.name, &typed),
         None => Err(
             Error::new(Kind::Refused, "nothing was changed").hint(format!(
                 "to go ahead without a question, add --yes --confirm {name}"
@@ -322,4 +333,14 @@ pub(super) async fn check_can_fill(
         Err(fault) if !fault.is_already_exists() => Err(fault.into()),
         _ => Ok(()),
     }
+}
+
+pub(super) fn check_typed_name(name: &EnsembleName, typed: &str) -> Result<(), Error> {
+    if typed == name.as_str() {
+        return Ok(());
+    }
+    Err(Error::new(
+        Kind::Refused,
+        format!("nothing was changed: {typed:?} is not the ensemble's name"),
+    ))
 }

@@ -149,6 +149,12 @@ async fn subtree() {
 
 #[tokio::test(start_paused = true)]
 async fn a_dry_run_fails_where_the_real_run_would() {
+    original()
+        .await
+        .zk(&format!("{RESTORE} --confirm other --dry-run"))
+        .await
+        .failed();
+
     for permission in [
         "create pods",
         "patch persistentvolumeclaims",
