@@ -17,9 +17,9 @@ use crate::backup::manifest;
 use crate::backup::manifest::Manifest;
 use crate::backup::read_error::ReadError;
 use crate::backup::temp_file::TempFile;
-use crate::view::backup::Source;
-use crate::zookeeper::snapshot::point_in_time;
-use crate::zookeeper::snapshot::point_in_time::History;
+use crate::view::backup_summary::Source;
+use crate::zookeeper::snapshot::exact_from_fuzzy;
+use crate::zookeeper::snapshot::exact_from_fuzzy::History;
 
 /// The number of leading bytes that is certain to contain the manifest, which is the first entry.
 /// Larger than one zstd block.
@@ -87,8 +87,9 @@ pub(crate) fn replay(
     folder: &Path,
 ) -> Result<Backup, ReadError> {
     let file = TempFile::new_in(folder)?;
-    let (exact, output) =
-        checksum::write_hashed(file, |output| point_in_time::replay(tree, history, output))?;
+    let (exact, output) = checksum::write_hashed(file, |output| {
+        exact_from_fuzzy::replay(tree, history, output)
+    })?;
     let (file, snapshot) = output.into_file(format!("snapshot.{:x}", exact.zxid));
     Ok(Backup {
         manifest: Manifest::new(source, &exact, digest, snapshot),

@@ -11,7 +11,7 @@ use ring::digest;
 use ring::digest::SHA256;
 
 use crate::ensemble::formatting::hex;
-use crate::view::backup::FileView;
+use crate::view::backup_summary::FileView;
 
 /// The capacity of a pipe.
 const BUFFER_SIZE: usize = 64 << 10;

@@ -13,12 +13,12 @@ use crate::backup::container::file_listing::Entry;
 use crate::backup::format_detection::Format;
 use crate::backup::incomplete_data::Flaw;
 use crate::backup::layout_detection::DataDir;
+use crate::backup::overlooked_newer_data;
 use crate::backup::read_error::ReadError;
-use crate::backup::stray_files;
 use crate::backup::temp_file::TempFile;
 use crate::backup::txn_logs::Continuity;
 use crate::backup::txn_logs::Logs;
-use crate::view::backup::Source;
+use crate::view::backup_summary::Source;
 use crate::zookeeper::snapshot::file_format::Digest;
 use crate::zookeeper::snapshot::file_format::Reader;
 use crate::zookeeper::snapshot::file_format::write_initial_tree;
@@ -79,7 +79,7 @@ pub(super) fn load(
         return Err(no_snapshot(dir, base.skipped));
     }
     let current_epoch = current_epoch(container, dir)?;
-    let strays = stray_files::flaws(container, dir, continuity.last)?;
+    let strays = overlooked_newer_data::flaws(container, dir, continuity.last)?;
     let diagnosis = Diagnosis {
         current_epoch,
         largest_transaction: continuity.largest,

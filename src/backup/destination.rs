@@ -20,8 +20,8 @@ use crate::backup::manifest::Manifest;
 use crate::backup::open_bucket;
 use crate::cluster::bucket::Bucket;
 use crate::cluster::bucket::s3_url::Address;
-use crate::engine::output_file;
-use crate::engine::output_file::OutputKind;
+use crate::engine::output_path_checks;
+use crate::engine::output_path_checks::OutputKind;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::backup::S3EndpointFlags;
@@ -86,7 +86,7 @@ impl<'a> BackupDestination<'a> {
         let address = open_bucket::parse_address(named)?;
         let is_folder = address
             .as_ref()
-            .map_or_else(|| output_file::is_folder(named), |it| it.is_folder);
+            .map_or_else(|| output_path_checks::is_folder(named), |it| it.is_folder);
         if let Some(flag) = options.retention_flag.filter(|_| !is_folder) {
             let text = format!("{flag} needs an existing folder, not {}", named.display());
             let hint = address.map(|_| "in a bucket, the name of a folder ends with /");
@@ -95,7 +95,7 @@ impl<'a> BackupDestination<'a> {
                 .fold(Error::new(Kind::Usage, text), Error::hint));
         }
         if address.is_none() {
-            output_file::check_local(named)?;
+            output_path_checks::check_local(named)?;
         }
         let is_bare = address.is_none() && named.extension().is_none() && named != Path::new("-");
         if options.expects_folder && is_bare && !named.exists() && !is_folder {
@@ -118,7 +118,7 @@ impl<'a> BackupDestination<'a> {
             )?,
         };
         let temp_dir = match &sink {
-            Sink::File => output_file::folder_of(&path).to_owned(),
+            Sink::File => output_path_checks::folder_of(&path).to_owned(),
             _ => std::env::temp_dir(),
         };
         let blamed = if matches!(sink, Sink::File) {
@@ -152,7 +152,7 @@ impl<'a> BackupDestination<'a> {
                 self.pack(&mut file.map_err(lost)?, backup, now).await?;
             }
             Sink::File => {
-                let mut file = output_file::temp_file_beside(&self.path).map_err(lost)?;
+                let mut file = output_path_checks::temp_file_beside(&self.path).map_err(lost)?;
                 self.pack(&mut file, backup, now).await?;
                 return self
                     .persist(file, &backup.manifest)

@@ -17,10 +17,10 @@ pub(crate) mod input_source;
 mod layout_detection;
 pub(crate) mod manifest;
 pub(crate) mod open_bucket;
+mod overlooked_newer_data;
 pub(crate) mod read_error;
 pub(crate) mod reader;
 mod snappy;
-mod stray_files;
 pub(crate) mod temp_file;
 mod txn_logs;
 

@@ -26,10 +26,10 @@ use crate::ensemble::formatting::abridged;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::ui::Ui;
-use crate::view::backup::Source;
+use crate::view::backup_summary::Source;
+use crate::zookeeper::snapshot::exact_from_fuzzy::TransactionTail;
 use crate::zookeeper::snapshot::file_format::Digest;
 use crate::zookeeper::snapshot::file_format::Reader;
-use crate::zookeeper::snapshot::point_in_time::TransactionTail;
 use crate::zookeeper::snapshot::statistics::Contents;
 use crate::zookeeper::snapshot::tree_records::Part;
 

@@ -19,7 +19,7 @@ use crate::backup::incomplete_data::Flaw;
 use crate::backup::read_error::ReadError;
 use crate::backup::temp_file::TempFile;
 use crate::ui::format::units::size;
-use crate::zookeeper::snapshot::point_in_time::History;
+use crate::zookeeper::snapshot::exact_from_fuzzy::History;
 use crate::zookeeper::snapshot::transaction::Transaction;
 use crate::zookeeper::snapshot::transaction::follows;
 use crate::zookeeper::snapshot::txn_log;

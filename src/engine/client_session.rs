@@ -15,7 +15,7 @@ use crate::ensemble::Mode;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::external_members::describe_standalone;
+use crate::ensemble::observed::external_and_standalone::describe_standalone;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::zookeeper::error::SessionError;

@@ -1,6 +1,6 @@
 //! Performs one step of a plan. An unknown outcome is reported to the driver, which observes again.
 
-mod reconfig;
+mod reconfig_and_write_barrier;
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
@@ -89,7 +89,7 @@ pub(crate) async fn perform(
             let joining = joining_entries(seen, join)?;
             let leaving = leave.iter().copied().collect();
             let change = incremental(joining, leaving, *version);
-            reconfig::reconfigure(context, seen, *via, &change, by).await
+            reconfig_and_write_barrier::reconfigure(context, seen, *via, &change, by).await
         }
         Step::Restate {
             server,
@@ -103,9 +103,9 @@ pub(crate) async fn perform(
             }
             let joining = readdressed_entry(seen, *server)?;
             let change = incremental(joining, Vec::new(), *version);
-            reconfig::reconfigure(context, seen, *via, &change, by).await
+            reconfig_and_write_barrier::reconfigure(context, seen, *via, &change, by).await
         }
-        Step::Barrier { via } => reconfig::barrier(context, seen, *via, by).await,
+        Step::Barrier { via } => reconfig_and_write_barrier::barrier(context, seen, *via, by).await,
         Step::Mark { servers } => match mark_for_restart(cluster, seen, servers).await {
             // The object is being deleted, which the next observation will show.
             Err(fault) if fault.is_not_found() => Ok(StepOutcome::Unconfirmed(fault.to_string())),

@@ -6,8 +6,8 @@ use crate::ensemble::Ensemble;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::manifest::identity_secret;
-use crate::plan::create::preconditions::Begin;
-use crate::plan::create::preconditions::Identity;
+use crate::plan::create::start_resume_or_refuse::Begin;
+use crate::plan::create::start_resume_or_refuse::Identity;
 
 /// Returns the identity Secret to create, or `None` if the existing one is reused.
 pub(crate) fn identity_to_create(

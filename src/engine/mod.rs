@@ -3,17 +3,18 @@
 
 pub(crate) mod client_session;
 pub(crate) mod cluster_defaults;
-pub(crate) mod diagnostics;
+pub(crate) mod detailed_inspection;
 pub(crate) mod driver;
 pub(crate) mod ensemble_lookup;
 pub(crate) mod executor;
 pub(crate) mod four_letter;
 pub(crate) mod id_generation;
 pub(crate) mod invocation;
+pub(crate) mod last_transient_fault;
 pub(crate) mod lease;
 pub mod manifest_output;
-pub(crate) mod observe;
-pub(crate) mod output_file;
+pub(crate) mod observation_for_reports;
+pub(crate) mod output_path_checks;
 pub(crate) mod plan_output;
 pub mod quorum_wait;
 pub(crate) mod refusal_hints;
@@ -22,7 +23,6 @@ pub(crate) mod rolling_flags;
 pub(crate) mod server_log;
 pub(crate) mod service_address;
 pub(crate) mod startup_failure;
-pub(crate) mod transient_faults;
 pub(crate) mod unmanaged_error;
 
 use crate::cluster::Cluster;

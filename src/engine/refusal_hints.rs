@@ -13,7 +13,7 @@ use crate::ensemble::announcement::LEASE_DURATION_SECS;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::plan::disk_loss;
+use crate::plan::durable_majority_checks;
 use crate::plan::members::addresses;
 use crate::plan::refusal::Refusal;
 
@@ -93,7 +93,7 @@ pub(crate) async fn refusal_error(
             wait.into_iter().chain(finish).chain(back).fold(error, Error::hint)
         }
         Refusal::DisksGo { going, lasting, voters } => {
-            let others_have_all = quorum(*voters) <= *lasting || disk_loss::has_durable_majority(seen);
+            let others_have_all = quorum(*voters) <= *lasting || durable_majority_checks::has_durable_majority(seen);
             with_data_rescue_hints(error, seen, going, others_have_all, in_namespace)
         }
         Refusal::Drifted(_) | Refusal::Alone(_) => error.hint(address_repair_command(seen)),

@@ -19,7 +19,7 @@ use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::trouble::exception;
 use crate::health::checks::servers::SERVER_DOWN;
 use crate::health::finding::Finding;
-use crate::view::log::RecentWarnings;
+use crate::view::log_json_and_excerpts::RecentWarnings;
 
 /// Warnings that ZooKeeper and its AdminServer's Jetty log at every start.
 const STARTUP_WARNINGS: [&str; 3] = [

@@ -9,7 +9,6 @@ pub mod chroot;
 pub mod connect_string;
 pub(crate) mod data_profile;
 pub mod diff;
-pub mod existing_objects;
 pub mod formatting;
 pub mod intent;
 pub(crate) mod java_properties;
@@ -18,6 +17,7 @@ pub mod membership;
 pub(crate) mod object_ref;
 pub mod observed;
 pub mod permission;
+pub mod preexisting_objects;
 pub(crate) mod security;
 pub mod server_id;
 pub mod server_mode;
@@ -52,10 +52,10 @@ pub use self::announcement as change;
 #[doc(hidden)]
 pub use self::diff as difference;
 #[doc(hidden)]
-pub use self::existing_objects as existing;
-#[doc(hidden)]
 pub use self::formatting as text;
 #[doc(hidden)]
 pub use self::permission as right;
+#[doc(hidden)]
+pub use self::preexisting_objects as existing;
 #[doc(hidden)]
 pub use self::server_mode as mode;

@@ -3,9 +3,9 @@
 
 pub mod backup_schedule;
 pub mod change_state;
-pub(crate) mod disk_rescue;
+pub(crate) mod disks_and_rescue_hints;
 pub mod drift;
-pub(crate) mod external_members;
+pub(crate) mod external_and_standalone;
 pub mod identity;
 pub mod inspection;
 pub(crate) mod known_or_hidden;
@@ -16,7 +16,7 @@ pub mod quorum;
 pub mod server_stage;
 pub mod service_routing;
 pub mod third_party;
-pub mod tls;
+pub mod tls_client_credentials;
 pub mod trouble;
 
 use std::collections::BTreeMap;
@@ -30,7 +30,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::observed::backup_schedule::Backups;
 use crate::ensemble::observed::backup_schedule::LastBackup;
-pub(crate) use crate::ensemble::observed::disk_rescue::Claim;
+pub(crate) use crate::ensemble::observed::disks_and_rescue_hints::Claim;
 pub use crate::ensemble::observed::drift::EditScope;
 pub(crate) use crate::ensemble::observed::drift::ExternalEdit;
 pub(crate) use crate::ensemble::observed::drift::Relabelled;
@@ -306,3 +306,5 @@ pub use self::server_stage as stage;
 pub use self::service_routing as route;
 #[doc(hidden)]
 pub use self::third_party as maker;
+#[doc(hidden)]
+pub use self::tls_client_credentials as tls;

@@ -8,9 +8,9 @@ use k8s_openapi::api::core::v1::SecretKeySelector;
 
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
-use crate::manifest::addresses;
 use crate::manifest::env_escape::escape_expansion;
 use crate::manifest::identity_secret;
+use crate::manifest::peer_address_config_map;
 
 /// Builds a server's environment. `founders` are the ids in the bootstrap member list.
 pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) -> Vec<EnvVar> {
@@ -22,7 +22,7 @@ pub(crate) fn build(ensemble: &Ensemble, id: ServerId, founders: &[ServerId]) ->
         namespace(),
         variable(
             "ZK_ADDRESSES",
-            format!("/addresses/{}", addresses::ADDRESSES),
+            format!("/addresses/{}", peer_address_config_map::ADDRESSES),
         ),
         secret(ensemble, "ZK_ENSEMBLE", identity_secret::ENSEMBLE),
         secret(ensemble, "ZK_SUPER_DIGEST", identity_secret::DIGEST),

@@ -1,16 +1,16 @@
 //! Builds Kubernetes objects from the intent. This layer is pure.
 
-pub mod addresses;
-pub(crate) mod backup_job;
 pub mod config_maps;
 mod env_escape;
 mod environment;
-pub mod helper_pods;
 pub mod identity_secret;
+pub mod peer_address_config_map;
 pub mod pod;
 pub(crate) mod pod_overrides;
 pub mod policies;
 pub mod predicted_pod_and_claim;
+pub mod restore_pods_and_claims;
+pub(crate) mod scheduled_backup_objects;
 pub mod scheduling;
 pub mod services;
 pub mod stateful_set;
@@ -83,10 +83,12 @@ pub fn build(ensemble: &Ensemble) -> Objects {
 #[doc(hidden)]
 pub use self::config_maps as config_map;
 #[doc(hidden)]
-pub use self::helper_pods as restore;
-#[doc(hidden)]
 pub use self::identity_secret as identity;
+#[doc(hidden)]
+pub use self::peer_address_config_map as addresses;
 #[doc(hidden)]
 pub use self::policies as guard;
 #[doc(hidden)]
 pub use self::predicted_pod_and_claim as first_pod;
+#[doc(hidden)]
+pub use self::restore_pods_and_claims as restore;

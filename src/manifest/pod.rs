@@ -28,8 +28,8 @@ use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::intent::pod_template::SERVER;
 use crate::ensemble::security::Security;
-use crate::manifest::addresses;
 use crate::manifest::environment;
+use crate::manifest::peer_address_config_map;
 use crate::manifest::pod_overrides;
 use crate::manifest::scheduling;
 
@@ -242,7 +242,7 @@ fn mounts() -> Vec<VolumeMount> {
         (DATA, "/data", None),
         ("config", "/zk", Some(true)),
         ("founded", "/founded", Some(true)),
-        (addresses::ADDRESSES, "/addresses", Some(true)),
+        (peer_address_config_map::ADDRESSES, "/addresses", Some(true)),
     ];
     let scratch = SCRATCH.map(|(name, path)| (name, path, None));
     let mount = |(name, path, read_only): (&str, &str, Option<bool>)| VolumeMount {
@@ -273,7 +273,11 @@ fn volumes(ensemble: &Ensemble, role: &ServerParams<'_>) -> Vec<Volume> {
         config_map("config", role.config.to_owned(), None),
         config_map("founded", ensemble.name.seal(), Some(true)),
         // Optional, because a server can fall back to DNS.
-        config_map(addresses::ADDRESSES, ensemble.name.addresses(), Some(true)),
+        config_map(
+            peer_address_config_map::ADDRESSES,
+            ensemble.name.addresses(),
+            Some(true),
+        ),
     ];
     volumes.extend(SCRATCH.map(|(name, _)| empty(name)));
     volumes.extend(ensemble.is_ephemeral().then(|| empty(DATA)));

@@ -6,7 +6,7 @@
 
 pub mod conflict;
 pub mod create;
-pub mod disk_loss;
+pub mod durable_majority_checks;
 pub mod members;
 pub(crate) mod observation_queries;
 pub mod refusal;
@@ -20,7 +20,7 @@ pub mod step;
 #[doc(hidden)]
 pub use self::conflict as turn;
 #[doc(hidden)]
-pub use self::disk_loss as disks;
+pub use self::durable_majority_checks as disks;
 #[doc(hidden)]
 pub use self::restore as seed;
 #[doc(hidden)]

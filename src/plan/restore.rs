@@ -4,10 +4,10 @@
 //! No surviving data is changed or deleted until the new data is complete on the first disk and the
 //! announcement records that. No server runs until all disks with the old UUID are deleted.
 
+pub(crate) mod disk_comparison_doubts;
 pub(crate) mod simulate;
 pub(crate) mod sizing;
 pub(crate) mod step;
-pub(crate) mod surviving_disks;
 
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;

@@ -21,7 +21,7 @@ use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::quorum::Unverified;
-use crate::plan::disk_loss;
+use crate::plan::durable_majority_checks;
 use crate::plan::members::addresses;
 use crate::plan::observation_queries::voters;
 use crate::plan::observation_queries::wait_for_server;
@@ -58,7 +58,7 @@ impl Rollout<'_> {
         if self.seen.is_scaling() {
             return Some(Next::Refuse(Refusal::Scaling));
         }
-        if let Some(refusal) = disk_loss::change_refusal(self.seen, &self.targets) {
+        if let Some(refusal) = durable_majority_checks::change_refusal(self.seen, &self.targets) {
             return Some(Next::Refuse(refusal));
         }
         if !self.targets.iter().any(|id| self.serves(*id)) {
@@ -119,7 +119,7 @@ impl Rollout<'_> {
         if old.is_empty() {
             return None;
         }
-        if let Some(refusal) = disk_loss::change_refusal(self.seen, &old) {
+        if let Some(refusal) = durable_majority_checks::change_refusal(self.seen, &old) {
             return Some(Next::Refuse(refusal));
         }
         Some(
@@ -228,7 +228,7 @@ impl Rollout<'_> {
         if let Some(id) = self.unready(old) {
             return Next::Wait(Reason::Unready(id));
         }
-        let going = disk_loss::affected_voters(self.seen);
+        let going = durable_majority_checks::affected_voters(self.seen);
         let urgent = |id: &ServerId| (!going.contains(id), !self.is_stuck_unready(*id));
         let next = old
             .iter()

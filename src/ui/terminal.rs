@@ -4,7 +4,7 @@ pub(crate) mod color;
 pub mod escape;
 pub(crate) mod messages;
 pub mod progress;
-pub(crate) mod screen;
+pub(crate) mod progress_redraw;
 pub(crate) mod streams;
 pub(crate) mod test_capture;
 
@@ -18,7 +18,7 @@ use crate::ui::format::table::TableStyle;
 use crate::ui::format::wrap;
 use crate::ui::terminal::color::ColorChoice;
 use crate::ui::terminal::color::Environment;
-use crate::ui::terminal::screen::Screen;
+use crate::ui::terminal::progress_redraw::Screen;
 use crate::ui::terminal::streams::Console;
 use crate::ui::terminal::streams::Stream;
 use crate::ui::terminal::test_capture::Capture;

@@ -3,11 +3,11 @@
 
 mod args;
 pub(super) mod diff;
+mod offline_dispatch_and_verify;
 mod prune;
 mod schedule;
 mod show;
-mod subcommands;
-mod txn_log;
+mod txn_log_inspection;
 
 use jiff::Timestamp;
 
@@ -82,7 +82,7 @@ pub const VERB: VerbSpec = VerbSpec {
 /// Runs `backup` or one of its subcommands. Only those that need the cluster connect to it.
 pub(crate) async fn dispatch(invocation: &Invocation<'_>, args: BackupArgs) -> Result<Exit, Error> {
     match args.offline() {
-        Some(command) => subcommands::run(invocation, command).await,
+        Some(command) => offline_dispatch_and_verify::run(invocation, command).await,
         None => run(&invocation.context().await?, args).await,
     }
 }

@@ -32,7 +32,7 @@ use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
-use crate::plan::disk_loss;
+use crate::plan::durable_majority_checks;
 use crate::rights::requirement::BUDGETS;
 use crate::rights::requirement::DISKS;
 use crate::rights::requirement::NETWORK_POLICIES;
@@ -220,7 +220,7 @@ async fn require_data_retained(
     delete_data: bool,
     attempt: &Attempt<'_>,
 ) -> Result<(), Error> {
-    match disk_loss::retention_refusal(seen) {
+    match durable_majority_checks::retention_refusal(seen) {
         Some(refusal) if !delete_data => Err(refusal_error(context, seen, &refusal, attempt).await),
         _ => Ok(()),
     }

@@ -35,7 +35,7 @@ use crate::ui::format::serialize;
 use crate::verbs::logs::merge::LogMerger;
 use crate::verbs::logs::server_stream::Line;
 use crate::verbs::logs::server_stream::ServerLog;
-use crate::view::log::LogLine;
+use crate::view::log_json_and_excerpts::LogLine;
 
 /// With `--follow`, how long a line is held back in case another server has an older one.
 const MERGE_WINDOW: Duration = Duration::from_millis(200);

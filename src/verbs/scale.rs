@@ -33,7 +33,7 @@ use crate::error::Kind;
 use crate::flags::dry_run::DryRun;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::duration;
-use crate::plan::create::preconditions;
+use crate::plan::create::start_resume_or_refuse;
 use crate::plan::members::scale;
 use crate::plan::members::scale::Goal;
 use crate::plan::run_state::Run;
@@ -269,7 +269,7 @@ async fn check_name_conflicts(
         .cluster
         .preflight(&seen.name, |_| wished.clone())
         .await?;
-    match preconditions::object_conflict(&wished, &preflight.existing) {
+    match start_resume_or_refuse::object_conflict(&wished, &preflight.existing) {
         Some(found) => Err(create::conflicting_objects_error(
             context, "scale", &wished, found,
         )),

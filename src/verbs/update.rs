@@ -2,8 +2,8 @@
 //! time.
 
 mod args;
+mod completion_record;
 mod desired_state;
-mod finalize;
 pub(crate) mod version_check;
 
 use std::cell::RefCell;
@@ -248,7 +248,7 @@ pub async fn run(context: &Context<'_>, args: UpdateArgs) -> Result<Exit, Error>
         let fresh = recompute_changes(context, &args, &changes, &desired).await?;
         changes.replace(fresh);
         let mut result = Box::pin(drive.run(&lease)).await?;
-        finalize::record_completion(context, &args, &desired, &mut result.seen).await?;
+        completion_record::record_completion(context, &args, &desired, &mut result.seen).await?;
         finish(context, &args, &desired, &lease, result).await
     };
     lease.abandon_on_error(Box::pin(work)).await

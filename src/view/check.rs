@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::health::checks::measurements::measurement;
+use crate::health::checks::passed_rule_values::measurement;
 use crate::health::checks::servers::SERVER_DOWN;
 use crate::health::finding::Finding;
 use crate::health::finding::Severity;
@@ -20,9 +20,9 @@ use crate::ui::Tone;
 use crate::ui::View;
 use crate::ui::format::wrap;
 use crate::view::API_VERSION;
-use crate::view::backup::LastBackupView;
-use crate::view::log::RecentWarnings;
-use crate::view::log::finding_details;
+use crate::view::backup_summary::LastBackupView;
+use crate::view::log_json_and_excerpts::RecentWarnings;
+use crate::view::log_json_and_excerpts::finding_details;
 
 /// The results of checking an ensemble.
 #[derive(Clone, Debug, JsonSchema, Serialize)]

@@ -3,8 +3,8 @@
 pub mod client_formats;
 pub mod config_files;
 pub mod objects;
+mod patroni_and_solr_operator;
 pub mod shell;
-mod yaml;
 
 use schemars::JsonSchema;
 use serde::Serialize;

@@ -1,13 +1,13 @@
 //! The stable, versioned output types (`apiVersion: kubectl-zk/v1`) behind tables, JSON and YAML.
 //! Fields may be added, but never removed or changed in meaning.
 
-pub mod backup;
 pub(crate) mod backup_contents;
+pub mod backup_summary;
 pub mod check;
 pub mod connection;
 pub mod diff;
 pub mod exec_json;
-pub mod log;
+pub mod log_json_and_excerpts;
 pub mod preflight;
 pub(crate) mod redact;
 pub mod schema;
@@ -22,6 +22,10 @@ pub const API_VERSION: &str = "kubectl-zk/v1";
 
 // Former public names, kept for compatibility.
 #[doc(hidden)]
+pub use self::backup_summary as backup;
+#[doc(hidden)]
 pub use self::exec_json as answers;
+#[doc(hidden)]
+pub use self::log_json_and_excerpts as log;
 #[doc(hidden)]
 pub use self::server_status as server;

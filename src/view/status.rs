@@ -17,9 +17,9 @@ use crate::ui::Tone;
 use crate::ui::View;
 use crate::ui::format::wrap;
 use crate::view::API_VERSION;
-use crate::view::backup::LastBackupView;
-use crate::view::log::RecentWarnings;
-use crate::view::log::finding_details;
+use crate::view::backup_summary::LastBackupView;
+use crate::view::log_json_and_excerpts::RecentWarnings;
+use crate::view::log_json_and_excerpts::finding_details;
 use crate::view::server_status::ServerStatus;
 
 /// The columns without `-o wide`.

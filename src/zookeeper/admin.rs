@@ -17,11 +17,11 @@ use tokio::io::AsyncWrite;
 use tokio::io::AsyncWriteExt as _;
 
 use crate::ensemble::zxid::parse_hex;
-use crate::zookeeper::http::NotHttp;
-use crate::zookeeper::http::Response;
-use crate::zookeeper::http::field;
-use crate::zookeeper::http::head;
-use crate::zookeeper::http::response;
+use crate::zookeeper::http_response_parser::NotHttp;
+use crate::zookeeper::http_response_parser::Response;
+use crate::zookeeper::http_response_parser::field;
+use crate::zookeeper::http_response_parser::head;
+use crate::zookeeper::http_response_parser::response;
 
 /// The response size limit, the same as for four-letter words.
 const MAX_RESPONSE_SIZE: usize = 8 << 20;

@@ -13,16 +13,18 @@
 //! The caller chooses the server, opens the stream and acts on the response.
 
 pub mod admin;
-pub(crate) mod election_log;
 pub mod error;
 pub mod four_letter;
-pub mod http;
+pub mod http_response_parser;
 pub mod jute;
 pub mod message;
 pub mod session;
 pub mod snapshot;
+pub(crate) mod zxid_from_logged_votes;
 
 // Former public names, kept for compatibility.
+#[doc(hidden)]
+pub use self::http_response_parser as http;
 #[doc(hidden)]
 pub use self::jute as wire;
 #[doc(hidden)]

@@ -141,7 +141,7 @@ fn made<'a>(namespace: &'a Namespace, objects: &str) -> Ensemble<'a> {
     zk
 }
 
-/// The file that `src/manifest/addresses.rs` of 2efd1db wrote. A dry run cannot print it.
+/// The file that `src/manifest/peer_address_config_map.rs` of 2efd1db wrote. A dry run cannot print it.
 fn addresses(namespace: &Namespace) -> String {
     let servers = [1, 2, 3].map(|id| {
         let host = namespace.field("service", &format!("zk-peer-{id}"), ".spec.clusterIP");

@@ -18,16 +18,16 @@ use crate::backup::capture::observer::ReceivedData;
 use crate::backup::compression::decompress;
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
-use crate::cluster::server::superuser_login::LoginPolicy;
+use crate::cluster::server::superuser_password_lookup::LoginPolicy;
 use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::zookeeper::admin;
 use crate::zookeeper::admin::AdminError;
+use crate::zookeeper::snapshot::exact_from_fuzzy::TransactionTail;
 use crate::zookeeper::snapshot::file_format::BadSnapshot;
 use crate::zookeeper::snapshot::file_format::Reader;
-use crate::zookeeper::snapshot::point_in_time::TransactionTail;
 use crate::zookeeper::snapshot::tree_records::Part;
 
 /// The maximum number of snapshots to request.

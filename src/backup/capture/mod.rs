@@ -34,7 +34,7 @@ use crate::error::Error;
 use crate::error::Kind;
 use crate::poll;
 use crate::rights::requirement::Need;
-use crate::view::backup::Source;
+use crate::view::backup_summary::Source;
 
 /// The maximum number of attempts when the leader changes during a capture.
 const TRIES: u32 = 3;

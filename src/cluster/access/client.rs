@@ -27,7 +27,6 @@ use base64::prelude::BASE64_STANDARD;
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
 
-use crate::cluster::access::client_certificate;
 use crate::cluster::access::env::Env;
 use crate::cluster::access::file_reader;
 use crate::cluster::access::flags::Connection;
@@ -41,6 +40,7 @@ use crate::cluster::access::settings::Settings;
 use crate::cluster::access::token_refresh::Login;
 use crate::cluster::access::token_refresh::login;
 use crate::cluster::access::warnings::Warnings;
+use crate::cluster::access::x509_v1_client_tls;
 use crate::cluster::fault::Fault;
 use crate::cluster::fault::config_error::BadConfig;
 
@@ -153,21 +153,21 @@ fn transport(config: &Config) -> Result<Client, Fault> {
     let builder = || Builder::new(TokioExecutor::new());
     let namespace = config.default_namespace.clone();
     let Some(proxy) = config.proxy_url.clone() else {
-        let https = client_certificate::connector(config, http)?;
+        let https = x509_v1_client_tls::connector(config, http)?;
         return Ok(Client::new(builder().build(https), namespace));
     };
     Ok(match proxy.scheme_str() {
         Some("socks5") => {
-            let https = client_certificate::connector(config, socks(proxy, http))?;
+            let https = x509_v1_client_tls::connector(config, socks(proxy, http))?;
             Client::new(builder().build(https), namespace)
         }
         Some("https") => {
-            let http = client_certificate::connector(config, http)?;
-            let https = client_certificate::connector(config, tunnel(proxy, http))?;
+            let http = x509_v1_client_tls::connector(config, http)?;
+            let https = x509_v1_client_tls::connector(config, tunnel(proxy, http))?;
             Client::new(builder().build(https), namespace)
         }
         _ => {
-            let https = client_certificate::connector(config, tunnel(proxy, http))?;
+            let https = x509_v1_client_tls::connector(config, tunnel(proxy, http))?;
             Client::new(builder().build(https), namespace)
         }
     })

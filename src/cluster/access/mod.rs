@@ -1,7 +1,6 @@
 //! Connects to the API server as kubectl does: flags, kubeconfig, credentials and proxies.
 
 pub mod client;
-pub(crate) mod client_certificate;
 pub mod env;
 pub mod exec_plugin;
 pub(crate) mod file_reader;
@@ -19,6 +18,7 @@ pub mod resolve;
 pub mod settings;
 pub mod token_refresh;
 pub mod warnings;
+pub(crate) mod x509_v1_client_tls;
 
 // Former public names, kept for compatibility.
 #[doc(hidden)]

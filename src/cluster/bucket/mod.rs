@@ -1,9 +1,9 @@
 //! A client for S3 and compatible servers. Objects are transferred in parts, so memory use is
 //! constant. Each part has a deadline and is retried.
 
+mod aws_config;
 mod credential_provider;
 pub(crate) mod s3_url;
-mod settings;
 mod transport;
 
 use std::fs::File;
@@ -26,9 +26,9 @@ use object_store::aws::Checksum;
 use object_store::path::Path;
 
 use crate::cluster::access::env::Env;
+use crate::cluster::bucket::aws_config::Settings;
 use crate::cluster::bucket::credential_provider::Provider;
 use crate::cluster::bucket::s3_url::Address;
-use crate::cluster::bucket::settings::Settings;
 use crate::cluster::bucket::transport::Transport;
 
 /// The number of bytes per request. S3 allows 10,000 parts, all but the last of at least 5 MiB.

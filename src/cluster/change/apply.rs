@@ -23,7 +23,7 @@ use crate::cluster::Object;
 use crate::cluster::change::apply::options::AppliedObject;
 use crate::cluster::change::apply::options::ApplyOptions;
 use crate::cluster::change::apply::options::ApplyResult;
-use crate::cluster::change::service_addresses::create_at_former_address;
+use crate::cluster::change::service_ip_config_map::create_at_former_address;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::object_facts;
 use crate::cluster::observe::object_facts::Versions;
@@ -31,8 +31,8 @@ use crate::cluster::observe::object_facts::qualified_name;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels;
 use crate::manifest::Objects;
-use crate::manifest::addresses::Addresses;
 use crate::manifest::config_maps;
+use crate::manifest::peer_address_config_map::Addresses;
 
 impl Cluster {
     /// Creates the intent, which reserves the ensemble's name. The second of two concurrent

@@ -25,9 +25,9 @@ use crate::cluster::observe::object_facts;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::backup_schedule::LastBackup;
-use crate::manifest::backup_job::LAST_BACKUP_KEY;
-use crate::manifest::backup_job::Schedule;
-use crate::manifest::backup_job::Store;
+use crate::manifest::scheduled_backup_objects::LAST_BACKUP_KEY;
+use crate::manifest::scheduled_backup_objects::Schedule;
+use crate::manifest::scheduled_backup_objects::Store;
 use crate::rights::Holder;
 use crate::rights::binding_name;
 

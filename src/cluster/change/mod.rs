@@ -7,14 +7,14 @@ pub mod compare;
 mod custom_metadata;
 pub mod delete;
 pub mod disk_annotations;
-pub(crate) mod field_ownership;
+pub(crate) mod external_edit_reversal;
 pub mod lease_and_fencing;
-pub(crate) mod pod_deletion;
+pub(crate) mod pod_and_claim_deletion;
 pub mod reconfigure;
 pub mod reset_backoff;
 pub mod restore_disk;
-pub mod servers;
-pub(crate) mod service_addresses;
+pub mod server_creation_and_removal;
+pub(crate) mod service_ip_config_map;
 pub mod update;
 pub mod write_desired_state;
 
@@ -29,6 +29,8 @@ pub use self::lease_and_fencing as announce;
 pub use self::reset_backoff as retry;
 #[doc(hidden)]
 pub use self::restore_disk as restore;
+#[doc(hidden)]
+pub use self::server_creation_and_removal as servers;
 #[doc(hidden)]
 pub use self::update as objects;
 #[doc(hidden)]

@@ -10,7 +10,7 @@ use crate::cluster::server::access::Access;
 use crate::cluster::server::access::Destination;
 use crate::cluster::server::access::OpenSessionError;
 use crate::cluster::server::access::ServerSession;
-use crate::cluster::server::superuser_login::LoginPolicy;
+use crate::cluster::server::superuser_password_lookup::LoginPolicy;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::security::Security;

@@ -1,7 +1,7 @@
 //! Manages the claim and the helper pod with which a backup is restored before its ensemble exists.
 
 mod helper_pod_state;
-pub(crate) mod in_place;
+pub(crate) mod in_place_objects;
 
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use k8s_openapi::api::core::v1::PersistentVolumeClaimSpec;
@@ -25,8 +25,8 @@ use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::intent::labels;
-use crate::manifest::helper_pods::claim;
-use crate::manifest::helper_pods::pod_name;
+use crate::manifest::restore_pods_and_claims::claim;
+use crate::manifest::restore_pods_and_claims::pod_name;
 
 /// The result of preparing the disk for a restore.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

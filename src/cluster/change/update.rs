@@ -20,7 +20,7 @@ use crate::cluster::change::custom_metadata::claim_differences;
 use crate::cluster::change::custom_metadata::storage_request;
 use crate::cluster::change::delete::Kind;
 use crate::cluster::change::lease_and_fencing::Fence;
-use crate::cluster::change::service_addresses::create_at_former_address;
+use crate::cluster::change::service_ip_config_map::create_at_former_address;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::object_facts;
 use crate::cluster::observe::object_facts::qualified_name;

@@ -27,9 +27,9 @@ use crate::ensemble::observed;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Intent;
 use crate::ensemble::observed::Probe;
-use crate::manifest::addresses;
-use crate::manifest::backup_job;
 use crate::manifest::config_maps;
+use crate::manifest::peer_address_config_map;
+use crate::manifest::scheduled_backup_objects;
 
 /// Returns the namespace and name of each ensemble in the lists. The name is the instance label or,
 /// for a manually created ensemble, the prefix of its peer Services.
@@ -90,7 +90,11 @@ pub(crate) fn assemble_ensemble(
             Fact::Known(maps.iter().map(|map| map.meta.name.clone()).collect())
         }),
         addresses: maps.as_ref().map_or(Fact::Unknown, |_| {
-            Fact::Known(named(name.addresses()).flatten().map(addresses::read))
+            Fact::Known(
+                named(name.addresses())
+                    .flatten()
+                    .map(peer_address_config_map::read),
+            )
         }),
         identity: Fact::Unknown,
         backups: Fact::Unknown,
@@ -98,7 +102,7 @@ pub(crate) fn assemble_ensemble(
         evictions: Fact::Unknown,
         last_backup: named(name.backup_job())
             .flatten()
-            .and_then(backup_job::read_last_backup),
+            .and_then(scheduled_backup_objects::read_last_backup),
         znodes: Fact::Unknown,
         admins: Fact::Unknown,
         volumes: None,

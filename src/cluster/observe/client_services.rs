@@ -172,7 +172,7 @@ impl ClientService {
             secrets: pod
                 .spec
                 .as_ref()
-                .map(object_facts::containers::secrets)
+                .map(object_facts::container_ports_and_failures::secrets)
                 .unwrap_or_default(),
         }
     }

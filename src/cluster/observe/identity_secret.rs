@@ -11,7 +11,7 @@ use kube::core::ObjectMeta;
 use crate::cluster::Cluster;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_facts::managed_fields::editor;
+use crate::cluster::observe::object_facts::externally_edited_fields::editor;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::Observed;
 use crate::ensemble::intent::labels;

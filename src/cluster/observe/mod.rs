@@ -5,6 +5,7 @@ pub(crate) mod access_review;
 pub(crate) mod assemble;
 pub(crate) mod backup_schedule;
 pub mod client_services;
+pub(crate) mod cluster_inventory;
 pub(crate) mod drift;
 pub(crate) mod evictions;
 pub(crate) mod failure_causes;
@@ -13,15 +14,14 @@ pub(crate) mod identity_secret;
 pub mod lists;
 pub mod logs;
 pub(crate) mod manual_ensembles;
+pub mod minimal_pod_observation;
 pub mod object_dump;
 pub(crate) mod object_facts;
 pub(crate) mod object_summary;
-pub mod pods_only;
 pub mod poller;
 pub mod preflight;
 pub(crate) mod probe_all;
 pub(crate) mod relabelled;
-pub(crate) mod resource_names;
 pub(crate) mod service_routes;
 pub(crate) mod stalled_leader;
 pub(crate) mod third_party;
@@ -302,5 +302,7 @@ fn missing_permissions(probes: &BTreeMap<String, Probe>) -> Vec<Permission> {
 }
 
 // Former public names, kept for compatibility.
+#[doc(hidden)]
+pub use self::minimal_pod_observation as pods_only;
 #[doc(hidden)]
 pub use self::poller as again;

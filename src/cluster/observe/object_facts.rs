@@ -1,8 +1,8 @@
 //! Extracts facts about a server from Kubernetes objects, without further requests.
 
 pub(crate) mod apply_preview;
-pub(crate) mod containers;
-pub(crate) mod managed_fields;
+pub(crate) mod container_ports_and_failures;
+pub(crate) mod externally_edited_fields;
 pub(crate) mod server_detection;
 pub(crate) mod stateful_set;
 
@@ -19,7 +19,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::OwnerReference;
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 
-use crate::cluster::observe::object_facts::containers::server;
+use crate::cluster::observe::object_facts::container_ports_and_failures::server;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ObjectRef;
 use crate::ensemble::ServerId;
@@ -99,7 +99,7 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
         .map(|container| container.name.clone())
         .unwrap_or_default();
     let after_others = spec.containers.first().is_some_and(|it| it.name != name);
-    let other = containers::trouble(status, &name);
+    let other = container_ports_and_failures::trouble(status, &name);
     let mut statuses = status.container_statuses.iter().flatten();
     let state = statuses.find(|status| status.name == name);
     let condition = |kind: &str| {
@@ -115,13 +115,17 @@ pub(crate) fn pod(pod: &Pod) -> observed::Pod {
             .and_then(|container| container.image.clone())
             .unwrap_or_default(),
         container: name,
-        has_no_disk: !spec.volumes.iter().flatten().any(containers::outlives_pod),
+        has_no_disk: !spec
+            .volumes
+            .iter()
+            .flatten()
+            .any(container_ports_and_failures::outlives_pod),
         mounts: container
-            .map(|it| containers::mounts(spec, it))
+            .map(|it| container_ports_and_failures::mounts(spec, it))
             .unwrap_or_default(),
         has_no_probe: container.is_some_and(|it| it.readiness_probe.is_none()),
-        cpu_limit: container.and_then(|it| containers::limit(it, "cpu")),
-        memory_limit: container.and_then(|it| containers::limit(it, "memory")),
+        cpu_limit: container.and_then(|it| container_ports_and_failures::limit(it, "cpu")),
+        memory_limit: container.and_then(|it| container_ports_and_failures::limit(it, "memory")),
         client_port: None,
         admin_port: None,
         tls: None,

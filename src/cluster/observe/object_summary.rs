@@ -20,8 +20,8 @@ use serde::Deserializer;
 use serde::de::DeserializeOwned;
 
 use crate::cluster::observe::object_facts;
-use crate::cluster::observe::object_facts::managed_fields::editor;
-use crate::cluster::observe::object_facts::managed_fields::external_fields;
+use crate::cluster::observe::object_facts::externally_edited_fields::editor;
+use crate::cluster::observe::object_facts::externally_edited_fields::external_fields;
 use crate::cluster::observe::object_facts::qualified_name;
 use crate::cluster::observe::object_facts::stateful_set::workload;
 use crate::ensemble::Ensemble;
@@ -33,15 +33,15 @@ use crate::ensemble::observed::EditScope;
 use crate::ensemble::observed::ExternalEdit;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::security;
-use crate::manifest::addresses;
-use crate::manifest::backup_job;
 use crate::manifest::config_maps;
+use crate::manifest::peer_address_config_map;
+use crate::manifest::scheduled_backup_objects;
 
 /// The ConfigMap keys that a summary retains.
 const RETAINED_KEYS: [&str; 3] = [
     config_maps::INTENT,
-    addresses::ADDRESSES,
-    backup_job::LAST_BACKUP_KEY,
+    peer_address_config_map::ADDRESSES,
+    scheduled_backup_objects::LAST_BACKUP_KEY,
 ];
 
 /// The summary of one object.

@@ -13,7 +13,7 @@ use crate::cluster::server::stream::Stream;
 use crate::cluster::server::stream::Unreachable;
 use crate::cluster::server::tls;
 use crate::ensemble::observed::Pod;
-use crate::ensemble::observed::tls::Tls;
+use crate::ensemble::observed::tls_client_credentials::Tls;
 use crate::ensemble::security::ADMIN_PORT;
 use crate::ensemble::security::CLIENT_PORT;
 use crate::ensemble::security::PEER_PORT;

@@ -8,7 +8,7 @@ use serde_json::Value;
 use tokio::time::Instant;
 
 use crate::cluster::server::access::Access;
-use crate::cluster::server::connection_limit::busiest_client;
+use crate::cluster::server::client_limit_diagnosis::busiest_client;
 use crate::ensemble::Mode;
 use crate::ensemble::Zxid;
 use crate::ensemble::address_drift::is_loopback;

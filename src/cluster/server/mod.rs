@@ -2,9 +2,9 @@
 
 pub(crate) mod access;
 pub(crate) mod admin_report;
-pub(crate) mod connection_limit;
+pub(crate) mod client_limit_diagnosis;
 pub mod dial;
-mod disk_usage;
+mod disk_usage_and_cleanup;
 pub mod multiplexing_support;
 pub mod port_forward;
 pub(crate) mod port_forward_channels;
@@ -12,7 +12,7 @@ pub mod probe;
 pub mod probe_options;
 pub mod probe_timeout;
 pub mod stream;
-pub(crate) mod superuser_login;
+pub(crate) mod superuser_password_lookup;
 pub(crate) mod tcp;
 pub(crate) mod tls;
 

@@ -1,14 +1,14 @@
 //! Probes one server for its state. Failures are returned as values, within the timeout.
 
 mod config_znode;
-mod proxy_fallback;
+mod lost_stream_detection;
 mod responses;
 
 use std::time::Duration;
 
 use crate::cluster::Unreachable;
 use crate::cluster::server::access::Access;
-use crate::cluster::server::connection_limit::check_connection_limit;
+use crate::cluster::server::client_limit_diagnosis::check_connection_limit;
 use crate::cluster::server::probe::config_znode::Config;
 use crate::cluster::server::probe::responses::from_mntr;
 use crate::cluster::server::probe::responses::from_srvr;
@@ -183,19 +183,20 @@ impl Prober<'_> {
         timeout: Option<Duration>,
     ) -> Result<(Srvr, Option<Box<dyn Stream>>), Probe> {
         let deadline = self.0.deadline();
-        let (answer, spare) = match Box::pin(proxy_fallback::srvr(&self.0, stream, timeout)).await {
-            (Err(closed), _) if is_closed(&closed) => (
-                Box::pin(proxy_fallback::srvr(&self.0, spare, timeout))
-                    .await
-                    .0,
-                None,
-            ),
-            (answer, is_shared) => (answer, is_shared.then_some(spare)),
-        };
+        let (answer, spare) =
+            match Box::pin(lost_stream_detection::srvr(&self.0, stream, timeout)).await {
+                (Err(closed), _) if is_closed(&closed) => (
+                    Box::pin(lost_stream_detection::srvr(&self.0, spare, timeout))
+                        .await
+                        .0,
+                    None,
+                ),
+                (answer, is_shared) => (answer, is_shared.then_some(spare)),
+            };
         let answer = match answer {
             Err(closed) if is_closed(&closed) => {
                 let alone = query_word(self.dial().await?, Word::Srvr, deadline).await;
-                proxy_fallback::detect_lost_stream(&self.0, &closed, &alone);
+                lost_stream_detection::detect_lost_stream(&self.0, &closed, &alone);
                 alone
             }
             answer => answer,
@@ -251,7 +252,7 @@ impl Prober<'_> {
             (Err(why), deadline) if why != QueryError::NotWhitelisted => match self.dial().await {
                 Ok(stream) => {
                     let alone = query_word(stream, Word::Conf, deadline).await;
-                    proxy_fallback::detect_lost_stream(&self.0, &why, &alone);
+                    lost_stream_detection::detect_lost_stream(&self.0, &why, &alone);
                     alone
                 }
                 Err(_) => Err(why),
@@ -303,7 +304,7 @@ impl Prober<'_> {
                     .query_dedicated(word, enough)
                     .await
                     .ok_or(QueryError::Empty);
-                proxy_fallback::detect_lost_stream(&self.0, &silence, &alone);
+                lost_stream_detection::detect_lost_stream(&self.0, &silence, &alone);
                 alone.ok()
             }
             said => said.ok(),

@@ -26,9 +26,9 @@ use rustls::pki_types::UnixTime;
 use rustls::pki_types::pem::PemObject as _;
 use tokio_rustls::TlsConnector;
 
-use crate::cluster::access::client_certificate::identity;
+use crate::cluster::access::x509_v1_client_tls::identity;
 use crate::cluster::server::stream::Stream;
-use crate::ensemble::observed::tls::Tls;
+use crate::ensemble::observed::tls_client_credentials::Tls;
 
 /// Performs the handshake. In TLS 1.3, a rejected client finds out only at the first read.
 pub(super) async fn connect(stream: Box<dyn Stream>, tls: &Tls) -> io::Result<Box<dyn Stream>> {

@@ -7,10 +7,10 @@ use crate::engine::Context;
 use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::diff::format_diff_value;
-use crate::ensemble::observed::trouble::message_shortening;
+use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::plan::create::preconditions::Refusal;
+use crate::plan::create::start_resume_or_refuse::Refusal;
 
 /// A command that prints the UUID of the ensemble in whose bootstrap each disk took part.
 const SHOW_DISK_OWNERS: &str = "kubectl get pvc -o custom-columns='NAME:.metadata.name,ENSEMBLE:.metadata.annotations.kubectl-zk/founded'";
@@ -161,7 +161,7 @@ pub(crate) fn partial_creation_error(
     if lost {
         return error.hint("what was created is kept: run the same command again to continue");
     }
-    if let Some(quota) = message_shortening::quota_name(&said) {
+    if let Some(quota) = error_cause_extraction::quota_name(&said) {
         let describe = format!("kubectl describe resourcequota {quota}");
         error = error.hint(context.in_namespace(&describe));
     }

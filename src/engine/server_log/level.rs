@@ -3,7 +3,7 @@
 use clap::ValueEnum;
 
 use crate::engine::server_log::json;
-use crate::ensemble::observed::trouble::message_shortening::OUT_OF_MEMORY;
+use crate::ensemble::observed::trouble::error_cause_extraction::OUT_OF_MEMORY;
 
 /// The number of leading words searched for the level. In the image's `logback.xml`, it follows the
 /// date, the time, `[myid:1]` and a dash.

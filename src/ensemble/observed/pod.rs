@@ -3,7 +3,7 @@
 use crate::ensemble::ObjectRef;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::pod_template::references::Reference;
-use crate::ensemble::observed::tls;
+use crate::ensemble::observed::tls_client_credentials;
 
 /// A server's pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub struct Pod {
     /// The AdminServer port, if the user or the pod specifies one.
     pub admin_port: Option<u16>,
     /// The TLS credentials for the client port, or `None` for plain text.
-    pub tls: Option<tls::Tls>,
+    pub tls: Option<tls_client_credentials::Tls>,
     /// The node to which the pod is assigned.
     pub node: Option<String>,
     /// `Pending`, `Running`, `Succeeded`, `Failed`, `Unknown`.

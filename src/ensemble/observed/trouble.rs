@@ -3,10 +3,10 @@
 
 pub(crate) mod admission;
 mod election;
+pub(crate) mod error_cause_extraction;
 pub(crate) mod error_patterns;
 pub(crate) mod exception;
 mod image_pull;
-pub(crate) mod message_shortening;
 mod pending;
 mod pod;
 mod unresponsive;
@@ -17,7 +17,7 @@ use crate::ensemble::intent::labels;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::Workload;
-use crate::ensemble::observed::trouble::message_shortening::DataLoadError;
+use crate::ensemble::observed::trouble::error_cause_extraction::DataLoadError;
 
 /// Seconds for which a pod may normally lack a node or a container. The scheduler also reports
 /// "unschedulable" briefly while it waits for a volume or for another pod to terminate.
@@ -188,7 +188,7 @@ impl Member {
         let why = pod.unschedulable.as_deref().unwrap_or_default();
         match self
             .replace_command(seen)
-            .filter(|_| message_shortening::is_volume_affinity_conflict(why))
+            .filter(|_| error_cause_extraction::is_volume_affinity_conflict(why))
         {
             Some(replace) => Trouble {
                 what: format!(

@@ -8,7 +8,7 @@ use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::BusiestClient;
-use crate::health::checks::capacity::high_usage_percent;
+use crate::health::checks::saturation::high_usage_percent;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;

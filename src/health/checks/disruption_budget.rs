@@ -4,7 +4,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::Fact;
 use crate::health::checks::required_objects::is_settled;
 use crate::health::checks::required_objects::reconcile_command;
-use crate::health::checks::scaling::UNFINISHED_SCALE;
+use crate::health::checks::scaling_and_stale_addresses::UNFINISHED_SCALE;
 use crate::health::finding::Severity;
 use crate::health::finding::recreate_command;
 use crate::health::rule::Case;

@@ -9,8 +9,8 @@ use crate::ensemble::address_drift::address_repair_command;
 use crate::ensemble::formatting::join;
 use crate::ensemble::membership::WILDCARD_HOST;
 use crate::ensemble::observed::Probe;
-use crate::ensemble::observed::external_members::describe_standalone;
-use crate::health::checks::scaling;
+use crate::ensemble::observed::external_and_standalone::describe_standalone;
+use crate::health::checks::scaling_and_stale_addresses;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::finding::recreate_command;
@@ -97,7 +97,7 @@ pub(super) const NOT_A_MEMBER: Rule = Rule {
 
 /// Reports servers that have a pod but are not in the committed member list.
 fn non_members(seen: &Observed) -> Vec<Case> {
-    let known = scaling::knows_desired_members(seen);
+    let known = scaling_and_stale_addresses::knows_desired_members(seen);
     let Some(members) = committed_ids(seen).filter(|_| !known) else {
         return Vec::new();
     };

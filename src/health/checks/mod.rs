@@ -3,20 +3,20 @@
 
 pub(crate) mod admin_server;
 mod backups;
-mod capacity;
 mod disruption_budget;
 pub(crate) mod drift;
 mod identity;
-mod infrastructure;
 mod load;
 mod manual_ensemble;
-pub(crate) mod measurements;
 mod membership;
+pub(crate) mod passed_rule_values;
 mod peer_discovery;
 mod pending_changes;
 pub(crate) mod required_objects;
 mod retained_disks;
-mod scaling;
+mod rollout_and_placement;
+mod saturation;
+mod scaling_and_stale_addresses;
 pub(crate) mod servers;
 mod settings;
 pub(crate) mod stalled_leader;
@@ -24,8 +24,8 @@ pub(crate) mod stalled_leader;
 mod tests;
 mod third_party;
 mod volumes;
-mod workloads;
 pub(super) mod znodes;
+mod zones_network_and_probes;
 
 use crate::health::rule::Group;
 use crate::health::rule::Rule;
@@ -45,8 +45,8 @@ pub const GROUPS: &[Group] = &[
             third_party::member_list::MEMBER_ELSEWHERE,
             membership::NO_ADDRESS,
             membership::SIZE,
-            scaling::UNFINISHED_SCALE,
-            scaling::ADDRESS_DIFFERS,
+            scaling_and_stale_addresses::UNFINISHED_SCALE,
+            scaling_and_stale_addresses::ADDRESS_DIFFERS,
         ],
     },
     Group {
@@ -103,20 +103,20 @@ pub const GROUPS: &[Group] = &[
         is_of_status: true,
         is_of_hand_made: false,
         rules: &[
-            workloads::UNSEALED,
-            workloads::UNMADE,
-            workloads::SCALED,
-            workloads::UNFINISHED_UPDATE,
-            workloads::OLD_TEMPLATE,
+            rollout_and_placement::UNSEALED,
+            rollout_and_placement::UNMADE,
+            rollout_and_placement::SCALED,
+            rollout_and_placement::UNFINISHED_UPDATE,
+            rollout_and_placement::OLD_TEMPLATE,
             peer_discovery::SERVICE_LINKS,
-            workloads::CO_LOCATED,
+            rollout_and_placement::CO_LOCATED,
             retained_disks::KEPT_DISKS,
             disruption_budget::NO_BUDGET,
             disruption_budget::LOW_BUDGET,
             disruption_budget::HIGH_BUDGET,
             backups::LATE_BACKUP,
             drift::STRANGER,
-            workloads::RIGHTS,
+            rollout_and_placement::RIGHTS,
         ],
     },
     Group {
@@ -134,12 +134,12 @@ pub const GROUPS: &[Group] = &[
         is_of_status: false,
         is_of_hand_made: false,
         rules: &[
-            capacity::FILLING_DISK,
+            saturation::FILLING_DISK,
             volumes::FILLING_VOLUME,
-            capacity::OPEN_FILES,
-            capacity::WAITING_REQUESTS,
-            capacity::SLOW_WRITES,
-            capacity::RECENT_ELECTION,
+            saturation::OPEN_FILES,
+            saturation::WAITING_REQUESTS,
+            saturation::SLOW_WRITES,
+            saturation::RECENT_ELECTION,
             admin_server::CROWDED_ADDRESS,
             admin_server::DIFFERENT_DIGESTS,
             admin_server::CLOCK_SKEW,
@@ -163,9 +163,9 @@ pub const GROUPS: &[Group] = &[
             load::OLD_SNAPSHOT,
             load::LARGE_SESSION,
             load::SILENT_SESSION,
-            infrastructure::ONE_ZONE,
-            infrastructure::BLOCKED_PEERS,
-            infrastructure::NO_PROBE,
+            zones_network_and_probes::ONE_ZONE,
+            zones_network_and_probes::BLOCKED_PEERS,
+            zones_network_and_probes::NO_PROBE,
         ],
     },
     Group {

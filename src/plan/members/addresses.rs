@@ -15,7 +15,7 @@ use crate::ensemble::address_drift::drifted_sole_voter;
 use crate::ensemble::address_drift::is_same_host;
 use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::observed::quorum::Unverified;
-use crate::plan::disk_loss;
+use crate::plan::durable_majority_checks;
 use crate::plan::refusal::Refusal;
 use crate::plan::run_state::Run;
 use crate::plan::run_state::observation_refusal;
@@ -39,8 +39,8 @@ pub fn next(seen: &Observed, run: &Run) -> Next {
         return Next::Refuse(Refusal::Alone(id));
     }
     // This repair deletes nothing, so a server that is losing its disk may get a new address.
-    let (going, first) = (disk_loss::affected_voters(seen), !run.changed);
-    if let Some(refusal) = disk_loss::change_refusal(seen, &going).filter(|_| first) {
+    let (going, first) = (durable_majority_checks::affected_voters(seen), !run.changed);
+    if let Some(refusal) = durable_majority_checks::change_refusal(seen, &going).filter(|_| first) {
         return Next::Refuse(refusal);
     }
     let silent: BTreeSet<ServerId> = lagging_voters(seen, config).collect();

@@ -12,7 +12,7 @@ use crate::ensemble::membership::Role;
 use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::observed::quorum;
 use crate::ensemble::observed::quorum::Unverified;
-use crate::plan::disk_loss;
+use crate::plan::durable_majority_checks;
 use crate::plan::members::addresses;
 use crate::plan::members::scale::ScalePlanner;
 use crate::plan::observation_queries::wait_for_server;
@@ -136,7 +136,8 @@ impl ScalePlanner<'_> {
     /// They may be the last copies.
     pub(crate) fn check_disk_deletion(&self) -> Option<Next> {
         let spared = BTreeSet::new();
-        let refusal = || disk_loss::change_refusal(self.seen, &spared).map(Next::Refuse);
+        let refusal =
+            || durable_majority_checks::change_refusal(self.seen, &spared).map(Next::Refuse);
         self.goal.delete_data.then(refusal).flatten()
     }
 

@@ -12,7 +12,7 @@ use crate::ensemble::announcement::Operation;
 use crate::ensemble::intent::voter_count;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::Pod;
-use crate::plan::disk_loss;
+use crate::plan::durable_majority_checks;
 use crate::plan::observation_queries::voters;
 use crate::plan::observation_queries::wait_for_server;
 use crate::plan::refusal::Refusal;
@@ -94,7 +94,7 @@ fn check_preconditions(id: ServerId, seen: &Observed) -> Option<Next> {
     if synced < voter_count::quorum(voters) {
         return refuse(Refusal::NoMajority { id, voters, synced });
     }
-    let going: BTreeSet<ServerId> = disk_loss::affected_voters(seen)
+    let going: BTreeSet<ServerId> = durable_majority_checks::affected_voters(seen)
         .intersection(&others)
         .copied()
         .collect();

@@ -6,7 +6,7 @@ use std::str::FromStr;
 use serde_json::Value;
 
 use crate::ui::format::jsonpath_error::Reason;
-use crate::ui::format::jsonpath_query::Query;
+use crate::ui::format::jsonpath_to_rfc9535::Query;
 use crate::ui::format::serialize;
 use crate::ui::format::table::Cell;
 use crate::ui::format::table::Table;

@@ -10,8 +10,8 @@ use std::str::FromStr;
 use serde_json::Value;
 
 use crate::ui::format::jsonpath_error::Reason;
-use crate::ui::format::jsonpath_query::Query;
 use crate::ui::format::jsonpath_quotes;
+use crate::ui::format::jsonpath_to_rfc9535::Query;
 use crate::ui::format::serialize;
 
 /// A parsed template.

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::ui::format::custom_columns::relaxed;
 use crate::ui::format::jsonpath_error::Reason;
-use crate::ui::format::jsonpath_query::Query;
+use crate::ui::format::jsonpath_to_rfc9535::Query;
 use crate::ui::format::serialize::RenderError;
 
 /// The path of the field to sort by.

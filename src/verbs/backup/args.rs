@@ -21,7 +21,7 @@ use crate::flags::quantity;
 use crate::flags::value_parsers;
 use crate::flags::value_parsers::at_least_one;
 use crate::flags::value_parsers::duration;
-use crate::manifest::backup_job::Store;
+use crate::manifest::scheduled_backup_objects::Store;
 use crate::ui::Format;
 
 /// The `--schedule` value that removes the schedule.

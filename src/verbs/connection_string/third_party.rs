@@ -6,7 +6,7 @@ use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
 use crate::ensemble::connect_string::Route;
 use crate::ensemble::membership::WILDCARD_HOST;
-use crate::ensemble::observed::external_members::describe_standalone;
+use crate::ensemble::observed::external_and_standalone::describe_standalone;
 use crate::ensemble::observed::third_party::Reach;
 use crate::error::Error;
 use crate::error::Kind;

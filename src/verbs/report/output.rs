@@ -11,8 +11,8 @@ use regex::bytes::Regex;
 use crate::backup::compression::decompress;
 use crate::backup::format_detection;
 use crate::backup::format_detection::Format;
-use crate::engine::output_file;
-use crate::engine::output_file::OutputKind;
+use crate::engine::output_path_checks;
+use crate::engine::output_path_checks::OutputKind;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument::write_error;
@@ -24,15 +24,15 @@ pub(super) fn destination(
     named: PathBuf,
     name: &str,
 ) -> Result<(PathBuf, OutputKind), Error> {
-    output_file::check_local(&named)?;
-    let path = if output_file::is_folder(&named) {
+    output_path_checks::check_local(&named)?;
+    let path = if output_path_checks::is_folder(&named) {
         named.join(name)
     } else {
         named
     };
     let target = OutputKind::of(ui, &path, "a report")?;
     if target == OutputKind::File {
-        tempfile::tempfile_in(output_file::folder_of(&path))
+        tempfile::tempfile_in(output_path_checks::folder_of(&path))
             .map_err(|why| write_error(&path, why))?;
         if File::open(&path).is_ok_and(|it| may_hold_data(&it)) {
             let text = format!(
@@ -63,7 +63,7 @@ pub(super) fn write(path: &Path, target: OutputKind, bytes: &[u8]) -> io::Result
     if target == OutputKind::Stream {
         return File::options().write(true).open(path)?.write_all(bytes);
     }
-    let mut draft = output_file::temp_file_beside(path)?;
+    let mut draft = output_path_checks::temp_file_beside(path)?;
     draft.as_file_mut().write_all(bytes)?;
     draft.as_file().sync_all()?;
     draft.persist(path)?;

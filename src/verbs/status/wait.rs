@@ -10,7 +10,7 @@ use crate::cluster::observe::poller::Poller;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::not_found;
-use crate::engine::observe;
+use crate::engine::observation_for_reports;
 use crate::engine::quorum_wait::progress_lines;
 use crate::engine::quorum_wait::stage_fingerprint;
 use crate::ensemble::EnsembleName;
@@ -99,7 +99,12 @@ pub(super) async fn wait(
             Err(fault) => return Err(fault.into()),
         };
         if goal == Goal::Healthy && next.0 {
-            observe::add_details(context, &mut seen, observe::Depth::Health).await;
+            observation_for_reports::add_details(
+                context,
+                &mut seen,
+                observation_for_reports::Depth::Health,
+            )
+            .await;
             next = summed(&seen);
         }
         pace.record_state(stage_fingerprint(&seen));

@@ -3,8 +3,8 @@
 use crate::ensemble::ConnectString;
 use crate::ensemble::shell::quote;
 use crate::view::connection::config_files;
+use crate::view::connection::patroni_and_solr_operator;
 use crate::view::connection::shell;
-use crate::view::connection::yaml;
 
 /// The client software to render a connection string for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -69,8 +69,8 @@ pub(crate) fn render(software: Software, string: &ConnectString) -> Result<Rende
         Software::Pinot => config_files::property("pinot.zk.server", string),
         Software::Pulsar => config_files::pulsar(string),
         Software::Druid => config_files::druid(string),
-        Software::Patroni => yaml::patroni(string),
-        Software::SolrOperator => yaml::solr_operator(string),
+        Software::Patroni => patroni_and_solr_operator::patroni(string),
+        Software::SolrOperator => patroni_and_solr_operator::solr_operator(string),
         Software::Solr => shell::solr(string),
         Software::Env => shell::env(string),
         Software::Curator => format!("{string}\n"),

@@ -29,8 +29,8 @@ use crate::view::status::EnsembleStatus;
 use crate::workflow::create::apply::apply_objects;
 use crate::workflow::create::options::CreateOptions;
 use crate::workflow::create::reserve_name::reserve;
-use crate::workflow::create::restore_checks::require_restored_uuid;
-use crate::workflow::create::resume::require_sealed_and_idle;
+use crate::workflow::create::restored_disk_checks::require_restored_uuid;
+use crate::workflow::create::resume_checks::require_sealed_and_idle;
 
 pub(super) mod admission;
 mod apply;
@@ -39,8 +39,8 @@ pub(crate) mod options;
 pub(crate) mod permissions;
 pub(crate) mod preflight;
 mod reserve_name;
-mod restore_checks;
-mod resume;
+mod restored_disk_checks;
+mod resume_checks;
 
 /// Creates or completes the ensemble for a known desired state.
 pub(crate) async fn converge(

@@ -28,15 +28,15 @@ use crate::flags::dry_run::DryRun;
 use crate::manifest::config_maps;
 use crate::plan::conflict::Resolution;
 use crate::plan::conflict::resolve;
-use crate::plan::create::preconditions;
-use crate::plan::create::preconditions::Begin;
+use crate::plan::create::start_resume_or_refuse;
+use crate::plan::create::start_resume_or_refuse::Begin;
 use crate::poll;
 use crate::workflow::create::admission::check_admission;
 use crate::workflow::create::discard_data;
 use crate::workflow::create::options::CreateOptions;
-use crate::workflow::create::restore_checks::require_restored_disk;
-use crate::workflow::create::restore_checks::require_restored_settings;
-use crate::workflow::create::resume::require_not_deleted;
+use crate::workflow::create::restored_disk_checks::require_restored_disk;
+use crate::workflow::create::restored_disk_checks::require_restored_settings;
+use crate::workflow::create::resume_checks::require_not_deleted;
 
 /// The number of attempts when racing with other commands.
 const MAX_ATTEMPTS: usize = 5;
@@ -132,7 +132,7 @@ pub(super) async fn plan_creation(
     context: &Context<'_>,
     found: &Preflight,
 ) -> Result<Begin, Error> {
-    let refusal = match preconditions::begin(&found.ensemble, &found.existing) {
+    let refusal = match start_resume_or_refuse::begin(&found.ensemble, &found.existing) {
         Ok(begin) => return Ok(begin),
         Err(refusal) => refusal,
     };
@@ -272,7 +272,7 @@ async fn preflight(
         let meant = |existing: &Intent| {
             remembered.replace(existing.clone());
             let desired = with_existing_defaults(desired, options.omitted, existing);
-            preconditions::effective_ensemble(&desired, options.name_only, existing)
+            start_resume_or_refuse::effective_ensemble(&desired, options.name_only, existing)
         };
         let found = context.cluster.preflight(&desired.name, meant).await?;
         if found.terminating.is_empty() {

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use crate::cluster::Fault;
 use crate::cluster::change::apply::options::ApplyOptions;
-use crate::cluster::change::restore_disk::in_place::RestoreObjects;
+use crate::cluster::change::restore_disk::in_place_objects::RestoreObjects;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::driver::control_loop::Decision;
 use crate::engine::driver::control_loop::Reconciler;

@@ -29,8 +29,8 @@ use crate::ensemble::ServerId;
 use crate::ensemble::announcement::Operation;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::manifest::helper_pods;
-use crate::manifest::helper_pods::FillParams;
+use crate::manifest::restore_pods_and_claims;
+use crate::manifest::restore_pods_and_claims::FillParams;
 use crate::poll;
 use crate::poll::Pace;
 use crate::ui::Line;
@@ -126,13 +126,13 @@ impl<'a> DiskHelper<'a> {
         mut data: &File,
     ) -> Result<(), Error> {
         let pod = self
-            .create_pod(helper_pods::pod(self.ensemble, params))
+            .create_pod(restore_pods_and_claims::pod(self.ensemble, params))
             .await?;
         let say = self.progress_reporter(ServerId::any(1));
         let mut stream = self.open(&pod, ServerId::any(1), &say).await?;
         let sent = async {
             data.rewind()?;
-            stream.write_all(helper_pods::GO).await?;
+            stream.write_all(restore_pods_and_claims::GO).await?;
             let mut sent = 0;
             let mut piece = vec![0; CHUNK_BYTES];
             loop {
@@ -165,7 +165,7 @@ impl<'a> DiskHelper<'a> {
     /// Replaces the old data with the staged data of this UUID.
     pub(super) async fn swap(&self, uuid: &str) -> Result<(), Error> {
         let pod = self
-            .create_pod(helper_pods::swap_pod(self.ensemble, uuid))
+            .create_pod(restore_pods_and_claims::swap_pod(self.ensemble, uuid))
             .await?;
         self.wait_for_success(&pod, false, &self.progress_reporter(ServerId::any(1)))
             .await?;
@@ -180,7 +180,7 @@ impl<'a> DiskHelper<'a> {
         copy: &mut File,
     ) -> Result<(), Error> {
         let pod = self
-            .create_pod(helper_pods::reader_pod(self.ensemble, id, uuid))
+            .create_pod(restore_pods_and_claims::reader_pod(self.ensemble, id, uuid))
             .await?;
         let mut stream = self.open(&pod, id, &self.progress_reporter(id)).await?;
         receive_file(&mut stream, copy)
@@ -360,10 +360,10 @@ impl<'a> DiskHelper<'a> {
         let cluster = self.context.cluster;
         let dial = cluster.dial(&cluster.namespace);
         let deadline = cluster.deadline().max(CONNECT_TIMEOUT);
-        let pod = helper_pods::pod_name(&self.ensemble.name);
+        let pod = restore_pods_and_claims::pod_name(&self.ensemble.name);
         let server = Access::new(
             &*dial,
-            Destination::PodPort(&pod, helper_pods::PORT),
+            Destination::PodPort(&pod, restore_pods_and_claims::PORT),
             deadline,
         );
         let mut stream = match server.client().await {
@@ -371,13 +371,16 @@ impl<'a> DiskHelper<'a> {
             Err(why @ Unreachable::Forbidden(_)) => return Err(self.forbidden(&why)),
             Err(_) => return Ok(None),
         };
-        let listens =
-            tokio::time::timeout(deadline, read_marker(&mut stream, helper_pods::READY)).await;
+        let listens = tokio::time::timeout(
+            deadline,
+            read_marker(&mut stream, restore_pods_and_claims::READY),
+        )
+        .await;
         Ok((listens == Ok(true)).then_some(stream))
     }
 
     fn failed(&self, why: &str) -> Error {
-        let pod = helper_pods::pod_name(&self.ensemble.name);
+        let pod = restore_pods_and_claims::pod_name(&self.ensemble.name);
         let text = format!(
             "pod {pod} did not finish its work on the disk: {}",
             why.trim()

@@ -40,7 +40,7 @@ use crate::workflow::restore::helper_pod::RERUN_HINT;
 use crate::workflow::restore::preflight;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::workflow::restore::safety_backup;
-use crate::workflow::restore::sizing_checks;
+use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::restore::surviving_disks::stale_disks_error;
 
@@ -240,11 +240,15 @@ impl InPlaceRestore<'_> {
         preflight::check_refusal(context, restore::refusal(goal, seen), seen, what)?;
         if let Some(backup) = backup {
             let data = &backup.profile;
-            let fits =
-                sizing_checks::require_settings(context, data, intent(seen)?, Severity::Unusable);
+            let fits = settings_for_data::require_settings(
+                context,
+                data,
+                intent(seen)?,
+                Severity::Unusable,
+            );
             fits.map_err(|it| it.hint("or restore under another name: a new ensemble gets the settings that its data needs"))?;
-            Box::pin(sizing_checks::require_free_space(context, data, seen)).await?;
-            sizing_checks::warn_of_applications(context.ui, data);
+            Box::pin(settings_for_data::require_free_space(context, data, seen)).await?;
+            settings_for_data::warn_of_applications(context.ui, data);
         } else if let Some(update) = seen.max_buffer_fix().filter(|_| goal.servers.is_empty()) {
             let text = format!(
                 "cannot repair ensemble {}: its data is larger than jute.maxbuffer allows, and not damaged",
@@ -252,7 +256,7 @@ impl InPlaceRestore<'_> {
             );
             return Err(Error::new(Kind::Refused, text).hint(context.in_namespace(&update)));
         }
-        sizing_checks::require_references(context, intent(seen)?).await?;
+        settings_for_data::require_references(context, intent(seen)?).await?;
         preflight::check_can_finish(context, intent(seen)?, folder).await?;
         Ok(match backup {
             Some(it) => {

@@ -19,7 +19,7 @@ use crate::flags::create::EnsembleFlags;
 use crate::flags::dry_run::DryRun;
 use crate::flags::dry_run::StepFlags;
 use crate::flags::file_argument::is_standard_input;
-use crate::plan::create::preconditions::object_conflict;
+use crate::plan::create::start_resume_or_refuse::object_conflict;
 use crate::plan::restore::sizing::Setting;
 use crate::plan::restore::step::RestoreStep;
 use crate::ui::Format;
@@ -30,8 +30,8 @@ use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::restore::preflight::check_can_start;
 use crate::workflow::restore::preflight::require_permissions;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::sizing_checks;
-use crate::workflow::restore::sizing_checks::ExplicitSettings;
+use crate::workflow::restore::settings_for_data;
+use crate::workflow::restore::settings_for_data::ExplicitSettings;
 use crate::workflow::restore::step_report::StepReport;
 
 /// Reads the backup of `create --from` and passes it to `restore_first_disk`.
@@ -84,9 +84,9 @@ async fn restore_first_disk(
     let ensemble = desired
         .over(prepared.stored_settings(ui, name)?)?
         .with_single_bootstrap_server();
-    let ensemble = sizing_checks::adapt_settings(ui, &prepared.profile, &ensemble, &explicit)?;
+    let ensemble = settings_for_data::adapt_settings(ui, &prepared.profile, &ensemble, &explicit)?;
     let ensemble = with_cluster_defaults(context, ensemble, omitted).await?;
-    sizing_checks::require_references(context, &ensemble).await?;
+    settings_for_data::require_references(context, &ensemble).await?;
     ensemble.warnings().iter().for_each(|it| ui.warning(it));
     let preflight = context
         .cluster
@@ -122,9 +122,9 @@ pub(crate) async fn settings_for_data(
         is_storage_explicit.then_some(Setting::Storage),
     ));
     let ensemble =
-        sizing_checks::adapt_settings(context.ui, &snapshot.profile, ensemble, &explicit)?;
+        settings_for_data::adapt_settings(context.ui, &snapshot.profile, ensemble, &explicit)?;
     // Only a warning, because no server starts before `create`.
-    if let Err(missing) = sizing_checks::require_references(context, &ensemble).await {
+    if let Err(missing) = settings_for_data::require_references(context, &ensemble).await {
         context.ui.warning(&missing.message);
     }
     with_cluster_defaults(context, ensemble, omitted).await

@@ -20,8 +20,8 @@ use crate::ensemble::observed::Probe;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument::write_error;
-use crate::manifest::helper_pods;
-use crate::plan::create::preconditions::object_conflict;
+use crate::manifest::restore_pods_and_claims;
+use crate::plan::create::start_resume_or_refuse::object_conflict;
 use crate::plan::restore::Refusal;
 use crate::rights::first_resource_name;
 use crate::rights::requirement::IfDenied;
@@ -30,9 +30,9 @@ use crate::rights::requirement::Need;
 use crate::workflow::create::permissions::CREATE_NEEDS;
 use crate::workflow::restore::permissions::IN_PLACE_NEEDS;
 use crate::workflow::restore::permissions::RESTORE_NEEDS;
-use crate::workflow::restore::znode_counts;
-use crate::zookeeper::election_log;
-use crate::zookeeper::election_log::Vote;
+use crate::workflow::restore::prompt_znode_counts;
+use crate::zookeeper::zxid_from_logged_votes;
+use crate::zookeeper::zxid_from_logged_votes::Vote;
 
 /// Converts the planner's refusal, if any, into an error with hints.
 pub(super) fn check_refusal(
@@ -120,7 +120,7 @@ pub(super) async fn check_can_start(
     };
     match context
         .cluster
-        .admit(helper_pods::swap_pod(ensemble, ""))
+        .admit(restore_pods_and_claims::swap_pod(ensemble, ""))
         .await
     {
         Err(fault) if fault.is_over_quota() => {
@@ -160,7 +160,7 @@ pub(super) async fn restore_warning(
             it.znodes.saturating_sub(1),
             it.zxid,
             count(clients, "client"),
-            Box::pin(znode_counts::describe(context, seen)).await
+            Box::pin(prompt_znode_counts::describe(context, seen)).await
         ),
         None => "no server leads\n".to_owned(),
     };
@@ -232,7 +232,7 @@ async fn describe_last_transaction(context: &Context<'_>, seen: &Observed, id: S
     // An isolated server logs its vote once, followed only by connection failures.
     let vote = async {
         fold_log(context, looking?.pod.as_ref()?, |last, line| {
-            election_log::update_vote(last, id, line)
+            zxid_from_logged_votes::update_vote(last, id, line)
         })
         .await
     };
@@ -327,7 +327,7 @@ pub(super) async fn check_can_fill(
     require_permissions(context, ensemble, &[RESTORE_NEEDS], "restore").await?;
     match context
         .cluster
-        .admit(helper_pods::swap_pod(ensemble, ""))
+        .admit(restore_pods_and_claims::swap_pod(ensemble, ""))
         .await
     {
         Err(fault) if !fault.is_already_exists() => Err(fault.into()),

@@ -21,12 +21,12 @@ use crate::ensemble::intent::default_image_and_user;
 use crate::ensemble::intent::service::Exposure;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::manifest::helper_pods::FillParams;
+use crate::manifest::restore_pods_and_claims::FillParams;
 use crate::plan::restore::step::RestoreStep;
 use crate::poll;
 use crate::ui::Ui;
-use crate::view::backup::FileView;
-use crate::view::backup::Source;
+use crate::view::backup_summary::FileView;
+use crate::view::backup_summary::Source;
 use crate::workflow::restore::helper_pod::DiskHelper;
 use crate::workflow::restore::helper_pod::Ownership;
 use crate::workflow::restore::helper_pod::claim_lost_error;
@@ -36,7 +36,7 @@ use crate::workflow::restore::step_report::StepReport;
 use crate::workflow::restore::volume_claim::prepare_claim;
 use crate::workflow::restore::volume_claim::require_name_free;
 use crate::zookeeper::snapshot::data_profiler::Profiler;
-use crate::zookeeper::snapshot::point_in_time::SnapshotSummary;
+use crate::zookeeper::snapshot::exact_from_fuzzy::SnapshotSummary;
 use crate::zookeeper::snapshot::strip_sessions::SessionStripper;
 
 /// The snapshot that is written to the disk: the data without its sessions and ephemerals.

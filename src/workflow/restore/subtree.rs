@@ -5,7 +5,7 @@ use std::time::Duration;
 use crate::backup::input_source::BackupSource;
 use crate::backup::reader;
 use crate::cluster::server::access::ServerSession;
-use crate::cluster::server::superuser_login::LoginPolicy;
+use crate::cluster::server::superuser_password_lookup::LoginPolicy;
 use crate::engine::Context;
 use crate::engine::client_session;
 use crate::engine::ensemble_lookup::not_found_for_verb;
@@ -25,7 +25,7 @@ use crate::ui::Progress;
 use crate::workflow::restore::existing_znodes::ZnodeScanner;
 use crate::workflow::restore::helper_pod::with_rerun_hint;
 use crate::workflow::restore::permissions::RESTORE_NEEDS;
-use crate::workflow::restore::sizing_checks;
+use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::step_report::StepReport;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
@@ -206,7 +206,7 @@ async fn require_max_buffer(
         largest_znode: (largest.size() as u64, formatting::abridged(largest.path())),
         ..DataProfile::default()
     };
-    sizing_checks::require_settings(context, &data, &ensemble, Severity::Unusable)
+    settings_for_data::require_settings(context, &data, &ensemble, Severity::Unusable)
 }
 
 /// Opens a session, as the superuser if the password is readable, because ACLs may exclude everyone

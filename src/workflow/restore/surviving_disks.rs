@@ -19,14 +19,14 @@ use crate::ensemble::shell;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::flags::file_argument::write_error;
-use crate::manifest::helper_pods;
+use crate::manifest::restore_pods_and_claims;
+use crate::plan::restore::disk_comparison_doubts;
+use crate::plan::restore::disk_comparison_doubts::DiskState;
+use crate::plan::restore::disk_comparison_doubts::Logs;
 use crate::plan::restore::sizing::Severity;
-use crate::plan::restore::surviving_disks;
-use crate::plan::restore::surviving_disks::DiskState;
-use crate::plan::restore::surviving_disks::Logs;
 use crate::workflow::restore::helper_pod::DiskHelper;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
-use crate::workflow::restore::sizing_checks;
+use crate::workflow::restore::settings_for_data;
 
 /// The data read from one server's disk.
 pub(super) struct Survivor {
@@ -46,7 +46,8 @@ impl Survivor {
     fn state(&self) -> DiskState {
         let zxid = self.data.summary.zxid;
         // A restored server has no log before its first client. A restore raises the epoch far beyond that of its data.
-        let is_restored = (zxid >> 32) + helper_pods::EPOCH_MARGIN <= i64::from(self.epoch);
+        let is_restored =
+            (zxid >> 32) + restore_pods_and_claims::EPOCH_MARGIN <= i64::from(self.epoch);
         let logs = match &self.data.summary.diagnosis.flaws[..] {
             [] => Logs::Complete,
             [Flaw::NoLog] if is_restored => Logs::Plausible,
@@ -104,7 +105,7 @@ pub(super) async fn newest_survivor(
     }
     let newest =
         newest.ok_or_else(|| Error::new(Kind::Refused, "no disk that is left has any data"))?;
-    if let Some(id) = surviving_disks::in_doubt(&newest.state(), &states) {
+    if let Some(id) = disk_comparison_doubts::in_doubt(&newest.state(), &states) {
         let text = format!(
             "server {id} may have had the newest data, but its logs are missing or damaged"
         );
@@ -115,7 +116,7 @@ pub(super) async fn newest_survivor(
         ));
     }
     let (context, profile) = (helper.context, &newest.data.profile);
-    sizing_checks::require_settings(context, profile, helper.ensemble, Severity::Fatal).map_err(|error| {
+    settings_for_data::require_settings(context, profile, helper.ensemble, Severity::Fatal).map_err(|error| {
         let inexact = if newest.state().logs == Logs::Complete { "" } else { " --allow-inexact" };
         let create = format!(
             "a new ensemble gets the default settings, and those that the data needs: kubectl zk create NAME --from {}{inexact}",
@@ -123,10 +124,10 @@ pub(super) async fn newest_survivor(
         );
         // `update` is refused while the repair is unfinished.
         let undo = context.in_namespace(&format!("kubectl zk restore {} --undo", helper.ensemble.name));
-        let update = format!("to keep this ensemble, run {undo}, which may report that the servers crash, and then: {}", sizing_checks::update_command(context, profile, helper.ensemble));
+        let update = format!("to keep this ensemble, run {undo}, which may report that the servers crash, and then: {}", settings_for_data::update_command(context, profile, helper.ensemble));
         Error { hints: vec![context.in_namespace(&create), update], ..error }
     })?;
-    sizing_checks::warn_of_applications(context.ui, profile);
+    settings_for_data::warn_of_applications(context.ui, profile);
     helper.context.ui.status(&format!(
         "the ensemble continues with the data of server {}",
         newest.id

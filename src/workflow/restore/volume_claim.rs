@@ -5,7 +5,7 @@ use crate::engine::Context;
 use crate::ensemble::EnsembleName;
 use crate::error::Error;
 use crate::error::Kind;
-use crate::manifest::helper_pods;
+use crate::manifest::restore_pods_and_claims;
 use crate::poll;
 use crate::workflow::restore::helper_pod::DiskHelper;
 use crate::workflow::restore::helper_pod::with_rerun_hint;
@@ -18,7 +18,7 @@ pub(super) async fn prepare_claim(
     is_dry_run: bool,
 ) -> Result<String, Error> {
     let (context, name) = (helper.context, &helper.ensemble.name);
-    let Some(claim) = helper_pods::claim(helper.ensemble, uuid) else {
+    let Some(claim) = restore_pods_and_claims::claim(helper.ensemble, uuid) else {
         let why = "its data was not on disks, but in its pods";
         return Err(refused(name, why).hint("give it disks: --storage SIZE"));
     };

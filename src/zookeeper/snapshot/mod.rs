@@ -16,9 +16,9 @@
 
 pub(crate) mod child_lists;
 pub(crate) mod data_profiler;
+pub mod exact_from_fuzzy;
 pub mod file_format;
 pub mod learner;
-pub mod point_in_time;
 pub mod record_buffer;
 pub mod replay;
 pub mod statistics;
@@ -31,9 +31,9 @@ pub mod znode;
 
 // Former public names, kept for compatibility.
 #[doc(hidden)]
-pub use self::file_format as file;
+pub use self::exact_from_fuzzy as exact;
 #[doc(hidden)]
-pub use self::point_in_time as exact;
+pub use self::file_format as file;
 #[doc(hidden)]
 pub use self::record_buffer as incoming;
 #[doc(hidden)]

@@ -7,11 +7,11 @@ use std::io;
 use std::io::Read;
 use std::io::Write;
 
+use crate::zookeeper::snapshot::exact_from_fuzzy::SnapshotSummary;
 use crate::zookeeper::snapshot::file_format::BadSnapshot;
 use crate::zookeeper::snapshot::file_format::Digest;
 use crate::zookeeper::snapshot::file_format::Reader;
 use crate::zookeeper::snapshot::file_format::Writer;
-use crate::zookeeper::snapshot::point_in_time::SnapshotSummary;
 use crate::zookeeper::snapshot::statistics::Contents;
 use crate::zookeeper::snapshot::tree_records::Head;
 use crate::zookeeper::snapshot::tree_records::Part;

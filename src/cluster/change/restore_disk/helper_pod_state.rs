@@ -3,7 +3,7 @@
 use k8s_openapi::api::core::v1::ContainerState;
 use k8s_openapi::api::core::v1::Pod;
 
-use crate::manifest::helper_pods::CONTAINER;
+use crate::manifest::restore_pods_and_claims::CONTAINER;
 
 /// The state of the helper pod that fills a disk.
 #[derive(Clone, Debug, PartialEq, Eq)]

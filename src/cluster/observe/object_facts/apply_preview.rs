@@ -8,14 +8,14 @@ use kube::core::ObjectMeta;
 use serde_json::Value;
 
 use crate::cluster::Object;
-use crate::cluster::observe::object_facts::managed_fields::ExternalField;
-use crate::cluster::observe::object_facts::managed_fields::Path;
-use crate::cluster::observe::object_facts::managed_fields::entries;
-use crate::cluster::observe::object_facts::managed_fields::external_fields;
-use crate::cluster::observe::object_facts::managed_fields::find;
-use crate::cluster::observe::object_facts::managed_fields::is_ours;
-use crate::cluster::observe::object_facts::managed_fields::paths;
-use crate::cluster::observe::object_facts::managed_fields::revert_fields;
+use crate::cluster::observe::object_facts::externally_edited_fields::ExternalField;
+use crate::cluster::observe::object_facts::externally_edited_fields::Path;
+use crate::cluster::observe::object_facts::externally_edited_fields::entries;
+use crate::cluster::observe::object_facts::externally_edited_fields::external_fields;
+use crate::cluster::observe::object_facts::externally_edited_fields::find;
+use crate::cluster::observe::object_facts::externally_edited_fields::is_ours;
+use crate::cluster::observe::object_facts::externally_edited_fields::paths;
+use crate::cluster::observe::object_facts::externally_edited_fields::revert_fields;
 use crate::ensemble::Quantity;
 use crate::ensemble::intent::labels;
 

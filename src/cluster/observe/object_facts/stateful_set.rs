@@ -5,7 +5,7 @@ use k8s_openapi::api::apps::v1::StatefulSet;
 use k8s_openapi::api::apps::v1::StatefulSetStatus;
 use k8s_openapi::api::core::v1::PodSpec;
 
-use crate::cluster::observe::object_facts::containers::server;
+use crate::cluster::observe::object_facts::container_ports_and_failures::server;
 use crate::cluster::observe::object_facts::label;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed;

@@ -4,8 +4,8 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Workload;
 use crate::ensemble::observed::trouble::Trouble;
+use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_patterns;
-use crate::ensemble::observed::trouble::message_shortening;
 
 /// OpenShift's message for a rejected pod. The objections of each constraint follow in brackets.
 const NO_CONSTRAINT: &str = "unable to validate against any security context constraint";
@@ -16,8 +16,8 @@ const UNUSABLE: &str = "not usable by user or serviceaccount";
 impl Workload {
     /// Diagnoses a failed pod creation from the message of the StatefulSet's last event.
     pub(super) fn diagnose_failed_create(&self, why: &str, seen: &Observed) -> Trouble {
-        let reason = message_shortening::pod_creation_cause(why);
-        if message_shortening::is_control_plane_initializing(why)
+        let reason = error_cause_extraction::pod_creation_cause(why);
+        if error_cause_extraction::is_control_plane_initializing(why)
             || error_patterns::is_transient(reason)
         {
             return Trouble::transient(format!("its pod cannot be created yet: {reason}"));
@@ -26,12 +26,12 @@ impl Workload {
         if let Some((_, objections)) = why.split_once(NO_CONSTRAINT) {
             return diagnose_scc_rejection(objections, seen, describe);
         }
-        let fix = match message_shortening::quota_name(why) {
+        let fix = match error_cause_extraction::quota_name(why) {
             Some(_) if needs_cpu_request(why, seen) => {
                 format!("kubectl zk update {} --cpu 100m", seen.name)
             }
             Some(quota) => format!("kubectl describe resourcequota {quota}"),
-            None if message_shortening::is_limit_range_violation(why) => {
+            None if error_cause_extraction::is_limit_range_violation(why) => {
                 "kubectl describe limitranges".to_owned()
             }
             None => describe,

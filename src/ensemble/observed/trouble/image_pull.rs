@@ -4,8 +4,8 @@ use crate::ensemble::Observed;
 use crate::ensemble::observed::FailingContainer;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::trouble::Trouble;
+use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_patterns;
-use crate::ensemble::observed::trouble::message_shortening;
 use crate::ensemble::shell;
 
 /// The reasons for which a container waits while the kubelet retries a pull.
@@ -35,7 +35,7 @@ impl Pod {
         let what = format!(
             "image {} cannot be pulled: {}",
             self.image,
-            message_shortening::image_pull_cause(why)
+            error_cause_extraction::image_pull_cause(why)
         );
         if error_patterns::is_short_name(why) {
             return Some(self.diagnose_short_name(&what, seen));

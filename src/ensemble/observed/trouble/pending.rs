@@ -4,8 +4,8 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::trouble::Trouble;
+use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_patterns;
-use crate::ensemble::observed::trouble::message_shortening;
 
 /// How long a provisioner or an autoscaler that reports no problem may take before someone should look at it, in seconds.
 const MAX_PROVISIONING_SECS: i64 = 300;
@@ -45,7 +45,7 @@ impl Member {
         let why = pod.unschedulable.as_deref();
         is_pending
             && pod.node.is_none()
-            && why.is_none_or(message_shortening::is_waiting_for_binding)
+            && why.is_none_or(error_cause_extraction::is_waiting_for_binding)
     }
 
     /// Diagnoses an unbound claim. Provisioners retry after a warning, so only a missing
@@ -94,7 +94,7 @@ impl Pod {
     /// without reporting it, and other pods may free capacity.
     pub(super) fn diagnose_scheduling(&self, now: i64) -> Option<Trouble> {
         let message = self.unschedulable.as_ref()?;
-        let why = message_shortening::first_sentence(message);
+        let why = error_cause_extraction::first_sentence(message);
         let makes_room = if self.makes_room {
             " (a node is being prepared for it)"
         } else {

@@ -5,8 +5,8 @@ use crate::ensemble::observed::FailingContainer;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::trouble::GRACE_PERIOD_SECS;
 use crate::ensemble::observed::trouble::Trouble;
+use crate::ensemble::observed::trouble::error_cause_extraction;
 use crate::ensemble::observed::trouble::error_patterns;
-use crate::ensemble::observed::trouble::message_shortening;
 
 /// The start script's exit code for permanent errors (`EX_CONFIG` in sysexits.h).
 pub(super) const EX_CONFIG: i32 = 78;
@@ -140,7 +140,7 @@ impl Pod {
         }
         let why = end.why();
         let in_vain = match end.code {
-            EX_CONFIG if message_shortening::is_service_address_missing(&end.message) => {
+            EX_CONFIG if error_cause_extraction::is_service_address_missing(&end.message) => {
                 SERVICE_PROPAGATION_SECS < self.age(now)
             }
             EX_CONFIG => true,
@@ -216,7 +216,7 @@ impl Pod {
             }));
         }
         // `create` recreates the identity from the disks' annotations.
-        let fix = match message_shortening::ensemble_missing_identity(message) {
+        let fix = match error_cause_extraction::ensemble_missing_identity(message) {
             Some(ensemble) => format!("kubectl zk create {ensemble}"),
             None => self.describe_command(),
         };
@@ -231,7 +231,7 @@ impl Pod {
     pub(crate) fn lacks_identity(&self) -> bool {
         let waiting = self.waiting.as_ref();
         waiting.is_some_and(|(_, message)| {
-            message_shortening::ensemble_missing_identity(message).is_some()
+            error_cause_extraction::ensemble_missing_identity(message).is_some()
         })
     }
 

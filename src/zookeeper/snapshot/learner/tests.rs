@@ -9,10 +9,10 @@ use tokio::io::Join;
 use tokio::io::Sink;
 
 use super::*;
+use crate::zookeeper::snapshot::exact_from_fuzzy;
+use crate::zookeeper::snapshot::exact_from_fuzzy::TransactionTail;
 use crate::zookeeper::snapshot::file_format::Reader;
 use crate::zookeeper::snapshot::file_format::Writer;
-use crate::zookeeper::snapshot::point_in_time;
-use crate::zookeeper::snapshot::point_in_time::TransactionTail;
 use crate::zookeeper::snapshot::strip_sessions;
 use crate::zookeeper::snapshot::tree_records::Head;
 use crate::zookeeper::snapshot::znode::StoredZnode;
@@ -92,7 +92,7 @@ fn the_copy_is_the_tree_that_the_leader_has_afterwards() {
         );
         assert_eq!(since.transactions.len(), 7, "{release}");
         let mut copy = Vec::new();
-        let exact = point_in_time::write(&mut Cursor::new(tree), &since, &mut copy).unwrap();
+        let exact = exact_from_fuzzy::write(&mut Cursor::new(tree), &since, &mut copy).unwrap();
         let (after, moment, _) = learned(&recorded(release, "learner-after"), 0).unwrap();
         assert_eq!(
             (exact.zxid, nodes(&copy)),
@@ -128,7 +128,7 @@ proptest! {
         let at = at.index(sent.len() - count);
         sent[at..at + count].copy_from_slice(&bytes[..count]);
         if let Ok((tree, since, _)) = learned(&sent, 0) {
-            let _ = point_in_time::write(&mut Cursor::new(tree), &since, io::sink());
+            let _ = exact_from_fuzzy::write(&mut Cursor::new(tree), &since, io::sink());
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::ensemble::formatting::servers;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::security::ELECTION_PORT;
 use crate::ensemble::security::PEER_PORT;
-use crate::health::checks::workloads::has_majority_without;
+use crate::health::checks::rollout_and_placement::has_majority_without;
 use crate::health::finding::Severity;
 use crate::health::finding::in_namespace;
 use crate::health::rule::Case;

@@ -7,7 +7,7 @@ use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::engine::Context;
 use crate::engine::ensemble_lookup::deleted_error;
-use crate::engine::transient_faults::LastTransientFault;
+use crate::engine::last_transient_fault::LastTransientFault;
 use crate::ensemble::Ensemble;
 use crate::ensemble::Observed;
 use crate::error::Error;

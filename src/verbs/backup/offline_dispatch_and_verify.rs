@@ -17,7 +17,7 @@ use crate::verbs::backup::args::SourceArgs;
 use crate::verbs::backup::diff::diff;
 use crate::verbs::backup::schedule;
 use crate::verbs::backup::show::show;
-use crate::verbs::backup::txn_log::TxnLog;
+use crate::verbs::backup::txn_log_inspection::TxnLog;
 use crate::zookeeper::snapshot::data_profiler::Profiler;
 use crate::zookeeper::snapshot::statistics::Contents;
 

@@ -11,10 +11,10 @@ use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::Volume;
 use crate::health::checks::admin_server;
 use crate::health::checks::admin_server::reports;
-use crate::health::checks::capacity;
-use crate::health::checks::capacity::WARN_PERCENT;
-use crate::health::checks::capacity::monitored;
 use crate::health::checks::load;
+use crate::health::checks::saturation;
+use crate::health::checks::saturation::WARN_PERCENT;
+use crate::health::checks::saturation::monitored;
 use crate::health::checks::servers;
 use crate::health::checks::volumes;
 use crate::health::checks::znodes;
@@ -28,11 +28,11 @@ type Measurement = fn(&Observed) -> Option<String>;
 const MEASUREMENTS: &[(&str, Measurement)] = &[
     (servers::BEHIND.id, lag),
     (servers::EVICTED.id, evictions),
-    (capacity::FILLING_DISK.id, claim),
+    (saturation::FILLING_DISK.id, claim),
     (volumes::FILLING_VOLUME.id, file_system),
-    (capacity::OPEN_FILES.id, open_files),
-    (capacity::WAITING_REQUESTS.id, waiting_requests),
-    (capacity::SLOW_WRITES.id, writes),
+    (saturation::OPEN_FILES.id, open_files),
+    (saturation::WAITING_REQUESTS.id, waiting_requests),
+    (saturation::SLOW_WRITES.id, writes),
     (admin_server::CROWDED_ADDRESS.id, connections),
     (admin_server::CLOCK_SKEW.id, clocks),
     (znodes::LARGE_ZNODE.id, znode_sizes),
@@ -74,7 +74,7 @@ fn claim(seen: &Observed) -> Option<String> {
     highest_usage(monitored(seen).filter_map(|(member, monitor)| {
         let (id, size) = (member.id, &member.claim.as_ref()?.size);
         let total = u128::try_from(size.parse::<Quantity>().ok()?.units()).ok()?;
-        let used = capacity::data_size(seen, id, monitor)?;
+        let used = saturation::data_size(seen, id, monitor)?;
         let text = format!("{}Mi of {size} on server {id}", used >> 20);
         Some((used.into(), total, text))
     }))
@@ -111,11 +111,11 @@ fn open_files(seen: &Observed) -> Option<String> {
 fn waiting_requests(seen: &Observed) -> Option<String> {
     let most = seen.serving().map(|(_, it)| it.outstanding).max()?;
     let requests = count(most, "request");
-    Some(format!("{requests}; limit {}", capacity::MAX_OUTSTANDING))
+    Some(format!("{requests}; limit {}", saturation::MAX_OUTSTANDING))
 }
 
 fn writes(seen: &Observed) -> Option<String> {
-    latency(seen, "p99", |it| it.slow_write, capacity::SLOW_WRITE_MS)
+    latency(seen, "p99", |it| it.slow_write, saturation::SLOW_WRITE_MS)
 }
 
 fn syncs(seen: &Observed) -> Option<String> {

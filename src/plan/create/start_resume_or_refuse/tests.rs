@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::ensemble::Size;
-use crate::ensemble::existing_objects;
-use crate::ensemble::existing_objects::ConflictingObject;
-use crate::ensemble::existing_objects::RetainedDisk;
+use crate::ensemble::preexisting_objects;
+use crate::ensemble::preexisting_objects::ConflictingObject;
+use crate::ensemble::preexisting_objects::RetainedDisk;
 
 fn of(replicas: u8) -> Ensemble {
     Ensemble {
@@ -39,7 +39,7 @@ fn remains(voters: u8, left: &[u8], founded: bool) -> Existing {
         ..RetainedDisk::default()
     };
     Existing {
-        identity: Some(existing_objects::Identity {
+        identity: Some(preexisting_objects::Identity {
             uuid: "u".to_owned(),
             founders: ids(1..=voters),
         }),

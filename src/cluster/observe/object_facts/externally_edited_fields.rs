@@ -8,7 +8,7 @@ use kube::core::ObjectMeta;
 use serde_json::Map;
 use serde_json::Value;
 
-use crate::cluster::observe::object_facts::containers::CONTAINER;
+use crate::cluster::observe::object_facts::container_ports_and_failures::CONTAINER;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
 use crate::ensemble::observed::EditScope;

@@ -17,8 +17,8 @@ use crate::cluster::observe::object_facts::qualified_name;
 use crate::cluster::observe::preflight::belongs_to_other_ensemble;
 use crate::ensemble::Ensemble;
 use crate::ensemble::intent::labels::user_metadata_record;
-use crate::manifest::addresses;
-use crate::manifest::addresses::Addresses;
+use crate::manifest::peer_address_config_map;
+use crate::manifest::peer_address_config_map::Addresses;
 
 /// The live and the desired addresses ConfigMap.
 pub(crate) struct AddressFile {
@@ -41,8 +41,11 @@ impl AddressFile {
 
     /// Returns the recorded addresses of Services that no longer exist.
     pub(crate) fn former(&self) -> Addresses {
-        let [mut existing, now] = [&self.live, &self.desired]
-            .map(|it| it.as_ref().map(addresses::read).unwrap_or_default());
+        let [mut existing, now] = [&self.live, &self.desired].map(|it| {
+            it.as_ref()
+                .map(peer_address_config_map::read)
+                .unwrap_or_default()
+        });
         existing.retain(|id, _| !now.contains_key(id));
         existing
     }
@@ -82,7 +85,7 @@ impl Cluster {
         };
         let current: Addresses = services.iter().filter_map(address).collect();
         let wanted = (!current.is_empty())
-            .then(|| addresses::config_map(ensemble, &self.namespace, &current));
+            .then(|| peer_address_config_map::config_map(ensemble, &self.namespace, &current));
         Ok(AddressFile {
             live: existing,
             desired: wanted,
@@ -122,7 +125,12 @@ impl Cluster {
 
 /// Whether the live ConfigMap has the desired addresses, labels and user-added metadata.
 pub(crate) fn is_same(existing: &ConfigMap, wanted: &ConfigMap) -> bool {
-    let text = |map: &ConfigMap| map.data.as_ref()?.get(addresses::ADDRESSES).cloned();
+    let text = |map: &ConfigMap| {
+        map.data
+            .as_ref()?
+            .get(peer_address_config_map::ADDRESSES)
+            .cloned()
+    };
     let (current, want) = (existing.metadata.labels.as_ref(), &wanted.metadata.labels);
     let mut labels = want.iter().flatten();
     let labelled = labels.all(|(key, value)| current.and_then(|all| all.get(key)) == Some(value));

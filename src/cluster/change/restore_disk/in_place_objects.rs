@@ -27,8 +27,8 @@ use crate::ensemble::Ensemble;
 use crate::ensemble::EnsembleName;
 use crate::ensemble::ServerId;
 use crate::ensemble::intent::labels;
-use crate::manifest::helper_pods::empty_claim;
 use crate::manifest::identity_secret;
+use crate::manifest::restore_pods_and_claims::empty_claim;
 use crate::plan::restore::Disk;
 use crate::plan::restore::RestoreState;
 

@@ -6,13 +6,13 @@ use std::collections::BTreeSet;
 use crate::ensemble::Ensemble;
 use crate::ensemble::ServerId;
 use crate::ensemble::diff::Difference;
-use crate::ensemble::existing_objects::ConflictingObject;
-use crate::ensemble::existing_objects::Existing;
-use crate::ensemble::existing_objects::RetainedDisk;
 use crate::ensemble::formatting::servers;
 use crate::ensemble::intent::DEFAULT_SHUTDOWN_DELAY;
 use crate::ensemble::intent::voter_count::quorum;
 use crate::ensemble::observed::Intent;
+use crate::ensemble::preexisting_objects::ConflictingObject;
+use crate::ensemble::preexisting_objects::Existing;
+use crate::ensemble::preexisting_objects::RetainedDisk;
 
 /// The plan for creating an ensemble over the existing objects.
 #[derive(Clone, Debug, PartialEq, Eq)]

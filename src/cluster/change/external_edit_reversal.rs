@@ -23,9 +23,9 @@ use crate::cluster::Cluster;
 use crate::cluster::Object;
 use crate::cluster::change::lease_and_fencing::Fence;
 use crate::cluster::fault::Fault;
-use crate::cluster::observe::object_facts::managed_fields::external_fields;
-use crate::cluster::observe::object_facts::managed_fields::remove_managers;
-use crate::cluster::observe::object_facts::managed_fields::revert_fields;
+use crate::cluster::observe::object_facts::externally_edited_fields::external_fields;
+use crate::cluster::observe::object_facts::externally_edited_fields::remove_managers;
+use crate::cluster::observe::object_facts::externally_edited_fields::revert_fields;
 use crate::ensemble::intent::labels;
 
 /// The field manager of the reverting patch.
