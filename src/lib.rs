@@ -16,7 +16,7 @@
 //! | [`view`] | The versioned output types. |
 //! | [`ui`] | The only module that prints. |
 //! | [`poll`] | Waits for a condition, a deadline or a signal. |
-//! | [`cluster`] | The only module that uses the network. Its own layers, from the bottom, are `fault`, `access`, `bucket`, `server`, `observe` and `change`. |
+//! | [`cluster`] | The only module that uses the network. Its own layers, from the bottom, are `fault`, `api_client`, `bucket`, `server`, `observe` and `change`. |
 //! | [`manifest`], [`plan`], [`health`], [`rights`], [`zookeeper`] | Kubernetes objects, planners, findings, Roles, and ZooKeeper's protocols over any byte stream. They do not use each other, and all but the last are pure. |
 //! | [`ensemble`] | The domain types. |
 //!

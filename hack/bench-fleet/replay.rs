@@ -17,7 +17,7 @@ use kubectl_zk::cluster::Cluster;
 use kubectl_zk::cluster::Connected;
 use kubectl_zk::cluster::Dial;
 use kubectl_zk::cluster::Warnings;
-use kubectl_zk::cluster::access::request_retry::Sender;
+use kubectl_zk::cluster::api_client::request_retry::Sender;
 use tower::BoxError;
 
 use crate::fake::ensemble::FakeServers;

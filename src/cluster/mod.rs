@@ -4,23 +4,23 @@
 //! (flags, kubeconfig, credentials, proxies), observes ensembles, and creates and deletes their
 //! objects. It does no planning and prints nothing.
 //!
-//! Each submodule uses only those listed before it: `fault` (errors), `access` (the API client),
+//! Each submodule uses only those listed before it: `fault` (errors), `api_client` (the API client),
 //! `bucket` (S3), `server` (connections to ZooKeeper servers), `observe` (reads), `change`
 //! (writes).
 
-pub mod access;
+pub mod api_client;
 pub(crate) mod bucket;
 pub mod change;
 pub mod fault;
 pub mod observe;
 pub mod server;
 
-pub use crate::cluster::access::client::Connected;
-pub use crate::cluster::access::client::connect;
-pub(crate) use crate::cluster::access::env::Env;
-pub use crate::cluster::access::flags::Connection;
-pub use crate::cluster::access::resolve::namespace;
-pub use crate::cluster::access::warnings::Warnings;
+pub use crate::cluster::api_client::client::Connected;
+pub use crate::cluster::api_client::client::connect;
+pub use crate::cluster::api_client::config_precedence::namespace;
+pub(crate) use crate::cluster::api_client::env::Env;
+pub use crate::cluster::api_client::flags::Connection;
+pub use crate::cluster::api_client::warnings::Warnings;
 pub use crate::cluster::fault::Fault;
 pub use crate::cluster::server::dial::Dial;
 pub(crate) use crate::cluster::server::port_forward::PortForward;
@@ -150,3 +150,7 @@ impl Cluster {
         Api::namespaced(self.client.clone(), &self.namespace)
     }
 }
+
+// Former public names, kept for compatibility.
+#[doc(hidden)]
+pub use self::api_client as access;

@@ -24,7 +24,7 @@ use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::Quantity;
 use crate::ensemble::ServerId;
-use crate::ensemble::max_buffer::encoded_size;
+use crate::ensemble::max_buffer_errors::encoded_size;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::ManagedBy;
 use crate::ensemble::observed::ProbeResponse;
@@ -35,8 +35,8 @@ use crate::ensemble::observed::inspection::Znodes;
 use crate::manifest;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
-use crate::zookeeper::message::record::Acl;
-use crate::zookeeper::message::record::Stat;
+use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::message::stat_and_acl::Stat;
 
 /// Limits of the znode scan. Its requests are sequential, and each is a round trip to the cluster.
 const MAX_ZNODES: usize = 200;

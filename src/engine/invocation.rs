@@ -5,7 +5,7 @@ use tokio::sync::OnceCell;
 
 use crate::cluster::Cluster;
 use crate::cluster::Connection;
-use crate::cluster::access::env::Env;
+use crate::cluster::api_client::env::Env;
 use crate::cluster::fault::config_error::BadConfig;
 use crate::cluster::namespace;
 use crate::engine::Context;

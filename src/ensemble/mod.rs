@@ -3,7 +3,6 @@
 //!
 //! [`Ensemble`] is the desired state, and [`Observed`] the actual state.
 
-pub mod address_drift;
 pub mod announcement;
 pub mod chroot;
 pub mod connect_string;
@@ -12,7 +11,7 @@ pub mod diff;
 pub mod formatting;
 pub mod intent;
 pub(crate) mod java_properties;
-pub(crate) mod max_buffer;
+pub(crate) mod max_buffer_errors;
 pub mod membership;
 pub(crate) mod object_ref;
 pub mod observed;
@@ -21,6 +20,7 @@ pub mod preexisting_objects;
 pub(crate) mod security;
 pub mod server_id;
 pub mod server_mode;
+pub mod service_address_drift;
 pub(crate) mod shell;
 pub(crate) mod text_input;
 pub mod version;
@@ -46,8 +46,6 @@ pub use zxid::Zxid;
 
 // Former public names, kept for compatibility.
 #[doc(hidden)]
-pub use self::address_drift as addresses;
-#[doc(hidden)]
 pub use self::announcement as change;
 #[doc(hidden)]
 pub use self::diff as difference;
@@ -59,3 +57,5 @@ pub use self::permission as right;
 pub use self::preexisting_objects as existing;
 #[doc(hidden)]
 pub use self::server_mode as mode;
+#[doc(hidden)]
+pub use self::service_address_drift as addresses;

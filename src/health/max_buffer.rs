@@ -3,7 +3,7 @@
 use std::fmt;
 
 use crate::ensemble::Observed;
-use crate::ensemble::max_buffer;
+use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::Fact;
 use crate::ensemble::observed::inspection::Znode;
 use crate::health::resource_limits::update_command;
@@ -24,14 +24,15 @@ impl MaxBuffer {
     /// Returns the value from the desired state, or else the smallest that a server reports.
     pub(super) fn of(seen: &Observed) -> Self {
         let known = match (seen.ensemble(), &seen.admins) {
-            (Some(it), _) => {
-                Some(max_buffer::from_jvm_flags(&it.jvm_flags).unwrap_or(max_buffer::DEFAULT))
-            }
+            (Some(it), _) => Some(
+                max_buffer_errors::from_jvm_flags(&it.jvm_flags)
+                    .unwrap_or(max_buffer_errors::DEFAULT),
+            ),
             (None, Fact::Known(reports)) => reports.values().filter_map(|it| it.max_buffer).min(),
             (None, Fact::Unknown) => None,
         };
         Self {
-            bytes: known.unwrap_or(max_buffer::DEFAULT),
+            bytes: known.unwrap_or(max_buffer_errors::DEFAULT),
             is_assumed: known.is_none(),
         }
     }
@@ -64,6 +65,6 @@ pub(super) fn raise_buffer_command(seen: &Observed) -> Option<String> {
     }
     let largest = u32::try_from(sizes.into_iter().max()?).unwrap_or(u32::MAX);
     // Cap the size so that its double, a power of two, fits in 32 bits.
-    let flag = max_buffer::update_flag(&seen.ensemble()?.jvm_flags, largest.min(1 << 30));
+    let flag = max_buffer_errors::update_flag(&seen.ensemble()?.jvm_flags, largest.min(1 << 30));
     update_command(seen, &format!(" {flag}"))
 }

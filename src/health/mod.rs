@@ -1,5 +1,6 @@
 //! Evaluates the health of an observed ensemble. Performs no I/O.
-//! \n`assess` returns the verdict and the findings, most severe first. Each finding comes from a
+//!
+//! `assess` returns the verdict and the findings, most severe first. Each finding comes from a
 //! rule in `checks`. Search for its id to find the rule, its section in `docs/findings.md` and its
 //! test.
 

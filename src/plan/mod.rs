@@ -1,6 +1,7 @@
 //! Pure planners that decide the next step from the observed state. They perform no I/O, read no
 //! clock and never wait.
-//! \n`step` defines the steps and waits. `create`, `members`, `rolling` and `restore` are the
+//!
+//! `step` defines the steps and waits. `create`, `members`, `rolling` and `restore` are the
 //! planners. `conflict` resolves concurrent changes, and `simulate` provides the simulated ensemble
 //! for `--dry-run`.
 

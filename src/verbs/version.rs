@@ -4,7 +4,7 @@ use clap::Args;
 use clap::ValueEnum;
 
 use crate::cluster::Cluster;
-use crate::cluster::access::client::platform;
+use crate::cluster::api_client::client::platform;
 use crate::ensemble::intent::DEFAULT_IMAGE;
 use crate::error::Error;
 use crate::error::Exit;

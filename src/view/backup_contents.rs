@@ -22,7 +22,7 @@ use crate::view::backup_summary::BackupView;
 use crate::view::backup_summary::Subtree;
 use crate::view::backup_summary::largest;
 use crate::view::redact;
-use crate::zookeeper::message::record::Acl;
+use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::snapshot::child_lists::ChildList;
 use crate::zookeeper::snapshot::child_lists::ChildLists;
 use crate::zookeeper::snapshot::statistics::Contents;

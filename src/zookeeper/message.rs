@@ -1,8 +1,8 @@
 //! Encodes the requests and decodes the replies of the client protocol.
 
 pub mod multi;
-pub mod record;
 pub mod reply;
+pub mod stat_and_acl;
 
 use std::collections::BTreeMap;
 
@@ -10,8 +10,8 @@ use crate::ensemble::ServerId;
 use crate::ensemble::membership::Membership;
 use crate::ensemble::membership::ServerLine;
 use crate::zookeeper::jute::Encoder;
-use crate::zookeeper::message::record::Acl;
-use crate::zookeeper::message::record::Credentials;
+use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::message::stat_and_acl::Credentials;
 
 /// The xid that a server's watch events carry.
 pub(crate) const WATCH_XID: i32 = -1;
@@ -302,6 +302,8 @@ impl Connect<'_> {
 pub use self::MembershipChange as Change;
 #[doc(hidden)]
 pub use self::multi as batch;
+#[doc(hidden)]
+pub use self::stat_and_acl as record;
 
 #[cfg(test)]
 mod tests;

@@ -32,7 +32,14 @@ const LAYERS: &[&[&str]] = &[
 ];
 
 /// The layers within `cluster`, lowest first.
-const CLUSTER_LAYERS: &[&str] = &["fault", "access", "bucket", "server", "observe", "change"];
+const CLUSTER_LAYERS: &[&str] = &[
+    "fault",
+    "api_client",
+    "bucket",
+    "server",
+    "observe",
+    "change",
+];
 
 /// Pure modules: no I/O, clock, randomness or waiting.
 const PURE: &[&str] = &["ensemble", "manifest", "plan", "health", "rights", "view"];

@@ -9,7 +9,7 @@ use tokio::time::timeout;
 use crate::cluster::Cluster;
 use crate::cluster::Connection;
 use crate::cluster::Env;
-use crate::cluster::access::kubeconfig;
+use crate::cluster::api_client::kubeconfig;
 use crate::cluster::observe::lists::Scope;
 use crate::cluster::server::probe_options::ProbeOptions;
 use crate::ensemble::EnsembleName;

@@ -9,8 +9,8 @@ use http::Uri;
 use object_store::aws::AmazonS3Builder;
 use object_store::aws::AmazonS3ConfigKey;
 
-use crate::cluster::access::env::Env;
-use crate::cluster::access::file_reader;
+use crate::cluster::api_client::env::Env;
+use crate::cluster::api_client::local_config_files;
 use crate::cluster::bucket::credential_provider::Provider;
 use crate::cluster::bucket::credential_provider::is_true;
 
@@ -228,7 +228,7 @@ fn profile(env: &Env) -> Result<Profile, String> {
         let Some(path) = env.os(variable).map(PathBuf::from).or(usual) else {
             return Ok(None);
         };
-        match file_reader::text(&path) {
+        match local_config_files::text(&path) {
             Err(why) if why.kind() == ErrorKind::FileTooLarge => {
                 Err(format!("cannot read {}: {why}", path.display()))
             }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use http::HeaderValue;
 use http::Uri;
 
-use crate::cluster::access::env::Env;
+use crate::cluster::api_client::env::Env;
 
 /// The instance metadata service, by IPv4 and by IPv6.
 const METADATA: [&str; 2] = ["http://169.254.169.254", "http://[fd00:ec2::254]"];

@@ -25,7 +25,7 @@ use object_store::aws::AmazonS3Builder;
 use object_store::aws::Checksum;
 use object_store::path::Path;
 
-use crate::cluster::access::env::Env;
+use crate::cluster::api_client::env::Env;
 use crate::cluster::bucket::aws_config::Settings;
 use crate::cluster::bucket::credential_provider::Provider;
 use crate::cluster::bucket::s3_url::Address;

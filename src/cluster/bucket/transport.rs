@@ -25,10 +25,10 @@ use object_store::client::HttpResponse;
 use object_store::client::HttpService;
 use tower::BoxError;
 
-use crate::cluster::access::client::certificates;
-use crate::cluster::access::client::client_for;
-use crate::cluster::access::env::Env;
-use crate::cluster::access::file_reader;
+use crate::cluster::api_client::client::certificates;
+use crate::cluster::api_client::client::client_for;
+use crate::cluster::api_client::env::Env;
+use crate::cluster::api_client::local_config_files;
 use crate::cluster::bucket::credential_provider::Provider;
 
 /// The request timeout, long enough for one part over a slow connection.
@@ -52,7 +52,7 @@ impl Transport {
         provider: Provider,
     ) -> Result<Self, String> {
         let read = |path| {
-            let pem = file_reader::bytes(path).map_err(|why| why.to_string());
+            let pem = local_config_files::bytes(path).map_err(|why| why.to_string());
             let all = pem.and_then(|pem| certificates(&pem));
             all.map_err(|why| format!("cannot read the CA bundle {path}: {why}"))
         };

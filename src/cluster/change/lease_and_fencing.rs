@@ -22,7 +22,7 @@ use serde_json::json;
 use crate::cluster::Cluster;
 use crate::cluster::Env;
 use crate::cluster::Object;
-use crate::cluster::access::env;
+use crate::cluster::api_client::env;
 use crate::cluster::change::write_desired_state::Written;
 use crate::cluster::fault::Fault;
 use crate::cluster::observe::assemble;

@@ -18,7 +18,7 @@ use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::CreateMode;
 use crate::zookeeper::message::Reconfig;
-use crate::zookeeper::message::record::Acl;
+use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::session::ConnectOptions;
 
 /// The path prefix of the barrier's ephemeral sequential znode, outside user data.

@@ -20,7 +20,8 @@ use crate::cluster::fault::plugin_error::BadCredentials;
 use crate::ensemble::observed::trouble::admission::is_refused_user;
 
 /// A failed API request.
-/// \n`Display` matches kubectl's `StandardErrorMessage`, without any `error: ` prefix.
+///
+/// `Display` matches kubectl's `StandardErrorMessage`, without any `error: ` prefix.
 #[derive(Debug, thiserror::Error)]
 pub enum Fault {
     /// The flags or the kubeconfig cannot be used.

@@ -11,12 +11,12 @@ use crate::cluster::server::access::Access;
 use crate::cluster::server::client_limit_diagnosis::busiest_client;
 use crate::ensemble::Mode;
 use crate::ensemble::Zxid;
-use crate::ensemble::address_drift::is_loopback;
-use crate::ensemble::max_buffer;
+use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::ProbeResponse;
 use crate::ensemble::observed::inspection::AdminReport;
 use crate::ensemble::observed::inspection::LargestSession;
 use crate::ensemble::observed::third_party::Properties;
+use crate::ensemble::service_address_drift::is_loopback;
 use crate::ensemble::zxid::parse_hex;
 use crate::zookeeper::admin::command;
 use crate::zookeeper::admin::command_with_date;
@@ -155,7 +155,7 @@ fn largest_session(by_session: &Value, all: u64) -> Option<Listing> {
         let paths = paths.as_array()?;
         let count = paths.len() as u64;
         let texts = paths.iter().filter_map(Value::as_str);
-        let bytes = texts.map(max_buffer::encoded_size).sum();
+        let bytes = texts.map(max_buffer_errors::encoded_size).sum();
         listing.unlisted = listing.unlisted.saturating_sub(count);
         if listing.bytes < bytes {
             (listing.share, listing.bytes) = (LargestSession::Of(id.parse().ok()?, count), bytes);
@@ -168,8 +168,10 @@ fn largest_session(by_session: &Value, all: u64) -> Option<Listing> {
 pub(crate) async fn running_max_buffer(server: &Access<'_>) -> Option<u32> {
     let all = admin_command(server, "system_properties").await?;
     all.get("java.version")?;
-    let set = all["jute.maxbuffer"].as_str().and_then(max_buffer::parse);
-    Some(set.unwrap_or(max_buffer::DEFAULT))
+    let set = all["jute.maxbuffer"]
+        .as_str()
+        .and_then(max_buffer_errors::parse);
+    Some(set.unwrap_or(max_buffer_errors::DEFAULT))
 }
 
 /// Returns the security-related system properties, or `None` if the server does not respond. The

@@ -26,7 +26,7 @@ use rustls::pki_types::UnixTime;
 use rustls::pki_types::pem::PemObject as _;
 use tokio_rustls::TlsConnector;
 
-use crate::cluster::access::x509_v1_client_tls::identity;
+use crate::cluster::api_client::x509_v1_client_tls::identity;
 use crate::cluster::server::stream::Stream;
 use crate::ensemble::observed::tls_client_credentials::Tls;
 

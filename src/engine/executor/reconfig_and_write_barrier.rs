@@ -8,7 +8,7 @@ use crate::engine::Context;
 use crate::engine::executor::StepOutcome;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::address_drift::drifted;
+use crate::ensemble::service_address_drift::drifted;
 use crate::error::Error;
 use crate::error::Kind;
 use crate::zookeeper::message::Reconfig;

@@ -3,11 +3,11 @@
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
 use crate::ensemble::ServerId;
-use crate::ensemble::address_drift::drifted;
 use crate::ensemble::announcement::Announcement;
 use crate::ensemble::announcement::ChangeGoal;
 use crate::ensemble::announcement::Operation;
 use crate::ensemble::observed::Fact;
+use crate::ensemble::service_address_drift::drifted;
 
 /// The state of an announced change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -273,7 +273,8 @@ impl Observed {
     /// Returns the command that lets the servers of a managed ensemble read a record of `length`
     /// bytes.
     fn raise_max_buffer_command(&self, length: u32) -> Option<String> {
-        let flag = crate::ensemble::max_buffer::update_flag(&self.ensemble()?.jvm_flags, length);
+        let flag =
+            crate::ensemble::max_buffer_errors::update_flag(&self.ensemble()?.jvm_flags, length);
         Some(format!("kubectl zk update {} {flag}", self.name))
     }
 }

@@ -5,7 +5,7 @@ use crate::ensemble::Quantity;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::intent::Storage;
 use crate::ensemble::intent::heap;
-use crate::ensemble::max_buffer;
+use crate::ensemble::max_buffer_errors;
 use crate::ensemble::shell;
 
 /// Without this setting, a server treats a TTL znode as an ephemeral znode of an expired session
@@ -89,10 +89,11 @@ pub(crate) fn mismatches(data: &DataProfile, ensemble: &Ensemble) -> Vec<Mismatc
 
 /// A server reads records of up to `jute.maxbuffer` plus its `extrasize` from its disk (`BinaryInputArchive.checkLength`).
 fn check_max_buffer(data: &DataProfile, ensemble: &Ensemble) -> Option<(Severity, String)> {
-    let limit = max_buffer::from_jvm_flags(&ensemble.jvm_flags).unwrap_or(max_buffer::DEFAULT);
+    let limit = max_buffer_errors::from_jvm_flags(&ensemble.jvm_flags)
+        .unwrap_or(max_buffer_errors::DEFAULT);
     let extra = ensemble
         .property("jute.maxbuffer.extrasize")
-        .and_then(max_buffer::parse);
+        .and_then(max_buffer_errors::parse);
     let readable = u64::from(limit) + u64::from(extra.unwrap_or(limit).max(1024));
     let (znode, path) = &data.largest_znode;
     let transaction = data.largest_transaction;
@@ -188,7 +189,7 @@ pub(crate) fn resolved(
         match mismatch.setting {
             Setting::MaxBuffer => {
                 let longest = data.largest_znode.0.max(data.largest_transaction);
-                ensemble.jvm_flags = max_buffer::raised_jvm_flags(
+                ensemble.jvm_flags = max_buffer_errors::raised_jvm_flags(
                     &ensemble.jvm_flags,
                     u32::try_from(longest).unwrap_or(u32::MAX),
                 );

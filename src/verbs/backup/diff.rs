@@ -26,7 +26,7 @@ use crate::rights::verb_spec::VerbSpec;
 use crate::ui::Ui;
 use crate::ui::terminal::escape;
 use crate::verbs::backup::args::SourceArgs;
-use crate::zookeeper::message::record::Acl;
+use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::snapshot::tree_records::Part;
 
 /// The permissions for comparing a backup with an ensemble.

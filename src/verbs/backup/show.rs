@@ -19,7 +19,7 @@ use crate::verbs::backup::args::ShowArgs;
 use crate::view::backup_contents::ContentsView;
 use crate::view::backup_contents::NodeView;
 use crate::view::backup_contents::SubtreeSizes;
-use crate::zookeeper::message::record::Acl;
+use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::snapshot::tree_records::Part;
 use crate::zookeeper::snapshot::znode::StoredZnode;
 

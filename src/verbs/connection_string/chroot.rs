@@ -16,7 +16,7 @@ use crate::verbs::connection_string::in_cluster;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::error::SessionError;
 use crate::zookeeper::message::CreateMode;
-use crate::zookeeper::message::record::Acl;
+use crate::zookeeper::message::stat_and_acl::Acl;
 
 #[derive(Debug, thiserror::Error)]
 enum ChrootError {

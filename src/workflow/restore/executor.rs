@@ -23,10 +23,10 @@ use crate::plan::restore::Data;
 use crate::plan::restore::Next;
 use crate::poll::Pace;
 use crate::workflow::restore::helper_pod::DiskHelper;
+use crate::workflow::restore::newest_disk_selection::newest_survivor;
+use crate::workflow::restore::newest_disk_selection::stale_disks_error;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::workflow::restore::step_report::StepReport;
-use crate::workflow::restore::surviving_disks::newest_survivor;
-use crate::workflow::restore::surviving_disks::stale_disks_error;
 
 /// The interval at which the lease is checked for renewal.
 const RENEW_INTERVAL: Duration = Duration::from_secs(15);

@@ -37,12 +37,12 @@ use crate::workflow::restore::executor::hand_over_to_create;
 use crate::workflow::restore::helper_pod::DiskHelper;
 use crate::workflow::restore::helper_pod::Ownership;
 use crate::workflow::restore::helper_pod::RERUN_HINT;
+use crate::workflow::restore::newest_disk_selection::stale_disks_error;
 use crate::workflow::restore::preflight;
 use crate::workflow::restore::prepared_snapshot::PreparedSnapshot;
 use crate::workflow::restore::safety_backup;
 use crate::workflow::restore::settings_for_data;
 use crate::workflow::restore::step_report::StepReport;
-use crate::workflow::restore::surviving_disks::stale_disks_error;
 
 /// The cleanup timeout. It is short because the user who interrupted the command is waiting.
 const CLEANUP_TIMEOUT: Duration = Duration::from_secs(3);

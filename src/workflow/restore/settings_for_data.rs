@@ -8,7 +8,7 @@ use crate::ensemble::ServerId;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::intent::heap;
 use crate::ensemble::intent::pod_template::references::Reference;
-use crate::ensemble::max_buffer;
+use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::shell;
 use crate::error::Error;
@@ -64,7 +64,7 @@ impl ExplicitSettings {
             || flags.heap.is_some()
             || heap::max_from_flags(jvm_flags).is_some();
         let given = [
-            max_buffer::from_jvm_flags(jvm_flags).map(|_| Setting::MaxBuffer),
+            max_buffer_errors::from_jvm_flags(jvm_flags).map(|_| Setting::MaxBuffer),
             has_memory.then_some(Setting::Memory),
             flags.storage.as_ref().map(|_| Setting::Storage),
         ];

@@ -20,7 +20,8 @@ const FEWEST_VERSION_DIGITS: usize = 9;
 const MOST_VERSION_DIGITS: usize = 16;
 
 /// Whether the bytes are a complete response to `word`.
-/// \n`conf` has no certain end, because it ends in a hexadecimal number without a newline.
+///
+/// `conf` has no certain end, because it ends in a hexadecimal number without a newline.
 /// [`may_grow`] detects that case.
 pub(crate) fn is_complete(word: Word, bytes: &[u8]) -> bool {
     let Ok(text) = std::str::from_utf8(bytes) else {

@@ -4,11 +4,11 @@
 
 use crate::zookeeper::jute::Decoder;
 use crate::zookeeper::jute::Malformed;
-use crate::zookeeper::message::record::Acl;
-use crate::zookeeper::message::record::Credentials;
-use crate::zookeeper::message::record::SessionPassword;
-use crate::zookeeper::message::record::Stat;
-use crate::zookeeper::message::record::text;
+use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::message::stat_and_acl::Credentials;
+use crate::zookeeper::message::stat_and_acl::SessionPassword;
+use crate::zookeeper::message::stat_and_acl::Stat;
+use crate::zookeeper::message::stat_and_acl::text;
 
 /// The reply to `Connect`.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,10 +4,10 @@ use super::*;
 use crate::zookeeper::error::Code;
 use crate::zookeeper::jute::Decoder;
 use crate::zookeeper::jute::Malformed;
-use crate::zookeeper::message::record::SessionPassword;
-use crate::zookeeper::message::record::Stat;
 use crate::zookeeper::message::reply::Connected;
 use crate::zookeeper::message::reply::Header;
+use crate::zookeeper::message::stat_and_acl::SessionPassword;
+use crate::zookeeper::message::stat_and_acl::Stat;
 use proptest::prelude::*;
 
 /// A recorded reply without its length prefix.

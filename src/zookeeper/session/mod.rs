@@ -28,9 +28,9 @@ use crate::zookeeper::message::Connect;
 use crate::zookeeper::message::PING_XID;
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::WATCH_XID;
-use crate::zookeeper::message::record::Credentials;
 use crate::zookeeper::message::reply::Connected;
 use crate::zookeeper::message::reply::Header;
+use crate::zookeeper::message::stat_and_acl::Credentials;
 
 /// The reply size limit. `jute.maxbuffer` is 1 MiB by default, and a few MiB in ensembles with huge
 /// znodes. A peer that exceeds this limit is not a ZooKeeper server.

@@ -15,9 +15,9 @@ use crate::zookeeper::message::Reconfig;
 use crate::zookeeper::message::Request;
 use crate::zookeeper::message::multi;
 use crate::zookeeper::message::multi::Batch;
-use crate::zookeeper::message::record::Acl;
-use crate::zookeeper::message::record::Stat;
 use crate::zookeeper::message::reply;
+use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::message::stat_and_acl::Stat;
 use crate::zookeeper::session::Session;
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Session<S> {

@@ -4,7 +4,7 @@ use super::*;
 use crate::ensemble::ServerId;
 use crate::zookeeper::message::MembershipChange;
 use crate::zookeeper::message::Reconfig;
-use crate::zookeeper::message::record::SessionPassword;
+use crate::zookeeper::message::stat_and_acl::SessionPassword;
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 use tokio::io::DuplexStream;

@@ -1,7 +1,7 @@
 //! Finds a tree's largest child lists and its highest sequence counter. Snapshots are in
 //! depth-first order, so only the ancestors of the current znode are kept in memory.
 
-use crate::ensemble::max_buffer::encoded_size;
+use crate::ensemble::max_buffer_errors::encoded_size;
 use crate::zookeeper::snapshot::znode::StoredZnode;
 use crate::zookeeper::snapshot::znode::parent;
 

@@ -7,7 +7,7 @@ use crate::ensemble::data_profile::Application;
 use crate::ensemble::data_profile::DataProfile;
 use crate::ensemble::data_profile::RestrictedZnodes;
 use crate::ensemble::formatting::abridged;
-use crate::zookeeper::message::record::Acl;
+use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::snapshot::tree_records::Part;
 use crate::zookeeper::snapshot::znode::StoredZnode;
 

@@ -16,7 +16,7 @@ use tokio::io::AsyncWriteExt as _;
 use crate::zookeeper::jute::Decoder;
 use crate::zookeeper::jute::Encoder;
 use crate::zookeeper::jute::Malformed;
-use crate::zookeeper::message::record::text;
+use crate::zookeeper::message::stat_and_acl::text;
 use crate::zookeeper::snapshot::record_buffer::RecordBuffer;
 use crate::zookeeper::snapshot::transaction::Transaction;
 use crate::zookeeper::snapshot::tree_records::Part;

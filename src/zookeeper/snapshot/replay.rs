@@ -9,7 +9,7 @@ use std::hash::BuildHasher as _;
 use std::io;
 use std::ops::Bound;
 
-use crate::zookeeper::message::record::Acl;
+use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::snapshot::transaction::Transaction;
 use crate::zookeeper::snapshot::transaction::TxnOp;
 use crate::zookeeper::snapshot::tree_records::Head;

@@ -3,8 +3,8 @@
 
 use crate::zookeeper::jute::Decoder;
 use crate::zookeeper::jute::Malformed;
-use crate::zookeeper::message::record::Acl;
-use crate::zookeeper::message::record::text;
+use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::message::stat_and_acl::text;
 use crate::zookeeper::snapshot::znode::CONTAINER;
 use crate::zookeeper::snapshot::znode::owner_with_ttl;
 

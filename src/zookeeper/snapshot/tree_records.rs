@@ -4,8 +4,8 @@
 use crate::zookeeper::jute::Decoder;
 use crate::zookeeper::jute::Encoder;
 use crate::zookeeper::jute::Malformed;
-use crate::zookeeper::message::record::Acl;
-use crate::zookeeper::message::record::text;
+use crate::zookeeper::message::stat_and_acl::Acl;
+use crate::zookeeper::message::stat_and_acl::text;
 use crate::zookeeper::snapshot::znode::StoredZnode;
 
 /// The path that marks the end of the znodes. It also follows each checksum.

@@ -8,7 +8,7 @@ use std::process::Command;
 use kubectl_zk::backup::read_tree;
 use kubectl_zk::error::Error;
 use kubectl_zk::ui::Ui;
-use kubectl_zk::zookeeper::message::record::Acl;
+use kubectl_zk::zookeeper::message::stat_and_acl::Acl;
 use kubectl_zk::zookeeper::snapshot::file_format::Writer;
 use kubectl_zk::zookeeper::snapshot::tree_records::Head;
 use kubectl_zk::zookeeper::snapshot::tree_records::Part;

@@ -12,7 +12,7 @@ use http::Response;
 use kube::Client;
 use kube::client::Body;
 use kubectl_zk::cluster::Warnings;
-use kubectl_zk::cluster::access::request_retry::Sender;
+use kubectl_zk::cluster::api_client::request_retry::Sender;
 use serde_json::Value;
 use serde_json::json;
 use tower::BoxError;

@@ -3,7 +3,7 @@
 use kubectl_zk::zookeeper::message::CreateMode;
 use kubectl_zk::zookeeper::message::Request;
 use kubectl_zk::zookeeper::message::multi::Batch;
-use kubectl_zk::zookeeper::message::record::Acl;
+use kubectl_zk::zookeeper::message::stat_and_acl::Acl;
 
 use crate::client::Client;
 

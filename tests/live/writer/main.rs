@@ -1,5 +1,6 @@
 //! A test client that writes during faults, and afterwards reads everything back.
-//! \n`run` creates uniquely named znodes, increments a counter by compare-and-set, and journals
+//!
+//! `run` creates uniquely named znodes, increments a counter by compare-and-set, and journals
 //! every acknowledgement. `verify` compares the journal with the servers' data. It takes plain
 //! addresses, and fails over between them like ZooKeeper's Java client.
 

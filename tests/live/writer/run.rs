@@ -7,7 +7,7 @@ use kubectl_zk::zookeeper::error::SessionError;
 use kubectl_zk::zookeeper::message::CreateMode;
 use kubectl_zk::zookeeper::message::Request;
 use kubectl_zk::zookeeper::message::multi::Batch;
-use kubectl_zk::zookeeper::message::record::Acl;
+use kubectl_zk::zookeeper::message::stat_and_acl::Acl;
 use tokio::signal::unix::SignalKind;
 use tokio::signal::unix::signal;
 use tokio::time::sleep;

@@ -2,7 +2,7 @@
 
 use crate::ensemble::Member;
 use crate::ensemble::Observed;
-use crate::ensemble::max_buffer;
+use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::Pod;
 use crate::ensemble::observed::Probe;
 use crate::ensemble::observed::trouble::GRACE_PERIOD_SECS;
@@ -18,7 +18,7 @@ impl Member {
     pub(super) fn diagnose_join_failure(&self, pod: &Pod, seen: &Observed) -> Option<Trouble> {
         let thrown = pod.exception.as_deref()?;
         let what = "it is running and cannot join";
-        if let Some(length) = max_buffer::rejected_length(thrown) {
+        if let Some(length) = max_buffer_errors::rejected_length(thrown) {
             let why = "a record is larger than jute.maxbuffer allows, and not damaged";
             return Some(Trouble::lasting(
                 format!("{what}: {why}: {thrown}"),

@@ -1,6 +1,6 @@
 //! Classifies and shortens error messages from Kubernetes, containerd and Java.
 
-use crate::ensemble::max_buffer;
+use crate::ensemble::max_buffer_errors;
 use crate::ensemble::observed::ContainerExit;
 
 /// Lines that Java prints after the cause, and other uninformative lines.
@@ -156,7 +156,7 @@ impl ContainerExit {
             Some((_, said)) => said,
             None => why,
         };
-        Some(match max_buffer::rejected_length(said) {
+        Some(match max_buffer_errors::rejected_length(said) {
             Some(length) => DataLoadError::TooLong { length, said },
             None if said.starts_with(NO_VALID_SNAPSHOT) => DataLoadError::NoValidSnapshot(said),
             None => DataLoadError::Damaged(said),

@@ -1,6 +1,6 @@
 //! Searches the tail of a server's log for the exception that keeps it out of the quorum.
 
-use crate::ensemble::max_buffer;
+use crate::ensemble::max_buffer_errors;
 
 /// Thrown by a follower that has accepted a later epoch than the leader proposes
 /// (`Learner.registerWithLeader`).
@@ -49,7 +49,8 @@ pub(crate) fn find_repeated(log: &str) -> Option<&str> {
     let recent = log.lines().rev();
     let recent = recent.take_while(|line| !line.ends_with(JOINED));
     let all: Vec<&str> = recent.filter_map(from_log_line).collect();
-    let is_known = |it: &&str| is_later_epoch(it) || max_buffer::rejected_length(it).is_some();
+    let is_known =
+        |it: &&str| is_later_epoch(it) || max_buffer_errors::rejected_length(it).is_some();
     let repeats = |it: &&str| {
         1 < all
             .iter()

@@ -8,7 +8,7 @@ use proptest::prelude::*;
 
 use super::*;
 
-use crate::zookeeper::message::record::Acl;
+use crate::zookeeper::message::stat_and_acl::Acl;
 use crate::zookeeper::snapshot::file_format::Digest;
 use crate::zookeeper::snapshot::transaction::TxnOp;
 use crate::zookeeper::snapshot::znode::StatPersisted;

@@ -21,8 +21,8 @@ use kube::client::Body;
 use tokio::time::Instant;
 use tower::BoxError;
 
-use crate::cluster::access::token_refresh::Login;
-use crate::cluster::access::warnings::Warnings;
+use crate::cluster::api_client::token_refresh::Login;
+use crate::cluster::api_client::warnings::Warnings;
 use crate::cluster::fault::Fault;
 use crate::cluster::fault::connection;
 

@@ -7,7 +7,7 @@ use kube::config::AuthInfo;
 use kube::config::Cluster;
 use secrecy::SecretString;
 
-use crate::cluster::access::flags::Connection;
+use crate::cluster::api_client::flags::Connection;
 
 /// As in client-go's `getCluster`, a flag for server verification replaces all CA settings of the
 /// kubeconfig.

@@ -4,9 +4,9 @@
 use kube::config::AuthInfo;
 use kube::config::Cluster;
 
-use crate::cluster::access::env::Env;
-use crate::cluster::access::flags::Connection;
-use crate::cluster::access::kubeconfig::Chosen;
+use crate::cluster::api_client::env::Env;
+use crate::cluster::api_client::flags::Connection;
+use crate::cluster::api_client::kubeconfig::Chosen;
 
 /// Host and port of the API server, if this process runs in a pod with a service account.
 fn server(env: &Env) -> Option<(&str, &str)> {

@@ -13,9 +13,9 @@ use kube::config::ExecConfig;
 use secrecy::ExposeSecret as _;
 use secrecy::SecretString;
 
-use crate::cluster::access::env::Env;
-use crate::cluster::access::exec_plugin;
-use crate::cluster::access::exec_plugin::Credential;
+use crate::cluster::api_client::env::Env;
+use crate::cluster::api_client::exec_plugin;
+use crate::cluster::api_client::exec_plugin::Credential;
 use crate::cluster::fault::plugin_error::BadCredentials;
 
 /// A token is refreshed this long before it expires, to allow for latency and clock skew (as in

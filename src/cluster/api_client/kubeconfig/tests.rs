@@ -4,11 +4,11 @@ use super::*;
 
 use secrecy::ExposeSecret as _;
 
-use crate::cluster::access::resolve::settings;
-use crate::cluster::access::resolve::tests::Files;
-use crate::cluster::access::resolve::tests::flags;
-use crate::cluster::access::resolve::tests::line;
-use crate::cluster::access::resolve::tests::some;
+use crate::cluster::api_client::config_precedence::settings;
+use crate::cluster::api_client::config_precedence::tests::Files;
+use crate::cluster::api_client::config_precedence::tests::flags;
+use crate::cluster::api_client::config_precedence::tests::line;
+use crate::cluster::api_client::config_precedence::tests::some;
 
 #[test]
 fn files_merge_and_the_first_wins() {

@@ -17,8 +17,8 @@ use secrecy::SecretString;
 use serde::Deserialize;
 use tokio::process::Command;
 
-use crate::cluster::access::env::Env;
-use crate::cluster::access::plugin_policy;
+use crate::cluster::api_client::env::Env;
+use crate::cluster::api_client::plugin_policy;
 use crate::cluster::fault::connection;
 use crate::cluster::fault::plugin_error::BadCredentials;
 

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 
 use serde::Deserialize;
 
-use crate::cluster::access::env::Env;
-use crate::cluster::access::file_reader;
+use crate::cluster::api_client::env::Env;
+use crate::cluster::api_client::local_config_files;
 use crate::cluster::fault::plugin_error::BadCredentials;
 
 #[derive(Default, Deserialize)]
@@ -30,7 +30,7 @@ pub(crate) fn allow(command: &str, env: &Env) -> Result<(), BadCredentials> {
         return Ok(());
     };
     let denied = |why: String| Err(BadCredentials::Denied(why));
-    let text = match file_reader::text(&path) {
+    let text = match local_config_files::text(&path) {
         Ok(text) => text,
         Err(why) => return denied(format!("{} cannot be read: {why}", path.display())),
     };

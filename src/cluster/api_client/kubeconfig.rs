@@ -13,10 +13,10 @@ use kube::config::Cluster;
 use kube::config::Context;
 use kube::config::Kubeconfig;
 
-use crate::cluster::access::env::Env;
-use crate::cluster::access::file_reader;
-use crate::cluster::access::flags::Connection;
-use crate::cluster::access::go_yaml;
+use crate::cluster::api_client::env::Env;
+use crate::cluster::api_client::flags::Connection;
+use crate::cluster::api_client::go_yaml;
+use crate::cluster::api_client::local_config_files;
 use crate::cluster::fault::config_error::BadConfig;
 use crate::cluster::fault::connection;
 use crate::manifest::yaml_input;
@@ -112,7 +112,7 @@ fn read(path: &Path) -> Result<Option<Kubeconfig>, BadConfig> {
         why,
     };
     // The file is read only once, because it may be a pipe.
-    let text = file_reader::text(path).map_err(|error| unreadable(error.to_string()))?;
+    let text = local_config_files::text(path).map_err(|error| unreadable(error.to_string()))?;
     // An error must refer to the lines of the original text.
     let mut read = match go_yaml::normalize(&text).map(|normalized| parse(&normalized)) {
         Some(Ok(read)) => read,

@@ -4,10 +4,10 @@ use super::*;
 
 use secrecy::ExposeSecret as _;
 
-use crate::cluster::access::resolve::tests::Files;
-use crate::cluster::access::resolve::tests::flags;
-use crate::cluster::access::resolve::tests::line;
-use crate::cluster::access::resolve::tests::some;
+use crate::cluster::api_client::config_precedence::tests::Files;
+use crate::cluster::api_client::config_precedence::tests::flags;
+use crate::cluster::api_client::config_precedence::tests::line;
+use crate::cluster::api_client::config_precedence::tests::some;
 use crate::cluster::fault::config_error::BadConfig;
 
 #[test]

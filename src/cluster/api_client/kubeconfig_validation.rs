@@ -12,9 +12,9 @@ use kube::config::ExecConfig;
 use secrecy::ExposeSecret as _;
 use secrecy::SecretString;
 
-use crate::cluster::access::file_reader;
-use crate::cluster::access::kubeconfig::Chosen;
-use crate::cluster::access::settings::Settings;
+use crate::cluster::api_client::kubeconfig::Chosen;
+use crate::cluster::api_client::local_config_files;
+use crate::cluster::api_client::settings::Settings;
 use crate::cluster::fault::config_error::BadConfig;
 
 /// The credential plugin API versions that client-go supports.
@@ -45,7 +45,7 @@ pub(crate) fn files(settings: &Settings) -> Result<(), BadConfig> {
         let Some(path) = path.as_deref().filter(|path| !path.is_empty()) else {
             continue;
         };
-        file_reader::check(path).map_err(|error| {
+        local_config_files::check(path).map_err(|error| {
             let why = describe_open_error(Path::new(path), &error);
             refused(format!(
                 "unable to read {what} {path} for {of} due to {why}"

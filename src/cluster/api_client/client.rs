@@ -27,20 +27,20 @@ use base64::prelude::BASE64_STANDARD;
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
 
-use crate::cluster::access::env::Env;
-use crate::cluster::access::file_reader;
-use crate::cluster::access::flags::Connection;
-use crate::cluster::access::kubeconfig::Chosen;
-use crate::cluster::access::kubeconfig_validation;
-use crate::cluster::access::proxy;
-use crate::cluster::access::request_retry::REQUEST_TIMEOUT;
-use crate::cluster::access::request_retry::Sender;
-use crate::cluster::access::resolve;
-use crate::cluster::access::settings::Settings;
-use crate::cluster::access::token_refresh::Login;
-use crate::cluster::access::token_refresh::login;
-use crate::cluster::access::warnings::Warnings;
-use crate::cluster::access::x509_v1_client_tls;
+use crate::cluster::api_client::config_precedence;
+use crate::cluster::api_client::env::Env;
+use crate::cluster::api_client::flags::Connection;
+use crate::cluster::api_client::kubeconfig::Chosen;
+use crate::cluster::api_client::kubeconfig_validation;
+use crate::cluster::api_client::local_config_files;
+use crate::cluster::api_client::proxy;
+use crate::cluster::api_client::request_retry::REQUEST_TIMEOUT;
+use crate::cluster::api_client::request_retry::Sender;
+use crate::cluster::api_client::settings::Settings;
+use crate::cluster::api_client::token_refresh::Login;
+use crate::cluster::api_client::token_refresh::login;
+use crate::cluster::api_client::warnings::Warnings;
+use crate::cluster::api_client::x509_v1_client_tls;
 use crate::cluster::fault::Fault;
 use crate::cluster::fault::config_error::BadConfig;
 
@@ -65,7 +65,7 @@ pub struct Connected {
 /// Reads flags, kubeconfig and environment, runs the credential plugin if there is
 /// one, and builds the client. Sends nothing yet.
 pub async fn connect(connection: &Connection, env: &Env) -> Result<Connected, Fault> {
-    let mut settings = resolve::settings(connection, env)?;
+    let mut settings = config_precedence::settings(connection, env)?;
     kubeconfig_validation::files(&settings)?;
     let login = login(&mut settings.user, &settings.cluster, env).await?;
     let warnings = Warnings::default();
@@ -228,7 +228,7 @@ fn authority(settings: &Settings) -> Result<Option<Vec<Vec<u8>>>, BadConfig> {
         ),
         (_, Some(path)) if !path.is_empty() => (
             PathBuf::from(path),
-            file_reader::bytes(path).map_err(|error| error.to_string()),
+            local_config_files::bytes(path).map_err(|error| error.to_string()),
         ),
         _ => return Ok(None),
     };

@@ -7,9 +7,9 @@ use std::net::IpAddr;
 
 use http::Uri;
 
-use crate::cluster::access::env::Env;
-use crate::cluster::access::kubeconfig::Chosen;
-use crate::cluster::access::no_proxy::is_exempt;
+use crate::cluster::api_client::env::Env;
+use crate::cluster::api_client::kubeconfig::Chosen;
+use crate::cluster::api_client::no_proxy::is_exempt;
 use crate::cluster::fault::config_error::BadConfig;
 
 /// Returns the proxy for `server`, if any. In order of precedence:

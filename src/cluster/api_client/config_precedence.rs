@@ -10,16 +10,16 @@ use kube::config::Kubeconfig;
 use secrecy::ExposeSecret;
 use secrecy::SecretString;
 
-use crate::cluster::access::env::Env;
-use crate::cluster::access::file_reader;
-use crate::cluster::access::flags::Connection;
-use crate::cluster::access::in_cluster;
-use crate::cluster::access::kubeconfig;
-use crate::cluster::access::kubeconfig::Chosen;
-use crate::cluster::access::kubeconfig_validation;
-use crate::cluster::access::overrides;
-use crate::cluster::access::proxy;
-use crate::cluster::access::settings::Settings;
+use crate::cluster::api_client::env::Env;
+use crate::cluster::api_client::flags::Connection;
+use crate::cluster::api_client::in_cluster;
+use crate::cluster::api_client::kubeconfig;
+use crate::cluster::api_client::kubeconfig::Chosen;
+use crate::cluster::api_client::kubeconfig_validation;
+use crate::cluster::api_client::local_config_files;
+use crate::cluster::api_client::overrides;
+use crate::cluster::api_client::proxy;
+use crate::cluster::api_client::settings::Settings;
 use crate::cluster::fault::config_error::BadConfig;
 use crate::ensemble::intent::labels::is_namespace;
 
@@ -98,7 +98,7 @@ fn read_token(user: &mut AuthInfo) -> Result<(), BadConfig> {
     let Some(path) = user.token_file.clone().map(PathBuf::from) else {
         return Ok(());
     };
-    match file_reader::bytes(&path).and_then(|bytes| std::io::read_to_string(&*bytes)) {
+    match local_config_files::bytes(&path).and_then(|bytes| std::io::read_to_string(&*bytes)) {
         Ok(read) if read.trim().is_empty() => {
             let path = path.display();
             return Err(BadConfig::Refused(format!("tokenFile {path} is empty")));
